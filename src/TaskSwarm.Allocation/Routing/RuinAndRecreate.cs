@@ -190,14 +190,17 @@ internal sealed partial class RuinAndRecreate
 
         Touch(vehicle);
         long cost = _routes[vehicle].Cost;
-        _routes[vehicle].RemoveAll(_isMarked);
+        bool isRemoved = _routes[vehicle].TryRemoveAll(_isMarked);
         Changed(vehicle, cost);
         foreach (int request in _out)
         {
             _marked[request] = false;
-            _moved.Add((request, vehicle));
-            _holder[request] = Nobody;
-            _absent.Add(request);
+            if (isRemoved)
+            {
+                _moved.Add((request, vehicle));
+                _holder[request] = Nobody;
+                _absent.Add(request);
+            }
         }
 
         _out.Clear();

@@ -10,6 +10,9 @@ public sealed record DutyRules
     /// <summary>Cost of a second of working time, in the scenario's smallest unit of cost.</summary>
     public long CostPerSecond { get; init; }
 
+    /// <summary>Cost of a second of driving, in addition, in the same unit.</summary>
+    public long CostPerDrivingSecond { get; init; }
+
     /// <summary>Most stops in a shift, at least 1; loading in its own depot is none.</summary>
     public int MaxStops { get; init; } = int.MaxValue;
 
@@ -25,7 +28,7 @@ public sealed record DutyRules
     /// <summary>Whether the rules are the same, breaks included.</summary>
     public bool Equals(DutyRules? other) => other is not null
         && (CostPerSecond, MaxStops, MaxDutyMicros) == (other.CostPerSecond, other.MaxStops, other.MaxDutyMicros)
-        && (Breaks ?? []).SequenceEqual(other.Breaks ?? []);
+        && CostPerDrivingSecond == other.CostPerDrivingSecond && (Breaks ?? []).SequenceEqual(other.Breaks ?? []);
 
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)(CostPerSecond ^ MaxDutyMicros) ^ MaxStops);
@@ -49,8 +52,13 @@ public sealed record DutyRules
     }
 
     /// <summary>Cost of working time in microseconds, rounded down.</summary>
-    public long CostOf(long micros) =>
-        (micros / 1_000_000 * CostPerSecond) + (micros % 1_000_000 * CostPerSecond / 1_000_000);
+    public long CostOf(long micros) => At(CostPerSecond, micros);
+
+    /// <summary>Cost of working time and of the driving in it, both in microseconds.</summary>
+    public long CostOf(long worked, long driving) => CostOf(worked) + At(CostPerDrivingSecond, driving);
+
+    private static long At(long rate, long micros) =>
+        (micros / 1_000_000 * rate) + (micros % 1_000_000 * rate / 1_000_000);
 }
 
 /// <summary>A break of a driver on tour.</summary>

@@ -8,6 +8,7 @@ internal sealed class DutySchedule
 {
     private Visit[] _visits = new Visit[16];
     private int _count;
+    private Itinerary? _byHour;
 
     /// <summary>When the vehicle leaves its start.</summary>
     public long LeaveTime { get; private set; }
@@ -21,8 +22,12 @@ internal sealed class DutySchedule
     /// <summary>Time from first leaving the depot to the end of the last tour, microseconds.</summary>
     public long Duty { get; private set; }
 
+    /// <summary>Sum of the travel times, microseconds.</summary>
+    public long Driving { get; private set; }
+
     /// <summary>Removes all stops.</summary>
-    public void Clear() => _count = 0;
+    /// <param name="byHour">Gives the travel times of the stops to come, if they depend on the departure.</param>
+    public void Clear(Itinerary? byHour = null) => (_count, _byHour) = (0, byHour);
 
     /// <summary>The break before the vehicle drives on from its start: its number and begin; null if there is
     /// none.</summary>
@@ -33,14 +38,21 @@ internal sealed class DutySchedule
     /// <param name="site">Its site.</param>
     /// <param name="travel">Travel time from the stop before, microseconds.</param>
     /// <param name="isReload">Whether a tour ends and another one begins here.</param>
-    public void Add(ServiceSite site, long travel, bool isReload)
+    /// <param name="stay">Time at the stop, microseconds; the site's service time if left out.</param>
+    public void Add(ServiceSite site, long travel, bool isReload, long? stay = null)
     {
         if (_count == _visits.Length)
         {
             Array.Resize(ref _visits, 2 * _count);
         }
 
-        _visits[_count++] = new Visit { Site = site, Travel = travel, IsReload = isReload };
+        _visits[_count++] = new Visit
+        {
+            Site = site,
+            Travel = travel,
+            IsReload = isReload,
+            Stay = stay ?? site.ServiceMicros,
+        };
     }
 
     /// <summary>Earliest start of service at a stop.</summary>
@@ -48,6 +60,9 @@ internal sealed class DutySchedule
 
     /// <summary>Latest start of service at a stop; see <see cref="FindLatest"/>.</summary>
     public long LatestOf(int index) => _visits[index].Latest;
+
+    /// <summary>By how much the way to a stop may take longer; see <see cref="FindLatest"/>.</summary>
+    public long SlackBefore(int index) => _visits[index].Latest - _visits[index].Arrival;
 
     /// <summary>Computes the times.</summary>
     /// <param name="vehicle">The vehicle.</param>
@@ -85,17 +100,24 @@ internal sealed class DutySchedule
         for (int k = _count - 1; k >= 0; k--)
         {
             ref Visit visit = ref _visits[k];
-            visit.Latest = visit.Site.LatestBegin(next - visit.Site.ServiceMicros);
-            next = visit.Latest - visit.Travel;
+            visit.Latest = visit.Site.LatestBegin(next - visit.Stay);
+            next = DepartureFor(k, visit.Latest);
             next = visit.Rest > 0 ? Math.Min(next - visit.Rest, visit.RestWindow.Due) : next;
         }
     }
+
+    private long ArrivalAt(int index, long departure) =>
+        departure + (_byHour is null ? _visits[index].Travel : _byHour.TravelTo(index, departure));
+
+    private long DepartureFor(int index, long arrival) =>
+        _byHour is null ? arrival - _visits[index].Travel : _byHour.DepartureFor(index, arrival);
 
     /// <summary>Computes the earliest times.</summary>
     /// <returns>Whether all windows are respected.</returns>
     private bool DriveAtOnce(in RouteStart start)
     {
         bool isInTime = true;
+        Driving = 0;
         long time = start.Time;
         for (int k = 0; k < _count; k++)
         {
@@ -109,9 +131,11 @@ internal sealed class DutySchedule
                 time = Math.Max(time, visit.RestBegin + visit.Rest);
             }
 
-            visit.Begin = visit.Site.BeginAt(time + visit.Travel);
+            long arrival = visit.Arrival = ArrivalAt(k, time);
+            Driving += arrival - time;
+            visit.Begin = visit.Site.BeginAt(arrival);
             isInTime &= visit.Begin <= visit.Site.Window.Due;
-            time = visit.Begin + visit.Site.ServiceMicros;
+            time = visit.Begin + visit.Stay;
         }
 
         EndTime = time;
@@ -123,7 +147,7 @@ internal sealed class DutySchedule
     private bool NeedsBreak(int number, DriverBreak rest, in RouteStart start) => EndTime > rest.Window.Due
         && (start.Duty is { } log
             ? (log.Rested & (1UL << number)) == 0
-            : _visits[0].Begin - _visits[0].Travel < rest.Window.Ready);
+            : DepartureFor(0, _visits[0].Begin) < rest.Window.Ready);
 
     /// <summary>Places a break before the leg with which the last tour ends earliest.</summary>
     /// <returns>Whether all windows are respected.</returns>
@@ -152,12 +176,13 @@ internal sealed class DutySchedule
 
     /// <summary>Finds the first leg before which a break lets the last tour end earliest. With one window a stop, the
     /// end follows from the begin of service at any stop: it is the later of that begin and all that comes after, and
-    /// of the end that later windows allow. With several, the rest of the route is driven.</summary>
+    /// of the end that later windows allow. With several, or travel times by the hour, the rest of the route is
+    /// driven.</summary>
     private int FindPlace(int number, DriverBreak rest, in RouteStart start)
     {
         FindLatest(long.MaxValue / 2);
         FindEnds();
-        (bool isSingle, long usualEnd) = (HasSingleWindows, EndTime);
+        (bool isSingle, long usualEnd) = (_byHour is null && HasSingleWindows, EndTime);
         (int best, long earliest) = (0, long.MaxValue);
         long time = start.Time;
         for (int k = 0; k < _count; k++)
@@ -166,7 +191,7 @@ internal sealed class DutySchedule
             if (visit.Rest == 0)
             {
                 Put(k, number, rest, start);
-                long begin = BeginAfterBreak(visit, time, k == 0, start);
+                long begin = BeginAfterBreak(k, time, start);
                 visit.Rest = 0;
                 long end = begin > visit.Latest ? long.MaxValue
                     : isSingle ? Math.Max(begin + visit.After, k + 1 < _count ? _visits[k + 1].Soonest : 0)
@@ -179,10 +204,29 @@ internal sealed class DutySchedule
                 break;
             }
 
-            time = visit.Begin + visit.Site.ServiceMicros;
+            time = visit.Begin + visit.Stay;
         }
 
-        return best;
+        return earliest < long.MaxValue ? best : PlaceWhenLate(rest, start.Time);
+    }
+
+    /// <summary>On a route that is late wherever the break is: the first leg before which its window is open, or else
+    /// the last before it closes.</summary>
+    private int PlaceWhenLate(DriverBreak rest, long time)
+    {
+        int place = 0;
+        for (int k = 0; k < _count && time <= rest.Window.Due; k++)
+        {
+            place = _visits[k].Rest == 0 ? k : place;
+            if (place == k && time >= rest.Window.Ready)
+            {
+                break;
+            }
+
+            time = _visits[k].Begin + _visits[k].Stay;
+        }
+
+        return place;
     }
 
     /// <summary>End of the last tour if service at a stop begins later than usual; never if it is then late.</summary>
@@ -201,7 +245,7 @@ internal sealed class DutySchedule
                 return long.MaxValue;
             }
 
-            long time = begin + visit.Site.ServiceMicros;
+            long time = begin + visit.Stay;
             if (k + 1 == _count)
             {
                 return time;
@@ -219,17 +263,18 @@ internal sealed class DutySchedule
                 time = begun + next.Rest;
             }
 
-            begin = next.Site.BeginAt(time + next.Travel);
+            begin = next.Site.BeginAt(ArrivalAt(k + 1, time));
         }
     }
 
     /// <summary>Begin of service after a break; never if the window of the break is over.</summary>
-    private static long BeginAfterBreak(in Visit visit, long time, bool isFirst, in RouteStart start)
+    private long BeginAfterBreak(int index, long time, in RouteStart start)
     {
-        long begun = Math.Max(isFirst && start.InDepot ? start.Duty?.Back ?? 0 : time, visit.RestWindow.Ready);
+        ref readonly Visit visit = ref _visits[index];
+        long begun = Math.Max(index == 0 && start.InDepot ? start.Duty?.Back ?? 0 : time, visit.RestWindow.Ready);
         return begun > visit.RestWindow.Due
             ? long.MaxValue / 2
-            : visit.Site.BeginAt(Math.Max(time, begun + visit.Rest) + visit.Travel);
+            : visit.Site.BeginAt(ArrivalAt(index, Math.Max(time, begun + visit.Rest)));
     }
 
     /// <summary>Finds, for each stop, how long the rest of the route takes without waiting, and when it ends at the
@@ -240,7 +285,7 @@ internal sealed class DutySchedule
         for (int k = _count - 1; k >= 0; k--)
         {
             ref Visit visit = ref _visits[k];
-            visit.After = after + visit.Site.ServiceMicros;
+            visit.After = after + visit.Stay;
             soonest = Math.Max(soonest, visit.Site.Window.Ready + visit.After);
             after = visit.After + visit.Travel + visit.Rest;
             soonest = visit.Rest > 0 ? Math.Max(soonest, visit.RestWindow.Ready + after) : soonest;
@@ -266,7 +311,7 @@ internal sealed class DutySchedule
         long time = start.Time, left = start.Duty?.Left ?? start.Time;
         if (start.InDepot)
         {
-            time = left = LeaveTime = Math.Max(time, _visits[0].Latest - _visits[0].Travel);
+            time = left = LeaveTime = Math.Max(time, DepartureFor(0, _visits[0].Latest));
         }
 
         for (int k = 0; k < _count; k++)
@@ -275,8 +320,8 @@ internal sealed class DutySchedule
             time = visit.Rest > 0 && (k > 0 || !start.InDepot)
                 ? Math.Max(time, visit.RestWindow.Ready) + visit.Rest
                 : time;
-            long arrival = time + visit.Travel;
-            time = visit.Site.BeginAt(arrival) + visit.Site.ServiceMicros;
+            long arrival = ArrivalAt(k, time);
+            time = visit.Site.BeginAt(arrival) + visit.Stay;
             if (visit.IsReload)
             {
                 Worked += arrival - left;
@@ -292,7 +337,7 @@ internal sealed class DutySchedule
     private long LatestLeave(int index)
     {
         ref readonly Visit visit = ref _visits[index];
-        long leave = visit.Latest - visit.Travel;
+        long leave = DepartureFor(index, visit.Latest);
         return visit.Rest > 0 ? Math.Min(leave - visit.Rest, visit.RestWindow.Due) : leave;
     }
 
@@ -300,7 +345,9 @@ internal sealed class DutySchedule
     {
         public ServiceSite Site;
         public long Travel;
+        public long Stay;
         public bool IsReload;
+        public long Arrival;
         public long Begin;
         public long Latest;
         public long After;

@@ -34,7 +34,7 @@ public sealed partial class Route
     public (int Break, long At)? NextBreak => Vehicle.Duty?.Breaks is null ? null : _nextBreak;
 
     /// <summary>Whether times are computed stop by stop.</summary>
-    private bool IsDetailed => _hasWindows || Vehicle.Duty is not null;
+    private bool IsDetailed => _hasWindows || Vehicle.Duty is not null || Vehicle.Roads is not null;
 
     private bool IsOverDuty => Vehicle.Duty is { } rules && _duty > rules.MaxDutyMicros;
 
@@ -51,28 +51,43 @@ public sealed partial class Route
         DutySchedule schedule = _schedule ??= new DutySchedule();
         schedule.Clear();
         long busy = _legs[Count + 1].Time;
-        _served = Start.Duty?.Stops ?? 0;
         for (int k = 0; k < Count; k++)
         {
             Stop stop = _stops[k];
             bool isReload = stop.Kind == StopKind.Reload;
             schedule.Add(stop.Site, _legs[k + 1].Time, isReload);
             busy += _legs[k + 1].Time + (isReload ? 0 : stop.ServiceMicros);
-            _served += isReload || (stop.Kind == StopKind.Pickup && stop.Place == Vehicle.Depot) ? 0 : 1;
         }
 
         schedule.Add(_end, _legs[Count + 1].Time, isReload: false);
-        IsFeasible &= schedule.Compute(Vehicle, Start) && _served <= (Vehicle.Duty?.MaxStops ?? int.MaxValue);
-        (_leaveTime, _worked, _duty) = (schedule.LeaveTime, schedule.Worked, schedule.Duty);
-        _nextBreak = schedule.NextBreak;
-        _waited = Math.Max(0, _worked - busy);
+        IsFeasible &= schedule.Compute(Vehicle, Start);
+        IsFeasible &= TakeDuty(schedule, busy);
         Cost += Vehicle.Duty?.CostOf(_worked) ?? 0;
-        schedule.FindLatest(Vehicle.Shift.Due);
         for (int k = 0; k < Count; k++)
         {
             _legs[k + 1].Leave = schedule.BeginOf(k) + _legs[k + 1].Service;
             _legs[k + 1].Latest = schedule.LatestOf(k);
         }
+    }
+
+    /// <summary>Takes the working time from a computed schedule, and lets it find its latest times.</summary>
+    /// <param name="schedule">The schedule.</param>
+    /// <param name="busy">The time spent driving and serving, microseconds.</param>
+    /// <returns>Whether the vehicle may have so many stops.</returns>
+    private bool TakeDuty(DutySchedule schedule, long busy)
+    {
+        (_leaveTime, _worked, _duty) = (schedule.LeaveTime, schedule.Worked, schedule.Duty);
+        _nextBreak = schedule.NextBreak;
+        _waited = Math.Max(0, _worked - busy);
+        schedule.FindLatest(Vehicle.Shift.Due);
+        _served = Start.Duty?.Stops ?? 0;
+        foreach (Stop stop in _stops)
+        {
+            bool isLoading = stop.Kind == StopKind.Pickup && stop.Place == Vehicle.Depot;
+            _served += isLoading || stop.Kind == StopKind.Reload ? 0 : 1;
+        }
+
+        return _served <= (Vehicle.Duty?.MaxStops ?? int.MaxValue);
     }
 
     /// <summary>Notes an insertion if it is feasible and costs less than the best so far. The checks before have only

@@ -42,7 +42,7 @@ public sealed partial class Route
         Route? best = null;
         for (int i = 0; i <= Count; i++)
         {
-            if (!HasTimeFor(served, i))
+            if (!(Vehicle.Roads is null ? HasTimeFor(served, i) : HasTimeOnRoadsFor(served, i)))
             {
                 continue;
             }

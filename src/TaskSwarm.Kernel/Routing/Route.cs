@@ -51,7 +51,7 @@ public sealed partial class Route : IRestorable
     /// measured.</param>
     public Route(VehicleSpec vehicle, RouteStart start, IEnumerable<Stop> stops, DistanceTable? table = null)
     {
-        _table = table;
+        (_table, _roads) = (table, vehicle.Roads);
         Vehicle = vehicle;
         Reset(start, stops);
     }
@@ -140,6 +140,10 @@ public sealed partial class Route : IRestorable
         (_leaveTime, _worked, _waited, _duty) = (other._leaveTime, other._worked, other._waited, other._duty);
         _nextBreak = other._nextBreak;
         (Version, Length, Cost, IsFeasible) = (other.Version, other.Length, other.Cost, other.IsFeasible);
+        if (Vehicle.Roads is not null)
+        {
+            CopyRoadsFrom(other);
+        }
     }
 
     /// <summary>Replaces start and stops, for instance to restore an earlier plan.</summary>
@@ -239,9 +243,13 @@ public sealed partial class Route : IRestorable
     /// <summary>Removes a request. Returns false if it has no stop here.</summary>
     public bool Remove(int request)
     {
-        int count = _stops.Count;
+        if (IndexOf(request) < 0)
+        {
+            return false;
+        }
+
         RemoveAll(id => id == request);
-        return _stops.Count < count;
+        return true;
     }
 
     /// <summary>Removes all stops of the chosen requests.</summary>
@@ -259,6 +267,22 @@ public sealed partial class Route : IRestorable
 
         _stops.RemoveRange(kept, stops.Length - kept);
         Reschedule();
+    }
+
+    /// <summary>Removes all stops of the chosen requests, unless a feasible route would no longer be: a road past a
+    /// stop can be slower than the one through it, and a break can need the stop.</summary>
+    /// <returns>Whether they were removed.</returns>
+    public bool TryRemoveAll(Func<int, bool> isChosen)
+    {
+        Stop[]? before = IsFeasible && IsDetailed ? [.. _stops] : null;
+        RemoveAll(isChosen);
+        if (before is null || IsFeasible)
+        {
+            return true;
+        }
+
+        Reset(Start, before);
+        return false;
     }
 
     /// <summary>Whether the load has a pickup before its delivery: always, except for depot loads before the vehicle
@@ -310,7 +334,11 @@ public sealed partial class Route : IRestorable
     /// <paramref name="last"/>.</summary>
     private void InsertInTour(ref InsertionSearch search, TransportRequest request, int first, int last)
     {
-        if (request.IsCollected)
+        if (Vehicle.Roads is not null)
+        {
+            InsertOnRoads(ref search, first, last);
+        }
+        else if (request.IsCollected)
         {
             InsertCollection(ref search, request.Delivery, first, last);
         }
@@ -502,6 +530,7 @@ public sealed partial class Route : IRestorable
 
     void IRestorable.OnRestored()
     {
+        Vehicle = Vehicle with { Roads = _roads };
         NoteTours();
         StartFrom(Start);
     }
@@ -519,7 +548,7 @@ public sealed partial class Route : IRestorable
         ReadOnlySpan<Stop> stops = CollectionsMarshal.AsSpan(_stops);
         LoadVector load = LoadAtStart(stops), capacity = Vehicle.Capacity;
         _room[0] = capacity - load;
-        bool isFeasible = _room[0].IsNonNegative;
+        bool fits = _room[0].IsNonNegative, isFeasible = true;
         (_legs[0].At, _legs[0].Leave) = (_table is null ? 0 : _origin.Node, Start.Time);
         (Length, long driven) = (0, Start.Driven);
         ServiceSite from = _origin;
@@ -532,7 +561,8 @@ public sealed partial class Route : IRestorable
             if (stop.Kind == StopKind.Reload)
             {
                 // What is still aboard then has missed its delivery.
-                isFeasible &= load == CollectedBefore(stops[..(k - 1)]) && driven + Length <= Vehicle.RangeMillimetres;
+                fits &= load == CollectedBefore(stops[..(k - 1)]);
+                isFeasible &= driven + Length <= Vehicle.RangeMillimetres;
                 (load, driven) = (LoadFor(stops[k..]), -Length);
             }
 
@@ -540,8 +570,15 @@ public sealed partial class Route : IRestorable
                 ? load + stop.Request.Load
                 : load - stop.Request.Load;
             _room[k] = capacity - load;
-            isFeasible &= begin <= site.Window.Due && load.IsNonNegative && _room[k].IsNonNegative;
+            isFeasible &= begin <= site.Window.Due;
+            fits &= load.IsNonNegative && _room[k].IsNonNegative;
             from = site;
+        }
+
+        if (Vehicle.Roads is { } roads)
+        {
+            IsFeasible = ScheduleOnRoads(roads) && fits;
+            return;
         }
 
         long end = Arrive(n + 1, from, _end);
@@ -551,7 +588,7 @@ public sealed partial class Route : IRestorable
             (Length, _legs[1].Length, _legs[1].Time, end) = (0, 0, 0, Start.Time);
         }
 
-        isFeasible &= end <= Vehicle.Shift.Due;
+        isFeasible &= fits && end <= Vehicle.Shift.Due;
         IsFeasible = isFeasible && driven + Length <= Vehicle.RangeMillimetres;
         Cost = IsIdle ? 0 : ((Start.Driven + Length) * Vehicle.CostPerMillimetre) + (_tours * Vehicle.FixedCost);
         long latest = _legs[n + 1].Latest = Vehicle.Shift.Due;
@@ -670,6 +707,9 @@ public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load,
     /// <summary>The part of <see cref="Load"/> that stays aboard until the tour ends.</summary>
     public LoadVector Collected { get; init; }
 
+    /// <summary>The range that it has gained at chargers on the tour until then, millimetres.</summary>
+    public long Charged { get; init; }
+
     /// <summary>What the vehicle has done in its shift; null before it first leaves, or if its working time has no
     /// rules.</summary>
     public DutyLog? Duty { get; init; }
@@ -729,6 +769,10 @@ public enum StopKind
     /// <summary>The only stop of a request to which nothing is brought; see
     /// <see cref="TransportRequest.IsCollected"/>.</summary>
     Collection,
+
+    /// <summary>The vehicle charges on its way; see <see cref="Route.NextCharge"/>. No route lists such a
+    /// stop.</summary>
+    Charge,
 }
 
 /// <summary>The distances between places for one kind of vehicle, for searches that try very many

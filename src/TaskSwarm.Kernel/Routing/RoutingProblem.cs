@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.World;
 
@@ -65,6 +66,21 @@ public sealed record VehicleSpec(
     /// <summary>What it has or its driver can, one bit for each skill that requests require.</summary>
     public ulong Skills { get; init; }
 
+    /// <summary>Its travel times and lengths; null for straight lines at its pace. Set-up times, charging, open ends
+    /// and the cost of driving time count only with a model. Messages and snapshots do not carry it.</summary>
+    [Transient]
+    public ITravelModel? Roads { get; init; }
+
+    /// <summary>Its travel times over those of a matrix: 1.25 if it drives a fifth slower.</summary>
+    public double TimeFactor { get; init; } = 1;
+
+    /// <summary>Time to charge its whole range, microseconds; 0 if it gets its range back only between two tours, in no
+    /// time.</summary>
+    public long ChargeMicros { get; init; }
+
+    /// <summary>Whether its last tour ends at its last stop instead of <see cref="LastPlace"/>.</summary>
+    public bool IsOpenEnded { get; init; }
+
     /// <summary>A range that never restricts a tour.</summary>
     public const long Unlimited = long.MaxValue / 8;
 
@@ -81,6 +97,35 @@ public sealed record VehicleSpec(
 
     /// <summary>Travel time for a distance at the vehicle's own speed, microseconds, rounded up.</summary>
     public long TravelMicros(long millimetres) => ((millimetres * PaceNanos) + 999) / 1000;
+
+    /// <summary>Its trip between two places if it leaves at a time, in microseconds.</summary>
+    public Trip TripAt(Vec3 from, Vec3 to, long departure) =>
+        Roads?.Between(this, Roads.Locate(from), Roads.Locate(to), departure) ?? StraightTrip(from, to);
+
+    /// <summary>Its trip between two places by its own pace and detour.</summary>
+    public Trip StraightTrip(Vec3 from, Vec3 to)
+    {
+        long way = Way(from, to);
+        return new Trip(way, TravelMicros(way));
+    }
+
+    /// <summary>Its latest departure to arrive by a time, both in microseconds.</summary>
+    public long LatestDeparture(Vec3 from, Vec3 to, long arrival) =>
+        Roads?.LatestDeparture(this, Roads.Locate(from), Roads.Locate(to), arrival)
+        ?? arrival - StraightTrip(from, to).Micros;
+
+    /// <summary>Cost of some tours: of their length in millimetres, and their working and driving time in
+    /// microseconds.</summary>
+    public double CostOf(int tours, long length, long worked, long driving) =>
+        ((double)length * CostPerMillimetre) + ((double)tours * FixedCost) + (Duty?.CostOf(worked, driving) ?? 0);
+
+    /// <summary>Time to charge for a distance, microseconds.</summary>
+    public long ChargingFor(long millimetres) =>
+        ChargeMicros == 0 ? 0 : (long)((Int128)millimetres * ChargeMicros / Math.Max(1, RangeMillimetres));
+
+    /// <summary>Time between two tours, microseconds: it is charged fully while it is loaded.</summary>
+    /// <param name="used">What its range lacks, millimetres.</param>
+    public long TurnaroundAfter(long used) => Math.Max(TurnaroundMicros, ChargingFor(used));
 
     /// <summary>Whether it has all skills that a request requires.</summary>
     public bool IsSkilledFor(TransportRequest request) => (request.Requires & ~Skills) == 0;

@@ -43,6 +43,14 @@ public sealed record ServiceSite(Vec3 Place, TimeWindow Window, long ServiceMicr
     /// from the first to the last; if it ends later, the last one was extended.</summary>
     public IReadOnlyList<TimeWindow>? Windows { get; init; }
 
+    /// <summary>Time to park and get in, microseconds: only the first of several stops in a row at one place takes
+    /// it.</summary>
+    public long SetupMicros { get; init; }
+
+    /// <summary>Set-up and service for a vehicle that comes from a place, microseconds.</summary>
+    public long StayAfter(Vec3 before) =>
+        SetupMicros == 0 || before == Place ? ServiceMicros : SetupMicros + ServiceMicros;
+
     /// <summary>Earliest start of service for a vehicle that arrives at a time, microseconds; the arrival if all
     /// windows are over.</summary>
     public long BeginAt(long arrival)

@@ -1,0 +1,46 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Routing;
+
+/// <summary>
+/// How long and how far it is from here to there, leaving at a given time. The way back may differ, and a detour may be
+/// quicker than the direct way; but who leaves later never arrives earlier. Shared by all threads of a run.
+/// </summary>
+public interface ITravelModel
+{
+    /// <summary>Whether travel times depend on the departure. Lengths never do.</summary>
+    bool DependsOnTime { get; }
+
+    /// <summary>Where vehicles can charge, beside their own depot.</summary>
+    IReadOnlyList<Waypoint> Chargers { get; }
+
+    /// <summary>Finds a place in the model, once for all trips that begin or end there.</summary>
+    Waypoint Locate(Vec3 place);
+
+    /// <summary>The trip of a vehicle that leaves at a time, in microseconds; <see cref="Trip.None"/> if no road leads
+    /// there.</summary>
+    Trip Between(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long departure);
+
+    /// <summary>The latest departure with which a vehicle arrives by a time, both in microseconds.</summary>
+    long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival);
+}
+
+/// <summary>A place as an <see cref="ITravelModel"/> knows it.</summary>
+/// <param name="Place">Its position, metres.</param>
+/// <param name="Node">Its number in the model; -1 if it has none.</param>
+public readonly record struct Waypoint(Vec3 Place, int Node);
+
+/// <summary>The way from one place to another.</summary>
+/// <param name="Millimetres">Its length.</param>
+/// <param name="Micros">Its travel time, microseconds.</param>
+public readonly record struct Trip(long Millimetres, long Micros)
+{
+    /// <summary>Ten years: longer than any run, and short enough to be added up.</summary>
+    private const long Forever = 3650L * 86_400_000_000;
+
+    /// <summary>No road leads there.</summary>
+    public static Trip None => new(0, Forever);
+
+    /// <summary>Whether a road leads there.</summary>
+    public bool Exists => Micros < Forever;
+}

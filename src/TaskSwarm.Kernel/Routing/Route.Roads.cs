@@ -1,0 +1,295 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Kernel.Routing;
+
+/// <content>
+/// Vehicles with an <see cref="ITravelModel"/>. Neither symmetry nor the triangle inequality holds there, so positions
+/// are only estimated in constant time, and the promising ones are driven stop by stop.
+/// </content>
+public sealed partial class Route
+{
+    /// <summary>Feasible positions that are compared at least where the estimates are no lower bounds.</summary>
+    private const int FewestTrials = 4;
+
+    /// <summary>Positions in a tour that are tried at most by a vehicle that charges: each takes a search for chargers,
+    /// and where the shortest detours fail, longer ones seldom fit.</summary>
+    private const int MostChargedTrials = 12;
+
+    [Transient]
+    private readonly ITravelModel? _roads;
+    [Transient]
+    private Itinerary? _itinerary;
+    [Transient]
+    private List<(long Estimate, int Pickup, int Delivery)>? _positions;
+    [Transient]
+    private Hop[] _hops = [];
+    [Transient]
+    private long _roadCost;
+
+    /// <summary>The charger to which the vehicle drives before its next stop, and the range that it gains there in
+    /// millimetres; null if it drives on directly.</summary>
+    [Transient]
+    public (Stop Stop, long Gain)? NextCharge { get; private set; }
+
+    private void CopyRoadsFrom(Route other)
+    {
+        if (_hops.Length < other._hops.Length)
+        {
+            _hops = new Hop[other._hops.Length];
+        }
+
+        Array.Copy(other._hops, _hops, other.Count + 2);
+        (_roadCost, NextCharge) = (other._roadCost, other.NextCharge);
+    }
+
+    /// <summary>Replaces the lengths, times and cost of straight lines by those of roads.</summary>
+    /// <returns>Whether all limits but the capacity are respected.</returns>
+    private bool ScheduleOnRoads(ITravelModel roads)
+    {
+        long busy = FindBounds(roads);
+        Itinerary driven = ItineraryWith(default, -1, default, -1);
+        bool isFeasible = driven.Compute(Start, isTrial: false);
+        DutySchedule times = driven.Schedule;
+        isFeasible &= TakeDuty(times, busy);
+        (Length, _roadCost) = (driven.Length, driven.Cost);
+        Cost = IsIdle ? 0 : _roadCost + (Start.Driven * Vehicle.CostPerMillimetre) + (_tours * Vehicle.FixedCost);
+        NextCharge = driven.Halts[0] is { Charge: { } gain } first
+            ? (new Stop(NoRequest, StopKind.Charge, first.Site), gain)
+            : null;
+        long way = 0;
+        for (int h = 0, k = 1; h < driven.Halts.Length; h++)
+        {
+            way += driven.Halts[h].Trip.Millimetres;
+            if (driven.Halts[h].Charge is null)
+            {
+                ref Leg leg = ref _legs[k];
+                (leg.Length, leg.Service, leg.Latest) = (way, _hops[k].Stay, times.LatestOf(h));
+                leg.Leave = times.BeginOf(h) + leg.Service;
+                (way, k) = (0, k + 1);
+            }
+        }
+
+        _legs[Count + 1].Time = times.EndTime - _legs[Count].Leave;
+        return isFeasible;
+    }
+
+    /// <summary>Computes the times without breaks and chargers, which an insertion can move.</summary>
+    /// <returns>The time spent driving and serving, microseconds.</returns>
+    private long FindBounds(ITravelModel roads)
+    {
+        if (_hops.Length < Count + 2)
+        {
+            _hops = new Hop[_legs.Length];
+        }
+
+        long busy = 0;
+        _hops[0] = new Hop { Site = _origin, At = roads.Locate(Start.Place), Leave = Start.Time };
+        for (int k = 1; k <= Count + 1; k++)
+        {
+            ServiceSite site = k <= Count ? _stops[k - 1].Site : _end;
+            _hops[k] = new Hop { Site = site, At = roads.Locate(site.Place) };
+            _hops[k] = IsIdle ? _hops[k] : DriveOn(_hops[k - 1], k);
+            busy += _hops[k].Trip.Micros + (IsReloadAt(k) ? 0 : _hops[k].Stay);
+        }
+
+        long leave = Vehicle.Shift.Due;
+        for (int k = Count + 1; k > 0; k--)
+        {
+            ref Hop hop = ref _hops[k];
+            hop.Latest = hop.Site.LatestBegin(leave - hop.Stay);
+            leave = roads.DependsOnTime
+                ? roads.LatestDeparture(Vehicle, _hops[k - 1].At, hop.At, hop.Latest)
+                : hop.Latest - hop.Trip.Micros;
+        }
+
+        return busy;
+    }
+
+    private bool IsReloadAt(int hop) => _tours > 1 && hop <= Count && _stops[hop - 1].Kind == StopKind.Reload;
+
+    private Hop Drive(in Hop from, ServiceSite site, in Waypoint at)
+    {
+        Trip trip = Vehicle.Roads!.Between(Vehicle, from.At, at, from.Leave);
+        long stay = site.StayAfter(from.At.Place), begin = site.BeginAt(from.Leave + trip.Micros);
+        return new Hop { Site = site, At = at, Trip = trip, Stay = stay, Leave = begin + stay };
+    }
+
+    private Hop DriveOn(in Hop from, int hop) =>
+        Drive(from, _hops[hop].Site, hop > Count && Vehicle.IsOpenEnded ? from.At : _hops[hop].At);
+
+    /// <summary>Whether a hop that is reached in another way leaves time for the rest of the route.</summary>
+    private bool LeavesTime(in Hop reached, int hop) => reached.IsInTime
+        && reached.Begin <= _hops[hop].Latest + Math.Max(0, _hops[hop].Stay - reached.Stay);
+
+    private bool HasTimeOnRoadsFor(Stop[] stops, int index)
+    {
+        Hop at = _hops[index];
+        foreach (Stop stop in stops)
+        {
+            at = Drive(at, stop.Site, Vehicle.Roads!.Locate(stop.Place));
+            if (!at.IsInTime)
+            {
+                return false;
+            }
+        }
+
+        return LeavesTime(DriveOn(at, index + 1), index + 1);
+    }
+
+    /// <summary>Searches the tour whose stops have indices from <paramref name="first"/> to below
+    /// <paramref name="last"/>.</summary>
+    private void InsertOnRoads(ref InsertionSearch search, int first, int last)
+    {
+        TransportRequest request = search.Request;
+        (_positions ??= []).Clear();
+        Hop pickup = default, delivery = Located(request.Delivery);
+        if (request.IsCollected)
+        {
+            for (int i = last; i >= first && search.Load.FitsIn(_room[i]); i--)
+            {
+                Estimate(search, _hops[i], default, i, delivery, i);
+            }
+        }
+        else if (request.Pickup is null && LeavesDepotBefore(first))
+        {
+            for (int i = first; i <= last && search.Load.FitsIn(_room[i]); i++)
+            {
+                Estimate(search, _hops[i], default, i, delivery, i);
+            }
+        }
+        else if (request.Pickup is not null || Vehicle.TurnaroundMicros == 0)
+        {
+            pickup = Located(request.Pickup ?? _depot);
+            EstimatePairs(search, pickup, delivery, first, last);
+        }
+
+        TryPositions(ref search, pickup, delivery);
+    }
+
+    private Hop Located(ServiceSite site) => new() { Site = site, At = Vehicle.Roads!.Locate(site.Place) };
+
+    private void EstimatePairs(in InsertionSearch search, in Hop pickup, in Hop delivery, int first, int last)
+    {
+        for (int i = first; i <= last; i++)
+        {
+            if (i > first && IsLoadedTogether(_stops[i - 1], pickup.Site))
+            {
+                continue;
+            }
+
+            Hop at = Drive(_hops[i], pickup.Site, pickup.At);
+            Detour detour = default(Detour).With(at, default);
+            for (int k = i; at.IsInTime && search.Load.FitsIn(_room[k]); k++)
+            {
+                Estimate(search, at, detour, i, delivery, k);
+                at = DriveOn(at, k + 1);
+                detour = detour.With(at, _hops[k + 1]);
+                if (k == last || !LeavesTime(at, k + 1))
+                {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// <summary>Notes a position of the delivery with what it adds to the cost, unless it cannot be feasible.</summary>
+    private void Estimate(in InsertionSearch search, in Hop from, Detour detour, int pickup, in Hop site, int index)
+    {
+        if (from.Leave > search.Due || search.Ready > _hops[index + 1].Latest + _hops[index + 1].Stay)
+        {
+            return;
+        }
+
+        Hop there = Drive(from, site.Site, site.At), next = DriveOn(there, index + 1);
+        detour = detour.With(there, default).With(next, _hops[index + 1]);
+        if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0))
+        {
+            long busy = detour.Driving + detour.Stay;
+            long worked = Math.Min(busy, Math.Max(0, busy - _waited));
+            _positions!.Add(
+                (CostOf(detour.Length) + (Vehicle.Duty?.CostOf(worked, detour.Driving) ?? 0), pickup, index));
+        }
+    }
+
+    private void TryPositions(ref InsertionSearch search, in Hop pickup, in Hop delivery)
+    {
+        int due = Vehicle.Roads!.DependsOnTime || Vehicle.ChargeMicros > 0 ? FewestTrials : 0;
+        int left = Vehicle.ChargeMicros > 0 ? MostChargedTrials : int.MaxValue;
+        _positions!.Sort();
+        foreach ((long estimate, int first, int second) in _positions)
+        {
+            if ((estimate >= search.Cost && due <= 0) || left-- == 0)
+            {
+                return;
+            }
+
+            Itinerary trial = ItineraryWith(pickup, pickup.Site is null ? -1 : first, delivery, second);
+            if (trial.Compute(Start, isTrial: true))
+            {
+                due--;
+                long cost = CostOf(0) + trial.Cost - _roadCost;
+                if (cost < search.Cost)
+                {
+                    (search.Cost, search.PickupBefore, search.DeliveryBefore) = (cost, first, second);
+                }
+            }
+        }
+    }
+
+    /// <summary>The stops, with a pickup and a delivery before those at two indices; -1 for none.</summary>
+    private Itinerary ItineraryWith(in Hop pickup, int pickupBefore, in Hop delivery, int deliveryBefore)
+    {
+        Itinerary itinerary = _itinerary ??= new Itinerary();
+        itinerary.Begin(Vehicle, _hops[0].At);
+        for (int k = 0; k <= Count; k++)
+        {
+            if (k != pickupBefore && k != deliveryBefore)
+            {
+                ref readonly Hop known = ref _hops[k + 1];
+                itinerary.Add(new Halt(known.Site, IsIdle ? _hops[0].At : known.At, known.Trip, IsReloadAt(k + 1)));
+                continue;
+            }
+
+            Hop at = _hops[k];
+            at = k == pickupBefore ? Added(Drive(at, pickup.Site, pickup.At), isReload: false) : at;
+            at = k == deliveryBefore ? Added(Drive(at, delivery.Site, delivery.At), isReload: false) : at;
+            _ = Added(DriveOn(at, k + 1), IsReloadAt(k + 1));
+        }
+
+        return itinerary;
+
+        Hop Added(in Hop hop, bool isReload)
+        {
+            itinerary.Add(new Halt(hop.Site, hop.At, hop.Trip, isReload));
+            return hop;
+        }
+    }
+
+    /// <summary>The start (index 0), a stop (from 1) or the end (last), with the trip that leads there.</summary>
+    private struct Hop
+    {
+        public ServiceSite Site;
+        public Waypoint At;
+        public Trip Trip;
+        public long Stay;
+
+        /// <summary>Earliest departure.</summary>
+        public long Leave;
+
+        /// <summary>Latest start of service that keeps the rest feasible.</summary>
+        public long Latest;
+
+        public readonly long Begin => Leave - Stay;
+
+        public readonly bool IsInTime => Trip.Exists && Begin <= Site.Window.Due;
+    }
+
+    /// <summary>What an insertion adds, in millimetres and microseconds.</summary>
+    private readonly record struct Detour(long Length, long Driving, long Stay)
+    {
+        public Detour With(in Hop hop, in Hop replaced) => new(
+            Length + hop.Trip.Millimetres - replaced.Trip.Millimetres,
+            Driving + hop.Trip.Micros - replaced.Trip.Micros,
+            Stay + hop.Stay - replaced.Stay);
+    }
+}
