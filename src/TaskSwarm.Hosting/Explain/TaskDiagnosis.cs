@@ -175,8 +175,13 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
     private Diagnosis Why(TaskLife task, AwardRecord last, TimeDivision time, TimeUse use)
     {
-        string name = facts.NameOf(last.Winner);
         TimeSpent longest = time.Spans(use).OrderByDescending(s => s.Until - s.From).FirstOrDefault();
+
+        // The time may have passed with an earlier holder.
+        AwardRecord then = use is TimeUse.Work or TimeUse.Planned
+            ? last
+            : task.Awards.LastOrDefault(a => a.At <= longest.From, last);
+        string name = facts.NameOf(then.Winner);
         string other = longest.Task is TaskId about ? times.NameOf(about) : "";
         return use switch
         {
@@ -186,12 +191,14 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             TimeUse.Window => new(Cause.Window, $"its window opened only at {longest.Until}"),
             TimeUse.Work => new(Cause.Work, $"the work itself, begun by {name} at {last.StartedAt}, is so long"),
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
-            TimeUse.Repair => new(Cause.Crash, times.Outages.Within(last.Winner, longest.From, longest.Until) is
+            TimeUse.Repair => new(Cause.Crash, times.Outages.Within(then.Winner, longest.From, longest.Until) is
                 Outage outage ? $"{name} was down ({outage.Cause})" : $"{name} was maintained"),
             TimeUse.Busy => new(Cause.Queue, $"{name} was at {Enumerate([.. time.Spans(use).Select(s => s.Task)
                 .OfType<TaskId>().Distinct().Select(times.NameOf)])} first"),
             TimeUse.Travel => new(Cause.Travel, $"the way of {name} is so long"),
             TimeUse.Traffic => new(Cause.Traffic, $"traffic held {name} up"),
+            TimeUse.Break => new(Cause.Shift, $"the driver of {name} had a break until {longest.Until}"),
+            TimeUse.Charging => new(Cause.SetUp, $"{name} had to charge until {longest.Until}"),
             TimeUse.SetUp => new(Cause.SetUp, $"{name} had to be set up for it"),
             TimeUse.Transfer => new(Cause.Transfer, $"the output of {other} was on its way to {name}"),
             TimeUse.Shift => new(Cause.Shift, $"the shift of {name} was closed until {longest.Until}"),

@@ -79,6 +79,8 @@ internal sealed class TimeDivision
         TimeUse.Busy => "its agent busy with others",
         TimeUse.Traffic => "traffic",
         TimeUse.Travel => "on the way",
+        TimeUse.Break => "break",
+        TimeUse.Charging => "charging",
         TimeUse.SetUp => "set-up",
         TimeUse.Transfer => "data under way",
         TimeUse.Shift => "shift closed",

@@ -29,6 +29,12 @@ public enum TimeUse
     /// <summary>Its agent is held up on its way.</summary>
     Traffic,
 
+    /// <summary>The driver of its agent has a break.</summary>
+    Break,
+
+    /// <summary>Its agent charges its battery.</summary>
+    Charging,
+
     /// <summary>Its agent is being set up.</summary>
     SetUp,
 
