@@ -36,12 +36,13 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Explain(RunArchive archive, PersistedRun run, string? task, string? agent)
     {
         Explanation explanation;
+        RunFacts facts;
         if (run.Gap is string gap)
         {
             RunResult result = archive.LastResultAsync(run).GetAwaiter().GetResult()
                 ?? throw new RunArchiveException($"{gap} It was cut off before its end: resume it first.");
             ReplayCommand.WriteGap(terminal, run);
-            var facts = RunFacts.Of(run.Record.Id, result);
+            facts = RunFacts.Of(run.Record.Id, result);
             explanation = agent is not null
                 ? LedgerExplainer.Agent(facts, result.Ledger, agent)
                 : LedgerExplainer.Task(facts, result.Ledger, task!);
@@ -49,10 +50,11 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
         else
         {
             var history = new StoredHistory(archive, run);
+            facts = history.Facts;
             explanation = agent is not null ? Explainer.Agent(history, agent) : Explainer.Task(history, task!);
         }
 
-        terminal.Out.WriteLine(explanation.ToText().TrimEnd());
+        terminal.Out.WriteLine(explanation.ToText(RunClock.Of(facts.Simulation)).TrimEnd());
         return explanation.Conclusion.Outcome == ExplanationOutcome.Unknown ? ExitCode.Usage : ExitCode.Done;
     }
 }

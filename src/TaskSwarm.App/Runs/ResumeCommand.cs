@@ -50,6 +50,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
                 $"Run {run.Record.Id} is being made by another process. Wait until it ends, or stop it.");
         }
 
+        run.Timeline.RequireFiles();
         Simulation simulation = run.Timeline.Last;
         HostSettings host = HostOptions.For(_host.Read(parsed), simulation);
         string id = run.Record.Id;

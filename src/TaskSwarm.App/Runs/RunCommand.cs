@@ -15,6 +15,7 @@ using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -29,6 +30,9 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<string?> _vehicles = Options.Text(
         "--vehicles", "VEHICLES.csv", "The vehicles for a table of orders: their names, shifts and capacities.");
+
+    private readonly Option<string?> _matrix = Options.Text(
+        "--matrix", "FILE", "Travel times of vehicles on roads: JSON of OSRM or VROOM, or CSV.");
 
     private readonly Option<string?> _seed = Options.Text(
         "--seed", "N", "Seed of every random stream, instead of the scenario's.");
@@ -82,8 +86,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _vehicles, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All, _format, _plot, _plan,
-        _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _file, _vehicles, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All, _format,
+        _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with { Vehicles = parsed.GetValue(_vehicles) }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
@@ -106,11 +110,14 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private RunOptions Read(ParseResult parsed)
     {
         LogSettings log = _log.Read(parsed);
+        string[] matrix = parsed.GetValue(_matrix) is { Length: > 0 } path
+            ? ["travel.matrix=" + TableImport.ToYaml(Path.GetFullPath(path))]
+            : [];
         return new RunOptions(
             parsed.GetRequiredValue(_file),
             _training.WithPolicy(parsed, new ScenarioOverrides
             {
-                Set = parsed.GetValue(_set) ?? [],
+                Set = [.. matrix, .. parsed.GetValue(_set) ?? []],
                 Seed = parsed.GetValue(_seed),
                 Duration = parsed.GetValue(_duration),
                 Strategy = parsed.GetValue(_strategy),
@@ -230,11 +237,12 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
 
     private int Make(Task<Logger> logging, Task<RunStore>? opening, HostSettings host)
     {
-        string text = ScenarioCommands.ReadText(terminal, catalog, options.File, options.Vehicles);
+        ImportResult read = ScenarioCommands.ReadText(terminal, catalog, options.File, options.Vehicles);
+        string text = read.Scenario!;
         ScenarioResult loaded = MissingData.Load(
             terminal, () => catalog.Loader.LoadText(options.File, text, options.Overrides));
         Simulation simulation = loaded.Simulation ?? throw new UsageException(
-            TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded));
+            TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
 
         // Check before the run, which may take long, whether the requested outputs are possible.
         if (options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any())

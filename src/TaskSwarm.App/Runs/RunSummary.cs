@@ -85,6 +85,16 @@ internal static class RunSummary
             console.MarkupLine($"  [grey]and {Readable.Count(shortfall.Undone.Count - MostListed)} other reasons[/]");
         }
 
+        // Where tasks have stops, a pickup can be late although its task is not.
+        MetricSet metrics = report.Result.Metrics;
+        (long late, string what) = metrics.Find("stops.late") is double stops
+            ? ((long)stops, "stop")
+            : (Whole(metrics, "tasks.deadline.misses"), "task");
+        if (late > 0)
+        {
+            console.MarkupLine($"  [yellow]{Readable.Of(late, what)} late[/]");
+        }
+
         if (isShort)
         {
             console.MarkupLine($"  [grey]The run ended: {Markup.Escape(reason)}[/]");
@@ -137,6 +147,11 @@ internal static class RunSummary
         Add("failures", Failures(result.Metrics));
         Add("time", $"{Readable.Time(simulated)} simulated in {Readable.Time(report.WallSeconds)}, "
             + $"{Speed(simulated / Math.Max(report.WallSeconds, 1e-6))} times real time");
+        if (RunClock.Of(simulation) is { } clock)
+        {
+            Add("ended", clock.TextOf(result.SimulatedTime));
+        }
+
         Add("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
             + Readable.Of(result.Messages, "message"));
         Add("windows", $"{Readable.Count(result.Windows)} of {Readable.Time(simulation.Network.Lookahead.Seconds)}, "

@@ -32,6 +32,7 @@ internal static class ScenarioCommands
                 ScenarioResult loaded = loader.LoadFile(file, overrides);
                 if (loaded.Simulation is Simulation simulation)
                 {
+                    terminal.Error.WriteLines(loaded.Notes);
                     terminal.Out.WriteLine(
                         $"{file}: good ({simulation.Kind}, {Readable.Of(simulation.Agents.Count, "agent")}, "
                         + $"{Readable.Time(simulation.End.Seconds)})");
@@ -96,15 +97,15 @@ internal static class ScenarioCommands
         {
             string scenario = parsed.GetRequiredValue(output);
             IScenarioImporter importer = catalog.Importers.Single(i => i.Name == parsed.GetRequiredValue(format));
-            string text = ReadImported(
+            ImportResult made = ReadImported(
                 terminal, importer, parsed.GetRequiredValue(file),
-                importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null);
+                importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null, scenario);
 
             // Load the generated scenario before writing it, to verify that it can run.
-            ScenarioResult loaded = catalog.Loader.LoadText(scenario, text, ScenarioOverrides.None);
+            ScenarioResult loaded = catalog.Loader.LoadText(scenario, made.Scenario!, ScenarioOverrides.None);
             return loaded.Simulation is null
-                ? throw new UsageException(Problems(loaded))
-                : OutputFile.Create(terminal, scenario, text, parsed.GetValue(force));
+                ? throw new UsageException(Problems(loaded, made))
+                : OutputFile.Create(terminal, scenario, made.Scenario!, parsed.GetValue(force));
         });
     }
 
@@ -121,25 +122,40 @@ internal static class ScenarioCommands
     /// <param name="catalog">The importers.</param>
     /// <param name="file">The scenario or table.</param>
     /// <param name="other">The table that belongs to it, such as one of vehicles.</param>
-    public static string ReadText(Terminal terminal, ScenarioCatalog catalog, string file, string? other)
+    public static ImportResult ReadText(Terminal terminal, ScenarioCatalog catalog, string file, string? other)
     {
-        if (TableImport.IsTable(file) && catalog.Importers.FirstOrDefault(i => i.ReadsTables) is { } importer)
+        // A scenario can be JSON too, and a table can have any ending.
+        bool isTable = Path.GetExtension(file).ToLowerInvariant() switch
         {
-            return ReadImported(terminal, importer, file, other);
+            ".yaml" or ".yml" => false,
+            ".json" => other is not null,
+            _ => other is not null || TableImport.IsTable(file),
+        };
+        if (isTable && catalog.Importers.FirstOrDefault(i => i.ReadsTables) is { } importer)
+        {
+            return ReadImported(terminal, importer, file, other, file);
         }
 
         return other is not null
             ? throw new UsageException($"--vehicles belongs to a table of orders; {file} has vehicles of its own")
-            : ScenarioLoader.ReadFile(file, out IReadOnlyList<Problem> unreadable)
-                ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
+            : ScenarioLoader.ReadFile(file, out IReadOnlyList<Problem> unreadable) is { } text
+                ? new ImportResult(text, [])
+                : throw new UsageException([.. unreadable.Select(p => p.ToString())]);
     }
 
-    private static string ReadImported(Terminal terminal, IScenarioImporter importer, string file, string? other)
+    private static ImportResult ReadImported(
+        Terminal terminal, IScenarioImporter importer, string file, string? other, string scenario)
     {
         ImportResult imported = importer.ImportFile(file, other);
         terminal.Error.WriteLines(imported.Notes);
-        return imported.Scenario ?? throw new UsageException([.. imported.Problems.Select(p => p.ToString())]);
+        return imported.ScenarioAt(scenario) is { } text
+            ? imported with { Scenario = text }
+            : throw new UsageException([.. imported.Problems.Select(p => p.ToString())]);
     }
+
+    /// <summary>The problems of a scenario that was imported, at the rows of its tables.</summary>
+    public static string[] Problems(ScenarioResult loaded, ImportResult made) =>
+        [.. Problems(loaded with { Problems = [.. loaded.Problems.Select(made.AtItsRow)] })];
 
     /// <summary><c>kinds</c>: lists the kinds of scenarios and their strategies.</summary>
     public static Command Kinds(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(

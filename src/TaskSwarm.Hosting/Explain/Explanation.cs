@@ -1,4 +1,5 @@
 using System.Text;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 
@@ -11,16 +12,20 @@ namespace TaskSwarm.Hosting.Explain;
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
     /// <summary>The explanation as text: one line per entry, then the conclusion.</summary>
-    public string ToText()
+    /// <param name="clock">Shows instants; null for seconds since the start of the run.</param>
+    public string ToText(RunClock? clock = null)
     {
+        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
         var text = new StringBuilder(Subject).Append('\n');
-        int width = Lines.Select(l => l.At.ToString().Length).DefaultIfEmpty(0).Max();
+        int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
         foreach (HistoryEntry line in Lines)
         {
-            text.Append("  ").Append(line.At.ToString().PadLeft(width)).Append("  ").Append(line.Text).Append('\n');
+            string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
+            text.Append("  ").Append(time).Append("  ").Append(line.Text).Append('\n');
         }
 
-        return text.Append(Conclusion.Text).Append('\n').ToString();
+        string all = text.Append(Conclusion.Text).Append('\n').ToString();
+        return clock?.Reword(all) ?? all;
     }
 }
 

@@ -16,6 +16,8 @@ internal sealed class RunTimeline
     /// <summary>The run's last simulation.</summary>
     public Simulation Last => _parts[^1].Simulation;
 
+    private Problem? Lack { get; init; }
+
     /// <summary>Number of scenarios.</summary>
     public int Count => _parts.Count;
 
@@ -23,10 +25,22 @@ internal sealed class RunTimeline
     /// <exception cref="RunArchiveException">A scenario cannot be loaded by this version.</exception>
     public static RunTimeline Of(RunDescription description, ScenarioLoader loader)
     {
-        return new RunTimeline(
-        [
-            .. description.Scenarios.Select(s => (s.From, Load(description.File, s, loader))),
-        ]);
+        ScenarioResult[] loaded = [.. description.Scenarios.Select(
+            s => loader.LoadText(description.File, s.Document, ScenarioOverrides.None, s.Companions))];
+        return new RunTimeline([.. description.Scenarios.Zip(loaded, (s, result) => (s.From, SimulationOf(result)))])
+        {
+            Lack = loaded.SelectMany(result => result.Problems).FirstOrDefault(),
+        };
+    }
+
+    /// <summary>Checks that the run can be simulated, and not only read.</summary>
+    /// <exception cref="RunArchiveException">A file that it refers to is missing.</exception>
+    public void RequireFiles()
+    {
+        if (Lack is not null)
+        {
+            throw new RunArchiveException($"The run can be read, but not simulated again: {Lack}");
+        }
     }
 
     /// <summary>The timeline of a run without forks.</summary>
@@ -44,6 +58,7 @@ internal sealed class RunTimeline
         StoredState? snapshot, int regions, Func<int, IRunRecorder> recorder, IReadOnlyList<EventRecord> inputs,
         CancellationToken cancellation)
     {
+        RequireFiles();
         int part = 0;
         RunCore run;
         if (snapshot is null)
@@ -122,10 +137,7 @@ internal sealed class RunTimeline
         }
     }
 
-    private static Simulation Load(string file, ScenarioSegment segment, ScenarioLoader loader)
-    {
-        ScenarioResult loaded = loader.LoadText(file, segment.Document, ScenarioOverrides.None, segment.Companions);
-        return loaded.Simulation ?? throw new RunArchiveException(
+    private static Simulation SimulationOf(ScenarioResult loaded) =>
+        loaded.Simulation ?? loaded.ForReading ?? throw new RunArchiveException(
             $"The run's scenario cannot be loaded by this version: {loaded.Problems[0]}");
-    }
 }

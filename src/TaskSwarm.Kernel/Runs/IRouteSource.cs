@@ -36,15 +36,27 @@ public sealed record DrivenRoutes(
 /// <param name="Pickup">Where it is fetched; null if vehicles leave their depot with it.</param>
 /// <param name="Delivery">Where it goes.</param>
 /// <param name="Load">Its size in each dimension, in the scenario's units.</param>
-public sealed record RouteOrder(TaskId Task, string Name, Vec3? Pickup, Vec3 Delivery, IReadOnlyList<double> Load);
+public sealed record RouteOrder(TaskId Task, string Name, Vec3? Pickup, Vec3 Delivery, IReadOnlyList<double> Load)
+{
+    /// <summary>What people and other programs call its pickup.</summary>
+    public StopLabel PickupLabel { get; init; }
+
+    /// <summary>What they call its delivery, or its only stop.</summary>
+    public StopLabel DeliveryLabel { get; init; }
+}
+
+/// <summary>What people and other programs call a stop.</summary>
+/// <param name="Id">Its number in the problem that was imported; null if it has none.</param>
+/// <param name="Address">Customer and address; null if they are unknown.</param>
+public readonly record struct StopLabel(long? Id, string? Address);
 
 /// <summary>What a vehicle did from leaving its depot to its return.</summary>
 /// <param name="Vehicle">The vehicle's name.</param>
-/// <param name="Number">The vehicle's number, from 0.</param>
+/// <param name="Number">The vehicle's number: its own, or else from 0.</param>
 /// <param name="Tour">Which of the vehicle's tours it is, from 1.</param>
 /// <param name="Cost">Its cost, in the scenario's unit.</param>
 /// <param name="Stops">The start, the stops in order, and the return if there was one.</param>
-public sealed record DrivenTour(string Vehicle, int Number, int Tour, double Cost, IReadOnlyList<RouteStop> Stops);
+public sealed record DrivenTour(string Vehicle, long Number, int Tour, double Cost, IReadOnlyList<RouteStop> Stops);
 
 /// <summary>A stop of a tour.</summary>
 /// <param name="Kind">What happened there.</param>
@@ -59,6 +71,12 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
 
     /// <summary>What was fetched or brought; null at the start and the end.</summary>
     public RouteOrder? Order { get; init; }
+
+    /// <summary>What it is called.</summary>
+    public StopLabel Label { get; init; }
+
+    /// <summary>The first part of the service, in which the vehicle was parked.</summary>
+    public SimDuration Setup { get; init; }
 
     /// <summary>When service was allowed to begin at the earliest; null for any time.</summary>
     public SimTime? Opens { get; init; }
@@ -91,6 +109,15 @@ public enum RouteStopKind
     /// <summary>It brings a load.</summary>
     Delivery,
 
-    /// <summary>It is back in its depot.</summary>
+    /// <summary>Its tour ends.</summary>
     End,
+
+    /// <summary>It serves a place without moving a load.</summary>
+    Visit,
+
+    /// <summary>Its driver has a break.</summary>
+    Break,
+
+    /// <summary>It charges its battery.</summary>
+    Charge,
 }

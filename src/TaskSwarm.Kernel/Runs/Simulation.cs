@@ -47,6 +47,9 @@ public sealed record Simulation
     /// <summary>When the run takes place; null if the scenario has no date. Agents never see it.</summary>
     public RunCalendar? Calendar { get; init; }
 
+    /// <summary>The instant of 00:00 if the scenario has clock times but no date; otherwise null.</summary>
+    public SimTime? Midnight { get; init; }
+
     /// <summary>The failures injected by the scenario.</summary>
     public IReadOnlyList<Fault> Faults { get; init; } = [];
 

@@ -28,7 +28,11 @@ internal sealed partial class ClockTimes
         "d.M.yyyy H:mm", "d.M.yyyy H:mm:ss",
     ];
 
-    private static readonly SimDuration OneDay = SimDuration.FromSeconds(86400);
+    private static readonly TimeSpan OneDay = TimeSpan.FromDays(1);
+
+    /// <summary>Fields in which <c>0:30</c> is half an hour, whenever the day begins.</summary>
+    private static readonly string[] Lengths =
+        ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "chargeTime", "hold", "for"];
 
     private readonly Lazy<RunCalendar> _day;
     private readonly bool _hasDate;
@@ -41,12 +45,14 @@ internal sealed partial class ClockTimes
     /// if a time depends on it.</param>
     /// <param name="problems">Receives errors in the fields for the date.</param>
     /// <param name="calendar">When the run takes place; null without a start.</param>
-    public static MapNode Read(MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar)
+    /// <param name="midnight">When the day begins, if the scenario has clock times but no start.</param>
+    public static MapNode Read(
+        MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
     {
         calendar = null;
         DateTime? start = StartOf(root, problems);
         TimeZoneInfo? zone = ZoneOf(root, problems);
-        var day = new Lazy<RunCalendar>(new RunCalendar(start ?? DateTime.MinValue.AddYears(1), zone));
+        var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? DateTime.MinValue.AddYears(1), zone));
         var run = new Lazy<RunCalendar>(() =>
         {
             SimDuration? written = root.Find(PlanningKey)?.Value is ScalarNode own ? TimeText.Parse(own.Text) : null;
@@ -57,12 +63,14 @@ internal sealed partial class ClockTimes
             calendar = run.Value;
         }
 
-        return new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
+        var read = new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
         {
             StartKey or ZoneKey => entry,
-            FaultsKey => entry with { Value = new ClockTimes(run, start is not null).Read(entry.Value) },
-            _ => entry with { Value = new ClockTimes(day, start is not null).Read(entry.Value) },
+            FaultsKey => new ClockTimes(run, start is not null).Read(entry),
+            _ => new ClockTimes(day, start is not null).Read(entry),
         })]);
+        midnight = start is null && day.IsValueCreated ? SimTime.Zero + run.Value.Until(day.Value.Start) : null;
+        return read;
     }
 
     private static DateTime? StartOf(MapNode root, Problems problems)
@@ -97,8 +105,21 @@ internal sealed partial class ClockTimes
         return null;
     }
 
+    private static SimDuration? LengthIn(MapEntry entry) =>
+        entry.Value is ScalarNode scalar && scalar.Text.Contains(':', StringComparison.Ordinal)
+        && Lengths.Contains(entry.Key) && ClockOf(scalar.Text) is { } length
+            ? SimDuration.FromSeconds(length.TotalSeconds)
+            : null;
+
+    private MapEntry Read(MapEntry entry) => entry with
+    {
+        Value = LengthIn(entry) is { } length ? ((ScalarNode)entry.Value).WithTime(length) : Read(entry.Value),
+    };
+
     private SourceNode Read(SourceNode node) => node.Rewrite(value => value switch
     {
+        MapNode map when map.Entries.Any(entry => LengthIn(entry) is not null) =>
+            new MapNode(map.Place, [.. map.Entries.Select(Read)]),
         ScalarNode scalar => ReadScalar(scalar),
         ListNode { Items: [ScalarNode from, ScalarNode to] } list
             when ClockOf(from.Text) is { } first && ClockOf(to.Text) is { } last =>
@@ -116,7 +137,7 @@ internal sealed partial class ClockTimes
         if (ClockOf(scalar.Text) is { } clock)
         {
             SimDuration time = SinceStart(clock);
-            return scalar.WithTime(time < SimDuration.Zero ? time + OneDay : time);
+            return scalar.WithTime(time < SimDuration.Zero ? SinceStart(clock + OneDay) : time);
         }
 
         if (_hasDate && DateOf(scalar.Text) is { } date)
@@ -138,16 +159,17 @@ internal sealed partial class ClockTimes
     /// before.</summary>
     private ListNode Window(SourcePlace place, ScalarNode from, TimeSpan first, ScalarNode to, TimeSpan last)
     {
+        last = last < first ? last + OneDay : last;
+        (first, last) = SinceStart(last) < SimDuration.Zero ? (first + OneDay, last + OneDay) : (first, last);
         (SimDuration begin, SimDuration end) = (SinceStart(first), SinceStart(last));
-        end = end < begin ? end + OneDay : end;
-        (begin, end) = end < SimDuration.Zero ? (begin + OneDay, end + OneDay) : (begin, end);
         begin = begin < SimDuration.Zero ? SimDuration.Zero : begin;
         return new ListNode(place, [from.WithTime(begin), to.WithTime(end)]);
     }
 
     private SimDuration SinceStart(TimeSpan clock) => _day.Value.Until(_day.Value.Start.Date + clock);
 
-    private static TimeSpan? ClockOf(string text) =>
+    /// <summary>The time since midnight of a text such as <c>8:30</c>; null for other text.</summary>
+    public static TimeSpan? ClockOf(string text) =>
         Clock().Match(text) is { Success: true } match
             ? new TimeSpan(
                 int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture),
@@ -155,10 +177,10 @@ internal sealed partial class ClockTimes
                 match.Groups[3].Success ? int.Parse(match.Groups[3].ValueSpan, CultureInfo.InvariantCulture) : 0)
             : null;
 
-    private static DateTime? DateOf(string text) => DateTime.TryParseExact(
+    private static DateTime? DateOf(string text) => text.Length >= "1.1.2026".Length && DateTime.TryParseExact(
         text, DateFormats, CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime date) ? date : null;
 
-    [GeneratedRegex(@"\A([01]?\d|2[0-4]):([0-5]\d)(?::([0-5]\d))?\z")]
+    [GeneratedRegex(@"\A([01]?[0-9]|2[0-4]):([0-5][0-9])(?::([0-5][0-9]))?\z")]
     private static partial Regex Clock();
 
     [GeneratedRegex(@"\A([\d:]{4,8}) ?(?:-|–|to|bis) ?([\d:]{4,8})\z")]

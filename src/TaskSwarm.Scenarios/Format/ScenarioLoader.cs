@@ -77,10 +77,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
         var before = root;
         root = OverrideApplier.Apply(root, overrides, problems);
-        var (calendar, projection) = ((RunCalendar?)null, (MapProjection?)null);
+        var (calendar, projection, midnight) = ((RunCalendar?)null, (MapProjection?)null, (SimTime?)null);
         if (root is MapNode written)
         {
-            root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar);
+            root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight);
             root = EarthPlaces.ToMetres((MapNode)root, problems, out projection);
         }
 
@@ -95,23 +95,27 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             problems.Add(root.Place, "", root.Describe(), "a map that starts with taskswarm: 1");
             return Failed(problems, resolved);
         }
-        var simulation = Build(map, file, problems, files);
+        var setting = new ScenarioSetting(calendar, projection, added, []);
+        var simulation = Build(map, file, problems, files, setting);
         if (simulation is not null)
         {
-            simulation = simulation with { Calendar = calendar, Map = projection };
+            simulation = simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
         }
 
+        var readable = problems.Count == 0 ? simulation : null;
+        setting.Lacks.ForEach(problems.Add);
         return simulation is not null && problems.Count == 0
             ? new ScenarioResult(simulation, [], 0, resolved, ResolvedScenario.Hash(resolved))
             {
                 Document = ResolvedScenario.ToOrderedJson(root),
                 Companions = files,
-                Notes = [.. added, .. notes],
+                Notes = [.. added.Distinct(), .. notes],
             }
-            : Failed(problems, resolved);
+            : Failed(problems, resolved) with { ForReading = readable };
     }
 
-    private Simulation? Build(MapNode map, string file, Problems problems, IDictionary<string, string> companions)
+    private Simulation? Build(
+        MapNode map, string file, Problems problems, IDictionary<string, string> companions, ScenarioSetting setting)
     {
         // A file of another format version may be valid there, so no other problems are reported.
         if (map.Find(FormatVersion.Key) is not null && !Has<FormatVersion>(map, problems))
@@ -131,7 +135,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             return null;
         }
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
-        var source = new ScenarioContext(kind, known, file, found, problems, companions);
+        var source = new ScenarioContext(kind, known, file, found, problems, companions, setting);
         return kind.Build(((IScenarioFields)read).ReadFrom(source)) is { } simulation
             ? simulation with { MetricGoals = kind.MetricGoals }
             : null;
@@ -174,6 +178,10 @@ public sealed record ScenarioResult(
 {
     /// <summary>The same JSON as <see cref="Resolved"/>, but with keys in file order. It gives the same run.</summary>
     public string Document { get; init; } = "";
+
+    /// <summary>If the only problem is a missing file that a stored run refers to, a simulation with which its events
+    /// can be read. It must not be run.</summary>
+    public Simulation? ForReading { get; init; }
 
     /// <summary>Changes that the user may not expect, one sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];

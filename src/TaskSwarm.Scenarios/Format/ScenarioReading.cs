@@ -19,9 +19,18 @@ namespace TaskSwarm.Scenarios.Format;
 /// <param name="Fields">Collects problems with its fields.</param>
 /// <param name="Problems">Collects all other problems.</param>
 /// <param name="Companions">Contents of the files that it names; files that are read are added.</param>
+/// <param name="Setting">When and where it takes place.</param>
 internal sealed record ScenarioContext(
     IScenarioKind Kind, StrategyCatalog Strategies, string File, SectionProblems Fields, Problems Problems,
-    IDictionary<string, string> Companions);
+    IDictionary<string, string> Companions, ScenarioSetting Setting);
+
+/// <summary>When and where a scenario takes place, and what its kind remarks on it.</summary>
+/// <param name="Calendar">Its dates, if it has any.</param>
+/// <param name="Map">Its projection, if it has degrees.</param>
+/// <param name="Notes">Receives what was assumed.</param>
+/// <param name="Lacks">Receives what keeps a stored run from being simulated again.</param>
+internal sealed record ScenarioSetting(
+    RunCalendar? Calendar, MapProjection? Map, List<string> Notes, List<Problem> Lacks);
 
 /// <summary>A scenario with valid fields, from which a kind builds its <see cref="Simulation"/>.</summary>
 /// <typeparam name="TSections">The record of the kind's own fields.</typeparam>
@@ -66,6 +75,12 @@ public abstract class ScenarioReading
 
     /// <summary>The end of the run.</summary>
     public SimTime End => SimTime.Zero + common.Duration;
+
+    /// <summary>When the run takes place; null if the scenario has no date.</summary>
+    public RunCalendar? Calendar => context.Setting.Calendar;
+
+    /// <summary>Where on the Earth it takes place; null if the scenario has no degrees.</summary>
+    public MapProjection? Map => context.Setting.Map;
 
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; }
@@ -189,6 +204,13 @@ public abstract class ScenarioReading
     /// <param name="hint">Further advice.</param>
     public void Problem(string member, string found, string expected, string? hint = null) =>
         context.Fields.Add(member, found, expected, hint);
+
+    /// <summary>Tells the user, before the run, what had to be assumed.</summary>
+    public void Note(string sentence) => context.Setting.Notes.Add(sentence);
+
+    /// <summary>Reports that a file is missing which a stored run only refers to. The run can still be read with the
+    /// simulation that the kind builds without it, but not simulated.</summary>
+    public void Lack(Problem problem) => context.Setting.Lacks.Add(problem);
 
     /// <summary>Rejects the scenario because its strategy does not support it.</summary>
     /// <param name="reason">The reason, for users.</param>

@@ -38,9 +38,15 @@ internal static class TableSections
                 return new ListNode(map.Place, []);
             }
 
-            ListNode list = ToList(
-                rows, layouts.FirstOrDefault(layout => layout.Section == section) ?? Plain(section, rows),
-                ChosenIn(map), map.Place, out IReadOnlyList<string> unused);
+            Dictionary<string, string> chosen = ChosenIn(map);
+            TableLayout layout = layouts.FirstOrDefault(l => l.Section == section) ?? Plain(section, rows, chosen);
+            string[] keys = [.. layout.Columns.Select(column => column.Key)];
+            foreach (string key in chosen.Keys.Except(keys))
+            {
+                problems.Add(map.Place, $"{section}.{ColumnsKey}", $"\"{key}\"", $"one of {string.Join(", ", keys)}");
+            }
+
+            ListNode list = ToList(rows, layout, chosen, map.Place, out IReadOnlyList<string> unused);
             errors.ForEach(problems.Add);
             if (unused.Count > 0)
             {
@@ -61,10 +67,14 @@ internal static class TableSections
         (map.Find(ColumnsKey)?.Value as MapNode)?.Entries.Where(entry => entry.Value is ScalarNode)
             .ToDictionary(entry => entry.Key, entry => ((ScalarNode)entry.Value).Text, StringComparer.Ordinal) ?? [];
 
-    /// <summary>A table whose columns are called like the fields, with points before those of inner maps.</summary>
-    private static TableLayout Plain(string section, TextTable table) => new(
+    /// <summary>A table whose columns are called like the fields, with points before those of inner maps. A cell
+    /// in brackets or braces is a list or a map.</summary>
+    private static TableLayout Plain(string section, TextTable table, Dictionary<string, string> chosen) => new(
         section,
-        [.. table.Names.Select(name => new TableColumn(name, CellForm.Any, TableColumn.Fold(name)))],
+        [
+            .. chosen.Keys.Union(table.Names.ExceptBy(chosen.Values.Select(TableColumn.Fold), TableColumn.Fold)).Select(
+                key => new TableColumn(key, key == "name" ? CellForm.Text : CellForm.Any, TableColumn.Fold(key))),
+        ],
         values =>
         {
             var record = new JsonObject();
@@ -77,7 +87,9 @@ internal static class TableSections
                     inner = inner[step] as JsonObject ?? Added(inner, step);
                 }
 
-                inner[steps[^1]] = value?.DeepClone();
+                inner[steps[^1]] = value?.ToString() is ['[' or '{', ..] text
+                    ? YamlReader.Read(new SourceText(section, text), new Problems())?.ToJson() ?? text
+                    : value?.DeepClone();
             }
 
             return record;

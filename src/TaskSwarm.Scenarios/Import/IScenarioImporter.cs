@@ -57,6 +57,22 @@ public sealed record ImportResult(string? Scenario, IReadOnlyList<Problem> Probl
 {
     /// <summary>What was assumed or left out, one sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Where items such as <c>requests[3]</c> stand in the user's tables.</summary>
+    public IReadOnlyDictionary<string, SourcePlace> Rows { get; init; } = new Dictionary<string, SourcePlace>();
+
+    /// <summary>A problem of the scenario at the row that it comes from: nobody has seen the scenario's
+    /// lines.</summary>
+    public Problem AtItsRow(Problem problem) =>
+        Rows.TryGetValue(problem.Path.Split('.')[0], out SourcePlace row) ? problem with { Place = row } : problem;
+
+    /// <summary>The full paths of files that the scenario may refer to.</summary>
+    public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>The text for a scenario at a path: it finds its files from there, so both can be moved.</summary>
+    public string? ScenarioAt(string path) => Files.Aggregate(Scenario, (text, file) => text?.Replace(
+        TableImport.ToYaml(file), TableImport.ToYaml(Path.GetRelativePath(ScenarioFile.FolderOf(path), file)),
+        StringComparison.Ordinal));
 }
 
 /// <summary>Formats numbers and names for importers.</summary>

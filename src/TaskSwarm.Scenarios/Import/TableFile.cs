@@ -160,7 +160,7 @@ internal static class TableFile
                 names.Add(name);
             }
 
-            cells[name] = node is JsonArray list ? string.Join(",", list) : node?.ToString() ?? "";
+            cells[name] = node is JsonArray list ? TableImport.ToYaml(list) : node?.ToString() ?? "";
         }
     }
 }

@@ -22,17 +22,25 @@ public static partial class TableImport
     /// <param name="layout">The columns that are known.</param>
     /// <param name="problems">Receives errors in the file.</param>
     /// <param name="notes">Receives what is left out.</param>
+    /// <param name="rows">Receives the row of each item; see <see cref="ImportResult.Rows"/>.</param>
     public static IReadOnlyList<JsonObject> Read(
-        string path, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes)
+        string path, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
+        IDictionary<string, SourcePlace> rows)
     {
         ArgumentNullException.ThrowIfNull(layout);
         ArgumentNullException.ThrowIfNull(problems);
         ArgumentNullException.ThrowIfNull(notes);
         var errors = new List<Problem>();
-        JsonObject[] records = [];
+        List<JsonObject> records = [];
         if (TableFile.Open(path, errors) is { } table)
         {
-            records = [.. layout.Read(table, new Dictionary<string, string>(), out var unused).Select(r => r.Record)];
+            var items = layout.Read(table, new Dictionary<string, string>(), out var unused);
+            foreach ((TableRow row, JsonObject record) in items)
+            {
+                rows[FormattableString.Invariant($"{layout.Section}[{records.Count}]")] = table.PlaceOf(row.Line);
+                records.Add(record);
+            }
+
             if (unused.Count > 0)
             {
                 notes.Add($"{Path.GetFileName(path)}: left out the columns {string.Join(", ", unused)}");

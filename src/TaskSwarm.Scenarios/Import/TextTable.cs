@@ -21,6 +21,8 @@ public sealed class TextTable
     private readonly string _file;
     private readonly Func<IEnumerable<RawRow>> _rows;
     private readonly int _titles;
+    private readonly int _width;
+    private readonly bool?[] _serialDates;
     private readonly int[] _places;
     private readonly string[] _names;
     private readonly List<Problem> _problems;
@@ -30,14 +32,17 @@ public sealed class TextTable
     {
         (_file, _rows, _titles) = (file, rows, titles);
         (_places, _names, _problems) = (places, names, problems);
-        Habits = WritingHabits.Of(Records().SelectMany(r => r.Cells));
+        _serialDates = new bool?[places.Length];
+        _width = rows().ElementAt(titles - 1).Cells.Length;
+        Habits = WritingHabits.Of(Records().SelectMany(r => ToRow(r).Cells));
     }
 
     /// <summary>The names of the columns, as they were asked for or as the file has them.</summary>
     public IReadOnlyList<string> Names => _names;
 
     /// <summary>The rows that are not empty, until there are too many errors.</summary>
-    public IEnumerable<TableRow> Rows => Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors);
+    public IEnumerable<TableRow> Rows =>
+        Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Where(FitsNames).Select(ToRow);
 
     /// <summary>How numbers and dates are written.</summary>
     internal WritingHabits Habits { get; }
@@ -60,7 +65,8 @@ public sealed class TextTable
                 foreach (string[] names in headers)
                 {
                     int[] places = [.. names.Select(
-                        name => Array.FindIndex(found, f => f.Equals(name, StringComparison.OrdinalIgnoreCase)))];
+                        name => Array.FindIndex(
+                            found, f => TableColumn.IsSame(TableColumn.Fold(f), TableColumn.Fold(name))))];
                     if (!places.Contains(-1))
                     {
                         return new TextTable(
@@ -95,6 +101,11 @@ public sealed class TextTable
         RawRow[] first = [.. rows().Take(TitleRows)];
         int widest = first.Select(row => row.Cells.Count(HasText)).DefaultIfEmpty().Max();
         int titles = Array.FindIndex(first, row => row.Cells.Count(HasText) == widest);
+
+        // Rows can be wider than their names: by a column of row numbers, or by a separator too many.
+        int names = Array.FindLastIndex(first, titles, row => 2 * row.Cells.Count(HasText) > widest
+            && row.Cells.Where(HasText).All(cell => cell.Any(char.IsLetter)));
+        titles = names < 0 ? titles : names;
         if (widest == 0 || !first[titles].Cells.Where(HasText).Any(cell => char.IsLetter(cell[0])))
         {
             problems.Add(new Problem(
@@ -103,8 +114,17 @@ public sealed class TextTable
         }
 
         int[] places = [.. Enumerable.Range(0, first[titles].Cells.Length).Where(i => HasText(first[titles].Cells[i]))];
-        string[] names = [.. places.Select(place => first[titles].Cells[place])];
-        return new TextTable(file, rows, titles + 1, places, names, problems);
+        return new TextTable(
+            file, rows, titles + 1, places, [.. places.Select(place => first[titles].Cells[place])], problems);
+    }
+
+    /// <summary>The cells of one line.</summary>
+    public static string[] CellsOf(string line, char separator)
+    {
+        ArgumentNullException.ThrowIfNull(line);
+        return line.Contains('"', StringComparison.Ordinal)
+            ? Parse(line, $"{separator}").FirstOrDefault().Cells ?? []
+            : line.Split(separator, StringSplitOptions.TrimEntries);
     }
 
     private static bool HasText(string cell) => cell.Length > 0;
@@ -118,13 +138,41 @@ public sealed class TextTable
         PlaceOf(_titles), column, "no such column", "a column of this or a like name",
         $"the columns are {string.Join(", ", _names)}"));
 
+    /// <summary>Whether all numbers of a column could be dates of 2009 to 2036 as spreadsheets count them, in days and
+    /// with more decimals than seconds would have.</summary>
+    internal bool HasSerialDates(int column)
+    {
+        IEnumerable<string> Cells() => Records().Select(row => ToRow(row).Cells[column]);
+        return _serialDates[column] ??= Cells()
+            .All(cell => Habits.Number(cell, isWhole: false) is > 40_000 and < 50_000)
+            && Cells().Any(cell => cell.Length > "45000.000".Length);
+    }
+
     /// <summary>The place of a row.</summary>
     internal SourcePlace PlaceOf(int line) => new(_file, line, 1);
 
-    private IEnumerable<TableRow> Records() => _rows().Skip(_titles)
-        .Where(static row => Array.Exists(row.Cells, static cell => cell.Length > 0))
-        .Select(row => new TableRow(
-            this, row.Line, [.. _places.Select(place => place < row.Cells.Length ? row.Cells[place] : "")]));
+    private IEnumerable<RawRow> Records() => _rows().Skip(_titles).Where(row => Array.Exists(row.Cells, HasText));
+
+    private TableRow ToRow(RawRow row) =>
+        new(this, row.Line,
+            Array.ConvertAll(_places, place => place < row.Cells.Length ? Plain(row.Cells[place]) : ""));
+
+    /// <summary>A cell with ordinary spaces for those that do not break, which look the same.</summary>
+    private static string Plain(string cell) => cell.Replace('\u00A0', ' ').Replace('\u202F', ' ').Trim();
+
+    /// <summary>Refuses a row with more cells than there are columns: some of them are in the wrong one.</summary>
+    private bool FitsNames(RawRow row)
+    {
+        int width = Array.FindLastIndex(row.Cells, HasText) + 1;
+        if (width > _width)
+        {
+            _problems.Add(new Problem(
+                PlaceOf(row.Line), "row", Invariant($"{width} cells"), Invariant($"{_width}, one for each column"),
+                "a text or number with the separator in it needs quotation marks"));
+        }
+
+        return width <= _width;
+    }
 
     private static IEnumerable<RawRow> Parse(string text, string separator)
     {
@@ -171,7 +219,10 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     /// <summary>The degrees in a cell, from -180 to 180; otherwise reports an error and returns 0.</summary>
     internal double Degrees(int column)
     {
-        if (Table.Habits.Number(Cells[column], isWhole: false) is double value && Math.Abs(value) <= 180)
+        // Degrees have no thousands, so a comma and a point mean the same.
+        string text = Cells[column].TrimEnd('°').Replace(',', '.').Replace('−', '-');
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
+            && Math.Abs(value) <= 180)
         {
             return value;
         }
@@ -187,18 +238,30 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
         string text = Cells[column];
         if (Table.Habits.Number(text, isWhole: false) is double number and >= 0 and < WritingHabits.MostMillis)
         {
+            if (Table.HasSerialDates(column))
+            {
+                Refuse(column, "a date with time: these numbers may be the days of a spreadsheet, or seconds");
+            }
+
             return SimTime.FromSeconds(number < WritingHabits.MostSeconds ? number : number / 1000);
         }
 
-        if (Table.Habits.Date(text) is DateTimeOffset at)
+        return new SimTime(
+            Date(column, "a date with time, or a number of seconds")?.UtcTicks / TimeSpan.TicksPerMicrosecond ?? 0);
+    }
+
+    /// <summary>The date in a cell; otherwise reports an error and returns null.</summary>
+    internal DateTimeOffset? Date(int column, string expected = "a date such as 2026-03-02")
+    {
+        if (Table.Habits.Date(Cells[column]) is DateTimeOffset at)
         {
-            return new SimTime(at.UtcTicks / TimeSpan.TicksPerMicrosecond);
+            return at;
         }
 
-        Refuse(column, WritingHabits.IsDateInAnyOrder(text)
+        Refuse(column, WritingHabits.IsDateInAnyOrder(Cells[column])
             ? "a date whose day and month cannot be confused, such as 2024-05-10"
-            : "a date with time, or a number of seconds");
-        return SimTime.Zero;
+            : expected);
+        return null;
     }
 
     /// <summary>Reports an error in a cell.</summary>

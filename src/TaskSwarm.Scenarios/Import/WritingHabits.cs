@@ -14,8 +14,8 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     /// <summary>The largest number that can be an instant.</summary>
     public const double MostMillis = 1e14;
 
-    private static readonly string[] DayFirst = Formats("d/M/yyyy");
-    private static readonly string[] MonthFirst = Formats("M/d/yyyy");
+    private static readonly string[] DayFirst = Formats("d/M");
+    private static readonly string[] MonthFirst = Formats("M/d");
 
     /// <summary>Finds the habits in the cells of a table.</summary>
     public static WritingHabits Of(IEnumerable<string> cells)
@@ -26,6 +26,11 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
             if (habits is { HasDecimalComma: not null, HasDayFirst: not null })
             {
                 break;
+            }
+
+            if (cell is not [(>= '0' and <= '9') or '-', ..])
+            {
+                continue;
             }
 
             habits = new WritingHabits(
@@ -51,6 +56,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
             return null;
         }
 
+        text = GroupedBySpaces().IsMatch(text) ? text.Replace(" ", "", StringComparison.Ordinal) : text;
         (char thousands, char decimals) = HasDecimalComma == true ? ('.', ',') : (',', '.');
         string plain = text.Contains(thousands, StringComparison.Ordinal) && Grouped(thousands).IsMatch(text)
             ? text.Replace($"{thousands}", "", StringComparison.Ordinal)
@@ -77,12 +83,17 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
         }
 
         return HasDayFirst is bool dayFirst && DateTimeOffset.TryParseExact(
-            day.Replace('.', '/') + text[day.Length..], dayFirst ? DayFirst : MonthFirst, CultureInfo.InvariantCulture,
+            day.Replace('.', '/').Replace('-', '/') + text[day.Length..], dayFirst ? DayFirst : MonthFirst,
+            CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal | DateTimeStyles.AllowWhiteSpaces, out DateTimeOffset found) ? found : null;
     }
 
     private static string[] Formats(string date) =>
-        [date, $"{date} H:mm", $"{date} H:mm:ss", $"{date} H:mm:ss.FFFFFFF"];
+    [
+        .. from year in (string[])["/yyyy", "/yy"]
+           from time in (string[])["", " H:mm", " H:mm:ss", " H:mm:ss.FFFFFFF", " h:mm tt", " h:mm:ss tt"]
+           select date + year + time,
+    ];
 
     private static bool? DecimalCommaIn(string cell) =>
         DecimalComma().IsMatch(cell) ? true
@@ -106,12 +117,15 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     [GeneratedRegex(@"^-?[1-9]\d{0,2},\d{3}$")]
     private static partial Regex Thousand();
 
+    [GeneratedRegex(@"^-?\d{1,3}( \d{3})+([.,]\d+)?$")]
+    private static partial Regex GroupedBySpaces();
+
     [GeneratedRegex(@"^-?\d{1,3}(\.\d{3})+(,\d+)?$")]
     private static partial Regex GroupedByPoints();
 
     [GeneratedRegex(@"^-?\d{1,3}(,\d{3})+(\.\d+)?$")]
     private static partial Regex GroupedByCommas();
 
-    [GeneratedRegex(@"^(\d{1,2})[/.](\d{1,2})[/.]\d{4}\b")]
+    [GeneratedRegex(@"^(\d{1,2})[/.-](\d{1,2})[/.-](\d{4}|\d{2})\b")]
     private static partial Regex ShortDate();
 }

@@ -12,6 +12,9 @@ internal sealed record LogisticsInput(
 
     private const string DispatcherName = "dispatcher";
 
+    /// <summary>Stands for the name of a depot where every depot has the goods.</summary>
+    private const string AnyDepot = "any";
+
     /// <summary>The capacity of a vehicle without a limit: sums of loads stay below it.</summary>
     private const long Boundless = long.MaxValue / 8;
 
@@ -20,7 +23,7 @@ internal sealed record LogisticsInput(
     {
         var day = scenario.Sections.Planning.Micros;
         var found = scenario.Sections.Instance is { } path ? FromInstance(
-            scenario, path, day) : FromSections(scenario, day);
+            scenario, path, day) : FromSections(scenario, new WorkingDays(scenario));
         if (found is not var (fleet, requests) || !HasUniqueNames(scenario, fleet))
         {
             return null;
@@ -63,7 +66,7 @@ internal sealed record LogisticsInput(
     }
 
     private static (IReadOnlyList<VehicleSpec>, IReadOnlyList<TransportRequest>)? FromSections(
-        ScenarioReading<LogisticsSections> scenario, long day)
+        ScenarioReading<LogisticsSections> scenario, WorkingDays days)
     {
         var dimensions = Dimensions(scenario.Sections);
         if (!Require(
@@ -74,22 +77,24 @@ internal sealed record LogisticsInput(
         }
 
         var skills = new SkillTable(scenario.Sections.Requests!);
-        if (!skills.Check(scenario))
+        if (!skills.Check(scenario) || !Require(
+            scenario, days.FitIntoRun, nameof(LogisticsSections.Days), $"{days.Count} days in a shorter run",
+            $"a duration of {days.Count}d"))
         {
             return null;
         }
 
-        var fleet = FleetOf(scenario, dimensions, skills, day);
+        var fleet = FleetOf(scenario, dimensions, skills, days);
         var starts = fleet?.Select(v => v.Depot).Distinct().ToArray() ?? [];
         var ends = fleet?.Select(v => v.LastPlace).Distinct().ToArray() ?? [];
-        var requests = RequestsOf(scenario, dimensions, starts, ends, day);
+        var requests = RequestsOf(scenario, dimensions, starts, ends, days);
         return fleet is null || requests is null ? null : (fleet, [.. requests.Zip(
             scenario.Sections.Requests!, (r, declared) => r with { Requires = skills.Of(declared.Requires) })]);
     }
 
     /// <summary>The dimensions of the vehicles' capacities; those of the loads too if a vehicle can carry everything.
     /// </summary>
-    private static List<string> Dimensions(LogisticsSections sections)
+    public static List<string> Dimensions(LogisticsSections sections)
     {
         var capacities = sections.Vehicles!.SelectMany(g => g.Capacity?.Value ?? []);
         var loads = sections.Vehicles!.Any(g => g.Capacity is null)
@@ -99,9 +104,9 @@ internal sealed record LogisticsInput(
     }
 
     private static List<VehicleSpec>? FleetOf(
-        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, SkillTable skills, long day)
+        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, SkillTable skills, WorkingDays days)
     {
-        var total = scenario.Sections.Vehicles!.Sum(g => (long)g.Count);
+        var total = scenario.Sections.Vehicles!.Sum(g => (long)g.Count * g.ShiftsOn(days));
         if (!Require(
             scenario, total < ScenarioLimits.Agents, nameof(LogisticsSections.Vehicles), $"{total} vehicles",
             $"fewer than {ScenarioLimits.Agents}"))
@@ -110,15 +115,13 @@ internal sealed record LogisticsInput(
         }
 
         var fleet = new List<VehicleSpec>();
+        var travel = new TravelInput(scenario, days);
         var isGood = true;
         foreach (var group in scenario.Sections.Vehicles!)
         {
-            var end = group.End is { } wanted
-                ? wanted.Value.Depot is { } name
-                    ? PlaceOf(scenario, new Located<string>(name, wanted.Place, wanted.Path))
-                    : wanted.Value.At
-                : null;
-            if (PlaceOf(scenario, group.Depot) is not { } depot || (group.End is not null && end is null))
+            var wanted = group.IsOpenEnded ? null : group.End;
+            var end = wanted is null ? null : PlaceOf(scenario, wanted.Value);
+            if (PlaceOf(scenario, group.Depot) is not { } depot || (wanted is not null && end is null))
             {
                 isGood = false;
                 continue;
@@ -127,11 +130,17 @@ internal sealed record LogisticsInput(
             var capacity = group.Capacity is { } limits
                 ? Load(scenario, limits, dimensions) ?? LoadVector.Zero
                 : new LoadVector(Boundless, Boundless, Boundless, Boundless);
-            fleet.AddRange(group.Make(depot, capacity, day, skills.Of(group.Skills), end));
+            var (roads, bits) = (travel.For(group), skills.Of(group.Skills));
+            fleet.AddRange(group.Make(depot, capacity, days, end).Select(v => v with { Roads = roads, Skills = bits }));
         }
 
         return isGood ? fleet : null;
     }
+
+    private static Vec3? PlaceOf(ScenarioReading<LogisticsSections> scenario, Located<VehiclePlace> place) =>
+        place.Value.Depot is { } name
+            ? PlaceOf(scenario, new Located<string>(name, place.Place, place.Path))
+            : place.Value.At;
 
     /// <summary>The place of a depot; null if there is none of that name, which is reported.</summary>
     private static Vec3? PlaceOf(ScenarioReading<LogisticsSections> scenario, Located<string> name)
@@ -166,13 +175,13 @@ internal sealed record LogisticsInput(
     /// <param name="depot">The depot that it names, or else the first one where vehicles start.</param>
     /// <param name="starts">The places of all depots where vehicles start.</param>
     /// <param name="ends">The places where vehicles end.</param>
-    /// <param name="day">Start of the day, microseconds.</param>
+    /// <param name="days">The days of the run.</param>
     private static TransportRequest RequestOf(
-        RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends, long day)
+        RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends, WorkingDays days)
     {
         var (first, second) = ((2 * id) + 1, (2 * id) + 2);
-        var pickup = declared.Pickup?.ToSite(day, first);
-        var delivery = declared.Delivery?.ToSite(day, second);
+        var pickup = declared.Pickup?.ToSite(days, first);
+        var delivery = declared.Delivery?.ToSite(days, second);
         var isOneStop = declared.IsVisit || (delivery is null
             && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
         return new TransportRequest(
@@ -181,7 +190,7 @@ internal sealed record LogisticsInput(
             load,
             isOneStop ? null : pickup ?? PickupIn(depot, starts, first),
             isOneStop ? (pickup ?? delivery)! : delivery ?? new ServiceSite(depot, TimeWindow.Always, 0, second),
-            declared.Release is { } release ? day + release.Micros : 0)
+            declared.Release is { } release ? days.Start + release.Micros : 0)
         {
             IsCollected = isOneStop,
             Priority = (int)declared.Priority,
@@ -189,12 +198,13 @@ internal sealed record LogisticsInput(
     }
 
     private static List<TransportRequest>? RequestsOf(
-        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, Vec3[] starts, Vec3[] ends, long day)
+        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, Vec3[] starts, Vec3[] ends,
+        WorkingDays days)
     {
         var requests = new List<TransportRequest>();
         var names = new HashSet<string>(StringComparer.Ordinal);
         var isGood = true;
-        var first = scenario.Sections.Depots!.Select(d => d.Value).FirstOrDefault(starts.Contains);
+        var first = scenario.Sections.Depots!.Select(d => d.Value).OrderBy(at => !starts.Contains(at)).First();
         foreach (var declared in scenario.Sections.Requests!)
         {
             if (!names.Add(declared.Name.Value))
@@ -205,10 +215,12 @@ internal sealed record LogisticsInput(
             }
 
             var load = declared.Load is { } amounts ? Load(scenario, amounts, dimensions) : LoadVector.Zero;
-            var depot = declared.Depot is { } named ? PlaceOf(scenario, named) : first;
+            var isAny = declared.Depot?.Value == AnyDepot && scenario.Sections.Depots!.All(d => d.Key != AnyDepot);
+            var depot = !isAny && declared.Depot is { } named ? PlaceOf(scenario, named) : first;
             isGood &= load is not null && depot is not null;
-            requests.Add(
-                RequestOf(declared, requests.Count, load ?? LoadVector.Zero, depot ?? first, starts, ends, day));
+            requests.Add(RequestOf(
+                declared, requests.Count, load ?? LoadVector.Zero, depot ?? first, isAny ? [] : starts,
+                isAny ? [] : ends, days));
         }
 
         return isGood ? requests : null;

@@ -121,23 +121,21 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             PlanningEndMicros = Math.Max(0, day - (20 * settings.ContractNet.ReplyWithin.Micros)),
             Traffic = found.Traffic,
             Skills = found.Skills,
+            ServesLate = scenario.Sections.LateService,
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
-        string[] dimensions =
-        [
-            .. (scenario.Sections.Vehicles ?? []).SelectMany(g => g.Capacity?.Value ?? [])
-                .Select(c => c.Key).Distinct(),
-        ];
         return scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan))) with
         {
             Facts = new FleetFacts(plan),
             CreateReaders = () =>
             [
-                new LogisticsReader(plan, scenario.Name, scenario.Sections.BestKnown) { Dimensions = dimensions },
-                .. plan.Fleet.Any(v => v.Duty is { CostPerSecond: > 0 }) ? [new WageReader(plan)] : (IRunReader[])[],
+                new LogisticsReader(plan, scenario.Name, scenario.Sections.BestKnown)
+                {
+                    NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
+                },
             ],
-            Scene = () => LogisticsScene.Of(plan, scenario.Sections.Depots ?? []),
+            Scene = () => LogisticsScene.Of(plan, scenario.Sections),
         };
     }
 

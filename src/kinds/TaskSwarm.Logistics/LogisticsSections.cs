@@ -20,10 +20,33 @@ internal sealed record LogisticsSections(
     [Field("where and when vehicles are slower", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<JamDeclaration> Traffic,
     [Field("how loads that are not picked up yet change hands", Default = "{}")] ReauctionSection Reauction,
-    [Field("the best known plan, for comparison")] BestKnown? BestKnown) : ICheckedSection
+    [Field("the best known plan, for comparison")] BestKnown? BestKnown,
+    [Field("travel times on roads, by profile and hour; straight lines if left out")] TravelSection? Travel,
+    [Field("as travel.matrix, but the day is planned on straight lines while the file is not there")]
+    Located<string>? Matrix,
+    [Field(
+        "names and places where vehicles with a chargeTime can charge on their way", MaxItems = 1000, Min = "-20000km",
+        Max = "20000km", Dimensions = 2)]
+    IReadOnlyList<KeyValuePair<string, Vec3>>? Chargers,
+    [Field("on how many days in a row vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
+    [Field("false: a request that nobody can serve in its window stays undone", Default = true)] bool LateService)
+    : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {
+        if (Matrix is not null && Travel?.Usual.Matrix is not null)
+        {
+            problems.Add(nameof(Matrix), "a second matrix beside travel.matrix", "one of both");
+        }
+
+        if (Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1))
+        {
+            problems.Add(
+                nameof(Instance), "an instance beside travel, matrix, chargers or days",
+                "sections of its own for these",
+                "taskswarm import writes them");
+        }
+
         foreach ((string name, object? section) in new (string, object?)[]
             { (nameof(Depots), Depots), (nameof(Vehicles), Vehicles), (nameof(Requests), Requests) })
         {
@@ -40,100 +63,6 @@ internal sealed record LogisticsSections(
     }
 }
 
-/// <summary>An entry of <c>vehicles</c>: a group of identical vehicles.</summary>
-[Section("a group of vehicles")]
-internal sealed record VehicleGroup(
-    [Name("name of the vehicle; with a count, what the numbered names begin with")] Located<string> Name,
-    [Field("how many there are", Min = 1, Max = 100_000, Default = 1)] int Count,
-    [Name("the depot where they start, and end if no other end is given")] Located<string> Depot,
-    [Field("how fast they are on a free road", Min = "0.01m/s", Max = "1000m/s")] double Speed,
-    [Field("length of their way over the straight line; 1 for drones", Min = 1, Max = 10, Default = 1)] double Detour,
-    [Field(
-        "what each can carry, dimension by dimension; everything if left out", Min = 0, Max = 1_000_000_000,
-        MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
-    Located<Amounts>? Capacity,
-    [Field("how far each gets before it must be back", Above = "0m")] double? Range,
-    [Field("when they leave at the earliest and are back at the latest, times of the day")] DayWindow? Shift,
-    [Field("time between two tours", Default = "0s")] SimDuration Turnaround,
-    [Field("cost of a kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
-    [Field("cost of leaving the depot", Min = 0, Max = 1_000_000, Default = 0)] double FixedCost,
-    [Name("what it has or its driver can, for requests that require it", OrSingle = true, MaxItems = 1000)]
-    IReadOnlyList<Located<string>>? Skills,
-    [Field("where their last tour ends: the name of a depot, or how far east and north; their depot if left out")]
-    Located<EndPlace>? End,
-    [Field(
-        "wages for each hour from leaving the depot to the end of the tour, waiting included", Min = 0, Max = 1_000_000,
-        Default = 0)]
-    double CostPerHour,
-    [Field("most stops of each in its whole shift; loading in its own depot is none", Min = 1, Max = 1_000_000)]
-    int? MaxStops,
-    [Field("longest time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
-    SimDuration? MaxDuty,
-    [Field("breaks of their drivers", MinItems = 1, MaxItems = 10)] IReadOnlyList<BreakDeclaration>? Breaks)
-    : ICheckedSection
-{
-    /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
-    private const double CostScale = 1000;
-
-    public void Check(SectionProblems problems) => Shift?.Check(problems, nameof(Shift));
-
-    /// <summary>The rules for their working time; null if the scenario has none.</summary>
-    /// <param name="day">Start of the day, microseconds.</param>
-    private DutyRules? DutyOn(long day) => (CostPerHour, MaxStops, MaxDuty, Breaks) is (0, null, null, null)
-        ? null
-        : new DutyRules
-        {
-            Breaks = Breaks is null
-                ? null
-                : [.. Breaks.Select(b => new DriverBreak(b.Window.On(day), b.Duration.Micros))],
-            CostPerSecond = (long)Math.Round(CostPerHour * CostScale * 1_000_000 / 3600),
-            MaxStops = MaxStops ?? int.MaxValue,
-            MaxDutyMicros = MaxDuty?.Micros ?? DutyRules.Unlimited,
-        };
-
-    /// <summary>Creates the vehicles.</summary>
-    /// <param name="depot">Position of their depot.</param>
-    /// <param name="capacity">Capacity of each vehicle.</param>
-    /// <param name="day">Start of the day, microseconds.</param>
-    /// <param name="skills">Their skills, one bit each.</param>
-    /// <param name="end">Where their last tour ends; null for their depot.</param>
-    public IEnumerable<VehicleSpec> Make(Vec3 depot, LoadVector capacity, long day, ulong skills, Vec3? end) =>
-        NumberedNames.Of(Name.Value, Count).Select(name => new VehicleSpec(
-            name,
-            depot,
-            capacity,
-            PaceNanos: (long)Math.Ceiling(1_000_000 / Speed),
-            DetourPermille: (long)Math.Ceiling(Detour * 1000),
-            Range is { } metres ? (long)(metres * 1000) : VehicleSpec.Unlimited,
-            Shift?.On(day) ?? TimeWindow.Always with { Ready = day },
-            CostPerMillimetre: Math.Max(1, (long)Math.Round(CostPerKm * CostScale)),
-            FixedCost: (long)Math.Round(FixedCost * CostScale * 1_000_000),
-            Turnaround.Micros)
-        {
-            Skills = skills,
-            End = end == depot ? null : end,
-            Duty = DutyOn(day),
-        });
-}
-
-/// <summary>An entry of <c>breaks</c>.</summary>
-[Section("a break")]
-internal sealed record BreakDeclaration(
-    [Field("when it may begin, times of the day")] DayWindow Window,
-    [Field("how long it lasts", Above = "0s", Max = "1d")] SimDuration Duration) : ICheckedSection
-{
-    public void Check(SectionProblems problems) => Window.Check(problems, nameof(Window));
-}
-
-/// <summary>Where a vehicle's last tour ends: a depot by its name, or any place.</summary>
-internal sealed record EndPlace(string? Depot, Vec3 At) : IShaped<EndPlace>
-{
-    public static Shape<EndPlace> Shaped { get; } = Shape.Form(
-        scalar: Shape.Name().Select(name => new EndPlace(name, default)),
-        list: Shape.List(Shape.Measure("m", min: "-20000km", max: "20000km"), 2, 2)
-            .Select(at => new EndPlace(null, new Vec3(at[0], at[1], 0))));
-}
-
 /// <summary>An entry of <c>requests</c>.</summary>
 [Section("a request")]
 internal sealed record RequestDeclaration(
@@ -146,8 +75,8 @@ internal sealed record RequestDeclaration(
     [Field("where it goes; left out if it goes to a depot")] SiteDeclaration? Delivery,
     [Field("when it becomes known, a time of the day; before the day if left out")] SimDuration? Release,
     [Name(
-        "without a pickup, the depot where it lies: the first one where vehicles start if left out; without a "
-        + "delivery, the depot where it goes: that of its vehicle if left out")]
+        "without a pickup, the depot where it lies, or any: the first one where vehicles start if left out; without "
+        + "a delivery, the depot where it goes: that of its vehicle if left out")]
     Located<string>? Depot,
     [Name("skills that its vehicle must have, all of them", OrSingle = true, MaxItems = 100)]
     IReadOnlyList<Located<string>>? Requires,
@@ -188,7 +117,12 @@ internal sealed record SiteDeclaration(
     [Field("how long service takes", Max = "3650d", Default = "0s")] SimDuration Service,
     [Field("number in the plan that is written with --plan", Min = 1, Max = 10_000_000)] int? Node,
     [Field("instead of window: several, of which service may begin in any", MinItems = 1, MaxItems = 100)]
-    IReadOnlyList<DayWindow>? Windows) : ICheckedSection
+    IReadOnlyList<DayWindow>? Windows,
+    [Field("time to park and get in, once for stops in a row at one place", Max = "1d", Default = "0s")]
+    SimDuration Setup,
+    [Field("whether its windows hold on each of the days", Default = false)] bool Daily,
+    [Field("customer and address, for route sheets")] string? Address,
+    [Field("its number in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {
@@ -211,15 +145,17 @@ internal sealed record SiteDeclaration(
     }
 
     /// <summary>Converts the site to simulated time.</summary>
-    /// <param name="day">Start of the day, microseconds.</param>
+    /// <param name="days">The days of the run.</param>
     /// <param name="otherwise">Node number in plans for a site without one.</param>
-    public ServiceSite ToSite(long day, int otherwise)
+    public ServiceSite ToSite(WorkingDays days, int otherwise)
     {
-        TimeWindow[] windows = [.. (Windows ?? (Window is null ? [] : [Window])).Select(w => w.On(day))];
+        TimeWindow[] windows = [.. Enumerable.Range(0, Daily ? days.Count : 1).SelectMany(
+            day => (Windows ?? (Window is null ? [] : [Window])).Select(w => days.On(day, w))).OrderBy(w => w.Ready)];
         var whole = windows.Length == 0 ? TimeWindow.Always : new TimeWindow(windows[0].Ready, windows[^1].Due);
         return new ServiceSite(At, whole, Service.Micros, Node ?? otherwise)
         {
             Windows = windows.Length > 1 ? windows : null,
+            SetupMicros = Setup.Micros,
         };
     }
 }

@@ -27,7 +27,7 @@ public sealed class VehicleTableTests : CommandLineTest
         Of("stops").ShouldBe(stops);
         Of("distance.km").ShouldBe(kilometres, tolerance: 1e-3);
         (Of("hours") * 60).ShouldBe(minutes, tolerance: 0.01);
-        Of("max.load.share").ShouldBe(load);
+        Of("load.share").ShouldBe(load);
         Of("cost").ShouldBe(cost, tolerance: 1e-3);
     }
 

@@ -19,6 +19,7 @@ internal static class RoutePages
         table { border-collapse: collapse; width: 100%; }
         th, td { border-bottom: 1px solid #bbb; padding: .3em .6em .3em 0; text-align: left; vertical-align: top; }
         td.number, th.number { text-align: right; }
+        td:nth-child(5) { white-space: nowrap; }
         tr { break-inside: avoid; }
         thead { display: table-header-group; }
         </style>
@@ -88,7 +89,7 @@ internal static class RoutePages
                 ($"{row.Number}", true), (Time(row.Arrival), false),
                 (Time(stop.Left), false), (row.What, false), (row.Order?.Name ?? "", false), (window + late, false),
                 .. stop.Aboard.Select(amount => (Readable.Digits(amount), true)),
-                (Kilometres(stop.Metres), true), (PlaceOf(sheet, stop), false),
+                (Kilometres(stop.Metres), true), (row.Address ?? PlaceOf(sheet, stop), false),
             ]);
         }
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
@@ -11,10 +9,10 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Hosting.Export.Routes;
 
 /// <summary>What a dispatcher gets from a run: the stops of every vehicle, and the orders that were not done.</summary>
-internal sealed partial class RouteSheet
+internal sealed class RouteSheet
 {
     private RouteSheet(
-        Simulation simulation, DrivenRoutes routes, RouteClock clock, IReadOnlyList<UndoneOrder> undone) =>
+        Simulation simulation, DrivenRoutes routes, RunClock clock, IReadOnlyList<UndoneOrder> undone) =>
         (Name, Routes, Undone, Clock, Map) = (simulation.Name, routes, undone, clock, simulation.Map);
 
     /// <summary>The scenario's name.</summary>
@@ -24,7 +22,7 @@ internal sealed partial class RouteSheet
 
     public IReadOnlyList<UndoneOrder> Undone { get; }
 
-    public RouteClock Clock { get; }
+    public RunClock Clock { get; }
 
     /// <summary>Where on the Earth it was; null for a scenario in metres.</summary>
     public MapProjection? Map { get; }
@@ -52,25 +50,17 @@ internal sealed partial class RouteSheet
         }
 
         DrivenRoutes routes = reader.Routes;
-        var clock = new RouteClock(simulation.Calendar, routes.Day);
+        var clock = new RunClock(simulation.Calendar, routes.Day);
         RouteOrder[] open = [.. routes.Orders.Where(o => !done.Contains(o.Task))];
         return new RouteSheet(simulation, routes, clock, open.Length == 0 ? [] : Explain(run, clock, open));
     }
 
-    private static UndoneOrder[] Explain(IRunHistory run, RouteClock clock, RouteOrder[] orders)
+    private static UndoneOrder[] Explain(IRunHistory run, RunClock clock, RouteOrder[] orders)
     {
         var explainer = new Explainer(run, orders.Select(o => o.Task), []);
-
-        // Explanations count seconds from the start of the run, which a reader of clock times does not know.
-        string TextOf(Match seconds) => clock.TextOf(SimTime.FromSeconds(
-            double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
-        string Reason(RouteOrder order) =>
-            Instant().Replace(explainer.Explain(order.Task, order.Name).Conclusion.Text, TextOf);
+        string Reason(RouteOrder order) => clock.Reword(explainer.Explain(order.Task, order.Name).Conclusion.Text);
         return [.. orders.Select(o => new UndoneOrder(o, Reason(o)))];
     }
-
-    [GeneratedRegex(@"(?<= (?:at|until|from) )\d+(?:\.\d+)?s\b")]
-    private static partial Regex Instant();
 }
 
 /// <summary>An order that was not done.</summary>

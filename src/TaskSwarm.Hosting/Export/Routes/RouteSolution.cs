@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -33,7 +34,8 @@ internal static class RouteSolution
         foreach ((string type, UndoneOrder undone) in unassigned)
         {
             json.WriteStartObject();
-            WriteTask(json, type, undone.Order);
+            WriteTask(
+                json, type, undone.Order, type == "pickup" ? undone.Order.PickupLabel : undone.Order.DeliveryLabel);
             if (sheet.Map is not null)
             {
                 json.WritePropertyName("location");
@@ -88,7 +90,7 @@ internal static class RouteSolution
         {
             (driving, metres) = (driving + stop.Driving, metres + stop.Metres);
             json.WriteStartObject();
-            WriteTask(json, TypeOf(stop), stop.Order);
+            WriteTask(json, TypeOf(stop), stop.Order, stop.Label);
             if (sheet.Map is not null)
             {
                 json.WritePropertyName("location");
@@ -97,7 +99,7 @@ internal static class RouteSolution
 
             json.WriteNumber("arrival", sheet.Clock.SecondsOf(stop.Arrived));
             json.WriteNumber("duration", Whole(driving.Seconds));
-            json.WriteNumber("setup", 0);
+            json.WriteNumber("setup", Whole(stop.Setup.Seconds));
             json.WriteNumber("service", ServiceOf(sheet.Clock, stop));
             json.WriteNumber("waiting_time", WaitingOf(sheet.Clock, stop));
             json.WriteNumber("distance", Whole(metres));
@@ -110,12 +112,16 @@ internal static class RouteSolution
         json.WriteEndObject();
     }
 
-    private static void WriteTask(Utf8JsonWriter json, string type, RouteOrder? order)
+    private static void WriteTask(Utf8JsonWriter json, string type, RouteOrder? order, StopLabel label)
     {
         json.WriteString("type", type);
+        if ((label.Id ?? order?.Task.Number) is long id)
+        {
+            json.WriteNumber("id", id);
+        }
+
         if (order is not null)
         {
-            json.WriteNumber("id", order.Task.Number);
             json.WriteString("description", order.Name);
         }
     }
@@ -124,7 +130,7 @@ internal static class RouteSolution
     {
         RouteStop[] stops = [.. tours.SelectMany(t => t.Stops)];
         json.WriteNumber("cost", Whole(tours.Sum(t => t.Cost)));
-        json.WriteNumber("setup", 0);
+        json.WriteNumber("setup", stops.Sum(s => Whole(s.Setup.Seconds)));
         json.WriteNumber("service", stops.Sum(s => ServiceOf(sheet.Clock, s)));
         json.WriteNumber("duration", Whole(stops.Sum(s => s.Driving.Seconds)));
         json.WriteNumber("waiting_time", stops.Sum(s => WaitingOf(sheet.Clock, s)));
@@ -167,18 +173,20 @@ internal static class RouteSolution
     }
 
     private static string TypeOf(RouteStop stop) =>
-        stop.Kind == RouteStopKind.Delivery ? DeliveryOf(stop.Order!) : RouteTable.WordFor(stop.Kind);
+        stop.Order is { Pickup: null } order && order.Delivery == stop.Place ? "job"
+        : RouteTable.WordFor(stop.Kind == RouteStopKind.Charge ? RouteStopKind.Break : stop.Kind);
 
     /// <summary>The type of a delivery; with VROOM a load from the depot is a job.</summary>
     private static string DeliveryOf(RouteOrder order) => order.Pickup is null ? "job" : "delivery";
 
-    private static long ServiceOf(RouteClock clock, RouteStop stop) =>
-        clock.SecondsOf(stop.Served) - clock.SecondsOf(stop.Began);
+    private static long ServiceOf(RunClock clock, RouteStop stop) =>
+        clock.SecondsOf(stop.Served) - clock.SecondsOf(stop.Began) - Whole(stop.Setup.Seconds);
 
     /// <summary>All the time at a stop without service, before and after it, so that arrival, waiting and service add
     /// up to the departure.</summary>
-    private static long WaitingOf(RouteClock clock, RouteStop stop) =>
-        clock.SecondsOf(stop.Left ?? stop.Served) - clock.SecondsOf(stop.Arrived) - ServiceOf(clock, stop);
+    private static long WaitingOf(RunClock clock, RouteStop stop) =>
+        clock.SecondsOf(stop.Left ?? stop.Served) - clock.SecondsOf(stop.Arrived) - ServiceOf(clock, stop)
+        - Whole(stop.Setup.Seconds);
 
     private static long Whole(double value) => (long)Math.Round(value);
 }

@@ -23,7 +23,7 @@ internal static class RouteTable
             .Optional("vehicle", "The vehicle.", r => r.Tour?.Vehicle)
             .Optional("tour", "Which of the vehicle's tours it is, from 1.", r => r.Tour?.Tour)
             .Optional("stop", "Which stop of the tour it is; the start is 0.", r => r.Number)
-            .Column("what", $"start, pickup, delivery, end, or {Undone}.", r => r.What)
+            .Column("what", $"start, pickup, delivery, visit, break, charge, end, or {Undone}.", r => r.What)
             .Optional("order", "The order's name.", r => r.Order?.Name)
             .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
             .Optional("begin", "When service began.", r => r.IsServed ? r.Stop?.Began : null)
@@ -46,7 +46,8 @@ internal static class RouteTable
                 .Column("y_m", "Position: metres north.", r => Math.Round(r.Place.Y, MetreDigits), "m")
             : table.Column("latitude", "Position: degrees north.", r => OnEarth(map, r.Place).Latitude, "deg")
                 .Column("longitude", "Position: degrees east.", r => OnEarth(map, r.Place).Longitude, "deg"))
-            .Optional("reason", "Why the order was not done.", r => r.Undone?.Reason);
+            .Optional("reason", "Why the order was not done.", r => r.Undone?.Reason)
+            .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
     /// <summary>The rows of a sheet.</summary>
@@ -93,6 +94,8 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
     public string What => RouteTable.WordFor(Stop?.Kind);
 
     public RouteOrder? Order => Undone?.Order ?? Stop?.Order;
+
+    public string? Address => (Stop?.Label ?? Undone!.Order.DeliveryLabel).Address;
 
     public Vec3 Place => Stop?.Place ?? Undone!.Order.Delivery;
 

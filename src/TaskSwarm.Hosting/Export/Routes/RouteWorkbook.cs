@@ -1,6 +1,7 @@
 using MiniExcelLibs;
 using MiniExcelLibs.Attributes;
 using MiniExcelLibs.OpenXml;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Export.Routes;
@@ -45,6 +46,6 @@ internal static class RouteWorkbook
         return format;
     }
 
-    private static object? CellOf(RouteClock clock, object? value) =>
+    private static object? CellOf(RunClock clock, object? value) =>
         value is SimTime time ? clock.DateOf(time) as object ?? clock.TextOf(time) : value;
 }

@@ -217,12 +217,12 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         return route.BeginOf(route.Count - 1);
     }
 
-    /// <summary>The request without ends of its time windows.</summary>
-    private static TransportRequest Late(TransportRequest request)
+    /// <summary>The request without ends of its time windows, if it may be served late.</summary>
+    private TransportRequest Late(TransportRequest request)
     {
         static ServiceSite Open(ServiceSite site) =>
             site with { Window = site.Window with { Due = TimeWindow.Latest } };
-        return request with
+        return !plan.ServesLate ? request : request with
         {
             Pickup = request.Pickup is { } pickup ? Open(pickup) : null,
             Delivery = Open(request.Delivery),
@@ -267,7 +267,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
         var isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
         if (isRefused && !withoutRoom.Add(task.Id.Number) && context.Now.Micros >= plan.PlanningEndMicros
-            && !MayBeServedAfterRepair(context, revised))
+            && plan.ServesLate && !MayBeServedAfterRepair(context, revised))
         {
             var from = SimTime.Max(task.WindowEnd, context.Now);
             var stretch = SimTime.Max(from, task.WindowEnd) - task.WindowStart;

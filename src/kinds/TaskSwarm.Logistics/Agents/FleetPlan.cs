@@ -35,6 +35,9 @@ internal sealed record FleetPlan
     /// <summary>Simulated computing time of the dispatcher per insertion evaluated in central planning.</summary>
     public SimDuration ThinkingStep { get; init; }
 
+    /// <summary>Whether a request that nobody can serve in its window is served late.</summary>
+    public bool ServesLate { get; init; } = true;
+
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>
@@ -56,7 +59,7 @@ internal sealed record FleetPlan
             Release = new SimTime(request.ReleaseMicros),
             Due = delivery.Window.Due == TimeWindow.Latest || request.IsReturn
                 ? SimTime.Never
-                : new SimTime(delivery.Window.Due + delivery.ServiceMicros),
+                : new SimTime(delivery.Window.Due + delivery.SetupMicros + delivery.ServiceMicros),
             WindowStart = new SimTime(delivery.Window.Ready),
             WindowEnd = new SimTime(delivery.Window.Due),
             Locations = request.Pickup is null ? [to] : [request.Pickup.Place, to],

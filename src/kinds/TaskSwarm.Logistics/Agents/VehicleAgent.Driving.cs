@@ -12,7 +12,9 @@ internal sealed partial class VehicleAgent
     private long legDepart;
     private long legArrive;
     private long legLength;
+    private long legPlanned;
     private long driven;
+    private long charged;
     private Stop? current;
     private bool isVoid;
     private long arrived;
@@ -55,7 +57,15 @@ internal sealed partial class VehicleAgent
                     return;
                 }
 
-                DriveHome(context);
+                if (Route.NextCharge is null)
+                {
+                    DriveHome(context);
+                }
+                else
+                {
+                    Depart(context);
+                }
+
                 continue;
             }
 
@@ -96,6 +106,7 @@ internal sealed partial class VehicleAgent
                 Duty = log with { Rested = log.Rested | (1UL << next.Break) },
             });
             planner.Rename();
+            context.Emit(new BreakBegan(next.Break, position, new SimTime(Route.Start.Time)));
         }
 
         var until = Math.Max(Route.Start.Time, Route.NextBreak?.At ?? 0);
@@ -164,8 +175,14 @@ internal sealed partial class VehicleAgent
             return Math.Max(earliest, Route.LeaveTime);
         }
 
-        var travel = Route.Vehicle.TravelMicros(Route.LegTo(first));
-        return Route.Stops[first].Site.BeginAt(earliest + travel) - travel;
+        var (vehicle, from, site) = (Route.Vehicle, Route.Start.Place, Route.Stops[first].Site);
+        var trip = vehicle.TripAt(from, site.Place, earliest);
+        var begin = site.BeginAt(earliest + trip.Micros);
+        // A vehicle that may have to charge on its way has no time to wait.
+        var mayCharge = Route.NextCharge is not null || (first > 0 && spec.ChargeMicros > 0);
+        return mayCharge || begin == earliest + trip.Micros
+            ? earliest
+            : vehicle.LatestDeparture(from, site.Place, begin);
     }
 
     /// <summary>Moves the start time of an idle vehicle's route to now.</summary>
@@ -223,12 +240,21 @@ internal sealed partial class VehicleAgent
             LeaveDepot(context);
         }
 
-        var stop = Route.Stops[0];
-        var start = Route.Start;
+        var (start, charge) = (Route.Start, Route.NextCharge);
+        var stop = charge?.Stop ?? WithSetup(Route.Stops[0], start.Place);
         carried = start.InDepot ? Route.InitialLoad : start.Load;
-        BeginLeg(context, Mode.Driving, start.Place, stop.Place, Route.LegTo(0));
-        current = Route.TakeFirst(AfterServing(stop, start));
-        isVoid = false;
+        BeginLeg(context, Mode.Driving, start.Place, stop.Place);
+        var after = AfterServing(stop, start) with { Charged = start.Charged + (charge?.Gain ?? 0) };
+        if (charge is null)
+        {
+            Route.TakeFirst(after);
+        }
+        else
+        {
+            Route.StartFrom(after);
+        }
+
+        (current, isVoid) = (stop, false);
         planner.Rename();
         GiveUpWhatIsLate(context);
         if (legArrive <= context.Now.Micros)
@@ -236,6 +262,11 @@ internal sealed partial class VehicleAgent
             Arrive(context);
         }
     }
+
+    /// <summary>The stop with its set-up time, if the vehicle needs it, as a part of the service.</summary>
+    private static Stop WithSetup(Stop stop, Vec3 from) => stop.Site.SetupMicros == 0
+        ? stop
+        : stop with { Site = stop.Site with { ServiceMicros = stop.Site.StayAfter(from), SetupMicros = 0 } };
 
     private RouteStart AfterServing(Stop stop, RouteStart start) => new(
         stop.Place,
@@ -248,18 +279,20 @@ internal sealed partial class VehicleAgent
         Duty = DutyWith(stop, start),
     };
 
-    private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
+    /// <summary>Whether a stop does not count against the most stops of a shift.</summary>
+    private bool IsUncounted(Stop stop) =>
+        stop.Kind == StopKind.Charge || (stop.Kind == StopKind.Pickup && stop.Place == spec.Depot);
 
     /// <summary>What the vehicle has done without the stop that it was to serve next.</summary>
     private DutyLog? WithoutStop(DutyLog? log, Stop stop) =>
-        log is null || IsLoading(stop) ? log : log with { Stops = log.Stops - 1 };
+        log is null || IsUncounted(stop) ? log : log with { Stops = log.Stops - 1 };
 
     private DutyLog? DutyWith(Stop stop, RouteStart start)
     {
         return spec.Duty is null ? null : new DutyLog(
             start.Duty?.Since ?? legDepart,
             start.InDepot ? legDepart : start.Duty?.Left ?? legDepart,
-            (start.Duty?.Stops ?? 0) + (IsLoading(stop) ? 0 : 1))
+            (start.Duty?.Stops ?? 0) + (IsUncounted(stop) ? 0 : 1))
         {
             Rested = start.InDepot ? spec.Duty.RestedBy(start.Duty, legDepart) : start.Duty?.Rested ?? 0,
         };
@@ -269,7 +302,7 @@ internal sealed partial class VehicleAgent
     private void LeaveDepot(AgentContext context)
     {
         context.Emit(new TourBegan());
-        driven = 0;
+        (driven, charged) = (0, 0);
         foreach (var stop in Route.Stops.TakeWhile(s => s.Kind != StopKind.Reload))
         {
             if (stop.Kind == StopKind.DropOff)
@@ -280,15 +313,15 @@ internal sealed partial class VehicleAgent
         }
     }
 
-    private void BeginLeg(AgentContext context, Mode driving, Vec3 from, Vec3 to, long length)
+    private void BeginLeg(AgentContext context, Mode driving, Vec3 from, Vec3 to, Trip? rest = null)
     {
         mode = driving;
         isAtEnd = false;
         legFrom = from;
         legTo = to;
-        legLength = length;
         legDepart = context.Now.Micros;
-        legArrive = plan.Traffic.Arrival(new RoadLeg(index, from, to, length, legDepart, Route.Vehicle.PaceNanos));
+        (legLength, legPlanned) = rest ?? Route.Vehicle.TripAt(from, to, legDepart);
+        legArrive = plan.Traffic.Arrival(new RoadLeg(index, from, to, legLength, legDepart, legPlanned));
         PublishBody(context);
         SendStatus(context);
         if (legArrive > legDepart)
@@ -358,6 +391,13 @@ internal sealed partial class VehicleAgent
     private void EndService(AgentContext context)
     {
         var stop = current!.Value;
+        if (stop.Kind == StopKind.Charge)
+        {
+            context.Emit(new VehicleCharged(stop.Place, new SimTime(began), Route.Start.Charged - charged));
+            (mode, current, charged) = (Mode.Idle, null, Route.Start.Charged);
+            return;
+        }
+
         var id = stop.Request.Id;
         var asked = plan.Requests[id];
         var site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
@@ -389,10 +429,12 @@ internal sealed partial class VehicleAgent
         carried = start.Load;
         // From an end outside its depot the vehicle goes on as on tour, if it gets another request.
         var isAtHome = Route.Count > 0 || spec.End is null;
-        BeginLeg(context, Mode.Returning, start.Place, isAtHome ? spec.Depot : spec.LastPlace, Route.LegTo(0));
+        var end = isAtHome ? spec.Depot : spec.IsOpenEnded ? start.Place : spec.LastPlace;
+        BeginLeg(context, Mode.Returning, start.Place, end);
+        var length = start.Driven + legLength;
         var next = isAtHome
-            ? new RouteStart(spec.Depot, legArrive + spec.TurnaroundMicros, LoadVector.Zero, Driven: 0, InDepot: true)
-            : new RouteStart(spec.LastPlace, legArrive, LoadVector.Zero, start.Driven + legLength, InDepot: false);
+            ? new RouteStart(end, legArrive + spec.TurnaroundAfter(length - charged), LoadVector.Zero, 0, InDepot: true)
+            : new RouteStart(end, legArrive, LoadVector.Zero, length, InDepot: false) { Charged = charged };
         Route.StartFrom(next with { Duty = start.Duty is null ? null : start.Duty with { Back = legArrive } });
         planner.Rename();
         if (Route.Count > 0)

@@ -310,11 +310,12 @@ internal sealed partial class VehicleAgent : Agent, IParticipantHost
         planner.AbandonRound();
         AdvanceTo(context.Now.Micros);
         var pace = (long)Math.Ceiling(spec.PaceNanos / context.SpeedFactor);
-        Route.Retime(Route.Vehicle with { PaceNanos = Math.Max(1, pace) });
+        var (before, factor) = (Route.Vehicle.TimeFactor, spec.TimeFactor / context.SpeedFactor);
+        Route.Retime(Route.Vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
         planner.Rename();
         if (IsMoving)
         {
-            DriveOnFromHere(context);
+            DriveOnFromHere(context, factor / before);
         }
 
         GiveUpWhatIsLate(context);
@@ -322,15 +323,17 @@ internal sealed partial class VehicleAgent : Agent, IParticipantHost
     }
 
     /// <summary>Splits the leg at the current position and continues at the new speed.</summary>
-    private void DriveOnFromHere(AgentContext context)
+    private void DriveOnFromHere(AgentContext context, double slowdown)
     {
         var left = legLength - LengthAt(context.Now.Micros);
+        var share = (double)(legArrive - context.Now.Micros) / Math.Max(1, legArrive - legDepart);
+        var micros = spec.Roads is null ? Route.Vehicle.TravelMicros(left) : (long)(legPlanned * share * slowdown);
         var (driving, target) = (mode, legTo);
         EndLeg(context);
-        BeginLeg(context, driving, position, target, left);
+        BeginLeg(context, driving, position, target, new Trip(left, micros));
         var start = Route.Start;
         var time = driving == Mode.Returning
-            ? legArrive + (start.InDepot ? spec.TurnaroundMicros : 0)
+            ? legArrive + (start.InDepot ? spec.TurnaroundAfter(driven + left - charged) : 0)
             : current!.Value.Site.BeginAt(legArrive) + current.Value.ServiceMicros;
         Route.StartFrom(start with { Time = time });
         planner.Rename();
@@ -452,11 +455,11 @@ internal sealed partial class VehicleAgent : Agent, IParticipantHost
 
         var start = wasInDepot
             ? Route.StartInDepot(spec, Math.Max(now, Route.Start.Time))
-            : new RouteStart(position, now, load, driven, InDepot: false) { Collected = collected };
+            : new RouteStart(position, now, load, driven, InDepot: false) { Collected = collected, Charged = charged };
         var log = Route.Start.Duty;
         start = start with { Duty = current is { } missed && !isVoid ? WithoutStop(log, missed) : log };
         (mode, current, carried) = (Mode.Idle, null, load);
-        Route.Retime(spec with { PaceNanos = Route.Vehicle.PaceNanos });
+        Route.Retime(spec with { PaceNanos = Route.Vehicle.PaceNanos, TimeFactor = Route.Vehicle.TimeFactor });
         Route.Reset(start, open);
         Route.AllowLateness();
         planner.Rename();

@@ -60,20 +60,24 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         reports.TryGetValue(vehicle, out var report) && report.IsOpen(request);
 
     /// <summary>Plans all routes; <see cref="Tell"/> is due after the planning time.</summary>
-    /// <param name="router">The strategy.</param>
+    /// <param name="fleet">The strategy, and the roads of each vehicle, which its report does not carry.</param>
     /// <param name="open">The requests that can be given to any vehicle.</param>
     /// <param name="fromMicros">Earliest time at which vehicles can act on the plan.</param>
     /// <param name="effortLimit">Limit on the strategy's effort.</param>
     /// <param name="random">The dispatcher's random stream.</param>
     /// <returns>The plan; null if the router refuses the problem or there is nothing to plan.</returns>
     public RoutingPlan? Plan(
-        IRouter router, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
+        FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
     {
+        var router = fleet.Router!;
         var vehicles = reports.Keys.ToArray();
         var problem = new RoutingProblem
         {
-            Vehicles = [.. reports.Values.Select(r =>
-                r with { Start = r.Start with { Time = Math.Max(r.Start.Time, fromMicros) } })],
+            Vehicles = [.. reports.Select(r => r.Value with
+            {
+                Vehicle = r.Value.Vehicle with { Roads = fleet.Fleet[r.Key].Roads },
+                Start = r.Value.Start with { Time = Math.Max(r.Value.Start.Time, fromMicros) },
+            })],
             Requests = open,
             EffortLimit = effortLimit,
         };

@@ -377,7 +377,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             : (now + (2 * DayThinkingReplies * reply),
                 Math.Min(DayEffort, step == 0 ? DayEffort : DayThinkingReplies * reply / step));
         var open = OpenRequests();
-        if (planner.Plan(Plan.Router!, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
+        if (planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
             context.Schedule(new SimDuration(Math.Max(1, step * made.Effort)), new ThoughtTag(planner.Current));

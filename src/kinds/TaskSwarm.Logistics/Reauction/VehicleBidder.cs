@@ -150,9 +150,9 @@ internal sealed class VehicleBidder
         OpenFor(offer.At.Round, offer.Epoch);
         var length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
         var offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
-        Route.RemoveAll(offered.Contains);
+        var isRemoved = Route.TryRemoveAll(offered.Contains);
         Rename();
-        return new LoadsOffered(offer.At, Version, Route.Cost, offered);
+        return new LoadsOffered(offer.At, Version, Route.Cost, isRemoved ? offered : []);
     }
 
     /// <summary>The pickup or the delivery of a request, drawn at random.</summary>

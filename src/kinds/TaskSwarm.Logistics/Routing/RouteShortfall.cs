@@ -40,40 +40,43 @@ internal static class RouteShortfall
             return new UnmetConstraint(Obstacle.Room, "cannot carry so much");
         }
 
-        if (Fits(route, vehicle, request) is not null)
+        if (route.BestInsertion(request).IsFeasible)
         {
             return null;
         }
 
         if (vehicle.TurnaroundMicros > 0
-            && Fits(route, vehicle with { TurnaroundMicros = 0 }, request) is not null)
+            && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
         {
             return OnTour;
         }
 
-        if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request) is not null)
-        {
-            DutyRules tolerant = duty with { MaxDutyMicros = DutyRules.Unlimited };
-            return Fits(route, vehicle with { Duty = tolerant }, request) is null
-                ? new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"))
-                : new UnmetConstraint(Obstacle.Time, "would be on duty for too long");
-        }
-
         VehicleSpec tireless = vehicle with { RangeMillimetres = VehicleSpec.Unlimited };
-        if (Fits(route, tireless, request) is Route farther)
+        bool hasRange = vehicle.RangeMillimetres < VehicleSpec.Unlimited;
+        if (hasRange && Relaxed(route, tireless) is var far && far.BestInsertion(request).IsFeasible)
         {
             return new UnmetConstraint(Obstacle.Range, string.Create(
                 CultureInfo.InvariantCulture,
                 $"gets {vehicle.RangeMillimetres / 1e6:0.#} km where its tour would be "
-                + $"{LongestTour(farther) / 1e6:0.#} km"));
+                + $"{LongestTour(far.With(request)!) / 1e6:0.#} km"));
         }
 
-        if (Fits(route, vehicle with { Capacity = Boundless }, request) is not null)
+        if (Fits(route, vehicle with { Capacity = Boundless }, request))
         {
             return new UnmetConstraint(Obstacle.Room, "has no room left beside its other loads");
         }
 
-        return Fits(route, tireless with { Capacity = Boundless }, request) is not null
+        if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request))
+        {
+            bool FitsWith(DutyRules rules) => Fits(route, vehicle with { Duty = rules }, request);
+            return !FitsWith(new DutyRules { MaxStops = duty.MaxStops })
+                ? new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"))
+                : new UnmetConstraint(Obstacle.Time, FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited })
+                    ? "would be on duty for too long"
+                    : "would have no time for its break");
+        }
+
+        return hasRange && Fits(route, tireless with { Capacity = Boundless }, request)
             ? new UnmetConstraint(Obstacle.Range, "gets neither far enough nor has the room for it")
             : new UnmetConstraint(Obstacle.Time, route.Count == 0
                 ? "cannot be there in time"
@@ -94,16 +97,8 @@ internal static class RouteShortfall
         return longest;
     }
 
-    private static Route? Fits(Route route, VehicleSpec vehicle, TransportRequest request)
-    {
-        var freed = new Route(vehicle, route.Start, route.Stops);
-        Insertion insertion = freed.BestInsertion(request);
-        if (!insertion.IsFeasible)
-        {
-            return null;
-        }
+    private static bool Fits(Route route, VehicleSpec vehicle, TransportRequest request) =>
+        Relaxed(route, vehicle).BestInsertion(request).IsFeasible;
 
-        freed.Insert(request, insertion);
-        return freed;
-    }
+    private static Route Relaxed(Route route, VehicleSpec vehicle) => new(vehicle, route.Start, route.Stops);
 }

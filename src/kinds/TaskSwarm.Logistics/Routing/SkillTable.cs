@@ -53,7 +53,9 @@ internal sealed class SkillTable
         var isGood = true;
         foreach (var required in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? []))
         {
-            if (!known.Contains(required.Value) && Suggestion.DidYouMean(required.Value, known) is { } meant)
+            // Numbered skills differ by one character on purpose.
+            if (!known.Contains(required.Value) && !required.Value.Any(char.IsDigit)
+                && Suggestion.DidYouMean(required.Value, known) is { } meant)
             {
                 scenario.Problem(required.Problem(
                     $"\"{required.Value}\", which no vehicle has", "a skill of a vehicle", meant));

@@ -17,7 +17,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     /// <summary>Arrival time of a vehicle, microseconds; never earlier than on a free road.</summary>
     public long Arrival(in RoadLeg leg)
     {
-        var free = ((leg.Millimetres * leg.PaceNanos) + 999) / 1000;
+        var free = leg.FreeMicros;
         var concerned = Concerned(leg, free);
         if (concerned.Count == 0 || leg.Millimetres == 0)
         {
@@ -145,6 +145,6 @@ internal sealed record TrafficJam(
 /// <param name="To">End of the leg.</param>
 /// <param name="Millimetres">Length of the leg.</param>
 /// <param name="DepartMicros">Departure, microseconds.</param>
-/// <param name="PaceNanos">Free-flow pace, nanoseconds per millimetre.</param>
+/// <param name="FreeMicros">Travel time without these jams, microseconds.</param>
 internal readonly record struct RoadLeg(
-    int Vehicle, Vec3 From, Vec3 To, long Millimetres, long DepartMicros, long PaceNanos);
+    int Vehicle, Vec3 From, Vec3 To, long Millimetres, long DepartMicros, long FreeMicros);

@@ -45,6 +45,21 @@ internal sealed record StopServed(
     }
 }
 
+/// <summary>A driver begins a break on tour.</summary>
+/// <param name="Number">Which of the vehicle's breaks it is, from 0.</param>
+/// <param name="At">Position of the vehicle.</param>
+/// <param name="Until">End of the break.</param>
+internal sealed record BreakBegan(int Number, Vec3 At, SimTime Until) : DomainEvent;
+
+/// <summary>A vehicle has charged on tour; the event's time is the end.</summary>
+/// <param name="At">Position of the charger.</param>
+/// <param name="Began">Arrival of the vehicle.</param>
+/// <param name="Millimetres">The range that it has gained.</param>
+internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) : DomainEvent, IExplainedEvent
+{
+    public WorkInterval? Work() => new(Began) { Activity = "charge" };
+}
+
 /// <summary>A vehicle left its depot.</summary>
 internal sealed record TourBegan : DomainEvent;
 

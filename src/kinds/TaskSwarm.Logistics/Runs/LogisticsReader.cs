@@ -50,9 +50,9 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
         logs = [.. plan.Fleet.Select(v => new VehicleLog(v))];
     }
 
-    /// <summary>The names of the loads' dimensions, for route sheets; numbers where there are none.</summary>
+    /// <summary>Makes the reader for route sheets.</summary>
     [Transient]
-    public IReadOnlyList<string> Dimensions { get; init; } = [];
+    public required Func<RouteReader> NewRoutes { get; init; }
 
     public IReadOnlyList<string> Advice => missedRounds == 0 ? [] :
     [
@@ -77,6 +77,12 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
             case StopServed stop:
                 logs[vehicle].Add(stop, record.Time);
                 Count(stop);
+                break;
+            case BreakBegan rest:
+                logs[vehicle].Spend(record.Time, rest.Until, "break");
+                break;
+            case VehicleCharged charge:
+                logs[vehicle].Spend(charge.Began, record.Time, "charging");
                 break;
             case TourBegan:
                 logs[vehicle].BeginTour(record.Time);
@@ -128,6 +134,12 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
         lateness.Report(metrics, "stops.lateness.seconds");
         metrics.Set("load.utilisation", kilometres > 0 ? loadKilometres / kilometres : double.NaN);
         metrics.Set("cost.total", logs.Sum(l => l.Cost) / 1e9);
+        if (plan.Fleet.Any(v => v.Duty is { CostPerSecond: > 0 }))
+        {
+            metrics.Set("vehicles.working.hours", logs.Sum(l => l.WorkedMicros) / 3.6e9);
+            metrics.Set("cost.wages", logs.Sum(l => l.Wages) / 1e9);
+        }
+
         metrics.Set("reauction.rounds", rounds);
         metrics.Set("reauction.improvements", improvements);
         metrics.Set("reauction.swaps", swaps);
@@ -171,7 +183,7 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
         return text.Append("\n]}\n").ToString();
     }
 
-    public IRouteReader NewRouteReader() => new RouteReader(plan, Dimensions);
+    public IRouteReader NewRouteReader() => NewRoutes();
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         LogisticsPicture.Draw(name, plan, logs, failures);
@@ -220,6 +232,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private const string Standing = "standing";
 
     private SimTime busyUntil;
+    private long drivingMicros;
 
     public List<Tour> Tours { get; } = [];
 
@@ -231,8 +244,13 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Total distance driven.</summary>
     public long Millimetres { get; private set; }
 
-    /// <summary>Total cost: the distance cost, and the fixed cost of every tour.</summary>
-    public double Cost => ((double)Millimetres * vehicle.CostPerMillimetre) + ((double)Tours.Count * vehicle.FixedCost);
+    /// <summary>Time on tour, microseconds.</summary>
+    public long WorkedMicros { get; private set; }
+
+    public double Wages => vehicle.Duty?.CostOf(WorkedMicros) ?? 0;
+
+    /// <summary>Total cost: of distance and time, and the fixed cost of every tour.</summary>
+    public double Cost => vehicle.CostOf(Tours.Count, Millimetres, WorkedMicros, drivingMicros);
 
     /// <summary>Highest utilisation of the capacity, thousandths.</summary>
     public int FullestPermille { get; private set; }
@@ -243,10 +261,10 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Reports the vehicle's own metrics. Its hours are those from leaving the depot to the return.</summary>
     public void Report(MetricSet metrics)
     {
-        metrics.Set($"vehicle.{vehicle.Name}.stops", Stops.Count);
+        metrics.Set($"vehicle.{vehicle.Name}.stops", Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup)));
         metrics.Set($"vehicle.{vehicle.Name}.distance.km", Millimetres / 1e6);
         metrics.Set($"vehicle.{vehicle.Name}.hours", Spans.Sum(s => s.To - s.From) / 3600);
-        metrics.Set($"vehicle.{vehicle.Name}.max.load.share", FullestPermille / 1e3);
+        metrics.Set($"vehicle.{vehicle.Name}.load.share", FullestPermille / 1e3);
         metrics.Set($"vehicle.{vehicle.Name}.cost", Cost / 1e9);
     }
 
@@ -260,10 +278,9 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     {
         Millimetres += leg.Millimetres;
         FullestPermille = Math.Max(FullestPermille, leg.LoadPermille);
-        Stand(leg.Departed);
-        busyUntil = ended;
+        drivingMicros += (ended - leg.Departed).Micros;
         Tours[^1].Way.Add(leg.To);
-        Spans.Add((leg.Departed.Seconds, ended.Seconds, Driving));
+        Spend(leg.Departed, ended, Driving);
     }
 
     public void Add(StopServed stop, SimTime ended)
@@ -274,18 +291,21 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         }
 
         Stops.Add((stop.At, stop.Kind));
-        Stand(stop.Began);
-        busyUntil = ended;
-        Spans.Add((stop.Began.Seconds, ended.Seconds, stop.LateMicros > 0 ? LateService : Service));
+        Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
     }
 
-    private void Stand(SimTime until)
+    /// <summary>Notes an activity on tour; since the one before, the vehicle has stood.</summary>
+    public void Spend(SimTime from, SimTime until, string what)
     {
-        if (until > busyUntil)
+        if (from > busyUntil)
         {
-            StoodMicros += (until - busyUntil).Micros;
-            Spans.Add((busyUntil.Seconds, until.Seconds, Standing));
+            StoodMicros += (from - busyUntil).Micros;
+            Spans.Add((busyUntil.Seconds, from.Seconds, Standing));
         }
+
+        WorkedMicros += (until - busyUntil).Micros;
+        busyUntil = until;
+        Spans.Add((from.Seconds, until.Seconds, what));
     }
 }
 

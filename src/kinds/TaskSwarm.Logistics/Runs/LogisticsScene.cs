@@ -4,9 +4,9 @@ namespace TaskSwarm.Logistics.Runs;
 /// circles.</summary>
 internal static class LogisticsScene
 {
-    public static Scene Of(FleetPlan plan, IReadOnlyList<KeyValuePair<string, Vec3>> depots) => new()
+    public static Scene Of(FleetPlan plan, LogisticsSections sections) => new()
     {
-        Marks = [.. DepotsOf(plan, depots)],
+        Marks = [.. DepotsOf(plan, [.. sections.Depots ?? [], .. sections.Chargers ?? []])],
         Areas = [.. plan.Traffic.Jams.Where(j => j.Centre is not null).Select(AreaOf)],
         Tasks =
         [

@@ -5,24 +5,31 @@ namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>Notes the stops of each vehicle, for route sheets.</summary>
 /// <param name="plan">The scenario.</param>
-/// <param name="dimensions">The names of the loads' dimensions; those without one get a number.</param>
-internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensions) : IRouteReader
+/// <param name="sections">What its file calls vehicles, stops and loads.</param>
+/// <param name="days">Its days.</param>
+internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, WorkingDays days) : IRouteReader
 {
     private const int Nobody = -1;
 
-    private readonly VehicleDiary[] diaries = [.. plan.Fleet.Select((v, i) => new VehicleDiary(v, i))];
+    private readonly VehicleDiary[] diaries = [.. plan.Fleet.Select(v => new VehicleDiary(v))];
     private readonly int[] carriers = [.. Enumerable.Repeat(Nobody, plan.Requests.Count)];
+    private readonly (VehicleGroup? Group, long? Id)[] declared =
+    [
+        .. from vehicles in sections.Vehicles ?? []
+           from number in Enumerable.Range(0, vehicles.Count)
+           from shift in Enumerable.Range(0, vehicles.ShiftsOn(days))
+           select (vehicles, vehicles.Id + number),
+    ];
 
     public DrivenRoutes Routes
     {
         get
         {
             var names = Dimensions();
-            var orders = plan.Requests.Select(r => new RouteOrder(
-                new TaskId(r.Id), r.Name, r.Pickup?.Place, r.Delivery.Place, Amounts(r.Load, names.Length))).ToArray();
-            return new DrivenRoutes(
-                [.. diaries.SelectMany(d => d.Tours(stop => ToStop(stop, orders, names.Length)))], orders, names,
-                Day());
+            var orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
+            var tours = diaries.SelectMany((diary, v) => diary.Tours(
+                declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
+            return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start));
         }
     }
 
@@ -40,11 +47,14 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
             case TourBegan:
                 diary.Begin(record.Time);
                 break;
-            case TaskStarted started when !plan.Requests[started.Task.Number].IsReturn:
+            case TaskStarted started when plan.Requests[started.Task.Number] is { IsReturn: false } asked
+                && (asked.Pickup is null || LiesInDepot(asked.Id)):
                 Load(started.Task.Number, vehicle);
                 break;
             case LegDriven leg:
                 diary.Drive(leg, record.Time);
+                break;
+            case StopServed { Kind: StopKind.Pickup } stop when diary.IsLoading && LiesInDepot(stop.Request):
                 break;
             case StopServed stop:
                 var isPickup = stop.Kind == StopKind.Pickup || plan.Requests[stop.Request].IsReturn;
@@ -57,7 +67,17 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
                     Unload(stop.Request);
                 }
 
-                diary.Serve(stop, record.Time, isPickup);
+                var kind = isPickup ? RouteStopKind.Pickup
+                    : stop.Kind == StopKind.Collection ? RouteStopKind.Visit : RouteStopKind.Delivery;
+                diary.Serve(stop, record.Time, kind);
+                break;
+            case BreakBegan rest:
+                var id = declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
+                diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(id, null));
+                break;
+            case VehicleCharged charge:
+                var charger = sections.Chargers?.FirstOrDefault(c => c.Value == charge.At).Key;
+                diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
                 break;
             case TourEnded:
                 for (var request = 0; request < carriers.Length; request++)
@@ -96,6 +116,21 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
         }
     }
 
+    private bool LiesInDepot(int request) => sections.Requests?[request] is { Pickup: null };
+
+    private RouteOrder OrderOf(TransportRequest request, int count)
+    {
+        var written = sections.Requests?[request.Id];
+        var last = request.IsCollected ? written?.Pickup ?? written?.Delivery : written?.Delivery;
+        return new RouteOrder(
+            new TaskId(request.Id), request.Name, LiesInDepot(request.Id) ? null : request.Pickup?.Place,
+            request.Delivery.Place, Amounts(request.Load, count))
+        {
+            PickupLabel = new StopLabel(written?.Pickup?.Id, written?.Pickup?.Address),
+            DeliveryLabel = new StopLabel(last?.Id, last?.Address),
+        };
+    }
+
     private RouteStop ToStop(DiaryStop stop, RouteOrder[] orders, int count)
     {
         var way = new RouteStop(stop.Kind, stop.Place, stop.Arrived, stop.Began, stop.Served)
@@ -104,6 +139,7 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
             Aboard = Amounts(stop.Aboard, count),
             Metres = stop.Millimetres / 1e3,
             Driving = stop.Driving,
+            Label = stop.Label,
         };
         if (stop.Request == Nobody)
         {
@@ -113,10 +149,16 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
         // A load that is fetched from a broken vehicle has no window there.
         var asked = plan.Requests[stop.Request];
         var site = stop.Kind == RouteStopKind.Pickup && !asked.IsReturn ? asked.Pickup : asked.Delivery;
-        var window = site is not null && site.Place == stop.Place ? site.Window : TimeWindow.Always;
+        site = site?.Place == stop.Place ? site : null;
+        var window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros, site.Window)
+            ?? site?.Window ?? TimeWindow.Always;
+        var order = orders[stop.Request];
         return way with
         {
-            Order = orders[stop.Request],
+            Order = order,
+            Label = site is null ? default : site == asked.Delivery ? order.DeliveryLabel : order.PickupLabel,
+            Setup = new SimDuration(Math.Clamp(
+                (stop.Served - stop.Began).Micros - (site?.ServiceMicros ?? 0), 0, site?.SetupMicros ?? 0)),
             Opens = window.Ready > 0 ? new SimTime(window.Ready) : null,
             Closes = window.Due < TimeWindow.Latest ? new SimTime(window.Due) : null,
             Late = stop.Late,
@@ -125,33 +167,19 @@ internal sealed class RouteReader(FleetPlan plan, IReadOnlyList<string> dimensio
 
     private string[] Dimensions()
     {
+        if (sections.Instance is null)
+        {
+            return [.. LogisticsInput.Dimensions(sections)];
+        }
+
         var used = Enumerable.Range(0, LoadVector.MaxDimensions)
             .Where(d => plan.Fleet.Any(v => v.Capacity[d] > 0) || plan.Requests.Any(r => r.Load[d] > 0))
             .Select(d => d + 1).LastOrDefault();
-        return
-        [
-            .. Enumerable.Range(0, Math.Max(used, dimensions.Count)).Select(d => d < dimensions.Count
-                ? dimensions[d]
-                : (d + 1).ToString(CultureInfo.InvariantCulture)),
-        ];
+        return [.. Enumerable.Range(1, used).Select(d => d.ToString(CultureInfo.InvariantCulture))];
     }
 
     private static double[] Amounts(LoadVector load, int count) =>
         [.. Enumerable.Range(0, count).Select(d => load[d] / (double)LoadVector.Scale)];
-
-    /// <summary>When the day begins. A plan has the end of planning instead, which is zero if the planning is shorter
-    /// than the time that its last messages get.</summary>
-    private SimTime Day()
-    {
-        var answers = 20 * plan.ContractNet.ReplyWithin.Micros;
-        if (plan.PlanningEndMicros > 0)
-        {
-            return new SimTime(plan.PlanningEndMicros + answers);
-        }
-
-        var first = plan.Fleet.Min(v => v.Shift.Ready);
-        return new SimTime(first <= answers ? first : 0);
-    }
 }
 
 /// <summary>A stop as noted, without what the scenario says of it.</summary>
@@ -159,6 +187,8 @@ internal sealed record DiaryStop(
     RouteStopKind Kind, int Request, Vec3 Place, SimTime Arrived, SimTime Began, SimTime Served, SimDuration Late)
 {
     public SimTime? Left { get; init; }
+
+    public StopLabel Label { get; init; }
 
     public LoadVector Aboard { get; init; }
 
@@ -168,32 +198,35 @@ internal sealed record DiaryStop(
 }
 
 /// <summary>The stops of one vehicle.</summary>
-internal sealed class VehicleDiary(VehicleSpec vehicle, int number)
+internal sealed class VehicleDiary(VehicleSpec vehicle)
 {
     private readonly List<List<DiaryStop>> tours = [];
     private LoadVector aboard;
     private long millimetres;
     private SimDuration driving;
-    private bool isLoading;
+    private Vec3 position;
+
+    /// <summary>Whether its tour has begun, and it is still at its start.</summary>
+    public bool IsLoading => tours is [.., [_]] && position == vehicle.Depot;
 
     /// <summary>When the vehicle broke down last.</summary>
     public SimTime BrokeDown { get; set; } = SimTime.Never;
 
-    public IEnumerable<DrivenTour> Tours(Func<DiaryStop, RouteStop> toStop) => tours.Select(
+    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => tours.Select(
         (stops, i) => new DrivenTour(vehicle.Name, number, i + 1, CostOf(stops), [.. stops.Select(toStop)]));
 
     public void Begin(SimTime at)
     {
         tours.Add([]);
         Add(new DiaryStop(RouteStopKind.Start, -1, vehicle.Depot, at, at, at, default) { Left = at });
-        isLoading = true;
+        position = vehicle.Depot;
     }
 
     /// <summary>Changes what is aboard. What is loaded before the first leg is aboard at the start.</summary>
     public void Change(LoadVector load)
     {
         aboard += load;
-        if (isLoading)
+        if (IsLoading)
         {
             tours[^1][^1] = tours[^1][^1] with { Aboard = aboard };
         }
@@ -205,18 +238,25 @@ internal sealed class VehicleDiary(VehicleSpec vehicle, int number)
         var until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         millimetres += leg.Millimetres;
         driving += until - leg.Departed;
-        isLoading = false;
+        position = leg.To;
         tours[^1][^1] = tours[^1][^1] with { Left = tours[^1][^1].Left ?? leg.Departed };
     }
 
-    public void Serve(StopServed stop, SimTime ended, bool isPickup) => Add(new DiaryStop(
-        isPickup ? RouteStopKind.Pickup : RouteStopKind.Delivery,
-        stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros)));
+    public void Serve(StopServed stop, SimTime ended, RouteStopKind kind) => Add(new DiaryStop(
+        kind, stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros)));
 
-    public void End(SimTime at) => Add(new DiaryStop(RouteStopKind.End, -1, vehicle.Depot, at, at, at, default));
+    /// <summary>Notes a break or charging where the vehicle is.</summary>
+    public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)
+    {
+        tours[^1][^1] = tours[^1][^1] with { Left = tours[^1][^1].Left ?? from };
+        Add(new DiaryStop(kind, -1, position, from, from, until, default) { Label = label });
+    }
 
-    private double CostOf(IEnumerable<DiaryStop> stops) =>
-        ((stops.Sum(s => (double)s.Millimetres) * vehicle.CostPerMillimetre) + vehicle.FixedCost) / 1e9;
+    public void End(SimTime at) => Add(new DiaryStop(RouteStopKind.End, -1, position, at, at, at, default));
+
+    private double CostOf(List<DiaryStop> stops) => vehicle.CostOf(
+        1, stops.Sum(s => s.Millimetres), (stops[^1].Served - stops[0].Arrived).Micros,
+        stops.Sum(s => s.Driving.Micros)) / 1e9;
 
     private void Add(DiaryStop stop)
     {

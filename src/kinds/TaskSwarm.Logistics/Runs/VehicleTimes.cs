@@ -9,8 +9,10 @@ internal static class VehicleTimes
         switch (e)
         {
             case LegDriven leg:
-                SimTime free = SimTime.Min(
-                    at, leg.Departed + new SimDuration(vehicle.TravelMicros(leg.Millimetres)));
+                long planned = vehicle.Roads is null
+                    ? vehicle.TravelMicros(leg.Millimetres)
+                    : vehicle.TripAt(leg.From, leg.To, leg.Departed.Micros).Micros;
+                SimTime free = SimTime.Min(at, leg.Departed + new SimDuration(planned));
                 return [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, at)];
             case StopServed stop:
                 var request = new TaskId(stop.Request);
@@ -18,6 +20,10 @@ internal static class VehicleTimes
                 [
                     new(TimeUse.Window, stop.Arrived, stop.Began, request), new(TimeUse.Work, stop.Began, at, request),
                 ];
+            case BreakBegan rest:
+                return [new(TimeUse.Break, at, rest.Until)];
+            case VehicleCharged charge:
+                return [new(TimeUse.Charging, charge.Began, at)];
             default:
                 return [];
         }

@@ -2,6 +2,7 @@ using System.Text;
 using MiniExcelLibs;
 using Shouldly;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Import;
@@ -92,7 +93,7 @@ public sealed class TableTests : IDisposable
     [Theory]
     [InlineData("order_id,lat,lon\na,48.15,east\n", "bad.csv:2:1: lon: found 'east'; expected degrees, such as 48.15")]
     [InlineData(
-        "order_id,lat,lon,window\na,48.15,11.5,noon\n", "bad.csv:2:1: requests[0].delivery.window: found \"noon\"")]
+        "order_id,lat,lon,window\na,48.15,11.5,noon\n", "bad.csv:2:1: window: found 'noon'")]
     [InlineData("1,2,3\n4,5,6\n", "found no names of columns")]
     [InlineData("order_id,lat,lon\na,,11.5\n", "bad.csv:2:1: lat: found ''; expected a value in every row")]
     [InlineData("order_id,address\na,Bachgasse 1\n", "bad.csv:1:1: lat: found no such column")]
@@ -102,6 +103,18 @@ public sealed class TableTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "bad.csv"), table);
 
         Load("bad.csv").Problems.ShouldContain(problem => problem.ToString().Contains(message));
+    }
+
+    [Theory]
+    [InlineData("45422.9999768519", 1)]
+    [InlineData("45422.5", 0)]
+    public void Days_of_a_spreadsheet_are_not_taken_for_seconds(string cell, int refusals)
+    {
+        List<Problem> problems = [];
+
+        TextTable.Open("trace.csv", $"Time stamp\n{cell}", problems, "", ["TIMESTAMP"])!.Rows.Single().Instant(0);
+
+        problems.Count.ShouldBe(refusals);
     }
 
     [Fact]

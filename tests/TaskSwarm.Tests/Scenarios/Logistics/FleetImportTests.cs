@@ -131,9 +131,8 @@ public sealed class FleetImportTests : IDisposable
         made.Problems.ShouldBeEmpty();
         made.Notes.ShouldBe(
         [
-            "orders.csv: left out the columns customer",
             "depot has no place in the tables: it is put in the middle of the orders, { lat: 48.1574, lon: 11.5959 }",
-            "vehicles drive 40km/h on streets 1.3 times as long as the straight line, if nothing else is said",
+            "vehicles drive 40km/h on streets 1.3 times as long as the straight line, where no file says more",
         ]);
         SequentialHost.Run(Load(made.Scenario!)).Ledger.CountOf(TaskState.Done).ShouldBe(2);
     }

@@ -11,7 +11,7 @@ public sealed class TrafficModelTests
 
     // 60 km in an hour from west to east through the origin.
     private static readonly RoadLeg Crossing =
-        new(0, new Vec3(-30_000, 0, 0), new Vec3(30_000, 0, 0), 60_000_000, DepartMicros: 0, PaceNanos: 60_000);
+        new(0, new Vec3(-30_000, 0, 0), new Vec3(30_000, 0, 0), 60_000_000, DepartMicros: 0, FreeMicros: 60 * Minute);
 
     [Fact]
     public void On_a_free_road_only_the_length_counts() =>

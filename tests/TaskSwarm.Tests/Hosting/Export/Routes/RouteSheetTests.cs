@@ -3,11 +3,9 @@ using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.Hosting.Export.Routes;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Logistics.Agents;
-using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Tests.Scenarios;
 using TaskSwarm.Tests.Scenarios.Logistics;
 using Xunit;
@@ -116,7 +114,8 @@ public sealed class RouteSheetTests
         (stops.Sum(s => s.Metres) / 1000).ShouldBe(Metric("distance.km"), tolerance: 1e-6);
         routes.Tours.Sum(t => t.Cost).ShouldBe(Metric("cost.total"), tolerance: 1e-6);
         routes.Tours.Count.ShouldBe((int)Metric("vehicles.tours"));
-        stops.Count(s => s.Order is not null).ShouldBe((int)Metric("stops.served"));
+        stops.Count(s => s.Kind == RouteStopKind.Delivery).ShouldBe((int)Metric("requests.served"));
+        stops.Count(s => s.Late.Micros > 0).ShouldBe((int)Metric("stops.late"));
         stops.SelectMany(s => s.Aboard).ShouldAllBe(amount => amount >= 0);
         stops.Where(s => s.Kind == RouteStopKind.End).SelectMany(s => s.Aboard).ShouldAllBe(amount => amount == 0);
     }
@@ -124,15 +123,11 @@ public sealed class RouteSheetTests
     [Fact]
     public void Dimensions_without_a_name_have_a_number()
     {
-        var plan = new FleetPlan
-        {
-            Fleet = [SomeLogistics.Vehicle()],
-            Requests = [],
-            ContractNet = new ContractNetOptions(),
-            Strategy = "contract-net",
-        };
+        string instance = ImportText.Quoted(WorkingCopy.PathOf("scenarios/logistics/instances/c101.txt"));
+        Simulation day =
+            TextRuns.Load($"{{ taskswarm: 1, kind: logistics, name: c, duration: 1d, instance: {instance} }}");
 
-        new RouteReader(plan, ["kg"]).Routes.Dimensions.ShouldBe(["kg", "2"]);
+        day.CreateReaders().OfType<IRouteSource>().Single().NewRouteReader().Routes.Dimensions.ShouldBe(["1"]);
     }
 
     [Fact]

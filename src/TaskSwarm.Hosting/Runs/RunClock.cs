@@ -1,17 +1,28 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
-namespace TaskSwarm.Hosting.Export.Routes;
+namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Shows instants as clock times, to the second.</summary>
 /// <param name="calendar">When the run takes place; null: only times of the day are known.</param>
 /// <param name="day">The instant from which the scenario counts times of the day.</param>
-internal sealed class RouteClock(RunCalendar? calendar, SimTime day)
+internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
 {
     private const long SecondMicros = 1_000_000;
 
     /// <summary>Whether dates are known.</summary>
     public bool HasDates => calendar is not null;
+
+    /// <summary>The clock of a scenario that is written in clock times; null for others.</summary>
+    public static RunClock? Of(Simulation simulation) => (simulation.Calendar, simulation.Midnight) is (null, null)
+        ? null
+        : new RunClock(simulation.Calendar, simulation.Midnight ?? SimTime.Zero);
+
+    /// <summary>A sentence of an explanation with clock times for its seconds since the start of the run.</summary>
+    public string Reword(string sentence) => Instant().Replace(sentence, seconds => TextOf(
+        SimTime.FromSeconds(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture))));
 
     /// <summary>The local date and time; null if dates are unknown.</summary>
     public DateTime? DateOf(SimTime time) => calendar?.At(Round(time));
@@ -47,4 +58,7 @@ internal sealed class RouteClock(RunCalendar? calendar, SimTime day)
 
     private static SimTime Round(SimTime time) =>
         new((time.Micros + (SecondMicros / 2)) / SecondMicros * SecondMicros);
+
+    [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]
+    private static partial Regex Instant();
 }

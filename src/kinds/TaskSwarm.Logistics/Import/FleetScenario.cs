@@ -1,0 +1,52 @@
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace TaskSwarm.Logistics.Import;
+
+/// <summary>A scenario that an importer puts together.</summary>
+internal sealed class FleetScenario
+{
+    /// <summary>The fields before the lists.</summary>
+    public JsonObject Head { get; } = new() { ["duration"] = "36h" };
+
+    public JsonObject Depots { get; } = [];
+
+    public List<JsonObject> Vehicles { get; } = [];
+
+    public List<JsonObject> Requests { get; } = [];
+
+    /// <summary>The name of the depot at a place, which is added under a name if it is new.</summary>
+    public string DepotAt(JsonNode place, string name)
+    {
+        name = Depots.FirstOrDefault(known => JsonNode.DeepEquals(known.Value, place)).Key ?? name;
+        Depots[name] = place.DeepClone();
+        return name;
+    }
+
+    /// <summary>Its text, with a line for each vehicle and request.</summary>
+    /// <param name="files">What it is made of; it is called after the first.</param>
+    public string ToYaml(params string[] files)
+    {
+        // Ten minutes are enough for all rounds of re-auction, and for the calls of 10,000 requests.
+        var text = new StringBuilder(Invariant($$"""
+            # Made of {{string.Join(" and ", files.Select(Path.GetFileName)).ReplaceLineEndings(" ")}}.
+            taskswarm: 1
+            kind: logistics
+            name: {{ImportText.SafeName(Path.GetFileNameWithoutExtension(files[0]))}}
+            network: { latency: 10ms }
+            allocation: { heartbeat: 5min }
+            planning: {{10 * (1 + (Requests.Count / 10_000))}}min
+
+            """).ReplaceLineEndings("\n"));
+        return text.AppendJoin('\n',
+        [
+            .. Head.Select(Entry), "depots:", .. Depots.Select(depot => "  " + Entry(depot)),
+            "vehicles:", .. Vehicles.Select(Item), "requests:", .. Requests.Select(Item), "",
+        ]).ToString();
+    }
+
+    private static string Entry(KeyValuePair<string, JsonNode?> pair) =>
+        $"{TableImport.ToYaml(pair.Key)}: {TableImport.ToYaml(pair.Value)}";
+
+    private static string Item(JsonObject item) => "  - " + TableImport.ToYaml(item);
+}

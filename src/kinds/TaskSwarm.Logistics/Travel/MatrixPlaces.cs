@@ -1,0 +1,112 @@
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>Finds the row of a matrix for each place of a scenario.</summary>
+internal sealed class MatrixPlaces
+{
+    /// <summary>How far a place may be from where a router has put it, beyond what the router says, metres.</summary>
+    private const double Tolerance = 250;
+
+    private const string Order = "depots, stops of requests, starts and ends of vehicles, chargers";
+
+    private readonly ScenarioReading<LogisticsSections> scenario;
+    private readonly (string Name, Vec3 At)[] places;
+    private readonly (string Name, Vec3 At)[] added;
+    private readonly int depotsAndStops;
+
+    public MatrixPlaces(ScenarioReading<LogisticsSections> scenario)
+    {
+        this.scenario = scenario;
+        var sections = scenario.Sections;
+        int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), sections.Requests!.Count);
+        places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. sections.Requests.Take(first).SelectMany(Of)];
+        depotsAndStops = places.Length;
+        places =
+        [
+            .. places,
+            .. sections.Vehicles!.Where(g => g.Depot.Value.Depot is null)
+                .Select(g => (g.Name.Value + ".start", g.Depot.Value.At)),
+            .. sections.Vehicles!.Where(g => g.End is { Value.Depot: null })
+                .Select(g => (g.Name.Value + ".end", g.End!.Value.Value.At)),
+            .. (sections.Chargers ?? []).Select(c => (c.Key, c.Value)),
+        ];
+        added = [.. sections.Requests.Skip(first).SelectMany(Of)];
+    }
+
+    /// <summary>The rows by place. Says which places have none, and reports a file that is for other places.</summary>
+    public Dictionary<Vec3, int> RowsIn(MatrixFile file, Located<string> name)
+    {
+        var rows = new Dictionary<Vec3, int>();
+        foreach ((int row, Vec3 at) in Match(file, name).Where(m => m.Row >= 0))
+        {
+            rows.TryAdd(at, row);
+        }
+
+        string[] outside = [.. places.Concat(added).Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
+        if (outside.Length == places.Length + added.Length)
+        {
+            scenario.Problem(name.Problem(
+                Invariant(
+                    $"\"{name.Value}\", whose {file.Count} rows are not the {places.Length} places of the scenario"),
+                $"rows with their names or coordinates, or one for each in the order {Order}",
+                "travel.places can list the place of each row"));
+        }
+        else if (outside.Length > 0)
+        {
+            string more = outside.Length > 3 ? Invariant($" and {outside.Length - 3} more") : "";
+            scenario.Note($"{name.Value} has no row for {string.Join(", ", outside.Take(3))}{more}: "
+                + "ways there and back are estimated from the straight line");
+        }
+
+        return rows;
+    }
+
+    private IEnumerable<(int Row, Vec3 At)> Match(MatrixFile file, Located<string> name)
+    {
+        if (scenario.Sections.Travel?.Places is { } listed)
+        {
+            return listed.Count == file.Count ? listed.Index() : [];
+        }
+
+        if (file.Points.Length > 0 && scenario.Map is { } map)
+        {
+            (Vec3 At, double Moved, int Row)[] points =
+                [.. file.Points.Select((p, row) => (At: map.ToPlane(p.At), p.Moved, row)).OrderBy(p => p.At.X)];
+            double[] east = [.. points.Select(p => p.At.X)];
+            double reach = Tolerance + points.Max(p => p.Moved);
+            int From(double x) => Array.BinarySearch(east, x) is var at && at < 0 ? ~at : at;
+            return places.Concat(added).Select(
+                p => (Nearest(points.AsSpan(From(p.At.X - reach)..From(p.At.X + reach)), p.At), p.At));
+        }
+
+        // Data frames number their rows if they have no names.
+        bool isNumbered = file.Names.Index().All(n => n.Item == Invariant($"{n.Index}"));
+        var byName = file.Names.Index().ToLookup(n => n.Item, n => n.Index, StringComparer.Ordinal);
+        if (!isNumbered || places.Take(depotsAndStops).All(p => byName.Contains(p.Name)))
+        {
+            return places.Concat(added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At));
+        }
+
+        scenario.Note($"{name.Value} does not say where its rows are: they are taken in the order {Order}");
+        return file.Count == places.Length || file.Count == depotsAndStops
+            ? places.Take(file.Count).Select(p => p.At).Index()
+            : [];
+    }
+
+    /// <summary>The row whose point is as far from a place as the router has moved it; -1 if none is near.</summary>
+    private static int Nearest(ReadOnlySpan<(Vec3 At, double Moved, int Row)> points, Vec3 place)
+    {
+        (double least, int best) = (Tolerance, -1);
+        foreach ((Vec3 at, double moved, int row) in points)
+        {
+            double distance = at.DistanceTo(place), error = Math.Min(distance, Math.Abs(distance - moved));
+            (least, best) = error < least ? (error, row) : (least, best);
+        }
+
+        return best;
+    }
+
+    private static IEnumerable<(string Name, Vec3 At)> Of(RequestDeclaration request) =>
+        request is { Pickup: { } pickup, Delivery: { } delivery }
+            ? [(request.Name.Value + ".pickup", pickup.At), (request.Name.Value + ".delivery", delivery.At)]
+            : [(request.Name.Value, (request.Pickup ?? request.Delivery)!.At)];
+}

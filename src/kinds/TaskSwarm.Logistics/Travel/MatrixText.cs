@@ -1,0 +1,165 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Runtime.CompilerServices;
+using System.Text;
+
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>
+/// Reads a file of matrices piece by piece. That of 5,000 places has 50 million numbers, which general readers of JSON
+/// and CSV need many seconds and several times the memory for.
+/// </summary>
+internal sealed class MatrixText : IDisposable
+{
+    /// <summary>Rows of a matrix at most.</summary>
+    public const int MostPlaces = InstanceLimits.MaxNodes;
+
+    /// <summary>Bytes of a row, and of all text beside the matrices, at most.</summary>
+    public const int MostBytes = 64 * 1024 * 1024;
+
+    /// <summary>The value of an empty cell. Where no road leads it is not a number.</summary>
+    public const float Empty = -1;
+
+    private static readonly double[] Tenths = [1, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6, 1e-7, 1e-8, 1e-9];
+
+    private readonly Stream stream;
+    private byte[] buffer = new byte[1 << 18];
+    private int start;
+    private int end;
+
+    public MatrixText(Stream content)
+    {
+        stream = content;
+        end = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
+        start = buffer.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+    }
+
+    /// <summary>Whether the rest of the text begins like JSON.</summary>
+    public bool IsJson => Trim(buffer.AsSpan(start..end)) is [(byte)'{' or (byte)'[', ..];
+
+    /// <summary>Opens a file in any usual encoding, packed or not.</summary>
+    public static MatrixText Open(string path)
+    {
+        FileStream file = File.OpenRead(path);
+        var mark = (file.ReadByte(), file.ReadByte());
+        file.Position = 0;
+        return new MatrixText(mark switch
+        {
+            (0x1F, 0x8B) => new GZipStream(file, CompressionMode.Decompress),
+            (0xFF, 0xFE) => Encoding.CreateTranscodingStream(file, Encoding.Unicode, Encoding.UTF8),
+            (0xFE, 0xFF) => Encoding.CreateTranscodingStream(file, Encoding.BigEndianUnicode, Encoding.UTF8),
+            _ => file,
+        });
+    }
+
+    public static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> text) => text[Ascii.Trim(text)];
+
+    /// <summary>The text up to and with the next of a character, valid until the next call; empty at the end.</summary>
+    /// <exception cref="InvalidDataException">It is too long.</exception>
+    public ReadOnlySpan<byte> Through(char last)
+    {
+        int found;
+        do
+        {
+            found = buffer.AsSpan(start..end).IndexOf((byte)last);
+        }
+        while (found < 0 && ReadMore());
+
+        int length = found < 0 ? end - start : found + 1;
+        start += length;
+        return buffer.AsSpan(start - length, length);
+    }
+
+    /// <summary>The numbers of a row.</summary>
+    /// <param name="text">The row, without brackets or name.</param>
+    /// <param name="separator">What stands between numbers. If it is no comma, one may stand before decimals.</param>
+    /// <param name="row">The number of the row, for errors.</param>
+    /// <exception cref="InvalidDataException">A cell is no number from 0.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static float[] Numbers(ReadOnlySpan<byte> text, byte separator, int row)
+    {
+        int count = text.Count(separator) + 1;
+        float[] numbers = count <= MostPlaces
+            ? GC.AllocateUninitializedArray<float>(count, pinned: true)
+            : throw new InvalidDataException(Invariant($"{count} places, more than the {MostPlaces} that are read"));
+        double[] tenths = Tenths;
+        for (int n = 0, at = 0; n < numbers.Length; n++, at++)
+        {
+            while (at < text.Length && text[at] <= ' ' && text[at] != separator)
+            {
+                at++;
+            }
+
+            int from = at, decimals = 0;
+            long digits = Digits(text, ref at, 0);
+            int whole = at - from;
+            if (at < text.Length && text[at] != separator && text[at] is (byte)'.' or (byte)',')
+            {
+                int point = ++at;
+                digits = Digits(text, ref at, digits);
+                decimals = at - point;
+            }
+
+            if (whole is > 0 and < 10 && decimals < tenths.Length && (at == text.Length || text[at] == separator))
+            {
+                numbers[n] = (float)(digits * tenths[decimals]);
+                continue;
+            }
+
+            at = text[from..].IndexOf(separator) is >= 0 and var length ? from + length : text.Length;
+            numbers[n] = Number(Encoding.UTF8.GetString(text[from..at]), row, n + 1);
+        }
+
+        return numbers;
+    }
+
+    /// <summary>The number of a cell in any spelling.</summary>
+    /// <exception cref="InvalidDataException">It is no number from 0.</exception>
+    public static float Number(string cell, int row, int column) => cell.Trim().Trim('"').ToLowerInvariant() switch
+    {
+        "" or "-" => Empty,
+        "null" or "nan" or "inf" or "infinity" or "na" or "n/a" => float.NaN,
+        var text when float.TryParse(
+            text.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out float value) && value >= 0 =>
+            value,
+        _ => throw new InvalidDataException(Invariant(
+            $"{InstanceText.Quoted(cell.Trim())} as number {column} of row {row}, which is no number from 0")),
+    };
+
+    /// <summary>The rows as a matrix.</summary>
+    /// <exception cref="InvalidDataException">It is not square.</exception>
+    public static float[][] Square(List<float[]> rows) => rows.FindIndex(row => row.Length != rows.Count) switch
+    {
+        >= 0 and var odd => throw new InvalidDataException(
+            Invariant($"{rows.Count} rows, and {rows[odd].Length} numbers in row {odd + 1}")),
+        _ => rows.Count > 0 ? [.. rows] : throw new InvalidDataException("no row of numbers"),
+    };
+
+    public void Dispose() => stream.Dispose();
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static long Digits(ReadOnlySpan<byte> text, ref int at, long value)
+    {
+        while ((uint)at < (uint)text.Length && (uint)(text[at] - '0') is <= 9 and var digit)
+        {
+            value = (10 * value) + digit;
+            at++;
+        }
+
+        return value;
+    }
+
+    private bool ReadMore()
+    {
+        buffer.AsSpan(start..end).CopyTo(buffer);
+        (start, end) = (0, end - start);
+        if (end == buffer.Length)
+        {
+            Array.Resize(ref buffer, end < MostBytes ? 2 * end : throw new InvalidDataException("a row without end"));
+        }
+
+        int read = stream.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
+        end += read;
+        return read > 0;
+    }
+}

@@ -1,0 +1,94 @@
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>
+/// Travel times from a matrix, and by a vehicle's own pace and detour for places outside it. A trip that lasts into
+/// another period goes on at that period's speed, so nobody overtakes by leaving later (Ichoua, Gendreau and Potvin,
+/// European J. Operational Research 144, 2003).
+/// </summary>
+/// <param name="rows">The row of each place that the matrices have.</param>
+/// <param name="periods">The periods in order; the first lasts from the beginning of time and has the usual
+/// times.</param>
+/// <param name="distances">The lengths in metres; null if they follow from the usual times and the pace.</param>
+/// <param name="chargers">Where vehicles can charge.</param>
+internal sealed class RoadTimes(
+    Dictionary<Vec3, int> rows, TravelPeriod[] periods, ScaledMatrix? distances, IEnumerable<Vec3> chargers)
+    : ITravelModel
+{
+    private readonly long[] begins = [.. periods.Select(p => p.From), long.MaxValue];
+
+    public bool DependsOnTime => periods.Length > 1;
+
+    public IReadOnlyList<Waypoint> Chargers { get; } =
+        [.. chargers.Select(at => new Waypoint(at, rows.GetValueOrDefault(at, -1)))];
+
+    public Waypoint Locate(Vec3 place) => new(place, rows.TryGetValue(place, out int row) ? row : -1);
+
+    public Trip Between(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long departure)
+    {
+        Trip usual = Usual(vehicle, origin, destination);
+        return DependsOnTime && usual.Exists
+            ? usual with { Micros = Drive(vehicle, origin, destination, usual.Micros, departure, 1) - departure }
+            : usual;
+    }
+
+    public long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival) =>
+        Drive(vehicle, origin, destination, Usual(vehicle, origin, destination).Micros, arrival, -1);
+
+    private Trip Usual(VehicleSpec vehicle, in Waypoint from, in Waypoint to)
+    {
+        if (from.Node < 0 || to.Node < 0)
+        {
+            return vehicle.StraightTrip(from.Place, to.Place);
+        }
+
+        if (MicrosIn(periods[0], vehicle, from, to) is not { } micros)
+        {
+            return Trip.None;
+        }
+
+        long? decimetres = distances?.Tenths(from.Node, to.Node);
+        return new Trip(decimetres * 100 ?? (long)(micros * 1e3 / vehicle.PaceNanos), micros);
+    }
+
+    private static long? MicrosIn(TravelPeriod period, VehicleSpec vehicle, in Waypoint from, in Waypoint to) =>
+        from.Node >= 0 && to.Node >= 0 && period.Durations?.Tenths(from.Node, to.Node) is { } tenths
+            ? (long)(tenths * 1e5 * vehicle.TimeFactor)
+            : null;
+
+    /// <summary>The other end of a trip that begins (direction 1) or ends (-1) at a time. Both round the rest of a trip
+    /// up, which makes one the inverse of the other.</summary>
+    private long Drive(VehicleSpec vehicle, in Waypoint from, in Waypoint to, long usual, long time, int direction)
+    {
+        int p = begins.AsSpan().BinarySearch(time) is var found && found >= 0 ? found : ~found - 1;
+        for (long left = 1, whole = 1; ; p += direction)
+        {
+            long next = (long)((MicrosIn(periods[p], vehicle, from, to) ?? usual) / periods[p].Factor);
+            (left, whole) = (left == whole ? next : (long)((((Int128)left * next) + whole - 1) / whole), next);
+            long end = time + (direction * left), border = Math.Clamp(end, begins[p], begins[p + 1]);
+            if (end == border)
+            {
+                return end;
+            }
+
+            (left, time) = (Math.Abs(end - border), border);
+        }
+    }
+}
+
+/// <summary>Travel times until the next period begins.</summary>
+/// <param name="From">Its begin, microseconds.</param>
+/// <param name="Durations">Its travel times in seconds; null for the usual ones.</param>
+/// <param name="Factor">Speeds are multiplied by it.</param>
+internal sealed record TravelPeriod(long From, ScaledMatrix? Durations, double Factor = 1);
+
+/// <summary>A matrix, and the seconds or metres that 1 stands for in it.</summary>
+internal sealed class ScaledMatrix(float[][] values, double unit)
+{
+    /// <summary>Routers write such numbers where no road leads.</summary>
+    private const double Endless = 1e9;
+
+    /// <summary>Tenths of a second or metre; null where no road leads.</summary>
+    public long? Tenths(int from, int to) =>
+        from == to ? 0 : values[from][to] * unit * 10 is >= 0 and < Endless and var tenths ? (long)(tenths + 0.5)
+            : null;
+}

@@ -1,0 +1,129 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>
+/// What a stored run and the nodes of a cluster have of a file of travel times: its numbers, or, of a very large one,
+/// its path and checksum. Stored runs depend on these bytes: another form needs another first byte.
+/// </summary>
+internal static class StoredMatrix
+{
+    /// <summary>Travel times and distances of 2,000 orders and their depots: 33 MB.</summary>
+    private const long MostNumbers = 8_200_000;
+
+    private const byte Whole = 1;
+    private const byte Reference = 2;
+
+    /// <summary>Whether only the path is kept.</summary>
+    public static bool IsTooLarge(MatrixFile file) => file.Matrices.Sum(m => (long)m.Length * m.Length) > MostNumbers;
+
+    public static byte[] Pack(MatrixFile file, string path)
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        if (IsTooLarge(file))
+        {
+            writer.Write(Reference);
+            writer.Write(Path.GetFullPath(path));
+            writer.Write(ChecksumOf(file));
+        }
+        else
+        {
+            writer.Write(Whole);
+            Write(writer, file, row => writer.Write(MemoryMarshal.AsBytes(row.AsSpan())));
+        }
+
+        return bytes.ToArray();
+    }
+
+    /// <exception cref="FileNotFoundException">Only a path is kept, and that file is gone or has changed.</exception>
+    /// <exception cref="IOException">The bytes are damaged.</exception>
+    public static MatrixFile Unpack(byte[] bytes)
+    {
+        using var reader = new BinaryReader(new MemoryStream(bytes));
+        if (reader.ReadByte() == Reference)
+        {
+            string path = reader.ReadString();
+            return Find(path, reader.ReadString()) ?? throw new FileNotFoundException(null, path);
+        }
+
+        T[] List<T>(Func<T> item) => [.. Enumerable.Range(0, Count()).Select(_ => item())];
+        int Count() => reader.ReadInt32() is >= 0 and <= MatrixText.MostPlaces and var count
+            ? count
+            : throw new EndOfStreamException();
+        double? Unit() => reader.ReadDouble() is > 0 and var unit ? unit : null;
+        int places = Count();
+        float[][]? Matrix() => List(() => Row(reader, places)) is { Length: > 0 } rows ? rows : null;
+        return new MatrixFile(List(() => new TravelMatrix(reader.ReadString(), Matrix(), Matrix())))
+        {
+            Names = List(reader.ReadString),
+            Points = List(() => new RoadPoint(new(reader.ReadDouble(), reader.ReadDouble()), reader.ReadDouble())),
+            Seconds = Unit(),
+            Metres = Unit(),
+        };
+    }
+
+    private static MatrixFile? Find(string path, string checksum)
+    {
+        try
+        {
+            // Pipes and devices have no length, and may never end.
+            return new FileInfo(path).Length > 0 && MatrixFile.Read(path) is var file && ChecksumOf(file) == checksum
+                ? file
+                : null;
+        }
+        catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private static float[] Row(BinaryReader reader, int places)
+    {
+        var row = new float[places];
+        reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(row.AsSpan()));
+        return row;
+    }
+
+    private static void Write(BinaryWriter writer, MatrixFile file, Action<float[]> writeRow)
+    {
+        void List<T>(T[] items, Action<T> write)
+        {
+            writer.Write(items.Length);
+            Array.ForEach(items, write);
+        }
+
+        writer.Write(file.Count);
+        List(file.Profiles, matrix =>
+        {
+            writer.Write(matrix.Profile);
+            List(matrix.Durations ?? [], writeRow);
+            List(matrix.Distances ?? [], writeRow);
+        });
+        List(file.Names, writer.Write);
+        List(file.Points, point => Array.ForEach([point.At.Latitude, point.At.Longitude, point.Moved], writer.Write));
+        writer.Write(file.Seconds ?? 0);
+        writer.Write(file.Metres ?? 0);
+    }
+
+    /// <summary>A hash over a cyclic checksum of each row, which takes a tenth of the time of one over all
+    /// numbers.</summary>
+    private static string ChecksumOf(MatrixFile file)
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        Write(writer, file, row =>
+        {
+            uint sum = BitConverter.SingleToUInt32Bits(row[^1]);
+            foreach (ulong pair in MemoryMarshal.Cast<float, ulong>(row.AsSpan()))
+            {
+                sum = BitOperations.Crc32C(sum, pair);
+            }
+
+            writer.Write(sum);
+        });
+        return Convert.ToHexString(SHA256.HashData(bytes.ToArray()));
+    }
+}

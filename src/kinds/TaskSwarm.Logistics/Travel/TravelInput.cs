@@ -1,0 +1,188 @@
+namespace TaskSwarm.Logistics.Travel;
+
+/// <summary>Makes the travel models of a scenario's vehicles, one for each profile.</summary>
+internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, WorkingDays days)
+{
+    /// <summary>The profile of vehicles that name none, as with VROOM.</summary>
+    private const string UsualProfile = "car";
+
+    /// <summary>Metres a second along the straight line that no fleet drives on average.</summary>
+    private const double Incredible = 70;
+
+    private readonly Dictionary<string, RoadTimes> models = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MatrixFile?> files = new(StringComparer.Ordinal);
+    private readonly bool hasSetups = scenario.Sections.Requests!.Any(
+        r => r.Pickup?.Setup.Micros > 0 || r.Delivery?.Setup.Micros > 0);
+
+    private TravelSection? Travel => scenario.Sections.Travel;
+
+    /// <summary>The model of a group; null if straight lines and the quickest search are enough.</summary>
+    public ITravelModel? For(VehicleGroup group)
+    {
+        string name = group.Profile?.Value ?? "";
+        TravelProfile? own = Travel?.Profiles?.FirstOrDefault(p => p.Key == (name == "" ? UsualProfile : name)).Value;
+        TravelProfile usual = Travel?.Usual ?? TravelProfile.Straight;
+        TravelProfile profile = own ?? usual with { Matrix = usual.Matrix ?? scenario.Sections.Matrix };
+        MatrixFile? file = profile.Matrix is { } path ? Open(path) : null;
+        string[] known =
+            [.. (Travel?.Profiles ?? []).Select(p => p.Key), .. (file?.Profiles ?? []).Select(p => p.Profile)];
+        if (group.Profile is { } named && !known.Contains(name) && (profile.Matrix is null || file is not null))
+        {
+            scenario.Problem(named.Problem(
+                $"\"{name}\", which is no profile", "one of travel.profiles, or of the matrix's file",
+                Suggestion.DidYouMean(name, known)));
+            return null;
+        }
+
+        if (group.Speed is null && profile.Matrix is null)
+        {
+            scenario.Problem(group.Name.Problem(
+                $"\"{group.Name.Value}\" without a speed",
+                "a field such as speed: 40km/h, or a matrix of travel times"));
+        }
+
+        bool isNeeded = file is not null || profile.Hours?.Count > 0 || hasSetups || group.NeedsTravelModel;
+        return !isNeeded ? null : models.GetValueOrDefault(name) ?? (models[name] = ModelOf(name, profile, file));
+    }
+
+    private RoadTimes ModelOf(string name, TravelProfile profile, MatrixFile? file)
+    {
+        IEnumerable<Vec3> chargers = (scenario.Sections.Chargers ?? []).Select(c => c.Value);
+        if (file is null || profile.Matrix is not { } path || Durations(path, name, file) is not { } durations)
+        {
+            return new RoadTimes([], PeriodsOf(profile, null, _ => null), null, chargers);
+        }
+
+        Located<string> lengths = profile.Distances ?? path;
+        Dictionary<Vec3, int> rows = new MatrixPlaces(scenario).RowsIn(file, path);
+        TravelMatrix? ways = Choose(lengths, name, file);
+        ScaledMatrix? distances =
+            (ways?.Distances ?? (profile.Distances is null ? null : ways?.Durations)) is { } values
+            ? new ScaledMatrix(values, Open(lengths)!.Metres ?? Travel?.LengthUnit ?? 1)
+            : null;
+        if (distances is null)
+        {
+            scenario.Note($"{path.Value} has no distances: they are estimated from travel time and speed");
+        }
+
+        DoubtUnits(rows, durations, Incredible, $"{path.Value}: the travel times", "timeUnit: 1min");
+        DoubtUnits(rows, distances, 10, $"{lengths.Value}: the distances", "lengthUnit: 1km");
+        return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers);
+    }
+
+    /// <summary>Says if the ways from the first place are much too short for the straight lines.</summary>
+    private void DoubtUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, double most, string what, string remedy)
+    {
+        var places = rows.OrderBy(r => r.Value).Take(100).ToArray();
+        if (places.Count(p => 10 * p.Key.DistanceTo(places[0].Key) > most * matrix?.Tenths(places[0].Value, p.Value))
+            > (places.Length - 1) / 2)
+        {
+            scenario.Note($"{what} are too short for these places; for another unit write, under travel, {remedy}");
+        }
+    }
+
+    private TravelPeriod[] PeriodsOf(
+        TravelProfile profile, ScaledMatrix? usual, Func<Located<string>, ScaledMatrix?> read)
+    {
+        List<TravelPeriod> periods = [new(long.MinValue, usual)];
+        var all = (profile.Hours ?? []).Select(h => (Hours: h, Matrix: h.Matrix is { } path ? read(path) : null))
+            .SelectMany(h => days.UntilTheEnd(h.Hours.During.Value).Select(at => (h.Hours, h.Matrix, At: at)));
+        foreach ((TravelHours hours, ScaledMatrix? matrix, TimeWindow at) in all.OrderBy(h => h.At.Ready))
+        {
+            if (at.Ready < periods[^1].From)
+            {
+                scenario.Problem(
+                    hours.During.Problem("a period that overlaps another one", "periods one after another"));
+                break;
+            }
+
+            periods.AddRange(new TravelPeriod(at.Ready, matrix, hours.Factor), new TravelPeriod(at.Due, usual));
+        }
+
+        return [.. periods.Where((p, i) => i + 1 == periods.Count || periods[i + 1].From > p.From)];
+    }
+
+    private ScaledMatrix? Durations(Located<string> path, string profile, MatrixFile usual)
+    {
+        TravelMatrix? matrix = Choose(path, profile, usual);
+        if (matrix is { Durations: null })
+        {
+            scenario.Problem(path.Problem($"\"{path.Value}\", which has only distances", "a file with travel times"));
+        }
+
+        return matrix?.Durations is { } values
+            ? new ScaledMatrix(values, Open(path)!.Seconds ?? Travel?.TimeUnit?.Seconds ?? 1)
+            : null;
+    }
+
+    /// <summary>The matrix of a profile in a file, which must have the rows of the usual one.</summary>
+    private TravelMatrix? Choose(Located<string> path, string profile, MatrixFile usual)
+    {
+        if (Open(path) is not { } file)
+        {
+            return null;
+        }
+
+        if (file.Count != usual.Count || file.Names.Zip(usual.Names).Any(n => n.First != n.Second))
+        {
+            scenario.Problem(path.Problem($"\"{path.Value}\" with other rows", "those of the usual matrix, in order"));
+            return null;
+        }
+
+        string wanted = profile == "" ? UsualProfile : profile;
+        TravelMatrix? found = file.Profiles is [var only] ? only : Array.Find(file.Profiles, p => p.Profile == wanted);
+        if (found is null)
+        {
+            scenario.Problem(path.Problem(
+                $"\"{path.Value}\" without the profile {wanted}",
+                $"vehicles whose profile is one of {string.Join(", ", file.Profiles.Select(p => p.Profile))}"));
+        }
+
+        return found;
+    }
+
+    private MatrixFile? Open(Located<string> path) =>
+        files.TryGetValue(path.Value, out var known) ? known : files[path.Value] = Read(path);
+
+    private MatrixFile? Read(Located<string> path)
+    {
+        var (file, isStored) = ((MatrixFile?)null, true);
+        try
+        {
+            // That the file was missing is stored too: the run must be repeated without it.
+            byte[] stored = scenario.ReadBytes(path.Value, at =>
+            {
+                isStored = false;
+                bool mayLack = path == scenario.Sections.Matrix;
+                return mayLack && !Path.Exists(at) ? [] : StoredMatrix.Pack(file = MatrixFile.Read(at), at);
+            });
+            if (stored.Length == 0)
+            {
+                scenario.Note($"{path.Value} is not there: all travel times are estimated from straight lines");
+                return null;
+            }
+
+            file ??= StoredMatrix.Unpack(stored);
+            if (StoredMatrix.IsTooLarge(file))
+            {
+                scenario.Note($"{path.Value} is too large to be stored with a run: keep it to resume, fork or verify");
+            }
+        }
+        catch (FileNotFoundException e) when (isStored)
+        {
+            scenario.Lack(
+                path.Problem($"that {e.FileName} is gone or has changed", "the file that the run was made with"));
+        }
+        catch (Exception e) when (
+            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException
+            or NotSupportedException or FormatException)
+        {
+            string cause = e is InvalidDataException ? e.Message
+                : e is FileNotFoundException or DirectoryNotFoundException ? "no such file" : "it cannot be read";
+            scenario.Problem(path.Problem(
+                $"\"{path.Value}\" ({cause})", "a square table of travel times: JSON of OSRM or VROOM, or CSV"));
+        }
+
+        return file;
+    }
+}

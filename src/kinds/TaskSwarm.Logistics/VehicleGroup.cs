@@ -1,0 +1,131 @@
+using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
+
+namespace TaskSwarm.Logistics;
+
+/// <summary>An entry of <c>vehicles</c>: a group of identical vehicles.</summary>
+[Section("a group of vehicles")]
+internal sealed record VehicleGroup(
+    [Name("name of the vehicle; with a count, what the numbered names begin with")] Located<string> Name,
+    [Field("how many there are", Min = 1, Max = 100_000, Default = 1)] int Count,
+    [Field("where they start, and end if no other end is given: the name of a depot, or a place")]
+    Located<VehiclePlace> Depot,
+    [Field(
+        "how fast they are on a free road; with a matrix only for estimates, and 40km/h if left out", Min = "0.01m/s",
+        Max = "1000m/s")]
+    double? Speed,
+    [Field("length of their way over the straight line; 1 for drones", Min = 1, Max = 10, Default = 1)] double Detour,
+    [Field(
+        "what each can carry, dimension by dimension; everything if left out", Min = 0, Max = 1_000_000_000,
+        MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
+    Located<Amounts>? Capacity,
+    [Field("how far each gets before it must be back", Above = "0m")] double? Range,
+    [Field("when they leave at the earliest and are back at the latest, times of the day")] DayWindow? Shift,
+    [Field("time between two tours", Default = "0s")] SimDuration Turnaround,
+    [Field("cost of a kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
+    [Field("cost of leaving the depot", Min = 0, Max = 1_000_000, Default = 0)] double FixedCost,
+    [Name("what it has or its driver can, for requests that require it", OrSingle = true, MaxItems = 1000)]
+    IReadOnlyList<Located<string>>? Skills,
+    [Field("where their last tour ends: the name of a depot, a place, or last-stop; their depot if left out")]
+    Located<VehiclePlace>? End,
+    [Field(
+        "wages for each hour from leaving the depot to the end of the tour, waiting included", Min = 0, Max = 1_000_000,
+        Default = 0)]
+    double CostPerHour,
+    [Field("most stops of each in its whole shift; loading in its own depot is none", Min = 1, Max = 1_000_000)]
+    int? MaxStops,
+    [Field("longest time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
+    SimDuration? MaxDuty,
+    [Field("breaks of their drivers", MinItems = 1, MaxItems = 10)] IReadOnlyList<BreakDeclaration>? Breaks,
+    [Name("which of the travel times are theirs, such as truck or bike")] Located<string>? Profile,
+    [Field("their speeds over those of the matrix", Min = 0.01, Max = 10, Default = 1)] double SpeedFactor,
+    [Field("cost of each hour of driving, beside wages", Min = 0, Max = 1_000_000, Default = 0)]
+    double CostPerDrivingHour,
+    [Field("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]
+    SimDuration? ChargeTime,
+    [Field("number of the first of them in plans for VROOM", Min = 0)] long? Id)
+    : ICheckedSection
+{
+    /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
+    private const double CostScale = 1000;
+
+    private const double UsualSpeed = 40 / 3.6;
+
+    /// <summary>Whether they have a rule that counts only with an <see cref="ITravelModel"/>.</summary>
+    public bool NeedsTravelModel => ChargeTime is not null || CostPerDrivingHour > 0 || IsOpenEnded;
+
+    public bool IsOpenEnded => End?.Value.Depot == VehiclePlace.LastStop;
+
+    public void Check(SectionProblems problems)
+    {
+        Shift?.Check(problems, nameof(Shift));
+        if (ChargeTime is not null && Range is null)
+        {
+            problems.Add(nameof(Range), "a chargeTime without a range", "how far a full battery lasts");
+        }
+    }
+
+    /// <summary>Number of shifts of each vehicle; each is an agent.</summary>
+    public int ShiftsOn(WorkingDays days) => Shift is null ? 1 : days.Count;
+
+    /// <summary>Creates the vehicles, without skills and roads.</summary>
+    /// <param name="depot">Position of their depot.</param>
+    /// <param name="capacity">Capacity of each vehicle.</param>
+    /// <param name="days">The days of the run.</param>
+    /// <param name="end">Where their last tour ends; null for their depot.</param>
+    public IEnumerable<VehicleSpec> Make(Vec3 depot, LoadVector capacity, WorkingDays days, Vec3? end) =>
+        from name in NumberedNames.Of(Name.Value, Count)
+        from day in Enumerable.Range(0, ShiftsOn(days))
+        select new VehicleSpec(
+            ShiftsOn(days) == 1 ? name : Invariant($"{name}/day-{day + 1}"),
+            depot,
+            capacity,
+            PaceNanos: (long)Math.Ceiling(1_000_000 / ((Speed ?? UsualSpeed) * SpeedFactor)),
+            DetourPermille: (long)Math.Ceiling(Detour * 1000),
+            Range is { } metres ? (long)(metres * 1000) : VehicleSpec.Unlimited,
+            Shift is null ? TimeWindow.Always with { Ready = days.Start } : days.On(day, Shift),
+            CostPerMillimetre: Math.Max(1, (long)Math.Round(CostPerKm * CostScale)),
+            FixedCost: (long)Math.Round(FixedCost * CostScale * 1_000_000),
+            Turnaround.Micros)
+        {
+            End = IsOpenEnded ? depot : end == depot ? null : end,
+            IsOpenEnded = IsOpenEnded,
+            Duty = DutyOn(days, day),
+            TimeFactor = 1 / SpeedFactor,
+            ChargeMicros = ChargeTime?.Micros ?? 0,
+        };
+
+    private static long PerSecond(double perHour) => (long)Math.Round(perHour * CostScale * 1_000_000 / 3600);
+
+    /// <summary>The rules for their working time on a day; null if the scenario has none.</summary>
+    private DutyRules? DutyOn(WorkingDays days, int day) =>
+        (CostPerHour, CostPerDrivingHour, MaxStops, MaxDuty, Breaks) is (0, 0, null, null, null) ? null : new DutyRules
+        {
+            Breaks = Breaks?.Select(b => new DriverBreak(days.On(day, b.Window), b.Duration.Micros)).ToArray(),
+            CostPerSecond = PerSecond(CostPerHour),
+            CostPerDrivingSecond = PerSecond(CostPerDrivingHour),
+            MaxStops = MaxStops ?? int.MaxValue,
+            MaxDutyMicros = MaxDuty?.Micros ?? DutyRules.Unlimited,
+        };
+}
+
+/// <summary>An entry of <c>breaks</c>.</summary>
+[Section("a break")]
+internal sealed record BreakDeclaration(
+    [Field("when it may begin, times of the day")] DayWindow Window,
+    [Field("how long it lasts", Above = "0s", Max = "1d")] SimDuration Duration,
+    [Field("its number in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
+{
+    public void Check(SectionProblems problems) => Window.Check(problems, nameof(Window));
+}
+
+/// <summary>Where a vehicle starts or ends: a depot by its name, or any place.</summary>
+internal sealed record VehiclePlace(string? Depot, Vec3 At) : IShaped<VehiclePlace>
+{
+    /// <summary>Stands for the name of a depot where a tour ends at its last stop.</summary>
+    public const string LastStop = "last-stop";
+
+    public static Shape<VehiclePlace> Shaped { get; } = Shape.Form(
+        scalar: Shape.Name().Select(name => new VehiclePlace(name, default)),
+        list: Shape.List(Shape.Measure("m", min: "-20000km", max: "20000km"), 2, 2)
+            .Select(at => new VehiclePlace(null, new Vec3(at[0], at[1], 0))));
+}

@@ -1,0 +1,30 @@
+namespace TaskSwarm.Logistics;
+
+/// <summary>Puts times of the day on the days of a run, at the same time of the clock on each.</summary>
+internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
+{
+    private const long DayMicros = 86_400_000_000;
+
+    /// <summary>Begin of the first day, microseconds.</summary>
+    public long Start => scenario.Sections.Planning.Micros;
+
+    /// <summary>Number of days on which the vehicles work.</summary>
+    public int Count => scenario.Sections.Days;
+
+    /// <summary>Whether the last day begins before the run ends.</summary>
+    public bool FitIntoRun => Count == 1 || Later(Start, Count - 1) < scenario.End.Micros;
+
+    /// <summary>A window of the first day, some days later.</summary>
+    public TimeWindow On(int day, DayWindow window) =>
+        new(Later(Start + window.From.Micros, day), Later(Start + window.To.Micros, day));
+
+    /// <summary>A window of the first day on each day until the run ends; a window of a later day once.</summary>
+    public IEnumerable<TimeWindow> UntilTheEnd(DayWindow window) =>
+        window.From.Micros >= DayMicros || (window.To - window.From).Micros > DayMicros
+            ? [On(0, window)]
+            : Enumerable.Range(0, (int)(scenario.End.Micros / DayMicros) + 1).Select(day => On(day, window));
+
+    private long Later(long micros, int days) => days > 0 && scenario.Calendar is { } calendar
+        ? calendar.Until(calendar.At(new SimTime(micros)).AddDays(days)).Micros
+        : micros + (days * DayMicros);
+}
