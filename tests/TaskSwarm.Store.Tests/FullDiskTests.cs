@@ -4,6 +4,10 @@ using Xunit;
 namespace TaskSwarm.Store.Tests;
 
 /// <summary>Fills a real disk of four megabytes. Needs permission to mount one.</summary>
+/// <remarks>Runs alone: other tests close all pooled connections of the process, upon which SQLite gives up the room of
+/// its log and index.</remarks>
+[CollectionDefinition(nameof(FullDiskTests), DisableParallelization = true)]
+[Collection(nameof(FullDiskTests))]
 public sealed class FullDiskTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -59,9 +63,9 @@ public sealed class FullDiskTests : IDisposable
         await using RunStore roomy = await RunStore.OpenAsync(_folder.Address);
         await using RunWriter next = await roomy.ContinueAsync("full");
         next.LastEpoch.ShouldBeGreaterThan(10);
-        await Some.WriteUpToAsync(next, 100, 40_000);
-        await next.CompleteAsync(Some.Ending(100));
-        (await Some.CountAsync(roomy, "full", 40_000)).ShouldBe(100);
+        await Some.WriteUpToAsync(next, 120, 40_000);
+        await next.CompleteAsync(Some.Ending(120));
+        (await Some.CountAsync(roomy, "full", 40_000)).ShouldBe(120);
         await roomy.CheckAsync("full");
     }
 
