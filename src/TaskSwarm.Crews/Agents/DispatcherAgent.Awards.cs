@@ -68,7 +68,7 @@ internal sealed partial class DispatcherAgent
         Plan.Whole.CanDo(PlaceOf(agent), Tasks.WholeOf(spec.Id.Number));
 
     /// <summary>Whether agents that are in repair or busy could do a task later. Idle ones that do not take it never
-    /// will.</summary>
+    /// will, once its inputs are there.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec spec)
     {
         int task = spec.Id.Number;
@@ -79,7 +79,8 @@ internal sealed partial class DispatcherAgent
         ];
         ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
         return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
-            && !Array.TrueForAll(able, Crew.IsIdle);
+            && (!Array.TrueForAll(able, Crew.IsIdle)
+                || (able.Length > 0 && Tasks[task].Inputs.Any(input => !Crew.IsDone(input.Task))));
     }
 
     public IMessage? TermsOf(AgentContext context, TaskSpec spec, AgentId winner)

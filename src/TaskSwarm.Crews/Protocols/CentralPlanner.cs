@@ -12,6 +12,7 @@ internal sealed class CentralPlanner : AllocationInitiator
     private readonly AllocationChange _reasons;
     private bool _thinking;
     private int _thought;
+    private IReadOnlyList<int> _plannedFor = [];
 
     public CentralPlanner(CrewState crew, ContractNetInitiator contractNet)
         : base(crew, contractNet)
@@ -70,6 +71,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         }
 
         _thought++;
+        _plannedFor = snapshot.Agents;
         _feedback?.Begin(_thought, choice, context.Now);
         if (thinking.Micros == 0)
         {
@@ -86,13 +88,16 @@ internal sealed class CentralPlanner : AllocationInitiator
     {
         _thinking = false;
         var decisions = new List<Decision>();
+
+        // The next plan may have a place with an agent that has come back meanwhile.
+        bool isOutdated = Enumerable.Range(0, Crew.Agents).Where(Crew.IsUp).Except(_plannedFor).Any();
         foreach (PlannedAward award in awards)
         {
             TaskPhase phase = Crew[award.Task.Number].Phase;
             bool isFree = phase == TaskPhase.Open || (phase == TaskPhase.Held && Plan.Strategy.Replans);
             if (award.Team.Count == 0)
             {
-                decisions.AddRange(PutOff([award.Task.Number], ReasonCode.NotPlanned));
+                decisions.AddRange(isOutdated ? [] : PutOff([award.Task.Number], ReasonCode.NotPlanned));
             }
             else if (isFree && award.Team.All(Crew.IsUp))
             {
