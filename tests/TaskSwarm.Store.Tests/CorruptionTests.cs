@@ -5,6 +5,9 @@ using Xunit;
 namespace TaskSwarm.Store.Tests;
 
 /// <summary>A flipped byte is detected anywhere in the file.</summary>
+/// <remarks>Runs alone, since it closes all pooled connections of the process, also those of other tests.</remarks>
+[CollectionDefinition(nameof(CorruptionTests), DisableParallelization = true)]
+[Collection(nameof(CorruptionTests))]
 public sealed class CorruptionTests : IDisposable
 {
     private const int Large = 50_000;

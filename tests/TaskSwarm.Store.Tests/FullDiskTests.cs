@@ -4,10 +4,6 @@ using Xunit;
 namespace TaskSwarm.Store.Tests;
 
 /// <summary>Fills a real disk of four megabytes. Needs permission to mount one.</summary>
-/// <remarks>Runs alone: other tests close all pooled connections of the process, upon which SQLite gives up the room of
-/// its log and index.</remarks>
-[CollectionDefinition(nameof(FullDiskTests), DisableParallelization = true)]
-[Collection(nameof(FullDiskTests))]
 public sealed class FullDiskTests : IDisposable
 {
     private readonly TempFolder _folder = new();
