@@ -47,7 +47,9 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
         this.plan = plan;
         this.name = name;
         this.best = best;
-        logs = [.. plan.Fleet.Select(v => new VehicleLog(v))];
+
+        // Snapshots have no roads, and a restored log must be the same.
+        logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
     }
 
     /// <summary>Makes the reader for route sheets.</summary>
