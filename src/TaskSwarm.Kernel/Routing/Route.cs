@@ -530,7 +530,7 @@ public sealed partial class Route : IRestorable
 
     void IRestorable.OnRestored()
     {
-        Vehicle = Vehicle with { Roads = _roads };
+        Vehicle = _roads is null ? Vehicle : Vehicle with { Roads = _roads };
         NoteTours();
         StartFrom(Start);
     }

@@ -236,8 +236,10 @@ internal sealed class VehicleBidder
         return new Reverted(revert.At, Version, Route.Cost, held);
     }
 
-    private RouteReported Report(ReportRoute report) =>
-        new(report.At, Version, Route.Cost, IsClosed || OpenRound != 0 ? null : State);
+    /// <summary>The report has no roads, just as after a snapshot or on another node.</summary>
+    private RouteReported Report(ReportRoute report) => new(
+        report.At, Version, Route.Cost,
+        IsClosed || OpenRound != 0 ? null : State with { Vehicle = Route.Vehicle with { Roads = null } });
 
     /// <summary>
     /// Refuses the new route if the current one has changed since it was reported. With loads aboard the new route may
