@@ -33,12 +33,12 @@ internal sealed record RunReport(
     public static string Version { get; } =
         typeof(RunReport).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
-    /// <summary>The run's outcome as one word. A run that violated an invariant has failed, even if the kernel
-    /// completed it.</summary>
+    /// <summary>The run's outcome as one word. A run that violated an invariant, or missed its purpose for good,
+    /// has failed, even if the kernel completed it.</summary>
     public string Outcome => Result.Outcome switch
     {
         RunOutcome.Failed => "failed",
-        _ when Result.Violations.Count > 0 => "failed",
+        _ when Result.Violations.Count > 0 || Shortfall.IsFailure(Result) => "failed",
         RunOutcome.Interrupted => "interrupted",
         _ => "completed",
     };

@@ -62,7 +62,8 @@ internal static class RunSummary
     private static void WriteHead(IAnsiConsole console, RunReport report)
     {
         Shortfall shortfall = report.Shortfall;
-        bool isShort = report.Outcome == "completed" && !shortfall.IsNone;
+        bool hasFailed = Shortfall.IsFailure(report.Result);
+        bool isShort = hasFailed || (report.Outcome == "completed" && !shortfall.IsNone);
         string colour = report.ExitCode switch
         {
             ExitCode.Done => isShort ? "yellow" : "green",
@@ -72,7 +73,8 @@ internal static class RunSummary
         string name = Markup.Escape(report.Result.Simulation.Name);
         string reason = report.Result.EndReason;
         console.MarkupLine(isShort
-            ? $"[bold]{name}[/]: [bold {colour}]{Markup.Escape(shortfall.Text)}[/]"
+            ? $"[bold]{name}[/]{(hasFailed ? $" [bold {colour}]failed[/]" : "")}: "
+                + $"[bold {colour}]{Markup.Escape(shortfall.Text)}[/]"
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
         foreach (UndoneTasks undone in shortfall.Undone.Take(MostListed))

@@ -322,7 +322,7 @@ internal sealed partial class RunArchive(
         {
             RunOutcome.Failed => RunState.Failed,
             RunOutcome.Interrupted => RunState.Interrupted,
-            _ => RunState.Completed,
+            _ => Shortfall.IsFailure(result) ? RunState.Failed : RunState.Completed,
         };
         string kind = result.Simulation.Kind;
         string layout = RunLayouts.OfWindows(loader.AssemblyOf(kind)).Id;

@@ -42,6 +42,10 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
             isOver ? [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)] : []);
     }
 
+    /// <summary>Whether a run reached its end, but its kind calls it a failure.</summary>
+    public static bool IsFailure(RunResult result) =>
+        result.Outcome == RunOutcome.Completed && result.Readers.OfType<ITroubleSource>().Any(r => r.HasFailed);
+
     private static string ReasonOf(TaskRecord task, bool isHolderBusy) => task.State switch
     {
         TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",

@@ -77,7 +77,7 @@ internal sealed record EndingData(
     RunFailure? Failure, string Digest, SimTime SimulatedTime, long Events, long Messages, long Windows,
     SimDuration Lookahead, IReadOnlyList<KeyValuePair<string, double>> Metrics, IReadOnlyList<Violation> Violations,
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
-    IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null)
+    IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -91,7 +91,8 @@ internal sealed record EndingData(
             result.Windows, result.Simulation.Network.Lookahead, [.. result.Metrics.Values], result.Violations,
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Tasks],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
-            [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)]);
+            [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
+            Shortfall.IsFailure(result));
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -138,7 +139,7 @@ internal sealed record EndingData(
 
         IRunReader[] readers =
         [
-            TaskLedger.Of(Tasks), new FoundViolations(Violations), new KnownTroubles(Troubles ?? []),
+            TaskLedger.Of(Tasks), new FoundViolations(Violations), new KnownTroubles(Troubles ?? [], HasFailed),
             .. Files is null ? [] : (IRunReader[])[new KeptFiles(Files)],
         ];
         var result = new RunResult
@@ -170,9 +171,11 @@ internal sealed record EndingData(
     }
 
     /// <summary>What a run's readers had found wrong with it.</summary>
-    private sealed class KnownTroubles(IReadOnlyList<string> troubles) : IRunReader, ITroubleSource
+    private sealed class KnownTroubles(IReadOnlyList<string> troubles, bool hasFailed) : IRunReader, ITroubleSource
     {
         public IReadOnlyList<string> Troubles => troubles;
+
+        public bool HasFailed => hasFailed;
 
         public void OnEvent(in EventRecord record)
         {

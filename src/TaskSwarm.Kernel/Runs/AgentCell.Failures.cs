@@ -10,6 +10,9 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>Crashes, restarts and the other faults of a cell.</content>
 public sealed partial class AgentCell
 {
+    /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
+    internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
+
     private AgentCrash? HandleCommand(RegionCore region, SimTime now, KernelCommand command)
     {
         if (Status == AgentStatus.Stopped)
@@ -175,6 +178,7 @@ public sealed partial class AgentCell
         else
         {
             Status = AgentStatus.Down;
+            region.PublishOutage(this);
             if (upAt < SimTime.Never)
             {
                 region.Route(ToItself(upAt, new KernelCommand.Revive(Incarnation)));
@@ -204,6 +208,7 @@ public sealed partial class AgentCell
 
         Agent = _blueprint.Create();
         Status = AgentStatus.Up;
+        region.PublishOutage(this);
         bool restored = (journaled || region.PolicyOf(this).FromCheckpoint) && rare.Checkpoint is not null;
         if (restored)
         {

@@ -46,6 +46,10 @@ public interface ITroubleSource
 {
     /// <summary>What went wrong with the whole run, such as a gridlock: clauses for the head of its summary.</summary>
     IReadOnlyList<string> Troubles { get; }
+
+    /// <summary>Whether one of them is beyond repair, such as a collision: the run is then reported as failed. Work
+    /// that only lacked time is not.</summary>
+    bool HasFailed => false;
 }
 
 /// <summary>A run reader that provides a plot.</summary>

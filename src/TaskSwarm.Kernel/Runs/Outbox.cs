@@ -41,6 +41,9 @@ internal sealed class Outbox
 
     public List<int> Removed { get; } = [];
 
+    /// <summary>Agents that went down, with the instant, or came up again, with <see cref="SimTime.Never"/>.</summary>
+    public List<(int Agent, SimTime Since)> Outages { get; } = [];
+
     public List<Escalation> Escalations { get; } = [];
 
     public List<(SimTime At, AgentId Agent, string Reason)> Finishes { get; } = [];
@@ -87,6 +90,7 @@ internal sealed class Outbox
         Messages.Clear();
         Bodies.Clear();
         Removed.Clear();
+        Outages.Clear();
         Spawns.Clear();
         Escalations.Clear();
         Finishes.Clear();

@@ -293,6 +293,8 @@ public sealed partial class RegionCore
 
     internal void Withdraw(AgentCell cell) => _outbox.Removed.Add(cell.Id.Index);
 
+    internal void PublishOutage(AgentCell cell) => _outbox.Outages.Add((cell.Id.Index, cell.DownSince));
+
     internal void CountDropped(in Envelope envelope)
     {
         if (envelope.TimerOf == 0)

@@ -140,6 +140,11 @@ public sealed partial class RunCore
                 World.Publish(published.Agent, published.Body);
             }
 
+            foreach ((int agent, SimTime since) in region.Outbox.Outages)
+            {
+                World.SetDownSince(agent, since);
+            }
+
             foreach (int agent in region.Outbox.Removed)
             {
                 World.Dismiss(agent);

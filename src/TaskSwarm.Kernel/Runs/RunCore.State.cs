@@ -140,6 +140,7 @@ public sealed partial class RunCore
                 World.Remove(cell.Id.Index);
             }
 
+            World.SetDownSince(cell.Id.Index, cell.DownSince);
             if (cell.Status == AgentStatus.Stopped)
             {
                 World.Dismiss(cell.Id.Index);

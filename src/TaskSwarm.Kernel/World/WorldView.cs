@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.World;
 
@@ -39,6 +40,11 @@ public sealed class WorldView
     /// An agent in repair has not left.</summary>
     public bool HasLeft(AgentId agent) => _table.HasLeft(agent.Index);
 
+    /// <summary>When an agent crashed that has not restarted yet; <see cref="SimTime.Never"/> if it is up or has left.
+    /// Its body stays as last published, so a kind whose bodies move on by themselves computes where it is. Protocols
+    /// should learn of failures by heartbeats instead.</summary>
+    public SimTime DownSince(AgentId agent) => _table.DownSince(agent.Index);
+
     /// <summary>The vector from one point to another; on a torus the shortest one.</summary>
     public Vec3 Displacement(Vec3 from, Vec3 to)
     {
@@ -78,6 +84,8 @@ public sealed class WorldView
 
     internal void Remove(int index) => _table.Remove(index);
 
+    internal void SetDownSince(int index, SimTime since) => _table.SetDownSince(index, since);
+
     /// <summary>Records that an agent has left for good, and removes its body.</summary>
     internal void Dismiss(int index) => _table.Dismiss(index);
 
@@ -103,6 +111,7 @@ public sealed class WorldView
 internal sealed class BodyTable
 {
     private readonly HashSet<int> _left = [];
+    private readonly Dictionary<int, SimTime> _down = [];
     private Body[] _bodies = [];
     private bool[] _present = [];
 
@@ -118,6 +127,21 @@ internal sealed class BodyTable
     public bool IsPresent(int index) => (uint)index < (uint)_present.Length && _present[index];
 
     public bool HasLeft(int index) => _left.Contains(index);
+
+    public SimTime DownSince(int index) =>
+        _down.Count > 0 && _down.TryGetValue(index, out SimTime since) ? since : SimTime.Never;
+
+    public void SetDownSince(int index, SimTime since)
+    {
+        if (since == SimTime.Never)
+        {
+            _down.Remove(index);
+        }
+        else
+        {
+            _down[index] = since;
+        }
+    }
 
     public void Publish(int index, in Body body)
     {
@@ -146,6 +170,7 @@ internal sealed class BodyTable
     public void Dismiss(int index)
     {
         _left.Add(index);
+        _down.Remove(index);
         Remove(index);
     }
 }

@@ -208,8 +208,9 @@ public abstract class ScenarioReading
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
     public void Note(string sentence) => context.Setting.Notes.Add(sentence);
 
-    /// <summary>Reports that a file is missing which a stored run only refers to. The run can still be read with the
-    /// simulation that the kind builds without it, but not simulated.</summary>
+    /// <summary>Reports a problem that a stored run may have: a file is missing which it only refers to, or an older
+    /// version accepted what this one refuses. The run can still be read with the simulation that the kind builds, but
+    /// not simulated.</summary>
     public void Lack(Problem problem) => context.Setting.Lacks.Add(problem);
 
     /// <summary>Rejects the scenario because its strategy does not support it.</summary>

@@ -11,12 +11,23 @@ internal sealed record FormationFlightSections(
     IReadOnlyList<KeyValuePair<string, FormationPlan>> Formations,
     [Field("how drones fly", Default = "{}")] ControlSection Control,
     [Field("parameters of the control law flocking", Default = "{}")] FlockingParameters Flock,
-    [Field("what is flown; every control law but flocking needs it")] MissionSection? Mission);
+    [Field("what is flown; needed unless there is a search, a show or a flock")] MissionSection? Mission,
+    [Field("an area that is searched, before the mission's landing")] SearchSection? Search,
+    [Field("where drones may fly")] FenceSection? Fence,
+    [Field("the ground station", Default = "{}")] GroundSection Ground);
+
+/// <summary>The section <c>ground</c>.</summary>
+[Section("the ground station")]
+internal sealed record GroundSection(
+    [Place("where it stands, for the range of the radio; among the pads if left out")] Vec3? At);
 
 /// <summary>The section <c>drones</c>: number, flight performance and start positions.</summary>
 [Section("the drones")]
 internal sealed record DronesSection(
-    [Field("how many drones there are; they are called drone-01, drone-02, ...", Min = 1, Max = 100_000)] int Count,
+    [Field(
+        "how many drones there are, drone-01, drone-02, ...; one for each pad or path if left out", Min = 1,
+        Max = 100_000)]
+    int? Count,
     [Field(
         "places in a formation; drones beyond are spare. All drones have one if left out", Min = 1, Max = 100_000)]
     int? Slots,
@@ -25,15 +36,27 @@ internal sealed record DronesSection(
         Default = "full")]
     Dynamics Dynamics,
     [Inline] DroneModel Model,
-    [Field("where the drones are at the start", Default = "{}")] StartSection Start) : ICheckedSection
+    [Field("how well drones know where they are: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
+    [Field("where the drones are at the start", Default = "{}")] StartSection Start,
+    [Field("a file with a show: a timed path for each drone, instead of a mission")] Located<string>? Paths)
+    : ICheckedSection
 {
-    public int SlotCount => Slots ?? Count;
-
     public void Check(SectionProblems problems)
     {
-        if (Slots > Count)
+        int? count = Count ?? Start.Pads?.Count;
+        if (count is null && Paths is null)
         {
-            problems.Add(nameof(Slots), $"{Slots} slots", $"at most {Count}, one for each drone");
+            problems.Add(nameof(Count), "nothing", "a whole number from 1 to 100000");
+        }
+
+        if (Count > Start.Pads?.Count)
+        {
+            problems.Add(nameof(Count), $"{Count} drones", $"at most {Start.Pads!.Count}, one for each pad");
+        }
+
+        if (Slots > count)
+        {
+            problems.Add(nameof(Slots), $"{Slots} slots", $"at most {count}, one for each drone");
         }
     }
 }
@@ -58,12 +81,14 @@ internal sealed record StartSection(
     [Field(
         "side of the square in which the drones are scattered at random; 0 for a grid of pads", Min = "0m",
         Max = "1000km", Default = "0m")]
-    double Scatter)
+    double Scatter,
+    [Place("the place of each drone, instead of a grid", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<Vec3>? Pads)
 {
     private const int MostTries = 1000;
 
     /// <summary>The start positions, or null when the square is too small for the count.</summary>
-    public IReadOnlyList<Vec3>? Places(int count, ulong seed) => Scatter > 0 ? Scattered(count, seed) : Grid(count);
+    public IReadOnlyList<Vec3>? Places(int count, ulong seed) =>
+        Pads is not null ? [.. Pads.Take(count)] : Scatter > 0 ? Scattered(count, seed) : Grid(count);
 
     private Vec3[] Grid(int count)
     {
@@ -131,37 +156,6 @@ internal sealed record WindSection(
         Mean, Gust, Scale, Persistence.Seconds, StableHash.Combine(seed, StableHash.Of("wind")));
 }
 
-/// <summary>The section <c>mission</c>: initial pose of the formation, and its legs.</summary>
-[Section("the mission")]
-internal sealed record MissionSection(
-    [Place("where the formation first stands: the place of its leader's slot")] Vec3 At,
-    [Field("the direction that is ahead at first", Min = -1e6, Max = 1e6, Dimensions = 2, Default = "[1, 0]")]
-    Vec3 Heading,
-    [Field("what is flown, leg after leg", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs)
-    : ICheckedSection
-{
-    public void Check(SectionProblems problems)
-    {
-        if (Heading.Length < 1e-9)
-        {
-            problems.Add(nameof(Heading), "[0, 0]", "a direction, such as [1, 0]");
-        }
-    }
-}
-
-/// <summary>An entry of <c>mission.legs</c>.</summary>
-[Section("a leg")]
-internal sealed record LegSection(
-    [Name("name of a formation")] Located<string> Formation,
-    [Place("points that the formation passes in order", MaxItems = 10_000, Default = "[]")]
-    IReadOnlyList<Vec3> Waypoints,
-    [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
-    [Field("how long the formation is held at the end of the way", Default = "2s")] SimDuration Hold,
-    [Field(
-        "after this time the leg goes on although not every drone is in its slot", Above = "0s", Default = "40s")]
-    SimDuration FormWithin,
-    [Field("whether the formation moves while it is still forming", Default = false)] bool OnTheWay);
-
 /// <summary>The section <c>control</c>: control law, gains, periods and separation.</summary>
 [Section("the control")]
 internal sealed record ControlSection(
@@ -188,24 +182,26 @@ internal sealed record ControlSection(
     SimDuration Beacon,
     [Field("after this silence the leader is taken to be lost", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration LeaderTimeout,
+    [Field("a drone that does not hear the ground station for so long flies home", Above = "0s", Default = "10s")]
+    SimDuration LinkTimeout,
     [Field(
         "distance that drones keep from each other; 0 switches avoidance off", Min = "0m", Max = "1km",
         Default = "3m")]
     double Separation,
+    [Field(
+        "distance that drones keep above and below each other; if left out 1.5 separations, or what the slots allow",
+        Min = "0m", Max = "1km")]
+    double? Downwash,
     [Field("distance that drones keep from obstacles", Min = "0m", Max = "1km", Default = "3m")] double Clearance,
-    [Field("how far drones sense each other", Above = "0m", Max = "10km", Default = "25m")] double Sensing,
+    [Field(
+        "how far drones sense each other; farther where braking needs it", Above = "0m", Max = "10km", Default = "25m")]
+    double Sensing,
     [Field("closer than this is a collision", Above = "0m", Max = "100m", Default = "0.6m")] double Collision,
     [Field("a drone this close to its slot is in it", Above = "0m", Max = "1km", Default = "1m")] double Tolerance,
-    [Field("what a bid for a slot counts", Default = "time")] BidMeasure Bid) : ICheckedSection
+    [Field("what a bid for a slot counts", Default = "time")] BidMeasure Bid,
+    [Field("who is called for a slot; if left out, all in a small fleet and the matched drone in a large one")]
+    SlotCall? Call) : ICheckedSection
 {
-    /// <summary>Parameters of the separation guard; null if it is off.</summary>
-    public GuardParameters? Guard => Separation <= 0 ? null : new GuardParameters
-    {
-        Separation = Separation,
-        Clearance = Clearance,
-        SensingRange = Math.Max(Sensing, 2 * Separation),
-    };
-
     public void Check(SectionProblems problems)
     {
         if (Sample.Micros % Tick.Value.Micros != 0)
@@ -219,6 +215,17 @@ internal sealed record ControlSection(
                 nameof(Separation), $"{Separation} m", $"more than the collision distance {Collision} m");
         }
     }
+}
+
+/// <summary>Who is called for a slot.</summary>
+internal enum SlotCall
+{
+    /// <summary>Every free drone; the strategy decides.</summary>
+    All,
+
+    /// <summary>The drone that the ground station has matched to it, and only if that fails the nearest free ones.
+    /// </summary>
+    Matched,
 }
 
 /// <summary>A point in metres, x, y and height, within 1000 km.</summary>

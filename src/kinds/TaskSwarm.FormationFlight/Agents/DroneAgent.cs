@@ -1,71 +1,85 @@
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>
-/// A drone: flies in fixed control ticks, bids for slots by the cost to reach them, holds the slot it has won until the
-/// ground station releases it, and leads the formation when elected.
+/// A drone: flies in fixed control ticks, bids for tasks that it can fly home from, holds one task at a time, leads the
+/// formation when elected, and goes home when its battery runs low or the ground station falls silent.
 /// </summary>
-/// <remarks>After a crash it restarts hovering at its last position. It keeps the slot from its checkpoint until the
-/// ground station reports another holder.</remarks>
+/// <remarks>While it is down after a crash, its flight controller brakes and hovers. It keeps the slot from its
+/// checkpoint until the ground station reports another holder.</remarks>
 internal sealed class DroneAgent : Agent, IParticipantHost
 {
     private const double LaunchShare = 0.5;
+    private static readonly SimDuration BatteryCheck = SimDuration.FromMillis(1000);
 
     private readonly FlightPlan _plan;
-    private readonly Vec3 _pad;
+    private readonly int _number;
     private readonly DroneBody _body;
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
-    private bool _retired;
+    private Withdrawal _withdrawal;
+    private bool _isEmergency;
+    private bool _isLinkLost;
+    private SimTime _heardGround;
+    private SimTime _nextBatteryCheck;
 
     /// <summary>A drone waiting on its pad.</summary>
-    public DroneAgent(FlightPlan plan, ContractNetOptions options, Vec3 pad)
+    public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
     {
-        _plan = plan;
-        _pad = pad;
+        (_plan, _number) = (plan, number);
         _body = new DroneBody(plan);
-        _pilot = new DronePilot(plan);
+        _pilot = new DronePilot(plan, number);
         _contracts = new ContractNetParticipant(options, this);
-        _body.Place(pad, plan.Model.Battery);
     }
+
+    private bool HasGround => _plan.Ground != AgentId.None;
+
+    private Vec3 Pad => _plan.Pads[_number];
+
+    /// <summary>Where it has to land whatever the mission says; null if it follows the mission.</summary>
+    private LandingPlace? ForcedLanding =>
+        _isEmergency || (_plan.IsFlock && _withdrawal != Withdrawal.None) ? LandingPlace.Here
+        : _withdrawal != Withdrawal.None || _isLinkLost ? LandingPlace.Home
+        : null;
 
     public override void OnStart(AgentContext context)
     {
-        _body.Place(_pad, _plan.Model.Battery);
-        context.Publish(Body.At(_pad));
+        _body.Place(
+            context, _plan.Show is null ? new Body(Pad, Launch(context)) : ShowStart(context), _plan.Model.Battery);
         StartFlying(context);
-        if (_plan.Control.Law == ControlLaw.Flocking)
-        {
-            Launch(context);
-        }
     }
 
     public override void OnRestart(AgentContext context, bool restored)
     {
         var energy = restored ? _body.State.EnergyJoules : _plan.Model.Battery * 0.5;
-        _body.Place(context.World.HasBody(context.Self) ? context.World.BodyOf(context.Self).Position : _pad, energy);
-        _pilot.Lead.StandDown(context.Self, context.Now);
+        var body = Surroundings.Locate(
+            _plan, context.World.BodyOf(context.Self), SimTime.Min(context.Now, context.World.DownSince(context.Self)),
+            Ticks.After(context.Now, _plan.Tick));
+        _body.Place(context, body, energy);
+        _pilot.Restart(context);
         _contracts.OnRestart(context);
         StartFlying(context);
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        if (sender == _plan.Ground)
+        {
+            (_heardGround, _isLinkLost) = (context.Now, false);
+        }
+
         switch (message)
         {
             case MissionState mission:
-                if (_pilot.Hear(mission))
-                {
-                    Obey(context);
-                }
-
+                _pilot.Hear(mission);
                 break;
             case LeaderState leader:
-                _pilot.Lead.Hear(sender, leader, context.Now);
+                _pilot.Formation.Hear(sender, leader, context.Now);
                 break;
             case ConsensusState state:
-                _pilot.Hear(state);
+                _pilot.Formation.Hear(state, context.Now);
                 break;
             default:
                 _contracts.OnMessage(context, sender, message);
@@ -77,13 +91,13 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     {
         if (tag is FlightTick)
         {
-            context.Schedule(_plan.Control.Tick.Value, new FlightTick());
+            context.Schedule(_plan.Tick, tag);
             Fly(context);
         }
         else if (tag is ReportTick)
         {
-            context.Schedule(_plan.Control.Beacon, new ReportTick());
-            Watch(context);
+            context.Schedule(_plan.Control.Beacon, tag);
+            Report(context);
         }
         else
         {
@@ -93,27 +107,38 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
-        if (_retired || _body.IsLow)
+        if (_contracts.Held.Count > 0)
         {
-            return BidDecision.Refuse(
-                "battery low", new UnmetConstraint(Obstacle.Range, "has too little energy left to go anywhere"));
+            return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
-        return _contracts.Held.Count > 0
-            ? BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"))
-            : BidDecision.Propose(
-                BidCost.Of(_plan.Control.Bid, _plan.Model, _body.State.Position, call.Task.Locations[0]),
-                new BidTerms { Metres = (call.Task.Locations[0] - _body.State.Position).Length });
+        var position = _body.Estimate.Position;
+        double needed = EnergyBudget.ForTask(_plan, call.Task, position, Pad, _pilot.Flown(context.Now));
+        if (_withdrawal == Withdrawal.None && !_plan.Ideal && _body.State.EnergyJoules < needed)
+        {
+            Withdraw(context, EnergyBudget.IsTooWindy(_plan) ? Withdrawal.Wind : Withdrawal.Battery);
+        }
+
+        if (_withdrawal != Withdrawal.None)
+        {
+            return BidDecision.Refuse(
+                _withdrawal.Text(), new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
+        }
+
+        var nearest = call.Task.Locations.MinBy(position.DistanceTo);
+        return BidDecision.Propose(
+            BidCost.Of(_plan.Control.Bid, _plan.Model, position, nearest),
+            new BidTerms { Metres = position.DistanceTo(nearest) });
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
-        if (_retired || _contracts.Held.Count > 1)
+        if (_withdrawal != Withdrawal.None || _contracts.Held.Count > 1)
         {
             return false;
         }
 
-        _pilot.Take(SlotTasks.LegOf(held.Task.Id, _plan.Slots), SlotTasks.SlotOf(held.Task.Id, _plan.Slots));
+        _pilot.Take(held.Task, _body);
         _contracts.Start(context, held.Task.Id);
         return true;
     }
@@ -124,139 +149,161 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         return true;
     }
 
-    private bool HasGround => _plan.Ground != AgentId.None;
-
     /// <summary>Ticks fall on whole multiples of the period, so that all drones move synchronously.</summary>
     private void StartFlying(AgentContext context)
     {
-        context.Schedule(UntilNext(context.Now, _plan.Control.Tick.Value), new FlightTick());
+        _heardGround = context.Now;
+        context.Schedule(Ticks.After(context.Now, _plan.Tick) - context.Now, new FlightTick());
         if (HasGround)
         {
             _contracts.Register(context, _plan.Ground);
-            context.Schedule(UntilNext(context.Now, _plan.Control.Beacon), new ReportTick());
+            context.Schedule(Ticks.After(context.Now, _plan.Control.Beacon) - context.Now, new ReportTick());
         }
     }
 
-    private static SimDuration UntilNext(SimTime now, SimDuration period) =>
-        new(period.Micros - (now.Micros % period.Micros));
-
     /// <summary>A flocking drone starts with a small random velocity: the flocking law needs an initial
     /// direction.</summary>
-    private void Launch(AgentContext context)
-    {
-        var random = context.Random;
-        var direction = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
-        _body.Launch(direction * (_plan.Flock.Speed * LaunchShare));
-    }
+    private Vec3 Launch(AgentContext context) => !_plan.IsFlock ? Vec3.Zero
+        : new Vec3(context.Random.NextUniform(-1, 1), context.Random.NextUniform(-1, 1), 0)
+            * (_plan.Flock.Speed * LaunchShare);
+
+    /// <summary>A show that begins in the air begins in motion.</summary>
+    private Body ShowStart(AgentContext context) =>
+        Pad.Z > 0 ? _pilot.Show!.At(Ticks.After(context.Now, _plan.Tick).Seconds) : Body.At(Pad);
 
     private void Fly(AgentContext context)
     {
         _body.Sense(context);
-        var target = _pilot.Target(context.Self, context.Now).Place;
-        var waits = _body.State.Position.Z <= 0 && (_retired || (HasGround && !_pilot.HasMission));
-        if (waits)
+        CheckFitness(context);
+        Setpoint? setpoint = _withdrawal == Withdrawal.Fall ? null : _pilot.Steer(context, _body, ForcedLanding);
+        if (context.Now.Micros % _plan.Control.Sample.Micros == 0)
         {
-            _body.Rest();
+            _pilot.Sample(context, _body);
+        }
+
+        bool wasAirborne = _body.IsAirborne;
+        _body.Move(context, setpoint);
+        _pilot.Formation.TellNeighbours(context, _body.Estimate);
+        if (!_body.IsAirborne && _body.FallCause is string cause)
+        {
+            context.Emit(new AgentCrashed($"fell: {cause}", SupervisionDirective.Stop, SimTime.Never));
+            context.Stop($"fell: {cause}");
+            return;
+        }
+
+        if (wasAirborne && !_body.IsAirborne && _pilot.IsLanding)
+        {
+            double fromHome = VectorMath.Horizontal(_body.State.Position - Pad).Length;
+            context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency));
+        }
+
+        if (_pilot.Outcome(context, _body) is { } outcome)
+        {
+            Finish(context, outcome.Failure);
+        }
+    }
+
+    /// <summary>The failsafes: a fall, the battery, the wind and the radio link. A show has only the first.</summary>
+    private void CheckFitness(AgentContext context)
+    {
+        if (_body.FallCause is not null)
+        {
+            Withdraw(context, Withdrawal.Fall);
+        }
+
+        if (_plan.Show is not null || !_body.IsAirborne || _withdrawal == Withdrawal.Fall)
+        {
+            return;
+        }
+
+        if (!_plan.Ideal && context.Now >= _nextBatteryCheck)
+        {
+            _nextBatteryCheck = Ticks.After(context.Now, BatteryCheck);
+            CheckBattery(context);
+        }
+
+        if (HasGround && !_isLinkLost && context.Now - _heardGround > _plan.Control.LinkTimeout + _plan.TalkTime)
+        {
+            LoseLink(context);
+        }
+    }
+
+    private void CheckBattery(AgentContext context)
+    {
+        (Vec3 position, double joules) = (_body.Estimate.Position, _body.State.EnergyJoules);
+        bool isTooWindy = EnergyBudget.IsTooWindy(_plan);
+        bool isLow = joules < EnergyBudget.ForHome(_plan, position, _plan.IsFlock ? position : Pad);
+        if (isTooWindy || (isLow && !_pilot.IsLanding))
+        {
+            Withdraw(context, isTooWindy ? Withdrawal.Wind : Withdrawal.Battery);
+        }
+
+        _isEmergency |= isTooWindy || (joules < EnergyBudget.ForEmergency(_plan, position) && !_pilot.IsDescending);
+    }
+
+    /// <summary>Within range the station has failed, and the drone rejoins when it is back. Beyond range the mission
+    /// would lead it there again.</summary>
+    private void LoseLink(AgentContext context)
+    {
+        double metres = _body.Estimate.Position.DistanceTo(_plan.Station);
+        _isLinkLost = true;
+        context.Emit(new LinkLost(Math.Round(metres)));
+        if (_pilot.IsLanding)
+        {
+            return;
+        }
+
+        if (_plan.RadioRange > 0 && metres > _plan.RadioRange)
+        {
+            Withdraw(context, Withdrawal.Radio);
+        }
+
+        Finish(context, "radio contact lost");
+    }
+
+    private void Withdraw(AgentContext context, Withdrawal why)
+    {
+        if (_withdrawal == Withdrawal.None && why != Withdrawal.Fall)
+        {
+            context.Emit(why == Withdrawal.Battery
+                ? new DroneRetired(Math.Round(_body.State.EnergyJoules))
+                : new DroneWithdrew(why.Text()));
+        }
+
+        _withdrawal = _withdrawal == Withdrawal.None || why == Withdrawal.Fall ? why : _withdrawal;
+        Finish(context, why.Text());
+    }
+
+    /// <summary>Reports the task that it holds, if any, as done, or as failed for a reason.</summary>
+    private void Finish(AgentContext context, string? failure)
+    {
+        _pilot.Drop();
+        if (_contracts.Held is not [HeldTask held])
+        {
+            return;
+        }
+
+        if (failure is null)
+        {
+            _contracts.Complete(context, held.Task.Id);
         }
         else
         {
-            if (!_retired && _pilot.Lead.Leader == context.Self && _pilot.HasMission)
-            {
-                _pilot.LeadOn(context.Now);
-            }
-
-            _body.Move(context, _retired
-                ? DronePilot.Descend(_body)
-                : _pilot.Wanted(context.Self, context.Now, _body));
-            TellNeighbours(context);
-            RetireIfLow(context);
-        }
-
-        if (context.Now.Micros % _plan.Control.Sample.Micros == 0)
-        {
-            var slot = _contracts.Held.Count > 0 ? _pilot.Slot : -1;
-            _body.Sample(
-                context, slot >= 0 ? target : _body.State.Position, slot, slot >= 0 ? _pilot.SlotLeg : -1);
+            _contracts.Fail(context, held.Task.Id, failure);
         }
     }
 
-    private void TellNeighbours(AgentContext context)
+    private void Report(AgentContext context)
     {
-        if (_plan.Control.Law != ControlLaw.Consensus)
+        var body = _body.Estimate;
+        if (ForcedLanding is null)
         {
-            return;
+            _pilot.Formation.Lead(context, body);
         }
 
-        var state = new ConsensusState(_pilot.Slot, new Body(_body.State.Position, _body.State.Velocity));
-        foreach (var neighbour in _pilot.Listeners())
-        {
-            context.Send(neighbour, state);
-        }
-    }
-
-    private void RetireIfLow(AgentContext context)
-    {
-        if (_retired || !_body.IsLow)
-        {
-            return;
-        }
-
-        _retired = true;
-        context.Emit(new DroneRetired(Math.Round(_body.State.EnergyJoules)));
-        _pilot.Drop();
-        foreach (var held in _contracts.Held.ToArray())
-        {
-            _contracts.Fail(context, held.Task.Id, "battery low");
-        }
-    }
-
-    /// <summary>
-    /// Claims leadership if the leader is silent, and sends the leader's beacon and the status report.
-    /// </summary>
-    private void Watch(AgentContext context)
-    {
-        var lead = _pilot.Lead;
-        var isFit = !_retired && _contracts.Held.Count > 0 && _pilot.HasMission;
-        if (isFit && lead.Leader != context.Self
-            && lead.ShouldClaim(_pilot.Slot, context.Now, _plan.Control.LeaderTimeout, _plan.Control.Beacon))
-        {
-            lead.Claim(context.Self, context.Now);
-            context.Emit(new LeadershipTaken(lead.Term));
-        }
-
-        if (!_retired && _pilot.HasMission && lead.Leader == context.Self)
-        {
-            var beacon = new LeaderState(
-                lead.Term, lead.Route, new Body(_body.State.Position, _body.State.Velocity),
-                _contracts.Held.Count > 0 ? _pilot.Slot : -1, context.Now);
-            context.Broadcast([.. _plan.Drones.Where(d => d != context.Self)], beacon);
-            context.Send(_plan.Ground, beacon);
-        }
-
-        var error = isFit ? (_pilot.Target(context.Self, context.Now).Place - _body.State.Position).Length : -1;
+        double? error = _pilot.SlotError(context.Now, body.Position);
         context.Send(_plan.Ground, new StatusReport(
-            error < 0 ? -1 : (int)Math.Min(1e9, Math.Round(error * 1000)), isFit ? _pilot.SlotLeg : -1, !_retired));
-    }
-
-    /// <summary>Completes the tasks of slots that the ground station has released.</summary>
-    private void Obey(AgentContext context)
-    {
-        var mission = _pilot.Mission;
-        foreach (var held in _contracts.Held.ToArray())
-        {
-            var leg = SlotTasks.LegOf(held.Task.Id, _plan.Slots);
-            var slot = SlotTasks.SlotOf(held.Task.Id, _plan.Slots);
-            var released = held.Task.Id.Number < mission.Released;
-            var dropped = leg == mission.Leg && slot >= mission.Slots;
-            if (released || dropped)
-            {
-                _contracts.Complete(context, held.Task.Id);
-            }
-
-            if (dropped)
-            {
-                _pilot.Drop();
-            }
-        }
+            body, _body.IsAirborne, _withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
+            Math.Round(error ?? 0, 3), _pilot.Search.Found));
     }
 }

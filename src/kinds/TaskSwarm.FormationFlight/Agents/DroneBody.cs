@@ -2,170 +2,231 @@ using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
+/// <summary>What the pilot asks of the drone for one tick.</summary>
+/// <param name="Velocity">Desired velocity, m/s.</param>
+/// <param name="Acceleration">Its rate of change, for feed-forward, m/s^2.</param>
+/// <param name="Floor">Height to stay above, m.</param>
+internal readonly record struct Setpoint(
+    Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity);
+
 /// <summary>
-/// The physical part of a drone: motion, energy, sensing, collision detection and sampling. The pilot sets the desired
-/// velocity.
+/// The physical part of a drone: motion, energy, sensing, collisions and sampling. Between ticks its state is that at
+/// the next tick, which is what the other drones then sense.
 /// </summary>
 internal sealed class DroneBody(FlightPlan plan)
 {
-    [Transient]
-    private readonly List<Kernel.World.Neighbour> _sensed = [];
-    [Transient]
-    private readonly List<Body> _others = [];
-    private List<(int Id, Vec3 Position)> _before = [];
-    private List<int> _touching = [];
-    private List<string> _hit = [];
-    private double _closest = -1;
+    /// <summary>Time constant of the estimate of the wind, s; what is faster remains a disturbance.</summary>
+    private const double WindSeconds = 0.3;
 
-    /// <summary>Position, velocity and energy.</summary>
+    /// <summary>A drone does not survive meeting the ground faster, m/s.</summary>
+    private const double HardLanding = 8;
+
+    /// <summary>Drones of a flock touch at this distance, m; its collision distance is a measure of risk.</summary>
+    private const double Span = 0.6;
+
+    private readonly GpsReceiver _gps = new(plan.Gps);
+    [Transient]
+    private readonly SeparationGuard _guard = new(plan.BrakingSeconds, plan.Tick.Seconds);
+    private readonly List<AgentId> _touching = [];
+    private readonly List<int> _hit = [];
+    private Vec3 _wind = plan.Wind.Mean;
+    private Vec3 _gpsError;
+    private bool _isOutside;
+    private int _light;
+
+    /// <summary>True position, velocity and energy.</summary>
     public DroneState State { get; private set; }
 
-    /// <summary>Drones sensed in this tick, by ascending number.</summary>
-    public IReadOnlyList<Body> Others => _others;
+    /// <summary>The position that the drone takes itself to be at, and its velocity.</summary>
+    public Body Estimate => new(State.Position + _gpsError, State.Velocity);
 
-    /// <summary>Whether the battery is down to its reserve.</summary>
-    public bool IsLow => !plan.Ideal && State.EnergyJoules < plan.Model.Battery * plan.Model.Reserve;
+    public Surroundings Around { get; } = new(plan);
 
-    /// <summary>Places the drone at rest; after a crash it keeps the energy of its checkpoint.</summary>
-    public void Place(Vec3 position, double energyJoules) =>
-        State = new DroneState(position, Vec3.Zero, energyJoules);
+    public bool IsAirborne => State.Position.Z > 0;
 
-    /// <summary>Sets the initial velocity, m/s.</summary>
-    public void Launch(Vec3 velocity) => State = State with { Velocity = velocity };
+    /// <summary>Whether the guard changed the last command.</summary>
+    public bool IsHeldBack { get; private set; }
 
-    /// <summary>Senses neighbours: all positions, its own included, are those of the last tick.</summary>
+    /// <summary>Why it has no thrust any more; null while it can fly.</summary>
+    public string? FallCause { get; private set; }
+
+    /// <summary>Places the drone, at the start or after a restart.</summary>
+    public void Place(AgentContext context, Body body, double energyJoules)
+    {
+        State = new DroneState(body.Position, body.Velocity, energyJoules);
+        _gps.Reset();
+        Around.Reset();
+        context.Publish(body);
+    }
+
+    /// <summary>Takes a fix, senses the surroundings, and finds what the drone runs into in this tick.</summary>
     public void Sense(AgentContext context)
     {
-        var range = plan.Control.Law == ControlLaw.Flocking
-            ? plan.Flock.Range
-            : plan.Guard?.SensingRange ?? (2 * plan.Control.Collision);
-        context.World.Neighbours(State.Position, range, context.Self, _sensed);
-        _others.Clear();
-        foreach (var neighbour in _sensed)
-        {
-            _others.Add(new Body(State.Position + neighbour.Offset, neighbour.Velocity));
-        }
-
-        if (plan.Guard is not null)
-        {
-            NoticeHalted(context);
-        }
-
+        _gpsError = _gps.Estimate(context, State.Body) - State.Position;
+        Around.Sense(context, State.Body);
         WatchDrones(context);
         WatchObstacles(context);
     }
 
-    /// <summary>
-    /// Moves for one tick towards the desired velocity (m/s) within physical limits, and publishes the motion.
-    /// </summary>
-    public void Move(AgentContext context, Vec3 wanted)
+    /// <summary>Moves for one tick and publishes the motion.</summary>
+    /// <param name="context">The drone's context.</param>
+    /// <param name="setpoint">What to fly; null to stay on the ground with the rotors off.</param>
+    public void Move(AgentContext context, Setpoint? setpoint)
     {
-        var seconds = plan.Control.Tick.Value.Seconds;
-        if (plan.Ideal)
+        double seconds = plan.Tick.Seconds;
+        bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
+            || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, State.Body)));
+        if (rests)
         {
-            var used = PowerModel.HoverWatts(plan.Model) * seconds;
-            State = new DroneState(
-                State.Position + (wanted * seconds), wanted, Math.Max(0, State.EnergyJoules - used));
+            Spend(plan.Model.Avionics * seconds, Body.At(State.Position));
+        }
+        else if (plan.Ideal)
+        {
+            (Vec3 velocity, Vec3 acceleration, _) = setpoint.GetValueOrDefault();
+            Vec3 position = State.Position + ((velocity + (acceleration * (seconds / 2))) * seconds);
+            Spend(
+                PowerModel.HoverWatts(plan.Model) * seconds,
+                new Body(position with { Z = Math.Max(0, position.Z) }, velocity));
         }
         else
         {
-            var safe = plan.Guard is null
-                ? wanted
-                : SeparationGuard.Filter(
-                    plan.Guard, new Body(State.Position, State.Velocity), wanted, _others, plan.Obstacles);
-            safe = safe.ClampLength(plan.Model.MaxSpeed * context.SpeedFactor);
-            var command = DroneDynamics.Track(plan.Model, State.Velocity, safe, Vec3.Zero, plan.Wind.Mean);
-            var wind = plan.Wind.At(State.Position, context.Now.Seconds);
-            State = DroneDynamics.Step(plan.Model, State, command, wind, seconds);
+            Fly(context, setpoint.GetValueOrDefault());
         }
 
-        context.Publish(new Body(State.Position, State.Velocity));
-    }
-
-    /// <summary>Waits on the ground with the rotors off.</summary>
-    public void Rest()
-    {
-        var used = plan.Model.Avionics * plan.Control.Tick.Value.Seconds;
-        State = State with { EnergyJoules = Math.Max(0, State.EnergyJoules - used) };
+        context.Publish(State.Body);
     }
 
     /// <summary>Records the state for the readers of the run.</summary>
-    public void Sample(AgentContext context, Vec3 target, int slot, int leg)
+    public void Sample(AgentContext context, Vec3 target, int slot, int leg, int light)
     {
         context.Emit(new DroneSampled(
             Round(State.Position), Round(State.Velocity), Round(target), slot, leg,
-            Math.Round(plan.Model.Battery - State.EnergyJoules, 1), Math.Round(_closest, 3)));
-        _closest = -1;
+            Math.Round(plan.Model.Battery - State.EnergyJoules, 1), Math.Round(Around.TakeClosest(), 3)));
+        if (light != _light)
+        {
+            _light = light;
+            context.Emit(new LightChanged(light));
+        }
+
+        bool isOutside = IsAirborne && plan.Airspace.Fence?.Allows(State.Position) == false;
+        if (isOutside && !_isOutside)
+        {
+            context.Emit(new FenceBreached());
+        }
+
+        _isOutside = isOutside;
     }
 
     /// <summary>Rounds to millimetres, so that metrics never depend on the last bits of a double.</summary>
     private static Vec3 Round(Vec3 v) => new(Math.Round(v.X, 3), Math.Round(v.Y, 3), Math.Round(v.Z, 3));
 
-    /// <summary>A neighbour whose position has not changed since the last tick counts as hovering, whatever velocity it
-    /// last published: its computer has crashed.</summary>
-    private void NoticeHalted(AgentContext context)
-    {
-        var now = new List<(int Id, Vec3 Position)>(_sensed.Count);
-        var seen = 0;
-        for (var i = 0; i < _sensed.Count; i++)
-        {
-            var id = _sensed[i].Id;
-            now.Add((id.Index, context.World.BodyOf(id).Position));
-            while (seen < _before.Count && _before[seen].Id < id.Index)
-            {
-                seen++;
-            }
+    private void Spend(double joules, Body body) =>
+        State = new DroneState(body.Position, body.Velocity, Math.Max(0, State.EnergyJoules - joules));
 
-            if (seen < _before.Count && _before[seen] == now[i])
+    private void Fly(AgentContext context, Setpoint setpoint)
+    {
+        double seconds = plan.Tick.Seconds;
+        Vec3 thrust = FallCause is null
+            ? DroneDynamics.Thrust(plan.Model, State.Velocity, Command(context, setpoint), _wind, seconds)
+            : Vec3.Zero;
+        Vec3 wind = plan.Wind.At(State.Position, context.Now.Seconds);
+        _wind += (wind - _wind) * Math.Min(1, seconds / (WindSeconds + (seconds / 2)));
+        double speed = State.Velocity.Length;
+        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds);
+        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding)
+        {
+            Fall(context, IsAirborne ? "battery empty" : "hit the ground");
+        }
+    }
+
+    /// <summary>The acceleration towards a setpoint that keeps all distances, m/s^2. A show is flown as it is.
+    /// </summary>
+    private Vec3 Command(AgentContext context, Setpoint setpoint)
+    {
+        GuardParameters? distances = plan.Guard;
+        Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
+            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, State.Position));
+        Vec3 wanted = DroneDynamics.Track(
+            plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds);
+        if (plan.Show is not null)
+        {
+            return wanted;
+        }
+
+        _guard.Begin(State.Body);
+        _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
+        for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
+        {
+            _guard.Avoid(distances, Around.Drones[i].Body, takesShare: !Around.Drones[i].IsDown);
+        }
+
+        foreach (int index in Around.Hazards)
+        {
+            Hazard hazard = plan.Airspace.Hazards[index];
+            if (distances is not null || hazard.Solid is FenceWall)
             {
-                _others[i] = Body.At(_others[i].Position);
+                _guard.Avoid(hazard, Estimate.Position);
             }
         }
 
-        _before = now;
+        Vec3 safe = _guard.Filter(wanted, plan.Model.MaxAcceleration);
+        IsHeldBack = safe != wanted;
+        return safe;
+    }
+
+    private void Fall(AgentContext context, string cause)
+    {
+        if (FallCause is null && !plan.Ideal)
+        {
+            FallCause = cause;
+            context.Emit(new DroneFell(cause));
+        }
     }
 
     private void WatchDrones(AgentContext context)
     {
-        foreach (var neighbour in _sensed)
+        foreach (Contact other in Around.Drones)
         {
-            // Drones parked next to each other on the ground do not conflict.
-            if (State.Position.Z <= 0 || State.Position.Z + neighbour.Offset.Z <= 0)
+            double distance = Around.Passes(State.Body, other);
+            if (distance >= plan.Control.Collision)
             {
+                _touching.Remove(other.Id);
                 continue;
             }
 
-            var distance = neighbour.Offset.Length;
-            _closest = _closest < 0 ? distance : Math.Min(_closest, distance);
-            var known = _touching.IndexOf(neighbour.Id.Index);
-            if (distance < plan.Control.Collision && known < 0)
+            if (!_touching.Contains(other.Id))
             {
-                _touching.Add(neighbour.Id.Index);
-                if (context.Self < neighbour.Id)
+                _touching.Add(other.Id);
+                if (context.Self < other.Id || other.IsDown)
                 {
-                    context.Emit(new DronesCollided(neighbour.Id));
+                    context.Emit(new DronesCollided(other.Id));
                 }
             }
-            else if (distance >= plan.Control.Collision && known >= 0)
+
+            if (!plan.IsFlock || distance < Span)
             {
-                _touching.RemoveAt(known);
+                Fall(context, "collision");
             }
         }
     }
 
     private void WatchObstacles(AgentContext context)
     {
-        foreach (var obstacle in plan.Obstacles)
+        // Just above its feet, so that a drone can stand on a roof.
+        Vec3 from = State.Position + (VectorMath.Up * (2 * Airspace.Touching));
+        Vec3 to = from + (State.Velocity * plan.Tick.Seconds);
+        foreach (int index in Around.Hazards)
         {
-            var inside = obstacle.Distance(State.Position) <= 0;
-            if (inside && !_hit.Contains(obstacle.Name))
+            SolidObstacle solid = plan.Airspace.Hazards[index].Solid;
+            if (solid is FenceWall || solid.Distance(solid.NearestOn(from, to)) >= Airspace.Touching)
             {
-                _hit.Add(obstacle.Name);
-                context.Emit(new ObstacleHit(obstacle.Name));
+                _hit.Remove(index);
             }
-            else if (!inside)
+            else if (!_hit.Contains(index))
             {
-                _hit.Remove(obstacle.Name);
+                _hit.Add(index);
+                context.Emit(new ObstacleHit(solid.Name));
+                Fall(context, "obstacle");
             }
         }
     }

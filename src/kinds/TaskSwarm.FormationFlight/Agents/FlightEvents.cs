@@ -74,3 +74,71 @@ internal sealed record FormationReady(int Leg, bool Complete) : DomainEvent, INo
 /// <summary>A leg of the mission was completed.</summary>
 /// <param name="Leg">Number of the leg.</param>
 internal sealed record LegEnded(int Leg) : DomainEvent;
+
+/// <summary>A leg ends although a drone has not arrived in its slot.</summary>
+/// <param name="Leg">Number of the leg.</param>
+/// <param name="Drone">The drone.</param>
+/// <param name="Metres">The way that it had left.</param>
+internal sealed record SlotMissed(int Leg, AgentId Drone, double Metres) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note =>
+        new(Invariant($"gives up waiting for a drone {Metres:0.#} m from its slot"), IsFault: true, Drone);
+}
+
+/// <summary>No drone is left that could fly on, so this leg and all later ones are not flown.</summary>
+/// <param name="Leg">Number of the leg.</param>
+/// <param name="Reason">Why most drones have left.</param>
+internal sealed record MissionGivenUp(int Leg, string Reason) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new($"gives up the mission: {Reason}", IsFault: true);
+}
+
+/// <summary>A drone leaves the mission for another reason than its battery, and lands.</summary>
+/// <param name="Reason">The reason.</param>
+internal sealed record DroneWithdrew(string Reason) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new($"leaves the mission: {Reason}", IsFault: true);
+}
+
+/// <summary>A drone has not heard the ground station for too long, and turns for home.</summary>
+/// <param name="Metres">Its distance from the station.</param>
+internal sealed record LinkLost(double Metres) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note =>
+        new(Invariant($"has lost the ground station, {Metres:0} m away, and turns for home"), IsFault: true);
+}
+
+/// <summary>A drone has landed.</summary>
+/// <param name="FromHome">Level distance from where it started, m.</param>
+/// <param name="IsEmergency">Whether it could not get home.</param>
+internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note =>
+        IsEmergency ? new(Invariant($"makes an emergency landing {FromHome:0} m from home"), IsFault: true) : null;
+}
+
+/// <summary>A drone has lost its thrust, and falls.</summary>
+/// <param name="Cause">What happened to it.</param>
+internal sealed record DroneFell(string Cause) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);
+}
+
+/// <summary>A drone has crossed the fence or its ceiling; reported once per excursion.</summary>
+internal sealed record FenceBreached : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new("is beyond the fence", IsFault: true);
+}
+
+/// <summary>A drone of a show is farther from its path than the tolerance, for the first time.</summary>
+internal sealed record PathLeft : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new("cannot follow its path", IsFault: true);
+}
+
+/// <summary>A drone has found a target of the search.</summary>
+/// <param name="Target">Its number, from 0.</param>
+internal sealed record TargetFound(int Target) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new(Invariant($"finds target {Target + 1}"));
+}

@@ -3,39 +3,85 @@ using System.Collections.Immutable;
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>
-/// The ground station's mission state, broadcast periodically to tolerate message loss. Only a higher version replaces
-/// an older one.
+/// The ground station's mission state, sent to every drone periodically to tolerate message loss. Only a higher version
+/// replaces an older one.
 /// </summary>
-/// <param name="Version">Increases with every change.</param>
+/// <param name="Version">Increases with every transmission.</param>
 /// <param name="Leg">Number of the leg; -1 before the first.</param>
+/// <param name="Released">First task number still required: holders of lower slots complete them.</param>
 /// <param name="Slots">Slots of the leg's formation.</param>
-/// <param name="Moving">Whether the formation may advance.</param>
-/// <param name="Released">First task number still required: holders of lower ones complete them.</param>
-/// <param name="Holders">Holder of each slot; <see cref="AgentId.None"/> if vacant.</param>
+/// <param name="Departure">When the formation's frame sets off; never while it has to wait.</param>
+/// <param name="Transit">How drones fly to their slots together; null if each flies at its own pace.</param>
+/// <param name="Reserve">The receiver's place among the spare drones, from 0; -1 if it has none.</param>
+/// <param name="Holders">In consensus, the holder of each slot; <see cref="AgentId.None"/> if vacant.</param>
 internal sealed record MissionState(
-    int Version, int Leg, int Slots, bool Moving, int Released, ImmutableArray<AgentId> Holders) : IMessage
+    int Version, int Leg, int Released, int Slots, SimTime Departure, Transit? Transit, int Reserve,
+    ImmutableArray<AgentId> Holders) : IMessage
 {
-    public int SizeBytes => 48 + (2 * Holders.Length);
+    public static readonly MissionState None = new(0, -1, 0, 0, SimTime.Never, null, -1, []);
+
+    public int SizeBytes => 64 + (2 * Holders.Length);
 }
 
-/// <summary>The leader's beacon with the formation's frame.</summary>
+/// <summary>A change of formation in which every drone has flown the same share of its way at each instant.</summary>
+/// <param name="From">When it begins.</param>
+/// <param name="Longest">The motion of the drone with the longest way.</param>
+internal readonly record struct Transit(SimTime From, SpeedProfile Longest);
+
+/// <summary>The leader's beacon.</summary>
 /// <param name="Term">Increases with each change of leadership; a lower term is out of date.</param>
-/// <param name="Route">The formation's frame and its progress along the route.</param>
+/// <param name="Leg">The leg that it flies.</param>
+/// <param name="Departure">When the frame of that leg sets off, for drones that have missed it.</param>
 /// <param name="Leader">The leader's own position and velocity.</param>
 /// <param name="Slot">The leader's slot; -1 if it leads from reserve.</param>
-/// <param name="SentAt">Send time, from which the receiver extrapolates.</param>
-internal sealed record LeaderState(int Term, RouteState Route, Body Leader, int Slot, SimTime SentAt) : IMessage
+/// <param name="At">The time of that position, from which the receiver extrapolates.</param>
+internal sealed record LeaderState(int Term, int Leg, SimTime Departure, Body Leader, int Slot, SimTime At) : IMessage
 {
-    public int SizeBytes => 120;
+    public int SizeBytes => 88;
 }
 
-/// <summary>A drone's heartbeat to the ground station, with its distance from the slot.</summary>
-/// <param name="ErrorMillimetres">Distance from the slot; -1 without one.</param>
-/// <param name="Leg">The leg for which it holds its slot; -1 without one.</param>
-/// <param name="IsAble">Whether it has enough energy to take a slot.</param>
-internal sealed record StatusReport(int ErrorMillimetres, int Leg, bool IsAble) : IMessage
+/// <summary>A drone's periodic report to the ground station.</summary>
+/// <param name="Body">Where it takes itself to be, and its velocity.</param>
+/// <param name="IsAirborne">Whether it is in the air.</param>
+/// <param name="Withdrawal">Why it takes no more tasks.</param>
+/// <param name="Task">The number of its slot's task; -1 without one.</param>
+/// <param name="Error">Length of the way to that slot, m.</param>
+/// <param name="Found">The targets that it has found, by number.</param>
+internal sealed record StatusReport(
+    Body Body, bool IsAirborne, Withdrawal Withdrawal, int Task, double Error, ImmutableArray<int> Found) : IMessage
 {
-    public int SizeBytes => 40;
+    public int SizeBytes => 56 + (2 * Found.Length);
+}
+
+/// <summary>Why a drone has left the mission for good.</summary>
+internal enum Withdrawal
+{
+    /// <summary>It has not.</summary>
+    None,
+
+    /// <summary>Its battery suffices only for the way home.</summary>
+    Battery,
+
+    /// <summary>The mission led it beyond the range of the ground station.</summary>
+    Radio,
+
+    /// <summary>It cannot fly against the wind.</summary>
+    Wind,
+
+    /// <summary>It falls or has fallen.</summary>
+    Fall,
+}
+
+/// <summary>Words for a <see cref="Withdrawal"/>.</summary>
+internal static class Withdrawals
+{
+    public static string Text(this Withdrawal withdrawal) => withdrawal switch
+    {
+        Withdrawal.Battery => "battery low",
+        Withdrawal.Radio => "out of radio range",
+        Withdrawal.Wind => "wind too strong",
+        _ => "drone lost",
+    };
 }
 
 /// <summary>A drone's state, sent to its neighbours in consensus.</summary>

@@ -9,16 +9,20 @@ internal sealed record FlightPlan
     /// theory assumes.</summary>
     public bool Ideal { get; init; }
 
+    public required GpsSection Gps { get; init; }
+
     public required WindField Wind { get; init; }
 
     public IReadOnlyList<SolidObstacle> Obstacles { get; init; } = [];
+
+    public required Airspace Airspace { get; init; }
 
     public required ControlSection Control { get; init; }
 
     /// <summary>Communication graph of the slots in consensus.</summary>
     public InteractionGraph? Graph { get; init; }
 
-    /// <summary>Separation and clearance; null disables the guard.</summary>
+    /// <summary>The distances between drones; null if they avoid neither each other nor obstacles.</summary>
     public GuardParameters? Guard { get; init; }
 
     public required FlockingParameters Flock { get; init; }
@@ -26,41 +30,55 @@ internal sealed record FlightPlan
     /// <summary>The area that confines a flock.</summary>
     public Arena? Arena { get; init; }
 
-    /// <summary>The formation's frame before the first leg.</summary>
-    public Reference Start { get; init; }
-
     /// <summary>The legs of the mission; none for a flock.</summary>
     public IReadOnlyList<MissionLeg> Legs { get; init; } = [];
 
-    /// <summary>Slots of each formation while enough drones are left.</summary>
-    public int Slots { get; init; }
+    /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
+    public IReadOnlyList<string> Findings { get; init; } = [];
+
+    /// <summary>Who is called for a slot.</summary>
+    public SlotCall Call { get; init; }
 
     /// <summary>The drones, by ascending number.</summary>
     public IReadOnlyList<AgentId> Drones { get; init; } = [];
 
+    /// <summary>Where each drone starts, m.</summary>
+    public IReadOnlyList<Vec3> Pads { get; init; } = [];
+
     /// <summary>The ground station; none in a flock.</summary>
     public AgentId Ground { get; init; } = AgentId.None;
-}
 
-/// <summary>Maps slots to tasks: the task number encodes leg and slot.</summary>
-internal static class SlotTasks
-{
-    /// <summary>The number of the task to hold a slot on a leg.</summary>
-    /// <param name="leg">Number of the leg, from 0.</param>
-    /// <param name="slot">Number of the slot, from 0.</param>
-    /// <param name="mostSlots">Largest number of slots of any leg.</param>
-    public static TaskId IdOf(int leg, int slot, int mostSlots) => new((leg * mostSlots) + slot);
+    /// <summary>Where the ground station stands, m.</summary>
+    public Vec3 Station { get; init; }
 
-    public static int LegOf(TaskId task, int mostSlots) => task.Number / mostSlots;
+    /// <summary>Range of the radio, m; 0 is unlimited.</summary>
+    public double RadioRange { get; init; }
 
-    public static int SlotOf(TaskId task, int mostSlots) => task.Number % mostSlots;
+    /// <summary>The longest delay of a message.</summary>
+    public SimDuration TalkTime { get; init; }
 
-    public static TaskSpec Make(int leg, int slot, int mostSlots, string formation, Vec3 place, SimTime now) =>
-        new(IdOf(leg, slot, mostSlots), Invariant($"leg-{leg + 1}-{formation}-slot-{slot:00}"))
-        {
-            Release = now,
-            Locations = [place],
-        };
+    public SimDuration Tick => Control.Tick.Value;
+
+    public bool IsFlock => Control.Law == ControlLaw.Flocking;
+
+    /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
+    public bool IsAdrift => Control is { Law: ControlLaw.Consensus, Pin: <= 0 };
+
+    public ShowLeg? Show => Legs is [ShowLeg show] ? show : null;
+
+    /// <summary>Time constant of braking, s: see <see cref="SeparationGuard"/>.</summary>
+    public double BrakingSeconds => Math.Max(Tick.Seconds, Model.MaxSpeed / Model.Braking);
+
+    /// <summary>Speed of a drone on its own way, m/s; the rest is for avoiding others.</summary>
+    public double CruiseSpeed => 0.8 * Model.MaxSpeed;
+
+    /// <summary>Whether drones plan their ways round hazards.</summary>
+    public bool PlansWays => !Ideal && Airspace.Hazards.Count > 0 && (Guard is not null || Airspace.Fence is not null);
+
+    public static string NameOf(int drone, int drones) =>
+        "drone-" + Invariant($"{drone + 1}").PadLeft(Math.Max(2, Invariant($"{drones}").Length), '0');
+
+    public MissionLeg LegOf(TaskId task) => Legs[Sorted.LastUpTo(Legs, task.Number, static leg => leg.FirstTask)];
 }
 
 /// <summary>The cost measure of a drone's bid for a slot.</summary>
@@ -83,24 +101,13 @@ internal static class BidCost
     public static double Of(BidMeasure measure, DroneModel model, Vec3 from, Vec3 to)
     {
         var way = to - from;
-        var distance = way.Length;
+        var seconds = SpeedProfile.Of(way.Length, model.MaxSpeed, 0.5 * model.MaxAcceleration).Seconds;
         return measure switch
         {
-            BidMeasure.Distance => distance,
-            BidMeasure.Time => Seconds(model, distance),
-            _ => (PowerModel.HoverWatts(model) * Seconds(model, distance))
+            BidMeasure.Distance => way.Length,
+            BidMeasure.Time => seconds,
+            _ => (PowerModel.HoverWatts(model) * seconds)
                 + (model.Mass * DroneModel.Gravity * Math.Max(0, way.Z) / model.Efficiency),
         };
-    }
-
-    /// <summary>Flight time from rest to rest: acceleration and braking at half the maximum, top speed in
-    /// between.</summary>
-    private static double Seconds(DroneModel model, double distance)
-    {
-        var a = 0.5 * model.MaxAcceleration;
-        var ramps = model.MaxSpeed * model.MaxSpeed / a;
-        return distance < ramps
-            ? 2 * Math.Sqrt(distance / a)
-            : (2 * model.MaxSpeed / a) + ((distance - ramps) / model.MaxSpeed);
     }
 }

@@ -3,7 +3,8 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <summary>Formation control law.</summary>
 internal enum ControlLaw
 {
-    /// <summary>Every drone tracks its point of a planned rigid body.</summary>
+    /// <summary>Every drone tracks its point of a planned rigid body (Lewis and Tan, Autonomous Robots 4, 1997).
+    /// </summary>
     VirtualStructure,
 
     /// <summary>Every drone keeps a displacement from the leader's actual position.</summary>
@@ -64,19 +65,6 @@ internal static class SlotTracking
         var speed = BrakingCurve.Speed(distance, deceleration, gain);
         return targetVelocity + (VectorMath.DirectionOr(error, Vec3.Zero) * speed);
     }
-}
-
-/// <summary>
-/// Virtual structure (Lewis and Tan, Autonomous Robots 4, 1997): the formation is a rigid body that moves along a
-/// planned path; every drone tracks its own point of it. Precise, but without feedback from other drones.
-/// </summary>
-internal static class VirtualStructureLaw
-{
-    /// <summary>Desired velocity, m/s, towards the slot at <paramref name="offset"/> (frame of the formation, m).
-    /// </summary>
-    public static Vec3 DesiredVelocity(
-        Vec3 position, Reference frame, Vec3 offset, double gain, double deceleration) =>
-        SlotTracking.DesiredVelocity(position, frame.Place(offset), frame.VelocityAt(offset), gain, deceleration);
 }
 
 /// <summary>

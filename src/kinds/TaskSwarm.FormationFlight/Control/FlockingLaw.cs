@@ -111,13 +111,26 @@ internal sealed record FlockingParameters(
     [Field("deceleration of the wall's braking curve", Above = "0m/s2", Default = "2.5m/s2")]
     double ShillDeceleration,
     [Field("drones farther away are not noticed", Above = "0m", Max = "100km", Default = "100m")] double Range,
-    [Field("side of the square arena; 0 for open space", Min = "0m", Max = "1000km", Default = "230m")] double Arena,
+    [Field(
+        "the square arena: its side, or { radius: ... } from the middle to a wall, as the model's authors give it; "
+        + "0 for open space", Default = "230m")]
+    Located<ArenaSize> Arena,
     [Place("middle of the arena", Default = "[0, 0, 0]")] Vec3 Centre,
     [Field("height that the flock holds", Above = "0m", Max = "10km", Default = "50m")] double Height)
 {
     /// <summary>Distance up to which two drones count as one cluster: the repulsion range plus the braking distance
     /// from the preferred speed.</summary>
     public double ClusterRange => RepulsionRange + BrakingCurve.Distance(Speed, FrictionDeceleration, FrictionGain);
+}
+
+/// <summary>The field <c>flock.arena</c>.</summary>
+[Section("an arena")]
+internal sealed record ArenaSize(
+    [Field("distance from the middle to a wall", Min = "0m", Max = "500km")] double Radius) : IShaped<ArenaSize>
+{
+    public static Shape<ArenaSize> Shaped { get; } = Shape.Form(
+        scalar: Shape.Measure("m", min: "0m", max: "1000km").Select(side => new ArenaSize(side / 2)),
+        map: Shape.Fields<ArenaSize>());
 }
 
 /// <summary>A square of ground, aligned with the axes, that a flock must not leave.</summary>

@@ -13,6 +13,9 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     /// <summary>Smallest distance between two slots, m; infinity for fewer than two.</summary>
     public double SmallestSpacing() => ProximityPairs.SmallestDistance(Offsets);
 
+    /// <summary>How far ahead of the origin the last slot is, m.</summary>
+    public double Rear { get; } = Offsets.Min(offset => offset.X);
+
     /// <summary>Position of slot <paramref name="slot"/> when the formation's origin is at <paramref name="origin"/>
     /// and points along the level unit vector <paramref name="heading"/>.</summary>
     public Vec3 Place(int slot, Vec3 origin, Vec3 heading) => origin + VectorMath.Turn(Offsets[slot], heading);
@@ -24,9 +27,6 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     typeof(CustomPlan), Key = "shape", Description = "how the slots lie")]
 internal abstract record FormationPlan
 {
-    /// <summary>The key of the entry.</summary>
-    public string Name { get; init; } = "";
-
     public virtual int MostSlots => int.MaxValue;
 
     /// <summary>The formation with <paramref name="count"/> slots; a custom one drops its last offsets.</summary>

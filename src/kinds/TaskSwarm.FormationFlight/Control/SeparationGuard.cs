@@ -1,134 +1,180 @@
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>
-/// Corrects the desired velocity so that no two drones come too close: the closing speed of a pair may never exceed
-/// what both can brake away before the separation distance. Each drone makes half of the correction, relative to the
-/// pair's common velocity, so no communication is needed. The idea is that of safety barrier certificates (Wang, Ames
-/// and Egerstedt, IEEE T-RO 33(3), 2017) with the reciprocity of ORCA (van den Berg et al., 2011).
-/// </summary>
-/// <remarks>Local: it keeps drones apart but may deadlock two that meet head on, so a blocked drone also yields to its
-/// right.</remarks>
-internal static class SeparationGuard
+/// <summary>Parameters of the separation guard.</summary>
+/// <param name="Separation">Level distance that two drones keep, m (> 0).</param>
+/// <param name="Downwash">Vertical distance that they keep, m; at least the level one.</param>
+/// <param name="Comfort">Level distance below which they push each other away gently, m.</param>
+/// <param name="FromParked">Distance that they keep from drones on the ground, m.</param>
+internal sealed record GuardParameters(double Separation, double Downwash, double Comfort, double FromParked)
 {
-    private const int Passes = 4;
+    /// <summary>A vector in the space in which the downwash ellipsoid is a sphere.</summary>
+    public Vec3 Flatten(Vec3 v) => new(v.X, v.Y, v.Z * Separation / Downwash);
+}
 
-    /// <summary>The admissible velocity nearest to the desired one (by cyclic projection), m/s.</summary>
-    /// <param name="p">Separation, clearance and braking parameters.</param>
-    /// <param name="self">Own position and velocity.</param>
-    /// <param name="wanted">Desired velocity of the control law, m/s.</param>
-    /// <param name="others">Drones nearby, in a fixed order.</param>
-    /// <param name="obstacles">Obstacles.</param>
-    public static Vec3 Filter(
-        GuardParameters p, Body self, Vec3 wanted, IReadOnlyList<Body> others, IReadOnlyList<SolidObstacle> obstacles)
+/// <summary>
+/// Buffered Voronoi cells (Zhou, Wang, Bandyopadhyay and Schwager, IEEE RA-L 2(2), 2017) for drones with bounded
+/// acceleration: the cells confine each drone's stopping point s = p + T v, where it comes to rest if it brakes with
+/// -v / T. With T = top speed / braking, that is always possible.
+/// </summary>
+/// <remarks>
+/// For two drones, let the segment from their difference of positions to their difference of stopping points lie
+/// outside the ball of the separation; the plane that touches the ball towards the segment separates the two. Each
+/// drone moves its stopping point towards that plane by at most its share of the gap, so the difference of stopping
+/// points stays beyond the plane. A new position is a convex combination of the old one and the old and new stopping
+/// points, so the whole segment stays there, too. Braking leaves the stopping point where it is, and so meets all
+/// limits at once: a safe command always exists. Obstacles are neighbours that take no share. Gusts move the stopping
+/// point unasked; the next tick takes that back.
+/// </remarks>
+/// <param name="brakingSeconds">T; at least half a tick.</param>
+/// <param name="tickSeconds">The control period.</param>
+internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
+{
+    private const int MostPasses = 40;
+
+    /// <summary>Speed of the stopping point that counts as none, m/s.</summary>
+    private const double Slack = 2e-3;
+
+    /// <summary>Highest speed at which a stopping point retreats from where it should not be, m/s.</summary>
+    private const double Retreat = 3;
+
+    private readonly List<Limit> _limits = [];
+    private Body _self;
+
+    /// <summary>Where a body comes to rest if it brakes from now on, m.</summary>
+    public static Vec3 StoppingPoint(Body body, double brakingSeconds) =>
+        body.Position + (body.Velocity * brakingSeconds);
+
+    /// <summary>A body after it has braked for some seconds, or has reached the ground.</summary>
+    public static Body Braked(Body body, double brakingSeconds, double seconds)
     {
-        var limits = new List<Limit>(others.Count + obstacles.Count);
-        foreach (var other in others)
-        {
-            AddDrone(p, self, other, limits);
-        }
+        Vec3 velocity = body.Velocity * Math.Exp(-seconds / brakingSeconds);
+        Vec3 position = StoppingPoint(body, brakingSeconds) - (velocity * brakingSeconds);
+        return position.Z > 0 ? new Body(position, velocity) : Body.At(VectorMath.Horizontal(position));
+    }
 
-        foreach (var obstacle in obstacles)
-        {
-            AddObstacle(p, self, obstacle, limits);
-        }
+    /// <summary>The difference of two positions at the closest approach while both brake, flattened, m.</summary>
+    public static Vec3 ClosestApproach(GuardParameters p, Body self, Body other, double brakingSeconds)
+    {
+        Vec3 apart = p.Flatten(self.Position - other.Position);
+        return VectorMath.NearestOnSegment(apart, apart + (p.Flatten(self.Velocity - other.Velocity) * brakingSeconds));
+    }
 
-        if (limits.Count == 0)
+    /// <summary>Begins a tick without limits.</summary>
+    public void Begin(Body self)
+    {
+        _self = self;
+        _limits.Clear();
+    }
+
+    /// <summary>Keeps the separation from a drone.</summary>
+    /// <param name="p">The distances.</param>
+    /// <param name="other">Its body.</param>
+    /// <param name="takesShare">Whether it runs its own guard; otherwise its stopping point must be at rest.</param>
+    public void Avoid(GuardParameters p, Body other, bool takesShare)
+    {
+        Vec3 apart = p.Flatten(_self.Position - other.Position);
+        Vec3 normal = VectorMath.DirectionOr(ClosestApproach(p, _self, other, brakingSeconds), apart.Normalized());
+        double distance = other.Position.Z <= 0 ? p.FromParked : p.Separation;
+        double gap = normal.Dot(apart + (p.Flatten(_self.Velocity - other.Velocity) * brakingSeconds)) - distance;
+        normal = p.Flatten(normal);
+
+        // Of two that fly the same way, the one behind gets more of the gap; the shares still add up to it.
+        double common = 0.5 * (_self.Velocity + other.Velocity).Dot(normal) * tickSeconds;
+        Add(normal, !takesShare ? gap : gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap));
+    }
+
+    /// <summary>Keeps the clearance from a hazard, for a drone that takes itself to be at a position.</summary>
+    public void Avoid(Hazard hazard, Vec3 position)
+    {
+        Vec3 stop = StoppingPoint(_self with { Position = position }, brakingSeconds);
+        Vec3 closest = hazard.Solid.NearestOn(position, stop);
+        closest = hazard.Solid.Distance(closest) < Airspace.Touching ? position : closest;
+        Vec3 surface = hazard.Solid.Nearest(closest);
+        Vec3 normal = (closest - surface).Normalized();
+        Add(normal, normal.Dot(stop - surface) - hazard.Clearance);
+    }
+
+    /// <summary>Keeps between two heights, for a drone that takes itself to be at a third; all in metres.</summary>
+    public void StayBetween(double floor, double ceiling, double height)
+    {
+        double stop = height + (_self.Velocity.Z * brakingSeconds);
+        Add(VectorMath.Up, stop - floor);
+        Add(-VectorMath.Up, ceiling - stop);
+    }
+
+    /// <summary>The acceleration within all limits that is nearest to the wanted one, m/s^2.</summary>
+    /// <param name="wanted">At most <paramref name="most"/>.</param>
+    /// <param name="most">Largest acceleration, m/s^2.</param>
+    public Vec3 Filter(Vec3 wanted, double most)
+    {
+        // The stopping point moves at v + lever a during a tick of constant acceleration.
+        double lever = brakingSeconds + (tickSeconds / 2);
+        double radius = lever * most;
+        _limits.RemoveAll(limit => limit.Away.Dot(_self.Velocity) - radius >= limit.Least);
+        Vec3 free = _self.Velocity + (wanted * lever);
+        Vec3 moved = Project(free);
+        if (moved == free)
         {
             return wanted;
         }
 
-        var first = Project(wanted, limits);
-        return Project(first + SideStep(wanted, first, limits), limits);
-    }
-
-    private static void AddDrone(GuardParameters p, Body self, Body other, List<Limit> limits)
-    {
-        var between = other.Position - self.Position;
-        var distance = between.Length;
-        if (distance > p.SensingRange || distance < 1e-6)
+        // Every point between a safe velocity and rest is safe, and rest is within reach.
+        double share = ShareWithin(moved, radius);
+        foreach (Limit limit in _limits)
         {
-            return;
+            (double speed, double least) = (limit.Away.Dot(moved), Math.Min(0, limit.Least) - Slack);
+            share = speed < least ? Math.Min(share, least / speed) : share;
         }
 
-        var towards = between / distance;
-        if (other.Velocity == Vec3.Zero)
-        {
-            // A stationary drone is parked or has crashed and will not make its half of the correction.
-            limits.Add(new Limit(towards, Closing(p, distance - p.Separation, 1)));
-            return;
-        }
-
-        var common = 0.5 * (self.Velocity + other.Velocity).Dot(towards);
-        limits.Add(new Limit(towards, common + (0.5 * Closing(p, distance - p.Separation, 2))));
+        return (((moved * share) - _self.Velocity) / lever).ClampLength(most);
     }
 
-    private static void AddObstacle(GuardParameters p, Body self, SolidObstacle obstacle, List<Limit> limits)
+    /// <summary>Lets the stopping point approach against a normal by at most <paramref name="room"/> metres in this
+    /// tick; with negative room it retreats.</summary>
+    private void Add(Vec3 normal, double room)
     {
-        var between = obstacle.Nearest(self.Position) - self.Position;
-        var distance = between.Length;
-        if (distance <= p.SensingRange && distance > 1e-6)
+        double length = normal.Length;
+        if (length > 0)
         {
-            limits.Add(new Limit(between / distance, Closing(p, distance - p.Clearance, 1)));
+            _limits.Add(new Limit(normal / length, Math.Min(Retreat, -room / (length * tickSeconds))));
         }
     }
 
-    /// <summary>Closing speed allowed with <paramref name="room"/> metres to spare and <paramref name="brakes"/> bodies
-    /// braking; negative (separating) when already too close.</summary>
-    private static double Closing(GuardParameters p, double room, int brakes) =>
-        room >= 0 ? BrakingCurve.Speed(room, p.Deceleration * brakes, p.Gain) : room * p.Gain;
-
-    private static Vec3 Project(Vec3 velocity, List<Limit> limits)
+    /// <summary>The nearest velocity within the limits, by Hildreth's method; close to it if passes run out.</summary>
+    private Vec3 Project(Vec3 velocity)
     {
-        for (var pass = 0; pass < Passes; pass++)
+        Span<Limit> limits = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_limits);
+        double largest = double.PositiveInfinity;
+        for (int pass = 0; pass < MostPasses && largest > Slack / 4; pass++)
         {
-            foreach (var limit in limits)
+            largest = 0;
+            foreach (ref Limit limit in limits)
             {
-                var excess = velocity.Dot(limit.Towards) - limit.Most;
-                if (excess > 0)
-                {
-                    velocity -= limit.Towards * excess;
-                }
+                double push = Math.Max(-limit.Pushed, limit.Least - limit.Away.Dot(velocity));
+                velocity += limit.Away * push;
+                limit = limit with { Pushed = limit.Pushed + push };
+                largest = Math.Max(largest, Math.Abs(push));
             }
         }
 
         return velocity;
     }
 
-    /// <summary>Adds a step to the right of the obstruction when a limit removes most of the desired speed.</summary>
-    private static Vec3 SideStep(Vec3 wanted, Vec3 left, List<Limit> limits)
+    /// <summary>The largest share of a velocity, up to 1, that differs from the drone's by at most a radius.</summary>
+    private double ShareWithin(Vec3 velocity, double radius)
     {
-        var speed = wanted.Length;
-        if (left.LengthSquared > 0.25 * speed * speed)
+        if ((velocity - _self.Velocity).LengthSquared <= radius * radius)
         {
-            return Vec3.Zero;
+            return 1;
         }
 
-        var blocking = limits.OrderByDescending(l => wanted.Dot(l.Towards) - l.Most).First();
-        return wanted.Dot(blocking.Towards) > blocking.Most
-            ? VectorMath.RightOf(blocking.Towards) * (0.5 * speed)
-            : Vec3.Zero;
+        double along = velocity.Dot(_self.Velocity);
+        double squared = (along * along)
+            + (velocity.LengthSquared * ((radius * radius) - _self.Velocity.LengthSquared));
+        return squared <= 0 ? 0 : Math.Clamp((along + Math.Sqrt(squared)) / velocity.LengthSquared, 0, 1);
     }
 
-    /// <summary>Velocity along <see cref="Towards"/> is at most <see cref="Most"/>.</summary>
-    private readonly record struct Limit(Vec3 Towards, double Most);
-}
-
-/// <summary>Parameters of the separation guard.</summary>
-internal sealed record GuardParameters
-{
-    /// <summary>Minimum distance between two drones, m (> 0).</summary>
-    public double Separation { get; init; } = 2;
-
-    /// <summary>Minimum distance to obstacles, m (> 0).</summary>
-    public double Clearance { get; init; } = 2;
-
-    /// <summary>Drones farther away are ignored, m.</summary>
-    public double SensingRange { get; init; } = 25;
-
-    /// <summary>Assumed deceleration, m/s^2; well below the drone's limit, as a margin for wind and the inner
-    /// loop.</summary>
-    public double Deceleration { get; init; } = 2;
-
-    /// <summary>Gain of the braking curve near the minimum distance, 1/s.</summary>
-    public double Gain { get; init; } = 1;
+    /// <summary>The stopping point moves along the unit vector <see cref="Away"/> with at least <see cref="Least"/>
+    /// m/s; <see cref="Pushed"/> is the limit's multiplier.</summary>
+    private readonly record struct Limit(Vec3 Away, double Least, double Pushed = 0);
 }

@@ -68,7 +68,7 @@ internal static class FlightMetrics
             return;
         }
 
-        var pairs = ProximityPairs.Within([.. reader.LastFlying.Select(s => s.Position)], plan.Guard.SensingRange);
+        var pairs = ProximityPairs.Within([.. reader.LastFlying.Select(s => s.Position)], plan.Control.Sensing);
         var graph = new InteractionGraph(count, pairs.Select(p => (p.A, p.B)));
         metrics.Set(
             "order.final", SwarmMeasures.Order([.. reader.LastFlying.Select(s => s.Velocity)], graph));

@@ -23,12 +23,15 @@ internal static class FlightPicture
             .. ways.Select((t, i) => new Track(named ? agentNames[t.Drone] : "", t.Points, i)),
             .. plan.Obstacles.OfType<BoxObstacle>().Select(b => new Track(
                 b.Name, [.. b.Outline(), b.Outline()[0]], BlackInThePalette)),
+            .. (plan.Airspace.Fence?.Polygons ?? []).Select(p => new Track("fence", [.. p, p[0]], BlackInThePalette)),
+            .. plan.Legs.OfType<SearchLeg>().Select(leg => new Track(
+                "search area", [.. leg.Search.Area, leg.Search.Area[0]], BlackInThePalette)),
         ];
         Mark[] marks =
         [
             .. ways.Select(t => new Mark("", t.Points[0], MarkKind.Start)),
             .. plan.Obstacles.Where(o => o is not BoxObstacle).Select(MarkOf),
-            .. plan.Legs.SelectMany(l => l.Route.Waypoints).Select(w => new Mark("", w, MarkKind.Waypoint)),
+            .. FlightScene.MarksOf(plan),
             .. slots.Select(s => new Mark("", s, MarkKind.Slot)),
             .. failures,
         ];
@@ -46,7 +49,7 @@ internal static class FlightPicture
                 "Order parameters", "share", reader.Instants, ("phi_corr", i => i.Flock.Correlation),
                 ("phi_vel", i => i.Flock.Speed));
         }
-        else
+        else if (reader.Instants.Any(i => i.Holders > 0))
         {
             yield return Chart(
                 "Formation error", "RMSE, m", reader.Instants.Where(i => i.Holders > 0),

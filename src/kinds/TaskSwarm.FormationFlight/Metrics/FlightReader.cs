@@ -5,7 +5,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
-internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
+internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, ITroubleSource
 {
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
     private readonly List<FlightInstant> _instants = [];
@@ -15,6 +15,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
     private readonly List<Mark> _failures = [];
     private readonly List<SimTime> _losses = [];
     private readonly List<(int Leg, SimTime At)> _legs = [];
+    private readonly MissionVerdict _verdict = new(plan);
     private SimTime _openAt;
     private int _leg = -1;
     private int _slots;
@@ -35,8 +36,13 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
     public IEnumerable<(int Drone, IReadOnlyList<Vec3> Points)> Tracks =>
         _tracks.Select(static t => (t.Key, t.Value.Points));
 
+    public IReadOnlyList<string> Troubles => _verdict.Troubles;
+
+    public bool HasFailed => _verdict.HasFailed;
+
     public void OnEvent(in EventRecord record)
     {
+        _verdict.OnEvent(record);
         if (_open.Count > 0 && record.Time != _openAt)
         {
             CloseInstant();
@@ -74,6 +80,9 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
                 _retired++;
                 LoseSlot(record);
                 break;
+            case DroneWithdrew or DroneFell:
+                LoseSlot(record);
+                break;
         }
     }
 
@@ -85,6 +94,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
         }
 
         FlightMetrics.Report(plan, this, metrics);
+        _verdict.Report(metrics);
         metrics.Set("collisions", _collisions);
         metrics.Set("collisions.obstacles", _obstacleHits);
         metrics.Set("drones.retired", _retired);
@@ -113,15 +123,16 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
         FlightPicture.Draw(plan, this, _moments, _failures, _lastTargets, agentNames);
 
     /// <summary>
-    /// Whether the formation was complete at an instant: every slot held, the error within tolerance.
+    /// Whether the formation was complete at an instant: every slot held, every drone within the tolerance.
     /// </summary>
     public bool IsFormed(in FlightInstant instant) =>
-        instant.Slots > 0 && instant.Holders >= instant.Slots && instant.Error <= plan.Control.Tolerance;
+        instant.Slots > 0 && instant.Holders >= instant.Slots && instant.WorstError <= plan.Control.Tolerance;
 
     private SimTime FirstFormed(SimTime after, int? leg)
     {
-        foreach (var instant in _instants)
+        for (int i = Sorted.LastUpTo(_instants, after.Micros, static i => i.At.Micros); i < _instants.Count; i++)
         {
+            FlightInstant instant = _instants[i];
             if (instant.At > after && (leg is null || instant.Leg == leg) && IsFormed(instant))
             {
                 return instant.At;
@@ -155,7 +166,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
         }
         else
         {
-            _tracks.Add(drone, new ThinnedPath());
+            _tracks.Add(drone, new ThinnedPath(ThinnedPath.PointsFor(plan.Drones.Count)));
         }
 
         _tracks[drone].Add(sample.Position);
@@ -164,7 +175,12 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
 
     private void CloseInstant()
     {
-        var holders = _open.Where(o => o.Sample.Slot >= 0 && o.Sample.Leg == _leg).Select(o => o.Sample).ToArray();
+        // A drone that the station has given up may still fly in the slot of its successor, who is farther away.
+        DroneSampled[] holders =
+        [
+            .. _open.Select(o => o.Sample).Where(s => s.Slot >= 0 && s.Slot < _slots && s.Leg == _leg)
+                .OrderByDescending(s => s.Position.DistanceTo(s.Target)).DistinctBy(s => s.Slot).OrderBy(s => s.Slot),
+        ];
         Vec3[] positions = [.. holders.Select(s => s.Position)];
         Vec3[] targets = [.. holders.Select(s => s.Target)];
         if (targets.Length > 0)
@@ -180,7 +196,8 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
         var near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();
         _instants.Add(new FlightInstant(
             _openAt, _leg, holders.Length, _slots, FormationError.Rms(positions, targets),
-            FormationError.ShapeRms(positions, targets), snapshot, near));
+            FormationError.ShapeRms(positions, targets), snapshot, near,
+            holders.Select(s => s.Position.DistanceTo(s.Target)).DefaultIfEmpty().Max()));
         _open.Clear();
     }
 }
@@ -194,6 +211,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource
 /// <param name="ShapeError">The same after the best-fitting translation of the formation, m.</param>
 /// <param name="Flock">The order parameters.</param>
 /// <param name="Separation">Smallest distance sensed since the last instant, m; NaN if none was.</param>
+/// <param name="WorstError">Largest distance of a holder from its slot, m.</param>
 internal readonly record struct FlightInstant(
     SimTime At,
     int Leg,
@@ -202,17 +220,19 @@ internal readonly record struct FlightInstant(
     double Error,
     double ShapeError,
     FlockSnapshot Flock,
-    double Separation);
+    double Separation,
+    double WorstError);
 
 /// <summary>
-/// A drone's track in at most <see cref="MostPoints"/> points: when it is full, every second point is dropped and the
+/// A drone's track in a bounded, even number of points: when it is full, every second point is dropped and the
 /// sampling interval doubles. The end points are always kept.
 /// </summary>
-internal sealed class ThinnedPath
+internal sealed class ThinnedPath(int most = ThinnedPath.MostPoints)
 {
     /// <summary>More than the resolution of a plot.</summary>
     public const int MostPoints = 4096;
 
+    private int _most = most;
     private readonly List<Vec3> _points = [];
     private long _samples;
     private long _stride = 1;
@@ -222,9 +242,12 @@ internal sealed class ThinnedPath
     public IReadOnlyList<Vec3> Points =>
         _samples > 0 && (_samples - 1) % _stride != 0 ? [.. _points, _last] : _points;
 
+    /// <summary>The points for each of so many tracks: a quarter of a million in all.</summary>
+    public static int PointsFor(int tracks) => 2 * Math.Clamp(125_000 / tracks, 16, MostPoints / 2);
+
     public void Add(Vec3 at)
     {
-        if (_points.Count == MostPoints)
+        if (_points.Count >= _most)
         {
             int kept = 0;
             for (int i = 0; i < _points.Count; i += 2)

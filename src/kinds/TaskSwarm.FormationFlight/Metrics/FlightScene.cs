@@ -7,35 +7,30 @@ internal static class FlightScene
     public static Scene Of(FlightPlan plan) => new()
     {
         Space = SceneSpace.Volume,
-        Marks = [.. plan.Legs.SelectMany(l => l.Route.Waypoints).Select(w => new Mark("", w, MarkKind.Waypoint))],
+        Marks = [.. MarksOf(plan)],
         Areas = [.. plan.Obstacles.Select(AreaOf)],
-        Agents = plan.Ground == AgentId.None
-            ? []
-            : [new AgentPlace(plan.Ground, VectorMath.Horizontal(plan.Start.Origin))],
-        Tasks = [.. SlotsOf(plan)],
+        Agents = plan.Ground == AgentId.None ? [] : [new AgentPlace(plan.Ground, plan.Station)],
+        Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
     };
 
-    private static IEnumerable<TaskPlace> SlotsOf(FlightPlan plan)
+    /// <summary>Waypoints, and the targets of a search.</summary>
+    public static IEnumerable<Mark> MarksOf(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
-        (Vec3 at, Vec3 heading) = (plan.Start.Origin, plan.Start.Heading);
-        for (int leg = 0; leg < plan.Legs.Count; leg++)
-        {
-            foreach (Vec3 waypoint in plan.Legs[leg].Route.Waypoints)
-            {
-                heading = VectorMath.DirectionOr(VectorMath.Horizontal(waypoint - at), heading);
-                at = waypoint;
-            }
+        FormationLeg flown => flown.Route.Waypoints.Select(waypoint => new Mark("", waypoint, MarkKind.Waypoint)),
+        SearchLeg search => search.Search.Targets.Select(
+            (target, i) => new Mark(Invariant($"target {i + 1}"), target, MarkKind.Waypoint)),
+        _ => [],
+    });
 
-            FormationPlan declared = plan.Legs[leg].Formation;
-            int slots = Math.Min(plan.Slots, declared.MostSlots);
-            Formation formation = declared.Make(slots);
-            for (int slot = 0; slot < slots; slot++)
-            {
-                yield return new TaskPlace(
-                    SlotTasks.IdOf(leg, slot, plan.Slots), formation.Place(slot, at, heading));
-            }
-        }
-    }
+    private static IEnumerable<TaskPlace> TasksOf(FlightPlan plan, MissionLeg leg) => leg switch
+    {
+        FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Select(
+            (offset, slot) => new TaskPlace(leg.TaskOf(slot), flown.Course.End.Place(offset))),
+        SearchLeg search => search.Strips.Select((strip, i) => new TaskPlace(leg.TaskOf(i), strip.From, strip.To)),
+        LandingLeg { Place: LandingPlace.Home } => plan.Pads.Select(
+            (pad, drone) => new TaskPlace(leg.TaskOf(drone), VectorMath.Horizontal(pad))),
+        _ => [],
+    };
 
     private static SceneArea AreaOf(SolidObstacle obstacle) => obstacle switch
     {

@@ -61,15 +61,13 @@ internal static class FlockMeasures
             return default;
         }
 
-        var pairs = ProximityPairs.Within(positions, parameters.ClusterRange);
-        var component = new InteractionGraph(n, pairs.Select(p => (p.A, p.B))).Components();
+        var (component, colliding, smallest) = Clusters(positions, parameters.ClusterRange, collisionDistance);
         var sizes = new int[component.Max() + 1];
         foreach (var c in component)
         {
             sizes[c]++;
         }
 
-        var colliding = pairs.Count(p => p.Distance < collisionDistance);
         return new FlockSnapshot(
             Correlation(velocities, component, sizes),
             velocities.Sum(v => v.Length) / n / parameters.Speed,
@@ -78,7 +76,39 @@ internal static class FlockMeasures
             sizes.Min(),
             sizes.Count(s => s == 1),
             MeanPenetration(positions, arena),
-            pairs.Count == 0 ? double.PositiveInfinity : pairs.Min(p => p.Distance));
+            smallest);
+    }
+
+    /// <summary>The cluster of each drone, numbered by their first drones; by union-find, since a dense formation has
+    /// a hundred pairs within the range for each drone.</summary>
+    private static (int[] Component, int Colliding, double Smallest) Clusters(
+        IReadOnlyList<Vec3> positions, double range, double collisionDistance)
+    {
+        int[] parent = [.. Enumerable.Range(0, positions.Count)];
+        int Root(int drone)
+        {
+            while (parent[drone] != drone)
+            {
+                drone = parent[drone] = parent[parent[drone]];
+            }
+
+            return drone;
+        }
+
+        (int colliding, double smallest) = (0, double.PositiveInfinity);
+        ProximityPairs.ForEach(positions, range, (a, b, distance) =>
+        {
+            (a, b) = (Root(a), Root(b));
+            parent[Math.Max(a, b)] = Math.Min(a, b);
+            (colliding, smallest) = (colliding + (distance < collisionDistance ? 1 : 0), Math.Min(smallest, distance));
+        });
+        int[] component = new int[parent.Length];
+        for (int drone = 0, next = 0; drone < parent.Length; drone++)
+        {
+            component[drone] = Root(drone) == drone ? next++ : component[Root(drone)];
+        }
+
+        return (component, colliding, smallest);
     }
 
     /// <summary>
@@ -152,25 +182,29 @@ internal static class ProximityPairs
     /// <summary>Pairs of indices, the smaller first, in ascending order, with their distance in metres.</summary>
     public static IReadOnlyList<(int A, int B, double Distance)> Within(IReadOnlyList<Vec3> positions, double radius)
     {
-        // Ties in x are broken by index, for a unique order.
-        var order = Enumerable.Range(0, positions.Count)
-            .OrderBy(i => positions[i].X).ThenBy(i => i).ToArray();
         var pairs = new List<(int A, int B, double Distance)>();
-        for (var s = 0; s < order.Length; s++)
+        ForEach(positions, radius, (a, b, distance) => pairs.Add((Math.Min(a, b), Math.Max(a, b), distance)));
+        pairs.Sort();
+        return pairs;
+    }
+
+    /// <summary>Calls an action with the indices and the distance of each pair, in the order of the sweep.</summary>
+    public static void ForEach(IReadOnlyList<Vec3> positions, double radius, Action<int, int, double> action)
+    {
+        // Ties in x are broken by index, for a unique order.
+        int[] order = [.. Enumerable.Range(0, positions.Count).OrderBy(i => positions[i].X)];
+        Vec3[] sorted = [.. order.Select(i => positions[i])];
+        for (var s = 0; s < sorted.Length; s++)
         {
-            var from = positions[order[s]];
-            for (var e = s + 1; e < order.Length && positions[order[e]].X - from.X <= radius; e++)
+            for (var e = s + 1; e < sorted.Length && sorted[e].X - sorted[s].X <= radius; e++)
             {
-                var squared = (positions[order[e]] - from).LengthSquared;
+                var squared = (sorted[e] - sorted[s]).LengthSquared;
                 if (squared <= radius * radius)
                 {
-                    pairs.Add((Math.Min(order[s], order[e]), Math.Max(order[s], order[e]), Math.Sqrt(squared)));
+                    action(order[s], order[e], Math.Sqrt(squared));
                 }
             }
         }
-
-        pairs.Sort((x, y) => x.A != y.A ? x.A.CompareTo(y.A) : x.B.CompareTo(y.B));
-        return pairs;
     }
 
     /// <summary>Smallest distance between any two positions, m; infinity for fewer than two.</summary>

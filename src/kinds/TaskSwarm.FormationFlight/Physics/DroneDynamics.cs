@@ -5,11 +5,17 @@ namespace TaskSwarm.FormationFlight.Physics;
 internal sealed record DroneModel(
     [Field("mass of one drone with its battery", Above = "0kg", Max = "1t", Default = "1.2kg")] double Mass,
     [Field("drag force divided by the square of the airspeed, kg/m", Min = 0, Max = 100, Default = 0.03)] double Drag,
-    [Field("highest speed over ground", Above = "0m/s", Max = "200m/s", Default = "12m/s")] double MaxSpeed,
-    [Field("highest acceleration, wind included", Above = "0m/s2", Max = "200m/s2", Default = "5m/s2")]
+    [Field("highest speed over ground that is commanded", Above = "0m/s", Max = "200m/s", Default = "12m/s")]
+    double MaxSpeed,
+    [Field("highest acceleration that is commanded", Above = "0m/s2", Max = "200m/s2", Default = "5m/s2")]
     double MaxAcceleration,
+    [Field("highest rate of climb", Above = "0m/s", Max = "200m/s", Default = "10m/s")] double MaxClimb,
+    [Field("highest rate of descent", Above = "0m/s", Max = "200m/s", Default = "4m/s")] double MaxDescent,
+    [Field("largest angle between thrust and the vertical", Min = "5deg", Max = "85deg", Default = "45deg")]
+    double MaxTilt,
+    [Field("highest thrust over weight", Min = 1.05, Max = 30, Default = 2)] double ThrustToWeight,
     [Field("energy of a full battery", Above = "0J", Default = "50Wh")] double Battery,
-    [Field("share of the battery below which a drone gives up its slot and lands", Default = "10%")] double Reserve,
+    [Field("share of the battery that is to be left after the landing at home", Default = "10%")] double Reserve,
     [Field("area swept by all rotors, m^2", Above = 0, Max = 1000, Default = 0.2)] double RotorArea,
     [Field("ideal over real hover power", Above = "0", Unit = "%", Default = 0.5)] double Efficiency,
     [Field("constant power of computer and radio", Default = "8W")] double Avionics,
@@ -21,88 +27,105 @@ internal sealed record DroneModel(
 
     /// <summary>Density of air at sea level, kg/m^3.</summary>
     public const double AirDensity = 1.225;
+
+    /// <summary>The share of its thrust that a drone counts on for braking; the rest is for the wind.</summary>
+    private const double BrakingShare = 0.6;
+
+    /// <summary>Largest level thrust over vertical thrust.</summary>
+    public double TiltSlope { get; } = Math.Tan(MaxTilt);
+
+    /// <summary>Highest level acceleration at constant height in still air, m/s^2.</summary>
+    public double LevelAcceleration =>
+        Gravity * Math.Min(TiltSlope, Math.Sqrt((ThrustToWeight * ThrustToWeight) - 1));
+
+    /// <summary>Airspeed at which drag takes all level thrust, m/s; infinite without drag.</summary>
+    public double TopAirspeed => Math.Sqrt(Mass * LevelAcceleration / Drag);
+
+    /// <summary>Deceleration that is available in every direction, m/s^2.</summary>
+    public double Braking =>
+        Math.Min(MaxAcceleration, BrakingShare * Math.Min(LevelAcceleration, Gravity * (ThrustToWeight - 1)));
+
+    /// <summary>A velocity within the limits of speed, climb and descent, in the same direction.</summary>
+    public Vec3 Limit(Vec3 velocity)
+    {
+        Vec3 limited = velocity.ClampLength(MaxSpeed);
+        double most = limited.Z > 0 ? MaxClimb : MaxDescent;
+        return Math.Abs(limited.Z) > most ? limited * (most / Math.Abs(limited.Z)) : limited;
+    }
+
+    /// <summary>Highest speed over ground along a unit vector that leaves thrust to steer with, m/s; 0 if the wind
+    /// (m/s) allows none.</summary>
+    public double SpeedAlong(Vec3 direction, Vec3 wind)
+    {
+        const double AirspeedShare = 0.9;
+        double airspeed = AirspeedShare * TopAirspeed;
+        double tailwind = wind.Dot(direction);
+        double squared = (airspeed * airspeed) - wind.LengthSquared + (tailwind * tailwind);
+        return squared <= 0 ? 0 : Math.Clamp(tailwind + Math.Sqrt(squared), 0, Limit(direction * MaxSpeed).Length);
+    }
 }
 
 /// <summary>The motion and energy of one drone: metres, metres a second, joules left.</summary>
 /// <param name="Position">Position; z is the height above ground, never negative.</param>
 /// <param name="Velocity">Speed over ground.</param>
 /// <param name="EnergyJoules">Remaining battery energy; never negative, never increasing.</param>
-internal readonly record struct DroneState(Vec3 Position, Vec3 Velocity, double EnergyJoules);
+internal readonly record struct DroneState(Vec3 Position, Vec3 Velocity, double EnergyJoules)
+{
+    public Body Body => new(Position, Velocity);
+}
 
 /// <summary>
-/// A drone as a point mass: commanded acceleration plus quadratic drag relative to the moving air, with a joint bound;
-/// bounded speed; the ground supports it. Position is integrated by the trapezoidal rule, which is exact for constant
+/// A drone as a point mass under gravity, quadratic drag relative to the moving air, and a thrust that is bounded in
+/// size and tilt; the ground supports it. Position is integrated by the trapezoidal rule, which is exact for constant
 /// acceleration.
 /// </summary>
 /// <remarks>Attitude is not modelled: a real quadrotor tilts before it accelerates (about 0.1 s), which the inner
 /// loop's time constant represents.</remarks>
 internal static class DroneDynamics
 {
-    /// <summary>Drag acceleration, m/s^2, of a body that flies with <paramref name="velocity"/> through
-    /// <paramref name="wind"/>.</summary>
-    public static Vec3 DragAcceleration(DroneModel model, Vec3 velocity, Vec3 wind)
+    private static readonly Vec3 Weight = new(0, 0, DroneModel.Gravity);
+
+    /// <summary>Drag acceleration, m/s^2, over a step of <paramref name="seconds"/>: at most what brings the body to
+    /// the speed of the <paramref name="wind"/>, so that long steps are stable.</summary>
+    public static Vec3 DragAcceleration(DroneModel model, Vec3 velocity, Vec3 wind, double seconds)
     {
         var air = wind - velocity;
-        return air * (model.Drag * air.Length / model.Mass);
+        return air * Math.Min(model.Drag * air.Length / model.Mass, 1 / seconds);
     }
 
-    /// <summary>
-    /// The state after <paramref name="seconds"/> under <paramref name="command"/> (m/s^2, drag not included). A drone
-    /// with an empty battery has no thrust and falls. The change of velocity is at most the model's maximum
-    /// acceleration times the step, and speed never exceeds the model's limit.
-    /// </summary>
-    public static DroneState Step(DroneModel model, DroneState state, Vec3 command, Vec3 wind, double seconds)
+    /// <summary>Thrust over mass, m/s^2, that gives an acceleration in a wind, as far as the limits allow. Height comes
+    /// first, as in flight controllers: level thrust gets what is left.</summary>
+    public static Vec3 Thrust(DroneModel model, Vec3 velocity, Vec3 acceleration, Vec3 wind, double seconds)
     {
-        var drag = DragAcceleration(model, state.Velocity, wind);
-        var powered = state.EnergyJoules > 0;
-        var total = powered ? command + drag : new Vec3(0, 0, -DroneModel.Gravity);
-        var acceleration = total.ClampLength(powered ? model.MaxAcceleration : DroneModel.Gravity);
-        // Clipping to a ball that contains the old velocity never increases the change, so both limits hold.
-        var velocity = (state.Velocity + (acceleration * seconds)).ClampLength(model.MaxSpeed);
+        Vec3 wanted = acceleration + Weight - DragAcceleration(model, velocity, wind, seconds);
+        double most = model.ThrustToWeight * DroneModel.Gravity;
+        double up = Math.Clamp(wanted.Z, 0, most);
+        double level = Math.Min(up * model.TiltSlope, Math.Sqrt((most * most) - (up * up)));
+        return VectorMath.Horizontal(wanted).ClampLength(level) + new Vec3(0, 0, up);
+    }
+
+    /// <summary>The state after <paramref name="seconds"/> under a <see cref="Thrust"/>. A drone with an empty battery
+    /// has none, and falls.</summary>
+    public static DroneState Step(DroneModel model, DroneState state, Vec3 thrust, Vec3 wind, double seconds)
+    {
+        thrust = state.EnergyJoules > 0 ? thrust : Vec3.Zero;
+        var acceleration = thrust - Weight + DragAcceleration(model, state.Velocity, wind, seconds);
+        var velocity = state.Velocity + (acceleration * seconds);
         var position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
-        var thrust = powered ? acceleration - drag : Vec3.Zero;
         if (position.Z <= 0)
         {
-            position = new Vec3(position.X, position.Y, 0);
-            velocity = velocity.Z < 0 ? new Vec3(0, 0, 0) : velocity;
+            (position, velocity) = (VectorMath.Horizontal(position), Vec3.Zero);
         }
 
-        var resting = position.Z <= 0 && velocity.Length < 1e-9;
-        var watts = !powered ? 0 : resting ? model.Avionics : PowerModel.Watts(model, thrust);
+        var watts = PowerModel.Watts(model, thrust, state.Velocity - wind);
         return new DroneState(position, velocity, Math.Max(0, state.EnergyJoules - (watts * seconds)));
     }
 
-    /// <summary>
-    /// The acceleration command of the inner loop: reach <paramref name="wanted"/> (m/s) within the model's time
-    /// constant and cancel the drag of the known steady wind. Gusts are unknown and remain a disturbance.
-    /// </summary>
-    public static Vec3 Track(DroneModel model, Vec3 velocity, Vec3 wanted, Vec3 feedForward, Vec3 steadyWind) =>
-        ((wanted.ClampLength(model.MaxSpeed) - velocity) * (1.0 / model.TimeConstant))
-        + feedForward - DragAcceleration(model, velocity, steadyWind);
-}
-
-/// <summary>
-/// Electrical power of a multirotor by momentum theory (Leishman, Principles of Helicopter Aerodynamics, 2006,
-/// chapter 2): induced power is T^1.5 / sqrt(2 rho A), divided by the efficiency, plus the avionics.
-/// </summary>
-internal static class PowerModel
-{
-    /// <summary>Power in watts while the rotors carry the weight and give the body <paramref name="acceleration"/>
-    /// (m/s^2).</summary>
-    public static double Watts(DroneModel model, Vec3 acceleration)
+    /// <summary>The acceleration that the inner loop commands, m/s^2: it reaches the <paramref name="wanted"/> velocity
+    /// within the model's time constant, or one step if that is longer.</summary>
+    public static Vec3 Track(DroneModel model, Vec3 velocity, Vec3 wanted, Vec3 feedForward, double seconds)
     {
-        var thrust = model.Mass * (acceleration + new Vec3(0, 0, DroneModel.Gravity)).Length;
-        var ideal = thrust * Math.Sqrt(thrust) / Math.Sqrt(2 * DroneModel.AirDensity * model.RotorArea);
-        return (ideal / model.Efficiency) + model.Avionics;
+        double within = Math.Max(model.TimeConstant, seconds);
+        return ((model.Limit(wanted + (feedForward * within)) - velocity) / within).ClampLength(model.MaxAcceleration);
     }
-
-    /// <summary>Power in still hover, W.</summary>
-    public static double HoverWatts(DroneModel model) => Watts(model, Vec3.Zero);
-
-    /// <summary>
-    /// Speed at which the four rotors of a quadrotor with thrust constant <paramref name="thrustConstant"/> (N per
-    /// rpm^2 and rotor) produce <paramref name="thrustToWeight"/> times its weight, rpm.
-    /// </summary>
-    public static double RotorRpm(double massKg, double gravity, double thrustConstant, double thrustToWeight = 1) =>
-        Math.Sqrt(thrustToWeight * massKg * gravity / (4 * thrustConstant));
 }

@@ -14,13 +14,38 @@ internal abstract record SolidObstacle
     /// <summary>Distance to the surface, m; zero inside.</summary>
     public double Distance(Vec3 position) => (position - Nearest(position)).Length;
 
-    /// <summary>Horizontal outline for plots, metres, first point not repeated.</summary>
-    public abstract IReadOnlyList<Vec3> Outline();
+    /// <summary>The corners of the box around it with the smallest and the largest coordinates, m.</summary>
+    public abstract (Vec3 Low, Vec3 High) Bounds { get; }
 
-    /// <summary>A regular polygon that approximates a circle in <see cref="Outline"/>.</summary>
+    /// <summary>The corners of a level polygon whose sides keep at least <paramref name="margin"/> metres from it;
+    /// first point not repeated.</summary>
+    public abstract IReadOnlyList<Vec3> Outline(double margin = 0);
+
+    /// <summary>The point of a segment that is nearest to the solid, by bisection: the distance to a convex set is a
+    /// convex function along a line.</summary>
+    public Vec3 NearestOn(Vec3 from, Vec3 to)
+    {
+        const double Precision = 0.005;
+        Vec3 along = to - from;
+        if ((from - Nearest(from)).Dot(along) >= 0)
+        {
+            return from;
+        }
+
+        while ((to - from).LengthSquared > Precision * Precision)
+        {
+            Vec3 middle = (from + to) * 0.5;
+            (from, to) = (middle - Nearest(middle)).Dot(along) < 0 ? (middle, to) : (from, middle);
+        }
+
+        return to;
+    }
+
+    /// <summary>A regular polygon around a circle.</summary>
     protected static IReadOnlyList<Vec3> CircleOutline(Vec3 centre, double radius)
     {
-        const int Corners = 24;
+        const int Corners = 8;
+        radius /= Math.Cos(Math.PI / Corners);
         return
         [
             .. Enumerable.Range(0, Corners).Select(k => centre + new Vec3(
@@ -37,7 +62,10 @@ internal sealed record SphereObstacle(
 {
     public override Vec3 Nearest(Vec3 position) => Centre + (position - Centre).ClampLength(Radius);
 
-    public override IReadOnlyList<Vec3> Outline() => CircleOutline(Centre, Radius);
+    public override (Vec3 Low, Vec3 High) Bounds =>
+        (Centre - new Vec3(Radius, Radius, Radius), Centre + new Vec3(Radius, Radius, Radius));
+
+    public override IReadOnlyList<Vec3> Outline(double margin = 0) => CircleOutline(Centre, Radius + margin);
 }
 
 /// <summary>A vertical cylinder: a mast, a tree, a chimney.</summary>
@@ -53,7 +81,10 @@ internal sealed record CylinderObstacle(
         return new Vec3(level.X, level.Y, Math.Clamp(position.Z, Base.Z, Base.Z + Height));
     }
 
-    public override IReadOnlyList<Vec3> Outline() => CircleOutline(Base, Radius);
+    public override (Vec3 Low, Vec3 High) Bounds =>
+        (Base - new Vec3(Radius, Radius, 0), Base + new Vec3(Radius, Radius, Height));
+
+    public override IReadOnlyList<Vec3> Outline(double margin = 0) => CircleOutline(Base, Radius + margin);
 }
 
 /// <summary>An axis-aligned box: a house, a wall.</summary>
@@ -63,21 +94,41 @@ internal sealed record BoxObstacle(
     [Place("the opposite corner")] Vec3 To) : SolidObstacle
 {
     /// <summary>Corner with the smallest coordinates, m.</summary>
-    public Vec3 Low { get; } = new(Math.Min(Box.X, To.X), Math.Min(Box.Y, To.Y), Math.Min(Box.Z, To.Z));
+    public Vec3 Low { get; } = VectorMath.Min(Box, To);
 
     /// <summary>Corner with the largest coordinates, m.</summary>
-    public Vec3 High { get; } = new(Math.Max(Box.X, To.X), Math.Max(Box.Y, To.Y), Math.Max(Box.Z, To.Z));
+    public Vec3 High { get; } = VectorMath.Max(Box, To);
 
     public override Vec3 Nearest(Vec3 position) => new(
         Math.Clamp(position.X, Low.X, High.X),
         Math.Clamp(position.Y, Low.Y, High.Y),
         Math.Clamp(position.Z, Low.Z, High.Z));
 
-    public override IReadOnlyList<Vec3> Outline() =>
+    public override (Vec3 Low, Vec3 High) Bounds => (Low, High);
+
+    public override IReadOnlyList<Vec3> Outline(double margin = 0) =>
     [
-        Low,
-        new Vec3(High.X, Low.Y, Low.Z),
-        new Vec3(High.X, High.Y, Low.Z),
-        new Vec3(Low.X, High.Y, Low.Z),
+        new Vec3(Low.X - margin, Low.Y - margin, Low.Z),
+        new Vec3(High.X + margin, Low.Y - margin, Low.Z),
+        new Vec3(High.X + margin, High.Y + margin, Low.Z),
+        new Vec3(Low.X - margin, High.Y + margin, Low.Z),
     ];
+}
+
+/// <summary>A side of a fence: an upright wall without thickness or top.</summary>
+internal sealed record FenceWall(Vec3 From, Vec3 To) : SolidObstacle
+{
+    public override (Vec3 Low, Vec3 High) Bounds => (
+        VectorMath.Min(From, To) with { Z = double.NegativeInfinity },
+        VectorMath.Max(From, To) with { Z = double.PositiveInfinity });
+
+    public override Vec3 Nearest(Vec3 position) => position + VectorMath.NearestOnSegment(
+        VectorMath.Horizontal(From - position), VectorMath.Horizontal(To - position));
+
+    public override IReadOnlyList<Vec3> Outline(double margin = 0)
+    {
+        Vec3 along = VectorMath.DirectionOr(To - From, new Vec3(1, 0, 0)) * margin;
+        Vec3 right = VectorMath.RightOf(along);
+        return [From - along + right, To + along + right, To + along - right, From - along - right];
+    }
 }

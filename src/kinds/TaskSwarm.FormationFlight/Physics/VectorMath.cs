@@ -26,6 +26,23 @@ internal static class VectorMath
         (offset.X * heading.Y) + (offset.Y * heading.X),
         offset.Z);
 
+    /// <summary>The inverse of <see cref="Turn"/>.</summary>
+    public static Vec3 TurnBack(Vec3 world, Vec3 heading) => Turn(world, new Vec3(heading.X, -heading.Y, 0));
+
+    /// <summary>The point of a segment that is nearest to the origin.</summary>
+    public static Vec3 NearestOnSegment(Vec3 from, Vec3 to)
+    {
+        Vec3 along = to - from;
+        double towards = -from.Dot(along);
+        return towards <= 0 ? from : from + (along * Math.Min(1, towards / along.LengthSquared));
+    }
+
+    /// <summary>The smaller value on each axis.</summary>
+    public static Vec3 Min(Vec3 a, Vec3 b) => new(Math.Min(a.X, b.X), Math.Min(a.Y, b.Y), Math.Min(a.Z, b.Z));
+
+    /// <summary>The larger value on each axis.</summary>
+    public static Vec3 Max(Vec3 a, Vec3 b) => new(Math.Max(a.X, b.X), Math.Max(a.Y, b.Y), Math.Max(a.Z, b.Z));
+
     /// <summary>Level direction to the right of <paramref name="ahead"/> as seen from above.</summary>
     public static Vec3 RightOf(Vec3 ahead) => new(ahead.Y, -ahead.X, 0);
 }

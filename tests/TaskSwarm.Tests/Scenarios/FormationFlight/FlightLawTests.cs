@@ -11,17 +11,21 @@ public sealed class FlightLawTests
     private static readonly DroneModel Model = Defaults.Of<DroneModel>();
 
     [Property]
-    public bool Speed_and_acceleration_never_exceed_their_limits(int seed, short gust)
+    public bool Thrust_never_exceeds_twice_the_weight_or_tilts_by_more_than_45_degrees(int seed, byte wind)
     {
-        var wind = new WindField(new Vec3(6, -3, 0), Math.Abs(gust) % 20, 30, 5, (ulong)seed);
-        var state = new DroneState(new Vec3(0, 0, 50), Vec3.Zero, Model.Battery);
+        Vec3 thrust = DroneDynamics.Thrust(Model, Wild(seed, 1, 12), Wild(seed, 2, 30), Wild(seed, 3, wind), Tick);
+        return thrust.Length <= 19.6 + 1e-9 && double.Hypot(thrust.X, thrust.Y) <= thrust.Z + 1e-9;
+    }
+
+    [Property]
+    public bool Commands_keep_the_limits_of_speed_climb_descent_and_acceleration(int seed)
+    {
+        var state = new DroneState(new Vec3(0, 0, 500), Vec3.Zero, Model.Battery);
         for (var k = 0; k < 200; k++)
         {
-            var command = Wild(seed, k, 30);
-            var next = DroneDynamics.Step(Model, state, command, wind.At(state.Position, k * Tick), Tick);
-            var change = (next.Velocity - state.Velocity).Length;
-            if (next.Velocity.Length > Model.MaxSpeed + 1e-9
-                || (next.Position.Z > 0 && change > (Model.MaxAcceleration * Tick) + 1e-9))
+            var next = Tracked(state, Wild(seed, k / 50, 40), Vec3.Zero);
+            if (next.Velocity.Length > 12 + 1e-9 || next.Velocity.Z is > 10 + 1e-9 or < -4 - 1e-9
+                || (next.Velocity - state.Velocity).Length > (5 * Tick) + 1e-9)
             {
                 return false;
             }
@@ -30,6 +34,19 @@ public sealed class FlightLawTests
         }
 
         return true;
+    }
+
+    [Fact]
+    public void A_storm_carries_a_drone_off_at_its_speed_less_the_top_airspeed()
+    {
+        var state = new DroneState(new Vec3(0, 0, 30), Vec3.Zero, Model.Battery);
+        for (var k = 0; k < 400; k++)
+        {
+            state = Tracked(state, Vec3.Zero, new Vec3(60, 0, 0));
+        }
+
+        // At 45 degrees the level thrust equals the weight, 11.76 N, which drag takes at sqrt(11.76 / 0.03) m/s.
+        Assert.Equal(60 - 19.8, state.Velocity.X, 0.01);
     }
 
     [Property]
@@ -105,7 +122,13 @@ public sealed class FlightLawTests
     {
         // 11.76 N over 0.2 m^2: 11.76^1.5 / sqrt(2 * 1.225 * 0.2) = 57.61 W ideal, half of it lost, 8 W avionics.
         Assert.Equal(123.2, PowerModel.HoverWatts(Model), 0.1);
-        Assert.True(PowerModel.Watts(Model, new Vec3(0, 0, 3)) > PowerModel.HoverWatts(Model));
+    }
+
+    [Fact]
+    public void Climb_power_is_that_of_momentum_theory()
+    {
+        // Weight and 3 N of drag: 14.76 N induce 5.488 m/s in hover, and -5 + sqrt(25 + 5.488^2) = 2.424 m/s at 10 m/s.
+        Assert.Equal((14.76 * 12.424 / 0.5) + 8, PowerModel.CruiseWatts(Model, new Vec3(0, 0, 10), Vec3.Zero), 0.1);
     }
 
     [Fact]
@@ -129,11 +152,18 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 50), Vec3.Zero, Model.Battery);
         for (var k = 0; k < 200; k++)
         {
-            var command = DroneDynamics.Track(Model, state.Velocity, wanted, Vec3.Zero, wind);
-            state = DroneDynamics.Step(Model, state, command, wind, Tick);
+            state = Tracked(state, wanted, wind);
         }
 
         Assert.True((state.Velocity - wanted).Length < 1e-6);
+    }
+
+    /// <summary>One tick of the inner loop in a wind that it knows.</summary>
+    private static DroneState Tracked(DroneState state, Vec3 wanted, Vec3 wind)
+    {
+        var acceleration = DroneDynamics.Track(Model, state.Velocity, wanted, Vec3.Zero, Tick);
+        var thrust = DroneDynamics.Thrust(Model, state.Velocity, acceleration, wind, Tick);
+        return DroneDynamics.Step(Model, state, thrust, wind, Tick);
     }
 
     /// <summary>An erratic command that depends only on its arguments.</summary>

@@ -1,83 +1,94 @@
-using FsCheck;
+using Shouldly;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Tests.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.FormationFlight;
 
+/// <summary>The guard alone, without a pilot who would help it.</summary>
 public sealed class SeparationGuardTests
 {
-    private const double Tick = 0.05;
-    private static readonly DroneModel Model = Defaults.Of<DroneModel>();
-    private static readonly GuardParameters Guard = new();
+    private const double TopSpeed = 12;
+    private const double Acceleration = 5;
+    private const double BrakingSeconds = TopSpeed / Acceleration;
+    private static readonly GuardParameters Distances = new(Separation: 3, Downwash: 4.5, Comfort: 3, FromParked: 3);
 
     [Fact]
     public void Nobody_near_means_nothing_changes()
     {
-        var wanted = new Vec3(5, 1, 0);
+        var guard = new SeparationGuard(BrakingSeconds, 0.05);
+        guard.Begin(new Body(new Vec3(0, 0, 20), new Vec3(5, 0, 0)));
+        guard.Avoid(Distances, Body.At(new Vec3(-50, 0, 20)), takesShare: true);
 
-        Assert.Equal(wanted, SeparationGuard.Filter(Guard, Body.At(Vec3.Zero), wanted, [], []));
+        guard.Filter(new Vec3(3, 1, 0), Acceleration).ShouldBe(new Vec3(3, 1, 0));
     }
 
-    [Fact]
-    public void Two_drones_that_swap_places_head_on_pass_each_other()
+    [Theory]
+    [InlineData(1, 0.05)]
+    [InlineData(2, 0.2)]
+    [InlineData(3, 1)]
+    public void Drones_that_try_to_ram_each_other_stay_outside_the_downwash(ulong seed, double tick)
     {
-        Vec3[] start = [new(0, 0, 20), new(40, 0, 20)];
-        var (smallest, end) = Fly(start, [start[1], start[0]], [], 40);
+        var random = new RandomStream(seed, 0);
+        Body[] drones =
+        [
+            .. Enumerable.Range(0, 27).Select(i => Body.At(new Vec3(i % 3 * 40, i / 3 % 3 * 40, 500 + (i / 9 * 40)))),
+        ];
+        int[] prey = [.. drones.Select(_ => random.NextInt(drones.Length))];
+        double least = double.PositiveInfinity;
 
-        Assert.True(smallest > 1.5, $"separation {smallest}");
-        Assert.True((end[0] - start[1]).Length < 0.5 && (end[1] - start[0]).Length < 0.5, $"{end[0]} {end[1]}");
-    }
-
-    [Property(MaxTest = 20)]
-    public bool Drones_with_crossing_ways_stay_apart_and_arrive(int seed)
-    {
-        var start = Enumerable.Range(0, 12).Select(i => new Vec3(i % 4 * 6, i / 4 * 6, 20)).ToArray();
-        var goals = start.Select((_, i) => start[Shuffled(i, seed)] + new Vec3(30, 0, 0)).ToArray();
-        var (smallest, end) = Fly(start, goals, [], 60);
-        return smallest > 1.5 && end.Zip(goals, (a, b) => (a - b).Length).All(d => d < 1);
-    }
-
-    [Fact]
-    public void A_mast_in_the_way_is_flown_round()
-    {
-        var mast = new CylinderObstacle(new Vec3(30, 0, 0), 5, 100) { Name = "mast" };
-        var closest = double.PositiveInfinity;
-        var (_, end) = Fly(
-            [new(0, 0, 20)], [new(60, 0, 20)], [mast], 40, p => closest = Math.Min(closest, mast.Distance(p)));
-
-        Assert.True(closest > 1.5, $"clearance {closest}");
-        Assert.True((end[0] - new Vec3(60, 0, 20)).Length < 0.5, $"{end[0]}");
-    }
-
-    /// <summary>A permutation of twelve: multiplication by a unit of 13.</summary>
-    private static int Shuffled(int i, int seed) => ((i + 1) * (1 + (int)((uint)seed % 12)) % 13) - 1;
-
-    private static (double Smallest, Vec3[] End) Fly(
-        Vec3[] start, Vec3[] goals, SolidObstacle[] obstacles, double seconds, Action<Vec3>? visit = null)
-    {
-        var drones = start.Select(p => new DroneState(p, Vec3.Zero, Model.Battery)).ToArray();
-        var smallest = double.PositiveInfinity;
-        for (var k = 0; k < seconds / Tick; k++)
+        for (double now = 0; now < 30; now += tick)
         {
-            var bodies = drones.Select(d => new Body(d.Position, d.Velocity)).ToArray();
-            drones = [.. drones.Select((d, i) => Next(d, goals[i], [.. bodies.Where((_, j) => j != i)], obstacles))];
-            smallest = Math.Min(smallest, ProximityPairs.SmallestDistance([.. drones.Select(d => d.Position)]));
-            visit?.Invoke(drones[0].Position);
+            Body[] before = drones;
+            drones = [.. before.Select((self, i) => Next(self, before[prey[i]].Position, tick, guard =>
+                before.Where((_, j) => j != i).ToList().ForEach(other => guard.Avoid(Distances, other, true))))];
+            least = Math.Min(least, drones.SelectMany((a, i) => drones[..i].Select(b => a.Position - b.Position))
+                .Min(apart =>
+                    Math.Sqrt((apart.X * apart.X / 9) + (apart.Y * apart.Y / 9) + (apart.Z * apart.Z / 20.25))));
         }
 
-        return (smallest, [.. drones.Select(d => d.Position)]);
+        least.ShouldBeInRange(0.995, 1.05);
     }
 
-    private static DroneState Next(DroneState drone, Vec3 goal, Body[] others, SolidObstacle[] obstacles)
+    [Fact]
+    public void A_drone_that_flies_at_a_wall_stops_at_the_clearance()
     {
-        var wanted = SlotTracking.DesiredVelocity(drone.Position, goal, Vec3.Zero, 0.8, 2);
-        var safe = SeparationGuard.Filter(
-            Guard, new Body(drone.Position, drone.Velocity), wanted.ClampLength(8), others, obstacles);
-        var command = DroneDynamics.Track(Model, drone.Velocity, safe, Vec3.Zero, Vec3.Zero);
-        return DroneDynamics.Step(Model, drone, command, Vec3.Zero, Tick);
+        var wall = new Hazard(new BoxObstacle(new Vec3(100, -50, 0), new Vec3(100.1, 50, 90)) { Name = "wall" }, 3);
+        Body drone = Body.At(new Vec3(0, 0, 20));
+        double farthest = 0;
+
+        for (int k = 0; k < 800; k++)
+        {
+            Vec3 position = drone.Position;
+            drone = Next(drone, new Vec3(200, 0, 20), 0.05, guard => guard.Avoid(wall, position));
+            farthest = Math.Max(farthest, drone.Position.X);
+        }
+
+        farthest.ShouldBe(97, 0.02);
+    }
+
+    [Fact]
+    public void A_drone_without_its_computer_brakes_to_its_stopping_point()
+    {
+        var flying = new Body(new Vec3(0, 0, 20), new Vec3(10, 0, 0));
+
+        SeparationGuard.Braked(flying, 2.4, 2.4).Position.X.ShouldBe(24 * (1 - (1 / Math.E)), 1e-9);
+        SeparationGuard.Braked(flying, 2.4, 100).Position.X.ShouldBe(24, 1e-9);
+    }
+
+    /// <summary>One tick at full acceleration towards top speed in the direction of a goal.</summary>
+    private static Body Next(Body self, Vec3 goal, double tick, Action<SeparationGuard> limit)
+    {
+        var guard = new SeparationGuard(BrakingSeconds, tick);
+        guard.Begin(self);
+        limit(guard);
+        Vec3 change = ((goal - self.Position).Normalized() * TopSpeed) - self.Velocity;
+        Vec3 acceleration = guard.Filter((change / tick).ClampLength(Acceleration), Acceleration);
+        acceleration.Length.ShouldBeLessThan(Acceleration + 1e-9);
+        return new Body(
+            self.Position + (self.Velocity * tick) + (acceleration * (tick * tick / 2)),
+            self.Velocity + (acceleration * tick));
     }
 }

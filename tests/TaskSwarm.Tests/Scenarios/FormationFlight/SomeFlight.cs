@@ -43,6 +43,13 @@ internal static class SomeFlight
     public static IReadOnlyList<string> ProblemsOf(string text) =>
         [.. Loader().LoadText("test.yaml", text, ScenarioOverrides.None).Problems.Select(p => p.ToString())];
 
+    /// <summary>The problems of a scenario, or without any its notes.</summary>
+    public static IReadOnlyList<string> RemarksOn(string text)
+    {
+        ScenarioResult loaded = Loader().LoadText("test.yaml", text, ScenarioOverrides.None);
+        return [.. loaded.Problems.Select(p => p.ToString()), .. loaded.Notes];
+    }
+
     public static double Metric(this RunResult result, string name) =>
         result.Metrics.Find(name) ?? throw new KeyNotFoundException($"The run has no metric [{name}].");
 

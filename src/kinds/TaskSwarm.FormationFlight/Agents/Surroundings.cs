@@ -1,0 +1,181 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+
+namespace TaskSwarm.FormationFlight.Agents;
+
+/// <summary>A drone nearby.</summary>
+/// <param name="Id">The drone.</param>
+/// <param name="Body">Its position and velocity now.</param>
+/// <param name="IsDown">Whether its computer has crashed, so that it only brakes.</param>
+internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown)
+{
+    public bool IsAirborne => Body.Position.Z > 0;
+}
+
+/// <summary>
+/// The drones and hazards that matter to one drone in this tick. A few times a second it looks as far as braking
+/// needs, and keeps those that could matter before the next look (a Verlet list).
+/// </summary>
+internal sealed class Surroundings(FlightPlan plan)
+{
+    private const long ScanMicros = 250_000;
+
+    /// <summary>Speed at which drones move apart when they are at the separation, m/s.</summary>
+    private const double Push = 2;
+
+    [Transient]
+    private readonly List<Neighbour> _sensed = [];
+    [Transient]
+    private readonly List<Contact> _contacts = [];
+    private readonly List<AgentId> _near = [];
+    private readonly List<int> _hazards = [];
+    private SimTime _nextScan;
+    private double _closest = double.PositiveInfinity;
+
+    /// <summary>By ascending number.</summary>
+    public List<Contact> Drones => _contacts;
+
+    /// <summary>Indices into the hazards of the airspace.</summary>
+    public List<int> Hazards => _hazards;
+
+    /// <summary>Where a drone is whose computer may be down: its flight controller brakes from the tick that it
+    /// missed.</summary>
+    public static Body Locate(FlightPlan plan, Body published, SimTime downSince, SimTime at)
+    {
+        if (downSince == SimTime.Never)
+        {
+            return published;
+        }
+
+        SimTime missed = Ticks.After(downSince + plan.Tick - new SimDuration(1), plan.Tick) - plan.Tick;
+        return plan.Ideal
+            ? Body.At(published.Position)
+            : SeparationGuard.Braked(published, plan.BrakingSeconds, Math.Max(0, (at - missed).Seconds));
+    }
+
+    public void Reset() => _nextScan = SimTime.Zero;
+
+    public void Sense(AgentContext context, Body self)
+    {
+        if (context.Now >= _nextScan)
+        {
+            Scan(context, self);
+        }
+
+        _contacts.Clear();
+        foreach (AgentId drone in _near)
+        {
+            if (context.World.HasBody(drone))
+            {
+                SimTime down = context.World.DownSince(drone);
+                _contacts.Add(new Contact(
+                    drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down < SimTime.Never));
+            }
+        }
+    }
+
+    /// <summary>All drones within a range, by ascending number.</summary>
+    public void Within(AgentContext context, Vec3 position, double range, List<Body> found)
+    {
+        context.World.Neighbours(position, range, context.Self, _sensed);
+        found.Clear();
+        foreach (Neighbour other in _sensed)
+        {
+            var body = new Body(position + other.Offset, other.Velocity);
+            found.Add(Locate(plan, body, context.World.DownSince(other.Id), context.Now));
+        }
+    }
+
+    /// <summary>Distance from a drone at the closest approach in the coming tick, m; infinite if one of the two is on
+    /// the ground.</summary>
+    public double Passes(Body self, Contact other)
+    {
+        if (self.Position.Z <= 0 || !other.IsAirborne)
+        {
+            return double.PositiveInfinity;
+        }
+
+        Vec3 apart = other.Body.Position - self.Position;
+        double distance = VectorMath.NearestOnSegment(
+            apart, apart + ((other.Body.Velocity - self.Velocity) * plan.Tick.Seconds)).Length;
+        _closest = Math.Min(_closest, distance);
+        return distance;
+    }
+
+    /// <summary>The smallest distance to a drone in the air since the last call, m; -1 if none was sensed.</summary>
+    public double TakeClosest()
+    {
+        (double closest, _closest) = (_closest, double.PositiveInfinity);
+        return double.IsFinite(closest) ? closest : -1;
+    }
+
+    /// <summary>Velocity away from drones that are uncomfortably near, m/s. It lets a drone squeeze through between
+    /// others that hold their slots.</summary>
+    public Vec3 Repulsion(GuardParameters guard, Vec3 position)
+    {
+        Vec3 sum = Vec3.Zero;
+        double depth = guard.Comfort - guard.Separation;
+        foreach (Contact other in _contacts)
+        {
+            Vec3 apart = guard.Flatten(position - other.Body.Position);
+            if (other.IsAirborne && apart.LengthSquared < guard.Comfort * guard.Comfort && depth > 0)
+            {
+                sum += apart.Normalized() * (Push * Math.Min(1, (guard.Comfort - apart.Length) / depth));
+            }
+        }
+
+        return sum;
+    }
+
+    /// <summary>Whether a parked drone may lift off: nobody in the air is within the separation, and of the parked
+    /// drones within it, a lot that all of them compute alike has chosen this one for the tick.</summary>
+    public bool AllowsTakeOff(AgentContext context, GuardParameters guard, Body self)
+    {
+        ulong Lot(AgentId drone) => StableHash.Mix(StableHash.Combine((ulong)context.Now.Micros, (ulong)drone.Index));
+        return _contacts.TrueForAll(other =>
+            SeparationGuard.ClosestApproach(guard, self, other.Body, plan.BrakingSeconds).Length >= guard.Separation
+            || (!other.IsAirborne && Lot(other.Id) < Lot(context.Self)));
+    }
+
+    private void Scan(AgentContext context, Body self)
+    {
+        // Ideal drones have no top speed that would bound what can happen between two looks.
+        var period = new SimDuration(plan.Tick.Micros * (plan.Ideal ? 1 : Math.Max(1, ScanMicros / plan.Tick.Micros)));
+        _nextScan = Ticks.After(context.Now, period);
+
+        // Each of two stopping points moves at up to twice the top speed.
+        double skin = plan.Ideal ? plan.Control.Collision : 4 * plan.Model.MaxSpeed * period.Seconds;
+        double braking = plan.BrakingSeconds;
+        GuardParameters? guard = plan.Guard;
+        double near = skin + (guard?.Downwash ?? Math.Max(plan.Control.Separation, plan.Control.Collision));
+        double range = guard is null ? near : near + (braking * (self.Velocity.Length + plan.Model.MaxSpeed));
+        double sensing = plan.Ideal ? near : plan.Control.Sensing;
+        context.World.Neighbours(self.Position, Math.Max(range, sensing), context.Self, _sensed);
+        _near.Clear();
+        foreach (Neighbour other in _sensed)
+        {
+            bool isDown = context.World.DownSince(other.Id) < SimTime.Never;
+            Vec3 closest = guard is null ? other.Offset : VectorMath.NearestOnSegment(
+                other.Offset, other.Offset + ((other.Velocity - self.Velocity) * braking));
+            if (other.Id != plan.Ground && (isDown || closest.LengthSquared <= near * near))
+            {
+                _near.Add(other.Id);
+            }
+            else if (other.Offset.LengthSquared <= sensing * sensing && other.Id != plan.Ground)
+            {
+                Passes(self, new Contact(other.Id, new Body(self.Position + other.Offset, other.Velocity), false));
+            }
+        }
+
+        Vec3 stop = SeparationGuard.StoppingPoint(self, braking);
+        (Vec3 low, Vec3 high) = (VectorMath.Min(self.Position, stop), VectorMath.Max(self.Position, stop));
+        _hazards.Clear();
+        for (int i = 0; i < plan.Airspace.Hazards.Count; i++)
+        {
+            if (plan.Airspace.Hazards[i].IsNear(low, high, skin))
+            {
+                _hazards.Add(i);
+            }
+        }
+    }
+}

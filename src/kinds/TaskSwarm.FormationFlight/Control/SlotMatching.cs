@@ -1,0 +1,81 @@
+namespace TaskSwarm.FormationFlight.Control;
+
+/// <summary>
+/// Matches drones to places so that no exchange between two of them lowers the sum of squared distances. Drones that
+/// fly such a matching in straight lines and arrive together never come nearer than 1/sqrt(2) of the smallest distance
+/// at the start and the end (Turpin, Michael and Kumar, IJRR 33(1), 2014).
+/// </summary>
+internal static class SlotMatching
+{
+    /// <summary>Drones farther apart in the order of the bisection are not compared, which keeps the time linear.
+    /// </summary>
+    private const int Window = 4096;
+    private const int MostSweeps = 60;
+    private const double Gain = 1e-6;
+
+    /// <summary>For each place, the index of its drone. There are as many drones as places.</summary>
+    public static int[] Match(IReadOnlyList<Vec3> drones, IReadOnlyList<Vec3> places)
+    {
+        Item[] from = [.. drones.Select((at, i) => new Item(at, i))];
+        Item[] to = [.. places.Select((at, i) => new Item(at, i))];
+        Bisect(from, to);
+        bool isImproved = true;
+        for (int sweep = 0; sweep < MostSweeps && isImproved; sweep++)
+        {
+            isImproved = false;
+            for (int i = 0; i < from.Length; i++)
+            {
+                for (int j = i + 1; j < Math.Min(from.Length, i + Window); j++)
+                {
+                    if ((from[i].At - from[j].At).Dot(to[i].At - to[j].At) < -Gain)
+                    {
+                        (to[i], to[j], isImproved) = (to[j], to[i], true);
+                    }
+                }
+            }
+        }
+
+        int[] droneOf = new int[to.Length];
+        for (int i = 0; i < to.Length; i++)
+        {
+            droneOf[to[i].Index] = from[i].Index;
+        }
+
+        return droneOf;
+    }
+
+    /// <summary>A first matching: both sets are halved along the axis on which they are widest, again and again.
+    /// </summary>
+    private static void Bisect(Span<Item> from, Span<Item> to)
+    {
+        if (from.Length < 2)
+        {
+            return;
+        }
+
+        (Vec3 a, Vec3 b) = (Extent(from), Extent(to));
+        var both = new Vec3(a.X * b.X, a.Y * b.Y, a.Z * b.Z);
+        Vec3 axis = both.X >= both.Y && both.X >= both.Z ? new Vec3(1, 1e-6, 1e-9)
+            : both.Y >= both.Z ? new Vec3(1e-6, 1, 1e-9)
+            : new Vec3(1e-6, 1e-9, 1);
+        int Compare(Item x, Item y) => (x.At.Dot(axis), x.Index).CompareTo((y.At.Dot(axis), y.Index));
+        from.Sort(Compare);
+        to.Sort(Compare);
+        int half = from.Length / 2;
+        Bisect(from[..half], to[..half]);
+        Bisect(from[half..], to[half..]);
+    }
+
+    private static Vec3 Extent(Span<Item> items)
+    {
+        (Vec3 low, Vec3 high) = (items[0].At, items[0].At);
+        foreach (Item item in items)
+        {
+            (low, high) = (VectorMath.Min(low, item.At), VectorMath.Max(high, item.At));
+        }
+
+        return high - low;
+    }
+
+    private readonly record struct Item(Vec3 At, int Index);
+}

@@ -1,0 +1,172 @@
+using TaskSwarm.FormationFlight.Import;
+
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>Makes the <see cref="FlightPlan"/> of a scenario.</summary>
+internal static class FlightPlanner
+{
+    /// <summary>Up to so many drones, all are called for each slot by default; by a strategy that decides batches,
+    /// up to the larger number.</summary>
+    private const int MostCalled = 16;
+    private const int MostCalledInBatches = 200;
+
+    /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>
+    private const double FenceMargin = 1;
+
+    /// <summary>The plan; null if problems were reported that leave none.</summary>
+    public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario)
+    {
+        FormationFlightSections sections = scenario.Sections;
+        (DronesSection drones, ControlSection control, FlockingParameters flock) =
+            (sections.Drones, sections.Control, sections.Flock);
+        IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowOf(scenario, file) : null;
+        IReadOnlyList<Vec3>? pads =
+            drones.Paths is null ? PadsOf(scenario) : show?.Select(path => path.Points[0].Position).ToArray();
+        if (pads is null)
+        {
+            return null;
+        }
+
+        CheckTick(scenario, control);
+        bool isIdeal = drones.Dynamics == Dynamics.Ideal;
+        GpsSection gps = isIdeal ? GpsSection.Off : drones.Gps;
+        var plan = new FlightPlan
+        {
+            Model = drones.Model,
+            Ideal = isIdeal,
+            Gps = gps,
+            Wind = sections.Wind.Make(scenario.Seed),
+            Obstacles = sections.Obstacles,
+            Airspace =
+                new Airspace(sections.Obstacles, control.Clearance, sections.Fence, FenceMargin + (4 * gps.Noise)),
+            Control = control,
+            Flock = flock,
+            Arena = control.Law == ControlLaw.Flocking && flock.Arena.Value.Radius > 0
+                ? new Arena(flock.Centre, 2 * flock.Arena.Value.Radius)
+                : null,
+            Drones = [.. Enumerable.Range(0, pads.Count).Select(i => new AgentId(i))],
+            Pads = [.. pads.Select(pad => pad with { Z = Math.Max(0, pad.Z) })],
+            Station = sections.Ground.At ?? VectorMath.Horizontal(pads.Aggregate((a, b) => a + b) / pads.Count),
+            RadioRange = scenario.Link.Range,
+            TalkTime = scenario.TalkTime,
+            Call = control.Call ?? (pads.Count <= (scenario.IsByAwardRule ? MostCalled : MostCalledInBatches)
+                ? SlotCall.All
+                : SlotCall.Matched),
+        };
+        IReadOnlyList<MissionLeg> legs = new MissionPlanner(scenario, plan).Legs(show);
+        plan = plan with
+        {
+            Legs = legs,
+            Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
+            Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
+            Guard = isIdeal || show is not null || control.Separation <= 0 ? null : GuardOf(scenario, plan, legs),
+            Findings = show is null ? [] : ShowCheck.Findings(plan, show),
+        };
+        plan.Findings.ToList().ForEach(scenario.Note);
+        PreflightCheck.Run(scenario, plan);
+        return plan;
+    }
+
+    private static IReadOnlyList<TimedPath>? ShowOf(
+        ScenarioReading<FormationFlightSections> scenario, Located<string> file)
+    {
+        IReadOnlyList<TimedPath>? paths = ShowFile.Read(scenario, file);
+        if (scenario.Sections.Drones.Count is int count && paths is not null && count != paths.Count)
+        {
+            scenario.Problem(file.Problem(
+                Invariant($"{paths.Count} paths"), Invariant($"{count}, one for each drone"),
+                "leave out drones.count"));
+        }
+
+        if (scenario.Sections.Control.Law != ControlLaw.VirtualStructure)
+        {
+            scenario.Problem(file.Problem("a show", "none with a control.law", "each drone follows its own path"));
+        }
+
+        return paths;
+    }
+
+    private static IReadOnlyList<Vec3>? PadsOf(ScenarioReading<FormationFlightSections> scenario)
+    {
+        DronesSection drones = scenario.Sections.Drones;
+        IReadOnlyList<Vec3>? pads = drones.Start.Places(drones.Count ?? drones.Start.Pads!.Count, scenario.Seed);
+        if (pads is null)
+        {
+            scenario.Problem(
+                nameof(scenario.Sections.Drones), "a square too small for so many drones at that spacing",
+                "a larger start.scatter");
+        }
+
+        return pads;
+    }
+
+    /// <summary>The distances of the guard: those asked for with a margin for gusts, as far as the slots leave room.
+    /// </summary>
+    private static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
+    {
+        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6;
+        double asked = plan.Control.Separation;
+        Formation[] shapes = [.. legs.OfType<FormationLeg>().Select(leg => leg.Shape.With(leg.Slots)).Distinct()];
+        double Spacing(double downwash) => shapes
+            .Select(shape => shape.Offsets.Select(new GuardParameters(asked, downwash, 0, 0).Flatten).ToArray())
+            .Select(ProximityPairs.SmallestDistance).Append(double.MaxValue).Min();
+
+        double downwash = Math.Max(asked, plan.Control.Downwash ?? (UsualDownwash * asked));
+        double needed = Math.Min(Comfort * asked, Spacing(asked));
+        while (plan.Control.Downwash is null && downwash > asked && Spacing(downwash) < needed)
+        {
+            downwash = Math.Max(asked, downwash - (0.1 * asked));
+        }
+
+        double spacing = Spacing(downwash);
+        if (spacing < asked && downwash > asked)
+        {
+            scenario.Problem(
+                nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),
+                "at most the distance between slots that lie above each other");
+        }
+
+        double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
+        double fromParked = Math.Max(2 * plan.Control.Collision, PadShare * ProximityPairs.SmallestDistance(plan.Pads));
+        return new GuardParameters(
+            kept, downwash * kept / asked, Math.Clamp(Room * spacing, kept, Comfort * asked),
+            Math.Min(kept, fromParked));
+    }
+
+    private static void CheckTick(ScenarioReading scenario, ControlSection control)
+    {
+        if (control.Tick.Value < scenario.Link.Latency)
+        {
+            scenario.Problem(control.Tick.Problem(
+                control.Tick.Value.ToString(), $"at least the network's latency {scenario.Link.Latency}",
+                "drones see each other once in a latency, and would fly on what is out of date"));
+        }
+    }
+
+    private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)
+    {
+        if (control.Law != ControlLaw.Consensus)
+        {
+            return null;
+        }
+
+        var (graph, expected) = control.Graph.Value.Make(slots);
+        if (graph is null)
+        {
+            scenario.Problem(control.Graph.Problem($"a graph over {slots} slots", expected!));
+            return null;
+        }
+
+        var limit = graph.Count < 2 ? double.PositiveInfinity
+            : new ConsensusTheory(graph).StepLimit / control.Tick.Value.Seconds;
+        if (control.Gain.Value >= limit)
+        {
+            scenario.Problem(control.Gain.Problem(
+                Invariant($"{control.Gain.Value}"),
+                Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
+                "with more the drones never agree"));
+        }
+
+        return graph;
+    }
+}

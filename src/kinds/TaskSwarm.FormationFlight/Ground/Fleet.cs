@@ -1,0 +1,92 @@
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>What the ground station knows of the drones: their last reports, and who holds which task.</summary>
+internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
+{
+    /// <summary>How many drones are called where not all are.</summary>
+    private const int Shortlist = 8;
+
+    private readonly StatusReport?[] _reports = new StatusReport?[plan.Drones.Count];
+    private readonly bool[] _isBusy = new bool[plan.Drones.Count];
+    private readonly Dictionary<TaskId, AgentId> _holders = [];
+
+    /// <summary>The drones that could take a task now.</summary>
+    public IEnumerable<AgentId> Free => plan.Drones.Where(IsFree);
+
+    /// <summary>Whether a drone that has left the mission is heard to be still in the air.</summary>
+    public bool HasReturning => plan.Drones.Any(
+        drone => ReportOf(drone) is { IsAirborne: true, Withdrawal: not Withdrawal.None } && !isUnheard(drone));
+
+    /// <summary>Why most drones have left the mission.</summary>
+    public string MainWithdrawal => plan.Drones.Select(drone => WithdrawalOf(drone).Text())
+        .CountBy(reason => reason).MaxBy(reason => reason.Value).Key;
+
+    public StatusReport? ReportOf(AgentId drone) => _reports[drone.Index];
+
+    public Withdrawal WithdrawalOf(AgentId drone) => ReportOf(drone)?.Withdrawal ?? Withdrawal.None;
+
+    public Vec3 PositionOf(AgentId drone) => ReportOf(drone)?.Body.Position ?? plan.Pads[drone.Index];
+
+    public AgentId HolderOf(TaskId task) => _holders.GetValueOrDefault(task, AgentId.None);
+
+    /// <summary>Whether a drone is heard and takes tasks.</summary>
+    public bool IsAble(AgentId drone) => WithdrawalOf(drone) == Withdrawal.None && !isUnheard(drone);
+
+    public bool IsFree(AgentId drone) => !_isBusy[drone.Index] && IsAble(drone);
+
+    /// <summary>Whether a drone takes tasks, now or when it is heard again.</summary>
+    public bool MayFly(AgentContext context, AgentId drone) =>
+        WithdrawalOf(drone) == Withdrawal.None && !context.World.HasLeft(drone);
+
+    /// <summary>The few of some drones that are nearest to a task, by ascending number.</summary>
+    public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
+        [.. drones.OrderBy(drone => DistanceOf(drone, task)).Take(Shortlist).Order()];
+
+    public double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
+
+    public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
+
+    public void Assign(TaskId task, AgentId drone)
+    {
+        Release(task);
+        (_holders[task], _isBusy[drone.Index]) = (drone, true);
+    }
+
+    /// <summary>Frees the holder of a task, if it has one.</summary>
+    public void Release(TaskId task)
+    {
+        if (_holders.Remove(task, out AgentId drone))
+        {
+            _isBusy[drone.Index] = false;
+        }
+    }
+}
+
+/// <summary>
+/// Restricts an award rule to bids of drones without a task: all slots of a leg are announced at once, so a drone may
+/// have bid for several.
+/// </summary>
+/// <remarks>Greedy in slot order: not the minimum total cost.</remarks>
+internal sealed class FreeDroneRule(IAwardRule rule, Predicate<AgentId> isFree) : IAwardRule
+{
+    public string Name => rule.Name;
+
+    public AwardDecision Decide(int round, IReadOnlyList<Bid> bids, double previousBest) =>
+        rule.Decide(round, [.. bids.Where(bid => isFree(bid.Bidder))], previousBest);
+}
+
+/// <summary>Restricts a batch rule to bids of drones without a task: a bidder may have won another one
+/// since.</summary>
+internal sealed class FreeDroneBatch(IBatchRule rule, Predicate<AgentId> isFree) : IBatchRule
+{
+    public string Name => rule.Name;
+
+    public IReadOnlyList<Bid?> Decide(IReadOnlyList<BatchCall> calls, SimTime now, RandomStream random)
+    {
+        return rule.Decide(
+            [.. calls.Select(c => c with { Bids = [.. c.Bids.Where(b => isFree(b.Bidder))] })], now, random);
+    }
+}

@@ -1,0 +1,201 @@
+using TaskSwarm.Kernel.Negotiation;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>
+/// Runs a leg in formation: gets its slots manned, closes the gaps that lost drones leave, sends the frame off, and
+/// ends the leg when the drones have arrived and held the formation, or have no prospect of arriving.
+/// </summary>
+internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
+{
+    public const string Unwanted = "no longer wanted, and nobody holds it";
+
+    /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
+    private const double PatienceSeconds = 30;
+
+    /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
+    /// never within one tolerance all at once.</summary>
+    private const double Hysteresis = 3;
+    private static readonly SimDuration VacancyTime = SimDuration.FromMillis(5000);
+    private static readonly SimDuration CallAgainAfter = SimDuration.FromMillis(1000);
+
+    private readonly Progress _progress = new();
+    private readonly SlotAssignment _assignment = new(plan, fleet);
+
+    /// <summary>For each slot, the drone that has arrived in it.</summary>
+    private AgentId[] _arrived = [];
+    private int _leg;
+    private int _slots;
+    private bool _isReady;
+    private SimTime _began;
+    private SimTime _departure;
+    private SimTime _vacantSince;
+    private SimTime _nextCall;
+
+    /// <summary>When the frame came to rest, or later was last seen with all drones in their slots.</summary>
+    private SimTime _stood;
+    private SimTime _holdFrom;
+
+    /// <summary>Whether no slot waits for a drone.</summary>
+    public bool IsManned => !Vacant.Any();
+
+    private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
+
+    /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
+    private IEnumerable<int> Slots => Enumerable.Range(0, _slots).Where(s => contracts.Find(Leg.TaskOf(s)) is not null);
+
+    private IEnumerable<int> Vacant => Slots.Where(slot => HolderOf(slot) == AgentId.None);
+
+    /// <summary>The time by which every drone has heard what the station says now, also if one message is lost.
+    /// </summary>
+    private SimDuration Notice => SimDuration.FromMillis(500) + (plan.TalkTime * 3);
+
+    public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
+    {
+        _leg = leg.Number;
+        _slots = Math.Min(fleet.Free.Count(), Leg.Slots);
+        _arrived = [.. Enumerable.Repeat(AgentId.None, _slots)];
+        (_isReady, _began) = (false, context.Now);
+        (_vacantSince, _stood, _holdFrom) = (SimTime.Never, SimTime.Never, SimTime.Never);
+        _departure = Leg.Route.OnTheWay ? context.Now + Notice : SimTime.Never;
+        _assignment.Begin(Leg, _slots, context.Now + Notice);
+        context.Emit(new LegBegan(_leg, leg.Name, _slots));
+        return
+        [
+            .. Enumerable.Range(0, _slots).Select(
+                slot => leg.MakeTask(slot, Invariant($"slot-{slot:00}"), context.Now, PlaceOf(slot, context.Now))),
+        ];
+    }
+
+    /// <summary>Adds what the drones need to know of the formation.</summary>
+    public MissionState Describe(MissionState state) => state with
+    {
+        Slots = _slots,
+        Departure = _departure,
+        Transit = _assignment.Transit,
+        Holders = plan.Graph is null ? [] : [.. Enumerable.Range(0, _slots).Select(HolderOf)],
+    };
+
+    public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) =>
+        Leg.IndexOf(task.Id) < _slots ? _assignment.Candidates(Leg.IndexOf(task.Id), task) : [];
+
+    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason) =>
+        Leg.IndexOf(task.Id) < _slots ? task with { Locations = [PlaceOf(Leg.IndexOf(task.Id), context.Now)] } : task;
+
+    /// <summary>Starts the wait for arrivals anew: there is a new holder, or the station was down.</summary>
+    public void Excuse() => _progress.Reset();
+
+    public bool Proceed(AgentContext context)
+    {
+        CloseGaps(context);
+        bool isAtRest = _isReady && context.Now >= _departure
+            && (context.Now - _departure).Seconds >= Leg.Course.Seconds;
+        if (isAtRest && _stood == SimTime.Never)
+        {
+            _stood = context.Now;
+            Array.Fill(_arrived, AgentId.None);
+            _progress.Reset();
+        }
+
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        if (!_isReady && (missing.Length == 0 || context.Now - _began >= Leg.Route.FormWithin))
+        {
+            (_isReady, _departure) = (true, SimTime.Min(_departure, context.Now + Notice));
+            context.Emit(new FormationReady(_leg, missing.Length == 0));
+        }
+
+        return isAtRest && IsOver(context, missing);
+    }
+
+    private AgentId HolderOf(int slot) => fleet.HolderOf(Leg.TaskOf(slot));
+
+    private Vec3 PlaceOf(int slot, SimTime now) =>
+        Leg.Course.At(now.Seconds - _departure.Seconds).Place(Leg.Shape.With(_slots).Offsets[slot]);
+
+    /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
+    private double? ErrorOf(int slot) => HolderOf(slot) is var drone && drone != AgentId.None
+        && fleet.ReportOf(drone) is { } report && report.Task == Leg.TaskOf(slot).Number ? report.Error : null;
+
+    private bool HasArrived(int slot)
+    {
+        bool had = _arrived[slot] != AgentId.None && _arrived[slot] == HolderOf(slot);
+        bool has = ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1);
+        _arrived[slot] = has ? HolderOf(slot) : AgentId.None;
+        return has;
+    }
+
+    private bool IsOver(AgentContext context, int[] missing)
+    {
+        // Without any holder all drones are unheard, and nothing is known of their progress.
+        bool waits = missing.Length == 0 || Slots.All(slot => HolderOf(slot) == AgentId.None);
+        _stood = waits ? context.Now : _stood;
+        double stalled = _progress.StalledFor(context.Now, waits ? null : missing.Sum(slot => ErrorOf(slot) ?? 1e6));
+        bool isOverdue = Leg.Route.ArriveWithin is SimDuration within
+            ? context.Now - _stood > within
+            : stalled > PatienceSeconds;
+        if (missing.Length == 0 || isOverdue || plan.IsAdrift)
+        {
+            _holdFrom = SimTime.Min(_holdFrom, context.Now);
+        }
+
+        bool isHeld = _holdFrom < SimTime.Never && context.Now - _holdFrom >= Leg.Route.Hold;
+        if (!isOverdue || !(isHeld || missing.Length == _slots))
+        {
+            return isHeld && missing.Length == 0;
+        }
+
+        foreach (int slot in missing)
+        {
+            double? metres = ErrorOf(slot);
+            if (metres is not null)
+            {
+                context.Emit(new SlotMissed(_leg, HolderOf(slot), Math.Round(metres.Value, 1)));
+            }
+
+            contracts.Abandon(
+                context, Leg.TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Vacant slots are called for again while drones are free. If none is, the formation drops as many of its last
+    /// slots: the drones there are released, complete their tasks and bid for the vacancies. If the last slots
+    /// themselves are the vacant ones there is no gap to close; they are dropped when they stay vacant for a while.
+    /// </summary>
+    private void CloseGaps(AgentContext context)
+    {
+        int[] vacant = [.. Vacant];
+        bool lacksDrones = vacant.Length > 0 && !fleet.Free.Any();
+        _vacantSince = lacksDrones ? SimTime.Min(_vacantSince, context.Now) : SimTime.Never;
+        int left = _slots - vacant.Length;
+        if (lacksDrones && left > 0 && (vacant[0] < left || context.Now - _vacantSince >= VacancyTime))
+        {
+            for (; _slots > left; _slots--)
+            {
+                fleet.Release(Leg.TaskOf(_slots - 1));
+            }
+
+            Array.Fill(_arrived, AgentId.None);
+            _progress.Reset();
+            context.Emit(new FormationShrank(_leg, _slots));
+        }
+        else if (!lacksDrones && context.Now >= _nextCall)
+        {
+            foreach (TaskId task in vacant.Select(Leg.TaskOf).Where(contracts.IsPutOff))
+            {
+                _nextCall = context.Now + CallAgainAfter;
+                contracts.Reannounce(context, task, "a drone is free for it");
+            }
+        }
+
+        for (int slot = _slots; slot < _arrived.Length; slot++)
+        {
+            if (contracts.HolderOf(Leg.TaskOf(slot)) == AgentId.None)
+            {
+                contracts.CancelTask(context, Leg.TaskOf(slot), Unwanted);
+            }
+        }
+    }
+}

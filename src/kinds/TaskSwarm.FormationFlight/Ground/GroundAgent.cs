@@ -1,0 +1,217 @@
+using TaskSwarm.Kernel.Negotiation;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>How the ground station runs one sort of leg.</summary>
+internal interface ILegControl
+{
+    /// <summary>Prepares a leg.</summary>
+    /// <returns>Its first tasks.</returns>
+    IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg);
+
+    /// <summary>Takes the steps that are due.</summary>
+    /// <returns>Whether the leg is over.</returns>
+    bool Proceed(AgentContext context);
+
+    /// <summary>The drones to call for a task.</summary>
+    IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task);
+
+    /// <summary>The task for its next announcement.</summary>
+    TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason);
+}
+
+/// <summary>
+/// The ground station: announces the tasks of each leg, records the awards, detects lost drones by missed heartbeats,
+/// starts the next leg, and gives up the mission when no drone is left for it.
+/// </summary>
+internal sealed class GroundAgent : Agent, IInitiatorHost
+{
+    private static readonly SimDuration TellEvery = SimDuration.FromMillis(500);
+
+    private readonly FlightPlan _plan;
+    private readonly ContractNetInitiator _contracts;
+    private readonly Fleet _fleet;
+    private readonly FormationControl _formation;
+    private readonly SearchControl _search;
+    private readonly RollCall _rollCall;
+    private int _version;
+    private int _leg = -1;
+    private int _released;
+
+    /// <summary>Whether the leg is over, and its holders are yet to complete their tasks.</summary>
+    private bool _isClosing = true;
+    private bool _isGivenUp;
+
+    /// <summary>A ground station before the first leg.</summary>
+    public GroundAgent(FlightPlan plan, ContractNetOptions options, IAwardRule rule)
+        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneRule(rule, ground.IsFree), ground))
+    {
+    }
+
+    /// <summary>A ground station that decides all simultaneous calls as one batch.</summary>
+    public GroundAgent(FlightPlan plan, ContractNetOptions options, IBatchRule batch)
+        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneBatch(batch, ground.IsFree), ground))
+    {
+    }
+
+    private GroundAgent(FlightPlan plan, Func<GroundAgent, ContractNetInitiator> initiatorFor)
+    {
+        _plan = plan;
+        _contracts = initiatorFor(this);
+        _fleet = new Fleet(plan, _contracts.IsFailed);
+        _formation = new FormationControl(plan, _fleet, _contracts);
+        _search = new SearchControl(plan, _fleet, _contracts);
+        _rollCall = new RollCall(plan, _fleet, _contracts);
+    }
+
+    /// <summary>The awards must survive a crash of the station.</summary>
+    public override bool KeepsJournal => true;
+
+    private ILegControl Control => _plan.Legs[_leg] switch
+    {
+        FormationLeg => _formation,
+        SearchLeg => _search,
+        _ => _rollCall,
+    };
+
+    public override void OnStart(AgentContext context)
+    {
+        foreach (var drone in _plan.Drones)
+        {
+            _contracts.Watch(context, drone);
+        }
+
+        context.Schedule(TellEvery, new ReportTick());
+    }
+
+    public override void OnRestart(AgentContext context, bool restored)
+    {
+        _contracts.OnRestart(context);
+        _formation.Excuse();
+        context.Schedule(TellEvery, new ReportTick());
+    }
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        if (message is StatusReport report)
+        {
+            _fleet.Note(sender, report);
+        }
+        else
+        {
+            _contracts.OnMessage(context, sender, message);
+        }
+    }
+
+    public override void OnTimer(AgentContext context, IMessage tag)
+    {
+        if (tag is not ReportTick)
+        {
+            _contracts.OnTimer(context, tag);
+            return;
+        }
+
+        context.Schedule(TellEvery, tag);
+        IReadOnlyList<TaskSpec> begun = Proceed(context);
+
+        // The calls follow the state, so that a drone knows the leg for which it bids.
+        Tell(context);
+        foreach (TaskSpec task in begun)
+        {
+            _contracts.Announce(context, task);
+        }
+    }
+
+    public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
+        _isClosing ? [] : Control.ParticipantsFor(task);
+
+    public bool CallsAtOnce(AgentContext context, TaskSpec task) => _plan.Legs[_leg] is FormationLeg;
+
+    public bool MayStillBeDone(AgentContext context, TaskSpec task) => true;
+
+    public void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
+    {
+        _fleet.Assign(task.Id, winner.Bidder);
+        _formation.Excuse();
+    }
+
+    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
+    {
+        _fleet.Release(task.Id);
+        return Control.Revise(context, task, lastHolder, reason);
+    }
+
+    public void OnClosed(AgentContext context, TaskSpec task, TaskState final) => _fleet.Release(task.Id);
+
+    private bool IsFree(AgentId drone) => _fleet.IsFree(drone);
+
+    /// <summary>Takes the mission's next step if it is due.</summary>
+    /// <returns>The tasks of a leg that begins.</returns>
+    private IReadOnlyList<TaskSpec> Proceed(AgentContext context)
+    {
+        bool isFlown = _isClosing && _leg == _plan.Legs.Count - 1;
+        if (!_isGivenUp && !isFlown && !_plan.Drones.Any(drone => _fleet.MayFly(context, drone)))
+        {
+            GiveUp(context);
+        }
+
+        if (!_isClosing && Control.Proceed(context))
+        {
+            (_isClosing, _released) = (true, _plan.Legs[_leg].FirstTask + _plan.Legs[_leg].Tasks);
+            context.Emit(new LegEnded(_leg));
+        }
+
+        if (!_isClosing)
+        {
+            return [];
+        }
+
+        foreach (TaskSpec task in _contracts.OpenTasks.Where(t => _contracts.HolderOf(t.Id) == AgentId.None).ToArray())
+        {
+            _contracts.CancelTask(context, task.Id, FormationControl.Unwanted);
+        }
+
+        return _contracts.OpenCount == 0 ? NextLeg(context) : [];
+    }
+
+    private IReadOnlyList<TaskSpec> NextLeg(AgentContext context)
+    {
+        bool isOver = _isGivenUp || _leg == _plan.Legs.Count - 1;
+        if (isOver && !_fleet.HasReturning)
+        {
+            context.FinishRun(_isGivenUp ? "the mission is given up" : "the mission is flown");
+        }
+
+        if (isOver || !_fleet.Free.Any())
+        {
+            return [];
+        }
+
+        (_leg, _isClosing) = (_leg + 1, false);
+        return Control.Begin(context, _plan.Legs[_leg]);
+    }
+
+    private void GiveUp(AgentContext context)
+    {
+        string reason = _fleet.MainWithdrawal;
+        context.Emit(new MissionGivenUp(_isClosing ? _leg + 1 : _leg, reason));
+        (_isGivenUp, _isClosing) = (true, true);
+        foreach (TaskSpec task in _contracts.OpenTasks.Where(task => task.Id.Number >= _released).ToArray())
+        {
+            _contracts.Abandon(context, task.Id, reason);
+        }
+    }
+
+    private void Tell(AgentContext context)
+    {
+        MissionState state = MissionState.None with { Version = ++_version, Leg = _leg, Released = _released };
+        bool isFormation = _leg >= 0 && _plan.Legs[_leg] is FormationLeg;
+        state = isFormation ? _formation.Describe(state) : state;
+        bool hasReserve = isFormation && !_isClosing && _formation.IsManned;
+        int rank = 0;
+        foreach (AgentId drone in _plan.Drones)
+        {
+            context.Send(drone, hasReserve && IsFree(drone) ? state with { Reserve = rank++ } : state);
+        }
+    }
+}

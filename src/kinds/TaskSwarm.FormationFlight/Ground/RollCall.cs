@@ -1,0 +1,65 @@
+using TaskSwarm.Kernel.Negotiation;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>Runs a landing or a show, in which each drone has a task that no other can do: it is awarded without a
+/// call.</summary>
+internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
+{
+    /// <summary>What drones have said of tasks that they could not do, by drone.</summary>
+    private readonly Dictionary<int, Reason> _failures = [];
+    private int _leg;
+
+    private MissionLeg Leg => plan.Legs[_leg];
+
+    public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
+    {
+        _leg = leg.Number;
+        _failures.Clear();
+        AgentId[] drones = [.. plan.Drones.Where(drone => leg is ShowLeg || fleet.MayFly(context, drone))];
+        context.Emit(new LegBegan(_leg, leg.Name, leg is ShowLeg ? drones.Length : 0));
+        return
+        [
+            .. drones.Select(drone => leg.MakeTask(
+                drone.Index, context.NameOf(drone), context.Now, VectorMath.Horizontal(plan.Pads[drone.Index]))),
+        ];
+    }
+
+    public bool Proceed(AgentContext context)
+    {
+        foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
+        {
+            AgentId drone = plan.Drones[Leg.IndexOf(task.Id)];
+            if (_failures.TryGetValue(drone.Index, out Reason reason))
+            {
+                contracts.Abandon(context, task.Id, reason);
+            }
+            else if (!fleet.MayFly(context, drone) && Leg is ShowLeg)
+            {
+                contracts.Abandon(context, task.Id, fleet.WithdrawalOf(drone).Text());
+            }
+            else if (!fleet.MayFly(context, drone))
+            {
+                contracts.CancelTask(context, task.Id, fleet.WithdrawalOf(drone).Text());
+            }
+            else if (fleet.IsFree(drone))
+            {
+                contracts.Award(context, task.Id, new Bid(drone, 0));
+            }
+        }
+
+        return contracts.OpenCount == 0;
+    }
+
+    public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) => [];
+
+    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
+    {
+        if (Leg is ShowLeg && reason.Code == ReasonCode.Other)
+        {
+            _failures[Leg.IndexOf(task.Id)] = reason;
+        }
+
+        return task;
+    }
+}

@@ -1,0 +1,71 @@
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>
+/// Chooses whom to call for a slot. Calling every drone for every slot takes messages by the square of their number,
+/// and greedy awards make paths cross; with <see cref="SlotCall.Matched"/> the station matches drones to slots by their
+/// reported positions, calls each for its own (focused addressing; Smith, IEEE ToC C-29, 1980), and has all fly there
+/// in the same time.
+/// </summary>
+internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
+{
+    /// <summary>Share of a drone's limits that a transit uses.</summary>
+    private const double Share = 0.7;
+    private const double Acceleration = 1.5;
+    private const double Slowest = 1.5;
+
+    /// <summary>How often the matched drone is called alone.</summary>
+    private const int Tries = 3;
+
+    private AgentId[] _matched = [];
+    private int[] _calls = [];
+
+    /// <summary>How drones fly to their slots; null if each flies at its own pace.</summary>
+    public Transit? Transit { get; private set; }
+
+    /// <summary>Matches the free drones to the slots of a leg and to the places in reserve.</summary>
+    /// <param name="leg">The leg.</param>
+    /// <param name="slots">Its number of slots; at most that of free drones.</param>
+    /// <param name="from">When the drones can set off.</param>
+    public void Begin(FormationLeg leg, int slots, SimTime from)
+    {
+        (_matched, _calls, Transit) = ([], new int[slots], null);
+        if (plan.Call == SlotCall.All)
+        {
+            return;
+        }
+
+        AgentId[] drones = [.. fleet.Free];
+        Vec3[] places =
+        [
+            .. leg.Shape.With(slots).Offsets
+                .Concat(Enumerable.Range(0, drones.Length - slots).Select(rank => leg.ReservePlace(plan, slots, rank)))
+                .Select(leg.Course.At(0).Place),
+        ];
+        _matched =
+            [.. SlotMatching.Match([.. drones.Select(fleet.PositionOf)], places).Take(slots).Select(i => drones[i])];
+        Vec3[] ways = [.. _matched.Select((drone, slot) => places[slot] - fleet.PositionOf(drone))];
+        double longest = ways.Max(way => way.Length);
+        if (longest > plan.Control.Tolerance && !plan.IsAdrift)
+        {
+            double cruiseSeconds = ways.Max(way =>
+                way.Length / (Share * EnergyBudget.SpeedAlong(plan, way.Normalized(), plan.Model.MaxSpeed)));
+            double spare = leg.Route.OnTheWay ? plan.CruiseSpeed - leg.Route.Speed.Value : double.PositiveInfinity;
+            Transit = new Transit(from, SpeedProfile.Of(
+                longest, Math.Min(longest / cruiseSeconds, Math.Max(Slowest, spare)),
+                Math.Min(Acceleration, 0.3 * plan.Model.Braking)));
+        }
+    }
+
+    /// <summary>The drones to call for a slot now.</summary>
+    public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task)
+    {
+        if (slot >= _matched.Length)
+        {
+            return [.. fleet.Free];
+        }
+
+        return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot])
+            ? [_matched[slot]]
+            : fleet.Nearest(fleet.Free, task);
+    }
+}

@@ -1,0 +1,174 @@
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>Reads from the events of a flight what went wrong with it, and whether it has failed for good.</summary>
+internal sealed class MissionVerdict(FlightPlan plan)
+{
+    /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
+    private const double Allowance = 0.95;
+
+    /// <summary>How many drones fell, and left the mission, by cause.</summary>
+    private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, int> _withdrawn = new(StringComparer.Ordinal);
+    private readonly List<SlotMissed> _missed = [];
+    private readonly List<DroneLanded> _landings = [];
+
+    /// <summary>When each target was first found, s.</summary>
+    private readonly SortedDictionary<int, double> _found = [];
+    private MissionGivenUp? _givenUp;
+
+    /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
+    private bool _hasRead;
+    private int _legsEnded;
+    private int _collisions;
+    private int _breaches;
+    private int _pathsLeft;
+    private int _failedTasks;
+    private double _swept;
+    private double _closest = double.PositiveInfinity;
+
+    public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null;
+
+    public IReadOnlyList<string> Troubles => _hasRead ? [.. Accidents().Concat(Omissions()).Concat(plan.Findings)] : [];
+
+    private SearchLeg? Search => plan.Legs.OfType<SearchLeg>().FirstOrDefault();
+
+    public void OnEvent(in EventRecord record)
+    {
+        _hasRead = true;
+        switch (record.Event)
+        {
+            case DroneSampled sample:
+                _closest = sample.Closest >= 0 ? Math.Min(_closest, sample.Closest) : _closest;
+                break;
+            case DroneFell fell:
+                Count(_fallen, fell.Cause);
+                break;
+            case DroneRetired:
+                Count(_withdrawn, Withdrawal.Battery.Text());
+                break;
+            case DroneWithdrew withdrew:
+                Count(_withdrawn, withdrew.Reason);
+                break;
+            case SlotMissed missed:
+                _missed.Add(missed);
+                break;
+            case DroneLanded landed:
+                _landings.Add(landed);
+                break;
+            case TargetFound found:
+                _found.TryAdd(found.Target, record.Time.Seconds);
+                break;
+            case TaskCompleted done when plan.LegOf(done.Task) is SearchLeg leg && leg.IsStrip(done.Task):
+                _swept += LengthOf(leg.Strips[leg.IndexOf(done.Task)]);
+                break;
+            case MissionGivenUp givenUp:
+                _givenUp = givenUp;
+                break;
+            default:
+                _legsEnded += record.Event is LegEnded ? 1 : 0;
+                _collisions += record.Event is DronesCollided ? 1 : 0;
+                _breaches += record.Event is FenceBreached ? 1 : 0;
+                _pathsLeft += record.Event is PathLeft ? 1 : 0;
+                _failedTasks += record.Event is TaskFailed ? 1 : 0;
+                break;
+        }
+    }
+
+    public void Report(MetricSet metrics)
+    {
+        metrics.Set("drones.fallen", _fallen.Values.Sum());
+        if (plan.Legs.Any(leg => leg is FormationLeg))
+        {
+            metrics.Set("formation.slots.missed", _missed.Count);
+        }
+
+        if (_landings.Count > 0)
+        {
+            metrics.Set("drones.landed", _landings.Count);
+            metrics.Set("landing.from.home.largest.m", _landings.Max(landing => landing.FromHome));
+        }
+
+        if (plan.Airspace.Fence is not null)
+        {
+            metrics.Set("fence.breaches", _breaches);
+        }
+
+        if (Search is { } search)
+        {
+            metrics.Set("search.coverage", Math.Round(_swept / search.Strips.Sum(LengthOf), 9));
+            metrics.Set("search.targets.found", _found.Count);
+            metrics.Set("search.last.found.seconds", _found.Values.DefaultIfEmpty(double.NaN).Max());
+        }
+    }
+
+    private static double LengthOf((Vec3 From, Vec3 To) strip) => strip.From.DistanceTo(strip.To);
+
+    private static void Count(SortedDictionary<string, int> counts, string key) =>
+        counts[key] = counts.GetValueOrDefault(key) + 1;
+
+    private static string Some(int count, string noun) => Invariant($"{count} {noun}{(count == 1 ? "" : "s")}");
+
+    private IEnumerable<string> Accidents()
+    {
+        if (_collisions > 0)
+        {
+            yield return Some(_collisions, "collision");
+        }
+        else if (!plan.Ideal && plan.Findings.Count == 0 && _closest < Allowance * plan.Control.Separation)
+        {
+            yield return Invariant($"drones came within {_closest:0.##} m instead of {plan.Control.Separation:0.##} m");
+        }
+
+        foreach ((string cause, int count) in _fallen)
+        {
+            yield return $"{Some(count, "drone")} fell ({cause})";
+        }
+
+        if (_breaches > 0)
+        {
+            yield return $"the fence was crossed {Some(_breaches, "time")}";
+        }
+
+        if (_landings.Where(landing => landing.IsEmergency).ToArray() is { Length: > 0 } forced)
+        {
+            yield return Invariant(
+                $"{Some(forced.Length, "emergency landing")}, up to {forced.Max(l => l.FromHome):0} m from home");
+        }
+    }
+
+    private IEnumerable<string> Omissions()
+    {
+        if (_givenUp is not null)
+        {
+            yield return Invariant(
+                $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}");
+        }
+        else if (_legsEnded < plan.Legs.Count)
+        {
+            yield return Invariant($"time ran out in leg {_legsEnded + 1} of {plan.Legs.Count}");
+        }
+
+        if (_missed.MaxBy(missed => missed.Metres) is { } worst)
+        {
+            yield return Invariant(
+                $"{FlightPlan.NameOf(worst.Drone.Index, plan.Drones.Count)} ended leg {worst.Leg + 1} ")
+                + Invariant($"{worst.Metres:0.#} m from its slot")
+                + (_missed.Count > 1 ? $", and {Some(_missed.Count - 1, "other slot")} stayed empty" : "");
+        }
+
+        if (_pathsLeft > 0)
+        {
+            yield return $"{Some(_pathsLeft, "drone")} could not follow the show";
+        }
+
+        foreach ((string reason, int count) in _withdrawn.Where(reason => reason.Key != _givenUp?.Reason))
+        {
+            yield return $"{Some(count, "drone")} left the mission ({reason})";
+        }
+
+        if (Search?.Search.Targets.Count is int targets && _found.Count < targets)
+        {
+            yield return Invariant($"{targets - _found.Count} of {Some(targets, "target")} not found");
+        }
+    }
+}

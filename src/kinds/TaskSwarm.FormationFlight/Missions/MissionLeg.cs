@@ -1,0 +1,88 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>A part of the mission, with a range of task numbers of its own.</summary>
+/// <param name="Name">Display name.</param>
+/// <param name="Tasks">How many task numbers it has.</param>
+internal abstract record MissionLeg(string Name, int Tasks)
+{
+    /// <summary>Its position in the mission, from 0.</summary>
+    public int Number { get; init; }
+
+    /// <summary>The number of its first task.</summary>
+    public int FirstTask { get; init; }
+
+    public TaskId TaskOf(int index) => new(FirstTask + index);
+
+    public int IndexOf(TaskId task) => task.Number - FirstTask;
+
+    /// <summary>One of its tasks, released now.</summary>
+    public TaskSpec MakeTask(int index, string what, SimTime now, params Vec3[] places) =>
+        new(TaskOf(index), Invariant($"leg-{Number + 1}-{Name}-{what}")) { Release = now, Locations = places };
+}
+
+/// <summary>A formation that is flown along a course; each slot is a task.</summary>
+/// <param name="Shape">The formation.</param>
+/// <param name="Route">The leg as written.</param>
+/// <param name="Course">The motion of its frame.</param>
+/// <param name="Slots">Number of slots while enough drones are left.</param>
+/// <param name="Joules">What a drone needs to follow the course.</param>
+internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules)
+    : MissionLeg(Shape.Name, Slots)
+{
+    private const double ReserveGap = 15;
+    private const double ReserveSpacing = 6;
+    private const int LongestColumn = 4;
+
+    /// <summary>The offset of a spare drone in the frame: behind and above the formation, in a column, or in a block if
+    /// there are many.</summary>
+    public Vec3 ReservePlace(FlightPlan plan, int slots, int rank)
+    {
+        int spares = plan.Drones.Count - Slots;
+        int width = spares <= LongestColumn ? 1 : (int)Math.Ceiling(Math.Sqrt(spares));
+        double spacing = Math.Max(ReserveSpacing, 2 * plan.Control.Separation);
+        return new Vec3(
+            Shape.With(slots).Rear - ReserveGap - (spacing * (rank / width)),
+            spacing * ((rank % width) - ((width - 1) / 2.0)), spacing);
+    }
+}
+
+/// <summary>All drones land; each drone's landing is a task.</summary>
+internal sealed record LandingLeg(LandingPlace Place, int Tasks) : MissionLeg("land", Tasks);
+
+/// <summary>Each drone flies a timed path, which is its task.</summary>
+internal sealed record ShowLeg(IReadOnlyList<TimedPath> Paths) : MissionLeg("show", Paths.Count);
+
+/// <summary>An area is swept. Its tasks are the strips, then for each target the visits of the drones called to it.
+/// </summary>
+/// <param name="Search">The search as written.</param>
+/// <param name="Strips">The ends of each strip, m.</param>
+/// <param name="Detection">For each drone, the probability that it finds a target in one pass.</param>
+internal sealed record SearchLeg(
+    SearchSection Search, IReadOnlyList<(Vec3 From, Vec3 To)> Strips, IReadOnlyList<double> Detection)
+    : MissionLeg("search", Strips.Count + (Search.Targets.Count * Search.Call))
+{
+    public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
+}
+
+/// <summary>The formations of a shape for the numbers of slots that were asked for last, shared by all agents: one for
+/// each drone would take memory by the square of their number.</summary>
+/// <remarks>Threads may race for an entry; each writes a complete formation, and equal numbers give equal
+/// ones.</remarks>
+[Kernel.Codec.Immutable]
+internal sealed class FormationCache(FormationPlan plan, string name)
+{
+    private readonly Formation?[] _made = new Formation?[16];
+
+    /// <summary>The key of the shape in <c>formations</c>.</summary>
+    public string Name => name;
+
+    public int MostSlots => plan.MostSlots;
+
+    public Formation With(int slots)
+    {
+        slots = Math.Clamp(slots, 1, MostSlots);
+        return _made[slots % _made.Length] is { } known && known.Count == slots
+            ? known
+            : _made[slots % _made.Length] = plan.Make(slots);
+    }
+}

@@ -1,0 +1,157 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>Makes the legs of a mission from its sections, and reports what keeps one from being flown.</summary>
+/// <param name="scenario">The scenario.</param>
+/// <param name="plan">The flight, as yet without legs.</param>
+internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
+{
+    /// <summary>Acceleration of the frame, m/s^2: low enough for drones to hold their slots.</summary>
+    private const double Acceleration = 1;
+
+    private FormationFlightSections Sections => scenario.Sections;
+
+    private int Drones => plan.Drones.Count;
+
+    /// <summary>The legs in order; none for a flock. A search comes before the mission's last landing; without a
+    /// mission, a landing at home follows it.</summary>
+    public IReadOnlyList<MissionLeg> Legs(IReadOnlyList<TimedPath>? show)
+    {
+        if (plan.IsFlock || show is not null)
+        {
+            RefuseMission(
+                show is null ? "the control law flocking, which has no slots" : "drones.paths, which say all");
+            return show is null ? [] : [new ShowLeg(show)];
+        }
+
+        if (Sections is { Mission: null, Search: null })
+        {
+            scenario.Problem(nameof(Sections.Mission), "nothing", "a mission: a map with at and legs");
+            return [];
+        }
+
+        List<MissionLeg> legs = Sections.Mission is { } mission
+            ? Flown(mission)
+            : [new LandingLeg(LandingPlace.Home, Drones)];
+        if (Sections.Search is { } search && SearchOf(search) is { } swept)
+        {
+            legs.Insert(legs is [.., LandingLeg] ? legs.Count - 1 : legs.Count, swept);
+        }
+
+        for (int i = 1; i < legs.Count; i++)
+        {
+            legs[i] = legs[i] with { Number = i, FirstTask = legs[i - 1].FirstTask + legs[i - 1].Tasks };
+        }
+
+        return legs;
+    }
+
+    private void RefuseMission(string with)
+    {
+        if (Sections.Mission is not null)
+        {
+            scenario.Problem(nameof(Sections.Mission), "a mission", $"none with {with}");
+        }
+
+        if (Sections.Search is not null)
+        {
+            scenario.Problem(nameof(Sections.Search), "a search", $"none with {with}");
+        }
+    }
+
+    private List<MissionLeg> Flown(MissionSection mission)
+    {
+        FormationCache[] shapes = [.. Sections.Formations.Select(named => new FormationCache(named.Value, named.Key))];
+        var frame = new Reference(mission.At, Vec3.Zero, mission.Heading.Normalized(), 0);
+        List<MissionLeg> legs = [];
+        foreach (LegSection leg in mission.Legs)
+        {
+            if (leg.Land is LandingPlace place)
+            {
+                legs.Add(new LandingLeg(place, Drones));
+            }
+            else if (ShapeOf(leg.Formation!.Value, shapes) is { } shape)
+            {
+                FormationLeg flown = FormationOf(leg, shape, frame);
+                legs.Add(flown);
+                frame = flown.Course.End;
+            }
+        }
+
+        return legs;
+    }
+
+    private int SlotsOf(FormationCache shape) =>
+        Math.Min(Math.Min(Sections.Drones.Slots ?? Drones, Drones), shape.MostSlots);
+
+    private FormationCache? ShapeOf(Located<string> name, FormationCache[] shapes)
+    {
+        if (Array.Find(shapes, shape => shape.Name == name.Value) is not { } found)
+        {
+            scenario.Problem(name.Problem(
+                $"\"{name.Value}\", which is no formation", "the name of an entry of formations",
+                Suggestion.DidYouMean(name.Value, shapes.Select(shape => shape.Name))));
+            return null;
+        }
+
+        double spacing = found.With(SlotsOf(found)).SmallestSpacing();
+        if (!plan.Ideal && spacing < plan.Control.Separation)
+        {
+            scenario.Problem(name.Problem(
+                Invariant($"a formation whose slots are {spacing:0.##} m apart"),
+                Invariant($"at least control.separation, which is {plan.Control.Separation:0.##} m"),
+                "drones that keep their distance could never form it"));
+            return null;
+        }
+
+        return found;
+    }
+
+    private FormationLeg FormationOf(LegSection leg, FormationCache shape, Reference start)
+    {
+        if (leg.Speed.Value >= plan.Model.MaxSpeed && (leg.Waypoints.Count > 0 || !leg.Speed.Place.IsDefault))
+        {
+            scenario.Problem(leg.Speed.Problem(
+                Invariant($"{leg.Speed.Value:0.##} m/s"),
+                Invariant($"less than drones.maxSpeed, which is {plan.Model.MaxSpeed:0.##} m/s"),
+                "drones need speed to spare to keep their slots"));
+        }
+
+        int slots = SlotsOf(shape);
+        var course = new Course(
+            start with { Heading = leg.Heading?.Normalized() ?? start.Heading }, leg.Waypoints,
+            direction => EnergyBudget.SpeedAlong(plan, direction, leg.Speed.Value),
+            Math.Min(Acceleration, 0.4 * plan.Model.Braking),
+            leg.Heading is null ? shape.With(slots).Offsets.Max(offset => offset.Length) : null);
+        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, course));
+    }
+
+    private SearchLeg? SearchOf(SearchSection search)
+    {
+        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan.Airspace);
+        if (strips is null or [])
+        {
+            scenario.Problem(
+                nameof(Sections.Search),
+                strips is null
+                    ? Invariant($"more than {SearchPattern.MostStrips} strips")
+                    : "nothing that can be searched",
+                strips is null
+                    ? "a wider swath or a smaller area"
+                    : "an area within the fence, at a height below its ceiling");
+            return null;
+        }
+
+        string[] names = [.. Enumerable.Range(0, Drones).Select(drone => FlightPlan.NameOf(drone, Drones))];
+        double[] missed = [.. names.Select(_ => 1.0)];
+        foreach (SensorSection sensor in search.Sensors)
+        {
+            var carriers = sensor.Drones is { } named ? scenario.Find(named, names) : Enumerable.Range(0, Drones);
+            foreach (int drone in carriers.Distinct())
+            {
+                missed[drone] *= 1 - sensor.Detection;
+            }
+        }
+
+        return new SearchLeg(search, strips, [.. missed.Select(probability => 1 - probability)]);
+    }
+}

@@ -1,0 +1,115 @@
+using System.Globalization;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>The section <c>mission</c>: initial pose of the formation, and its legs.</summary>
+[Section("the mission")]
+internal sealed record MissionSection(
+    [Place("where the formation first stands: the place of its leader's slot")] Vec3 At,
+    [Field("the direction that is ahead at first", Min = -1e6, Max = 1e6, Dimensions = 2, Default = "[1, 0]")]
+    Vec3 Heading,
+    [Field("what is flown, leg after leg", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs)
+    : ICheckedSection
+{
+    public void Check(SectionProblems problems) => RequireDirection(problems, nameof(Heading), Heading);
+
+    public static void RequireDirection(SectionProblems problems, string member, Vec3? heading)
+    {
+        if (heading?.Length < 1e-9)
+        {
+            problems.Add(member, "[0, 0]", "a direction, such as [1, 0]");
+        }
+    }
+}
+
+/// <summary>An entry of <c>mission.legs</c>: a formation with its way, or a landing.</summary>
+[Section("a leg")]
+internal sealed record LegSection(
+    [Name("name of a formation")] Located<string>? Formation,
+    [Field("instead of a formation: all drones land, on their pads or where they are")] LandingPlace? Land,
+    [Place("points that the formation passes in order", MaxItems = 10_000, Default = "[]")]
+    IReadOnlyList<Vec3> Waypoints,
+    [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
+    [Field(
+        "the direction that is ahead throughout; if left out the formation turns to where it flies", Min = -1e6,
+        Max = 1e6, Dimensions = 2)]
+    Vec3? Heading,
+    [Field("how long the formation is held at the end of the way", Default = "2s")] SimDuration Hold,
+    [Field(
+        "after this time the leg goes on although not every drone is in its slot", Above = "0s", Default = "40s")]
+    SimDuration FormWithin,
+    [Field(
+        "how long after the formation a drone may arrive; if left out, for as long as it comes nearer", Above = "0s")]
+    SimDuration? ArriveWithin,
+    [Field("whether the formation moves while it is still forming", Default = false)] bool OnTheWay,
+    [Field("colour of the lights of drones with a slot: a name, or \"#rrggbb\"", Default = "off")] string Light)
+    : ICheckedSection
+{
+    private static readonly (string Name, int Rgb)[] Colours =
+    [
+        ("off", 0), ("white", 0xFFFFFF), ("red", 0xFF0000), ("orange", 0xFF8000), ("yellow", 0xFFFF00),
+        ("green", 0x00FF00), ("cyan", 0x00FFFF), ("blue", 0x0000FF), ("magenta", 0xFF00FF),
+    ];
+
+    /// <summary>The colour as 0xRRGGBB; null if <see cref="Light"/> is none.</summary>
+    public int? Rgb { get; } = Light is ['#', _, _, _, _, _, _]
+        && int.TryParse(Light.AsSpan(1), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out int rgb)
+            ? rgb
+            : Colours.Where(colour => colour.Name == Light).Select(colour => (int?)colour.Rgb).FirstOrDefault();
+
+    public void Check(SectionProblems problems)
+    {
+        if (Formation is null && Land is null)
+        {
+            problems.Add(nameof(Formation), "nothing", "the name of a formation, or instead land: home or land: here");
+        }
+
+        if (Land is not null && (Formation is not null || Waypoints.Count > 0))
+        {
+            problems.Add(nameof(Land), "a landing with a formation or waypoints", "a leg of its own: { land: home }");
+        }
+
+        if (Rgb is null)
+        {
+            problems.Add(
+                nameof(Light), $"\"{Light}\"",
+                $"\"#rrggbb\" or one of {string.Join(", ", Colours.Select(c => c.Name))}");
+        }
+
+        MissionSection.RequireDirection(problems, nameof(Heading), Heading);
+    }
+}
+
+/// <summary>Where drones land.</summary>
+internal enum LandingPlace
+{
+    /// <summary>Each on its own pad.</summary>
+    Home,
+
+    /// <summary>Each below where it is, or next to that if there is no room.</summary>
+    Here,
+}
+
+/// <summary>The section <c>search</c>: an area that is swept in strips.</summary>
+[Section("the search")]
+internal sealed record SearchSection(
+    [Place("corners of the area", Dimensions = 2, MinItems = 3, MaxItems = 10_000)] IReadOnlyList<Vec3> Area,
+    [Field("width of the ground that a drone sees", Above = "0m", Max = "10km")] double Swath,
+    [Field("share of the swath that neighbouring strips have in common", Max = "90%", Default = "10%")] double Overlap,
+    [Field("height of the flight", Above = "0m", Max = "10km", Default = "30m")] double Height,
+    [Field("speed along a strip", Above = "0m/s", Max = "100m/s", Default = "6m/s")] double Speed,
+    [Field(
+        "what drones search with; those that carry none do not bid for strips", MinItems = 1, MaxItems = 100,
+        Default = "[{ name: camera }]")]
+    IReadOnlyList<SensorSection> Sensors,
+    [Place("where the things are that can be found", Dimensions = 2, MaxItems = 1000, Default = "[]")]
+    IReadOnlyList<Vec3> Targets,
+    [Field("how many drones are called to a find", Min = 0, Max = 12, Default = 1)] int Call,
+    [Field("how long each of them stays there", Default = "10s")] SimDuration Inspect);
+
+/// <summary>An entry of <c>search.sensors</c>.</summary>
+[Section("a sensor")]
+internal sealed record SensorSection(
+    [Name("name of the sensor")] string Name,
+    [Field("probability that it finds a target in one pass", Unit = "%", Default = "90%")] double Detection,
+    [Agents("the drones that carry it; all if left out")] IReadOnlyList<Located<string>>? Drones);

@@ -1,0 +1,91 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>Covers a polygon with parallel strips along its longest side, as a boustrophedon survey does.</summary>
+internal static class SearchPattern
+{
+    public const int MostStrips = 10_000;
+
+    /// <summary>Strips are tested for obstacles in steps of this share of the swath.</summary>
+    private const double StepShare = 0.1;
+    private const double MostSteps = 10_000;
+
+    /// <summary>The ends of the strips, without their parts in obstacles or beyond the fence; null if there would be
+    /// more than <see cref="MostStrips"/>.</summary>
+    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, Airspace airspace)
+    {
+        (Vec3 start, Vec3 end) = Polygon.Sides(search.Area).MaxBy(side => side.From.DistanceTo(side.To));
+        Vec3 along = VectorMath.DirectionOr(end - start, new Vec3(1, 0, 0));
+        Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];
+        (double low, double high) = (corners.Min(c => c.Y), corners.Max(c => c.Y));
+        double rows = Math.Ceiling(((high - low) / (search.Swath * (1 - search.Overlap))) - 1e-9);
+        List<(Vec3 From, Vec3 To)> strips = [];
+        for (int row = 0; row < rows && rows <= MostStrips; row++)
+        {
+            double width = (high - low) / rows;
+            double y = low + ((row + 0.5) * width);
+            Vec3 At(double x) => VectorMath.Turn(new Vec3(x, y, search.Height), along);
+            foreach ((double from, double to) in Spans(corners, y, width / 2))
+            {
+                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, airspace));
+            }
+        }
+
+        return rows > MostStrips || strips.Count > MostStrips ? null : strips;
+    }
+
+    /// <summary>The ranges of x in which the polygon reaches into the band around <paramref name="y"/>: where its
+    /// middle line is inside, and where a side runs through it.</summary>
+    private static List<(double From, double To)> Spans(Vec3[] corners, double y, double half)
+    {
+        double[] crossings =
+            [.. Polygon.Sides(corners).Select(s => Polygon.CrossingAt(s.From, s.To, y)).OfType<double>().Order()];
+        List<(double From, double To)> spans = [.. crossings.Chunk(2).Select(pair => (pair[0], pair[^1]))];
+        half *= 1 - 1e-6;
+        foreach ((Vec3 from, Vec3 to) in Polygon.Sides(corners))
+        {
+            double?[] ends =
+            [
+                Polygon.CrossingAt(from, to, y - half), Polygon.CrossingAt(from, to, y + half),
+                Math.Abs(from.Y - y) <= half ? from.X : null, Math.Abs(to.Y - y) <= half ? to.X : null,
+            ];
+            if ((ends.Min(), ends.Max()) is (double least, double most))
+            {
+                spans.Add((least, most));
+            }
+        }
+
+        List<(double From, double To)> merged = [];
+        foreach ((double from, double to) in spans.Order())
+        {
+            if (merged.Count > 0 && from <= merged[^1].To + half)
+            {
+                merged[^1] = (merged[^1].From, Math.Max(to, merged[^1].To));
+            }
+            else
+            {
+                merged.Add((from, to));
+            }
+        }
+
+        return merged;
+    }
+
+    private static IEnumerable<(Vec3 From, Vec3 To)> FreeParts(Vec3 from, Vec3 to, double step, Airspace airspace)
+    {
+        int steps = (int)Math.Clamp(Math.Ceiling(from.DistanceTo(to) / step), 1, MostSteps);
+        Vec3 At(int k) => from + ((to - from) * ((double)k / steps));
+        int begin = 0;
+        for (int k = 0; k <= steps + 1; k++)
+        {
+            if (k > steps || !airspace.IsFree(At(k)))
+            {
+                if (k - 1 > begin)
+                {
+                    yield return (At(begin), At(k - 1));
+                }
+
+                begin = k + 1;
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>The section <c>fence</c>: where drones may fly.</summary>
+[Section("the fence")]
+internal sealed record FenceSection(
+    [Place("corners of the polygon that nobody leaves", Dimensions = 2, MinItems = 3, MaxItems = 10_000)]
+    IReadOnlyList<Vec3>? Area,
+    [Place("polygons that nobody enters", Dimensions = 2, MaxItems = 1000, Default = "[]")]
+    IReadOnlyList<IReadOnlyList<Vec3>> KeepOut,
+    [Field("height that nobody exceeds", Above = "0m", Max = "100km")] double? Ceiling) : ICheckedSection
+{
+    public IEnumerable<IReadOnlyList<Vec3>> Polygons => Area is null ? KeepOut : KeepOut.Prepend(Area);
+
+    public bool Allows(Vec3 position) => !(position.Z > Ceiling)
+        && (Area is null || Polygon.Contains(Area, position)) && !KeepOut.Any(p => Polygon.Contains(p, position));
+
+    public void Check(SectionProblems problems)
+    {
+        if (KeepOut.Any(polygon => polygon.Count < 3))
+        {
+            problems.Add(
+                nameof(KeepOut), "a polygon with fewer than 3 corners", "a list of polygons, each a list of corners");
+        }
+    }
+}
+
+/// <summary>Level polygons, as lists of their corners.</summary>
+internal static class Polygon
+{
+    public static IEnumerable<(Vec3 From, Vec3 To)> Sides(IReadOnlyList<Vec3> corners) =>
+        corners.Select((corner, i) => (corner, corners[(i + 1) % corners.Count]));
+
+    /// <summary>Whether a position lies above the polygon, by the even-odd rule.</summary>
+    public static bool Contains(IReadOnlyList<Vec3> corners, Vec3 position)
+    {
+        bool isInside = false;
+        for (int i = 0; i < corners.Count; i++)
+        {
+            isInside ^= CrossingAt(corners[i], corners[(i + 1) % corners.Count], position.Y) > position.X;
+        }
+
+        return isInside;
+    }
+
+    /// <summary>The x at which a side crosses a line of constant y; null if it does not.</summary>
+    public static double? CrossingAt(Vec3 from, Vec3 to, double y) =>
+        from.Y > y == to.Y > y ? null : from.X + ((to.X - from.X) * (y - from.Y) / (to.Y - from.Y));
+}
+
+/// <summary>An obstacle or a side of the fence, with the distance that drones keep from it.</summary>
+internal sealed record Hazard(SolidObstacle Solid, double Clearance)
+{
+    private readonly (Vec3 Low, Vec3 High) _bounds = Solid.Bounds;
+
+    /// <summary>Whether it may lie within its clearance and <paramref name="margin"/> metres of a box.</summary>
+    public bool IsNear(Vec3 low, Vec3 high, double margin = 0)
+    {
+        Vec3 gap = VectorMath.Max(_bounds.Low - high, low - _bounds.High);
+        double reach = Clearance + margin;
+        return gap.X <= reach && gap.Y <= reach && gap.Z <= reach;
+    }
+
+    /// <summary>Whether a segment comes nearer than the clearance, and nearer than its ends are.</summary>
+    public bool Blocks(Vec3 from, Vec3 to)
+    {
+        const double Slack = 0.9;
+        if (!IsNear(VectorMath.Min(from, to), VectorMath.Max(from, to)))
+        {
+            return false;
+        }
+
+        double least = Solid.Distance(Solid.NearestOn(from, to));
+        double ends = Math.Min(Solid.Distance(from), Solid.Distance(to));
+        return least < Math.Max(Airspace.Touching, Slack * Math.Min(Clearance, ends));
+    }
+}
+
+/// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence.</summary>
+[Immutable]
+internal sealed class Airspace
+{
+    /// <summary>A distance from a solid that counts as none, m.</summary>
+    public const double Touching = 0.01;
+
+    /// <summary>Creates the airspace.</summary>
+    /// <param name="obstacles">The obstacles.</param>
+    /// <param name="clearance">Distance to keep from them, m.</param>
+    /// <param name="fence">The fence; null for none.</param>
+    /// <param name="fenceMargin">Distance to keep from the fence and its ceiling, m.</param>
+    public Airspace(IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)
+    {
+        Fence = fence;
+        Ceiling = fence?.Ceiling is double top ? Math.Max(top / 2, top - fenceMargin) : double.PositiveInfinity;
+        Hazards =
+        [
+            .. obstacles.Select(obstacle => new Hazard(obstacle, clearance)),
+            .. (fence?.Polygons ?? []).SelectMany(Polygon.Sides).Select(
+                side => new Hazard(new FenceWall(side.From, side.To) { Name = "the fence" }, fenceMargin)),
+        ];
+    }
+
+    public FenceSection? Fence { get; }
+
+    /// <summary>The greatest height at which drones fly, m.</summary>
+    public double Ceiling { get; }
+
+    public IReadOnlyList<Hazard> Hazards { get; }
+
+    /// <summary>Whether a drone can stay at a place and keep all its distances.</summary>
+    public bool IsFree(Vec3 place) => place.Z >= 0 && place.Z <= Ceiling && Nearby(place, 0) is null
+        && Fence?.Allows(place) != false;
+
+    /// <summary>The first hazard whose clearance a place lacks by more than <paramref name="slack"/> metres, or that
+    /// it touches; null if there is none.</summary>
+    public Hazard? Nearby(Vec3 place, double slack)
+    {
+        foreach (Hazard hazard in Hazards)
+        {
+            if (hazard.IsNear(place, place)
+                && hazard.Solid.Distance(place) < Math.Max(Touching, hazard.Clearance - slack))
+            {
+                return hazard;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether no hazard blocks the straight way between two places.</summary>
+    public bool IsClear(Vec3 from, Vec3 to) => !Hazards.Any(hazard => hazard.Blocks(from, to));
+
+    /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
+    /// </summary>
+    public Vec3 LandingSpot(Vec3 above)
+    {
+        const int Directions = 16;
+        const double Farthest = 1000;
+        Vec3 below = VectorMath.Horizontal(above);
+        for (double radius = 1; radius < Farthest && !IsFree(below); radius *= 1.3)
+        {
+            for (int k = 0; k < Directions; k++)
+            {
+                double angle = 2 * Math.PI * k / Directions;
+                Vec3 spot = below + (new Vec3(Math.Cos(angle), Math.Sin(angle), 0) * radius);
+                if (IsFree(spot))
+                {
+                    return spot;
+                }
+            }
+        }
+
+        return below;
+    }
+}

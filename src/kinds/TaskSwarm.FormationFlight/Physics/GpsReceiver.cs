@@ -1,0 +1,78 @@
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>The field <c>drones.gps</c>: how well drones know where they are.</summary>
+[Section("a satellite receiver")]
+internal sealed record GpsSection(
+    [Field("standard deviation of a fix on each axis", Min = "0m", Max = "100m", Default = "0.03m")] double Noise,
+    [Field("fixes a second", Min = 0.1, Max = 1000, Default = 5)] double Rate,
+    [Field("age of a fix when it arrives", Max = "10s", Default = "100ms")] SimDuration Delay) : IShaped<GpsSection>
+{
+    /// <summary>The true position at all times.</summary>
+    public static readonly GpsSection Off = new(0, 0, SimDuration.Zero);
+
+    public static Shape<GpsSection> Shaped { get; } = Shape.Form(
+        scalar: Shape.Choice(
+            ("off", Off),
+            ("rtk", new GpsSection(0.03, 5, SimDuration.FromMillis(100))),
+            ("standard", new GpsSection(0.7, 5, SimDuration.FromMillis(200)))),
+        map: Shape.Fields<GpsSection>());
+}
+
+/// <summary>
+/// A drone's estimate of its position: the last fix that has arrived, carried forward by the mean of the velocity then
+/// and now. The error of fixes is a first-order Gauss-Markov process.
+/// </summary>
+internal sealed class GpsReceiver(GpsSection gps)
+{
+    private const string Stream = "gps";
+    private const double CorrelationSeconds = 30;
+
+    /// <summary>Fixes in order of time; the first has arrived.</summary>
+    private readonly List<(SimTime At, Body Fix)> _fixes = [];
+    private Vec3 _error;
+    private SimTime _next;
+
+    /// <summary>Forgets all fixes, after a restart.</summary>
+    public void Reset() => _fixes.Clear();
+
+    /// <summary>The estimated position now, m.</summary>
+    public Vec3 Estimate(AgentContext context, Body truth)
+    {
+        if (gps.Rate <= 0)
+        {
+            return truth.Position;
+        }
+
+        if (_fixes.Count == 0 || context.Now >= _next)
+        {
+            Measure(context, truth);
+        }
+
+        while (_fixes.Count > 1 && _fixes[1].At + gps.Delay <= context.Now)
+        {
+            _fixes.RemoveAt(0);
+        }
+
+        (SimTime at, Body fix) = _fixes[0];
+        return fix.Position + ((fix.Velocity + truth.Velocity) * (0.5 * (context.Now - at).Seconds));
+    }
+
+    private void Measure(AgentContext context, Body truth)
+    {
+        double since = _fixes.Count == 0 ? CorrelationSeconds : (context.Now - _fixes[^1].At).Seconds;
+        double kept = Math.Max(0, 1 - (since / CorrelationSeconds));
+        var random = context.Stream(Stream);
+        var draw = new Vec3(random.NextNormal(), random.NextNormal(), random.NextNormal());
+        _error = (_error * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
+        _fixes.Add((context.Now, truth with { Position = truth.Position + _error }));
+        _next = Ticks.After(context.Now, SimDuration.FromSeconds(1 / gps.Rate));
+    }
+}
+
+/// <summary>Whole multiples of a period, at which all drones act together.</summary>
+internal static class Ticks
+{
+    /// <summary>The first multiple after an instant.</summary>
+    public static SimTime After(SimTime instant, SimDuration period) =>
+        new(instant.Micros - (instant.Micros % period.Micros) + period.Micros);
+}

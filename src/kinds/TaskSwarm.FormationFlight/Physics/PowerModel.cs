@@ -1,0 +1,68 @@
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>
+/// Electrical power of a multirotor by momentum theory (Leishman, Principles of Helicopter Aerodynamics, 2006,
+/// chapter 2): thrust times the speed of the air through the rotors, whose induced part follows from Glauert's
+/// equation. In hover and climb the ideal power is divided by the efficiency; the avionics are added.
+/// </summary>
+/// <remarks>Forward flight lowers the induced power but not the drag of the blades, so the losses never fall below
+/// those of hover at the same thrust. Momentum theory does not hold in slow descent, which is charged as
+/// hover.</remarks>
+internal static class PowerModel
+{
+    private const int NewtonSteps = 4;
+
+    /// <summary>Power, W.</summary>
+    /// <param name="model">The drone.</param>
+    /// <param name="thrust">Thrust over mass, m/s^2.</param>
+    /// <param name="airVelocity">Velocity of the drone relative to the air, m/s.</param>
+    public static double Watts(DroneModel model, Vec3 thrust, Vec3 airVelocity)
+    {
+        double size = thrust.Length;
+        if (size <= 0)
+        {
+            return model.Avionics;
+        }
+
+        double newtons = model.Mass * size;
+        double hoverSquared = newtons / (2 * DroneModel.AirDensity * model.RotorArea);
+        double axial = airVelocity.Dot(thrust) / size;
+        double edgewiseSquared = Math.Max(0, airVelocity.LengthSquared - (axial * axial));
+        axial = Math.Max(0, axial);
+        double ideal = newtons * (axial + Induced(hoverSquared, axial, edgewiseSquared));
+        double losses = Math.Max(ideal, newtons * Math.Sqrt(hoverSquared)) * ((1 / model.Efficiency) - 1);
+        return ideal + losses + model.Avionics;
+    }
+
+    /// <summary>Power at a constant velocity (m/s) in a steady wind (m/s), W.</summary>
+    public static double CruiseWatts(DroneModel model, Vec3 velocity, Vec3 wind)
+    {
+        const double Instant = 1e-3;
+        return Watts(model, DroneDynamics.Thrust(model, velocity, Vec3.Zero, wind, Instant), velocity - wind);
+    }
+
+    /// <summary>Power in still hover, W.</summary>
+    public static double HoverWatts(DroneModel model) => CruiseWatts(model, Vec3.Zero, Vec3.Zero);
+
+    /// <summary>
+    /// Speed at which the four rotors of a quadrotor with thrust constant <paramref name="thrustConstant"/> (N per
+    /// rpm^2 and rotor) produce <paramref name="thrustToWeight"/> times its weight, rpm.
+    /// </summary>
+    public static double RotorRpm(double massKg, double gravity, double thrustConstant, double thrustToWeight = 1) =>
+        Math.Sqrt(thrustToWeight * massKg * gravity / (4 * thrustConstant));
+
+    /// <summary>The induced velocity v, m/s, with v sqrt(edgewise^2 + (axial + v)^2) = hover^2. Newton's method starts
+    /// from the solution without edgewise flow, which lies above.</summary>
+    private static double Induced(double hoverSquared, double axial, double edgewiseSquared)
+    {
+        double induced = hoverSquared / ((axial / 2) + Math.Sqrt((axial * axial / 4) + hoverSquared));
+        for (int i = 0; i < NewtonSteps; i++)
+        {
+            double through = axial + induced;
+            double flow = Math.Sqrt(edgewiseSquared + (through * through));
+            induced -= ((induced * flow) - hoverSquared) / (flow + (induced * through / flow));
+        }
+
+        return induced;
+    }
+}

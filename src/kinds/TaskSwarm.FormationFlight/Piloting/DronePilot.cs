@@ -1,0 +1,147 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>How a task has ended for the drone.</summary>
+/// <param name="Failure">Why it could not be done; null if it is done.</param>
+internal readonly record struct TaskOutcome(string? Failure);
+
+/// <summary>Decides what a drone flies in each tick, from the leg of the mission and the task that it holds.</summary>
+internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
+{
+    private readonly Navigator _navigator = new(plan);
+    private readonly Lander _lander = new(plan, number);
+    [Transient]
+    private readonly List<Body> _flock = [];
+    private MissionState _mission = MissionState.None;
+    private TaskId? _task;
+    private Vec3? _hover;
+
+    public SlotKeeper Formation { get; } = new(plan);
+
+    public Searcher Search { get; } = new(plan, number);
+
+    /// <summary>Null unless the drones fly a show.</summary>
+    public PathFollower? Show { get; } = plan.Show is { } show ? new PathFollower(plan, show.Paths[number]) : null;
+
+    /// <summary>Whether it is on the way to a landing, or has landed.</summary>
+    public bool IsLanding => _lander.Place is not null;
+
+    /// <summary>Whether it is above the spot where it lands.</summary>
+    public bool IsDescending => _lander.IsDescending;
+
+    private MissionLeg? Leg => _mission.Leg >= 0 && _mission.Leg < plan.Legs.Count ? plan.Legs[_mission.Leg] : null;
+
+    Body ITrack.At(double seconds) => Body.At(_hover!.Value);
+
+    /// <summary>Seconds since the frame of the current leg set off; 0 before.</summary>
+    public double Flown(SimTime now) => Math.Max(0, Formation.SinceDeparture(now.Seconds));
+
+    /// <summary>Applies a mission state from the ground station, unless it is out of date.</summary>
+    public void Hear(MissionState mission)
+    {
+        if (mission.Version > _mission.Version)
+        {
+            _mission = mission;
+            Formation.Hear(mission);
+        }
+    }
+
+    public void Restart(AgentContext context)
+    {
+        _hover = null;
+        _navigator.Reset();
+        Formation.Restart(context);
+    }
+
+    public void Take(TaskSpec task, DroneBody body)
+    {
+        _task = task.Id;
+        _navigator.Reset();
+        switch (plan.LegOf(task.Id))
+        {
+            case FormationLeg leg:
+                Formation.Take(leg.Number, leg.IndexOf(task.Id));
+                break;
+            case SearchLeg:
+                Search.Take(task, body.Estimate.Position);
+                break;
+        }
+    }
+
+    public void Drop()
+    {
+        _task = null;
+        Formation.Drop();
+        Search.Drop();
+    }
+
+    /// <summary>What to fly in this tick; null to stay on the ground.</summary>
+    /// <param name="context">The drone's context.</param>
+    /// <param name="body">The drone.</param>
+    /// <param name="forced">Where to land whatever the mission says.</param>
+    public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced)
+    {
+        (Vec3? hover, _hover) = (_hover, null);
+        LandingPlace? planned = (Leg as LandingLeg)?.Place;
+        _lander.Aim(planned == LandingPlace.Here ? planned : forced ?? planned, body);
+        Setpoint? setpoint = IsLanding ? _lander.Steer(context, body, _navigator)
+            : Show is not null ? Show.Steer(context, body)
+            : plan.IsFlock ? Flock(context, body)
+            : Search.IsBusy ? Search.Steer(context, body, _navigator)
+            : Formation.Steer(context, body, _navigator);
+        if (setpoint is not null || !body.IsAirborne)
+        {
+            return setpoint;
+        }
+
+        _hover = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
+        return _navigator.Follow(context, body, this);
+    }
+
+    /// <summary>Null while the task goes on, and without one.</summary>
+    public TaskOutcome? Outcome(AgentContext context, DroneBody body)
+    {
+        if (_task is not TaskId task)
+        {
+            return null;
+        }
+
+        MissionLeg leg = plan.LegOf(task);
+        bool isCurrent = leg.Number == _mission.Leg;
+        return leg switch
+        {
+            SearchLeg => Search.Outcome,
+            ShowLeg => Show!.Outcome(context.Now),
+            LandingLeg when isCurrent && !body.IsAirborne => new TaskOutcome(null),
+            FormationLeg when task.Number < _mission.Released || (isCurrent && leg.IndexOf(task) >= _mission.Slots) =>
+                new TaskOutcome(null),
+            _ => null,
+        };
+    }
+
+    /// <summary>Length of the way to its slot, m; null without a slot on the current leg.</summary>
+    public double? SlotError(SimTime now, Vec3 position) =>
+        Formation.Error(Ticks.After(now, plan.Tick), position) is double error
+            ? Math.Max(error, _navigator.WayLeft(position))
+            : null;
+
+    /// <summary>Records the drone with the place where it should be, and its light.</summary>
+    public void Sample(AgentContext context, DroneBody body)
+    {
+        double now = context.Now.Seconds;
+        (Vec3 target, int slot, int leg) = Show is not null ? (Show.At(now).Position, number, 0)
+            : Formation.SlotPlace(now) is Vec3 place ? (place, Formation.Slot, _mission.Leg)
+            : (body.State.Position, -1, -1);
+        int light = body.FallCause is not null ? 0 : Show?.LightAt(now) ?? Formation.Light;
+        body.Sample(context, target, slot, leg, light);
+    }
+
+    private Setpoint Flock(AgentContext context, DroneBody body)
+    {
+        Body self = body.State.Body;
+        body.Around.Within(context, self.Position, plan.Flock.Range, _flock);
+        var wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
+        return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });
+    }
+}

@@ -1,0 +1,87 @@
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>What a drone expects to need of its battery, in joules, from the power model and the mean wind.</summary>
+internal static class EnergyBudget
+{
+    /// <summary>Factor for gusts, manoeuvres and avoiding other drones.</summary>
+    private const double Margin = 1.1;
+
+    /// <summary>Factor on the length of a way where there are hazards.</summary>
+    private const double Detours = 1.25;
+
+    /// <summary>Time of hovering that is counted for starting, stopping and centring, s.</summary>
+    private const double SettlingSeconds = 10;
+
+    /// <summary>A drone must be able to hold a slot for this long, s; on longer holds it is relieved.</summary>
+    private const double LongestHold = 60;
+
+    /// <summary>Whether a drone cannot stay in place against the mean wind.</summary>
+    public static bool IsTooWindy(FlightPlan plan) =>
+        !plan.Ideal && VectorMath.Horizontal(plan.Wind.Mean).Length >= plan.Model.TopAirspeed;
+
+    /// <summary>Speed along a unit vector, m/s: at most <paramref name="wanted"/>, and what the limits and the wind
+    /// allow, but above 0.</summary>
+    public static double SpeedAlong(FlightPlan plan, Vec3 direction, double wanted)
+    {
+        const double Crawl = 0.5;
+        return plan.Ideal
+            ? wanted
+            : Math.Min(wanted, Math.Max(Crawl, plan.Model.SpeedAlong(direction, plan.Wind.Mean)));
+    }
+
+    /// <summary>To follow a course from its start to its end.</summary>
+    public static double ForCourse(FlightPlan plan, Course course) => course.Lines.Sum(line =>
+        PowerModel.CruiseWatts(plan.Model, line.Direction * line.Profile.Peak, plan.Wind.Mean) * line.Profile.Seconds);
+
+    /// <summary>To fly home from a position and land there with the reserve left.</summary>
+    public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad) => (plan.Model.Battery * plan.Model.Reserve)
+        + (Margin * (ForWay(plan, position, pad with { Z = position.Z }, plan.CruiseSpeed)
+            + ForDescent(plan, position)));
+
+    /// <summary>With less than this, a drone lands where it is.</summary>
+    public static double ForEmergency(FlightPlan plan, Vec3 position) => Margin * ForDescent(plan, position);
+
+    /// <summary>To do a task and then fly home; infinite in a wind that is too strong.</summary>
+    /// <param name="plan">The flight.</param>
+    /// <param name="task">A slot, a strip or a visit.</param>
+    /// <param name="position">Where the drone is, m.</param>
+    /// <param name="pad">Its home, m.</param>
+    /// <param name="flown">Seconds since the frame of the current leg set off.</param>
+    public static double ForTask(FlightPlan plan, TaskSpec task, Vec3 position, Vec3 pad, double flown)
+    {
+        if (IsTooWindy(plan))
+        {
+            return double.PositiveInfinity;
+        }
+
+        (Vec3 start, Vec3 end) = Searcher.EndsOf(task, position);
+        double joules = ForWay(plan, position, start, plan.CruiseSpeed) + ForHover(plan, SettlingSeconds);
+        switch (plan.LegOf(task.Id))
+        {
+            case FormationLeg leg:
+                joules += ForHover(plan, Math.Min(LongestHold, leg.Route.Hold.Seconds))
+                    + (flown < leg.Course.Seconds ? leg.Joules * (1 - (flown / leg.Course.Seconds)) : 0);
+                end = leg.Course.End.Place(leg.Shape.With(leg.Slots).Offsets[leg.IndexOf(task.Id)]);
+                break;
+            case SearchLeg leg:
+                joules += ForWay(plan, start, end, leg.Search.Speed) + ForHover(plan, task.Duration.Seconds);
+                break;
+        }
+
+        return joules + ForHome(plan, end, pad);
+    }
+
+    private static double ForHover(FlightPlan plan, double seconds) =>
+        PowerModel.CruiseWatts(plan.Model, Vec3.Zero, plan.Wind.Mean) * seconds;
+
+    private static double ForDescent(FlightPlan plan, Vec3 position) => ForHover(
+        plan, SettlingSeconds + (position.Z / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
+
+    private static double ForWay(FlightPlan plan, Vec3 from, Vec3 to, double speed)
+    {
+        Vec3 direction = (to - from).Normalized();
+        speed = SpeedAlong(plan, direction, speed);
+        double metres = from.DistanceTo(to) * (plan.PlansWays ? Detours : 1);
+        return PowerModel.CruiseWatts(plan.Model, direction * speed, plan.Wind.Mean) * metres / speed;
+    }
+}

@@ -1,0 +1,127 @@
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>
+/// Flies to a spot at the present height and descends onto it. Where spots are nearer than the separation, the lower
+/// drone lands first. A drone that gets no nearer takes a spot next to the first.
+/// </summary>
+internal sealed class Lander(FlightPlan plan, int number) : ITrack
+{
+    /// <summary>Speed of the descent, m/s.</summary>
+    public const double DescentSpeed = 2;
+
+    private const double TouchDownSpeed = 0.4;
+
+    /// <summary>Lowest height of the way home, m.</summary>
+    private const double SafeHeight = 10;
+
+    /// <summary>Level distance from the spot within which it touches down, m.</summary>
+    private const double Centred = 0.3;
+    private const double PatienceSeconds = 20;
+
+    private Vec3 _spot;
+    private double _height;
+    private readonly Progress _progress = new();
+
+    /// <summary>Where it lands; null if it does not.</summary>
+    public LandingPlace? Place { get; private set; }
+
+    /// <summary>Whether it has come near enough to the spot to descend.</summary>
+    public bool IsDescending { get; private set; }
+
+    private double Near => 1 + (1.5 * plan.Control.Separation);
+
+    public Body At(double seconds) => Body.At(_spot with { Z = _height });
+
+    /// <summary>Begins, continues or ends a landing.</summary>
+    public void Aim(LandingPlace? place, DroneBody body)
+    {
+        if (place != Place && place is not null)
+        {
+            Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
+            Choose(place == LandingPlace.Home ? plan.Pads[number] : here, body.Estimate.Position);
+        }
+
+        (Place, IsDescending) = (place, IsDescending && place is not null);
+    }
+
+    /// <summary>What to fly in this tick; null on the ground.</summary>
+    public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
+    {
+        if (!body.IsAirborne)
+        {
+            return null;
+        }
+
+        Vec3 position = body.Estimate.Position;
+        Vec3 level = VectorMath.Horizontal(_spot - position);
+        bool yields = IsDescending && HasDroneBelow(context.Self, body);
+        double left = Math.Max(level.Length, navigator.WayLeft(position)) + position.Z;
+        if (_progress.StalledFor(context.Now, yields ? null : left) > PatienceSeconds)
+        {
+            var random = context.Random;
+            var step = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
+            Choose((IsDescending ? _spot : position) + (step * Near), position);
+        }
+
+        // A drone that is carried off lands where it gets to.
+        bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
+        IsDescending = isAdrift || level.Length < (IsDescending ? 2 * Near : Near);
+        if (!IsDescending)
+        {
+            return navigator.Follow(context, body, this, plan.CruiseSpeed);
+        }
+
+        navigator.Reset();
+        double lowest = isAdrift || level.Length < Centred ? double.NegativeInfinity : 1 + level.Length;
+        double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, position.Z)));
+        Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
+        return new Setpoint(centring with { Z = yields ? 1 : Math.Clamp(lowest - position.Z, -descent, 0) });
+    }
+
+    private void Choose(Vec3 above, Vec3 position)
+    {
+        _spot = plan.Airspace.LandingSpot(above);
+        bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
+        _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, isFar ? SafeHeight : 1));
+        _progress.Reset();
+    }
+
+    /// <summary>Whether a drone that is lower, or as high with a lower number, is in the way of the descent.</summary>
+    private bool HasDroneBelow(AgentId self, DroneBody body)
+    {
+        const double Level = 0.2;
+        Vec3 position = body.State.Position;
+        return plan.Guard is { } guard && body.Around.Drones.Exists(other =>
+        {
+            Vec3 above = position - other.Body.Position;
+            return other.IsAirborne && (above.Z > Level || (above.Z > -Level && other.Id < self))
+                && above.Z < 1.3 * guard.Downwash
+                && VectorMath.Horizontal(_spot - other.Body.Position).Length < guard.Comfort;
+        });
+    }
+}
+
+/// <summary>Tells for how long a distance has not reached a new low.</summary>
+internal sealed class Progress
+{
+    /// <summary>What counts as nearer, m.</summary>
+    private const double Step = 0.5;
+
+    private double _least = double.PositiveInfinity;
+    private SimTime _since;
+
+    public void Reset() => _least = double.PositiveInfinity;
+
+    /// <summary>Seconds without progress.</summary>
+    /// <param name="now">The present.</param>
+    /// <param name="metres">The distance now; null while waiting for a good reason.</param>
+    public double StalledFor(SimTime now, double? metres)
+    {
+        if (metres is null || metres < _least - Step)
+        {
+            (_least, _since) = (metres ?? double.PositiveInfinity, now);
+        }
+
+        return (now - _since).Seconds;
+    }
+}

@@ -1,0 +1,49 @@
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>
+/// Leader election as seen by one drone. When the leader's beacons stop, the drone with the lowest slot claims the next
+/// term. Terms only increase, and of two claims to one term the lower drone's wins, so a partitioned swarm ends with
+/// one leader after it merges.
+/// </summary>
+/// <remarks>Slot awards are independent of leadership: the ground station keeps them, so the loss of a leader loses no
+/// task.</remarks>
+internal sealed class Leadership
+{
+    private SimTime _heard;
+
+    /// <summary>Leadership term; 0 before the first.</summary>
+    public int Term { get; private set; }
+
+    /// <summary>The leader; none before the first term.</summary>
+    public AgentId Leader { get; private set; } = AgentId.None;
+
+    /// <summary>The last beacon of another drone that leads; null if there is none.</summary>
+    public LeaderState? Beacon { get; private set; }
+
+    /// <summary>Applies the leader's beacon, unless it is out of date.</summary>
+    public void Hear(AgentId sender, LeaderState state, SimTime now)
+    {
+        if (state.Term > Term || (state.Term == Term && (sender <= Leader || Leader == AgentId.None)))
+        {
+            (Term, Leader, Beacon, _heard) = (state.Term, sender, state, now);
+        }
+    }
+
+    /// <summary>
+    /// Whether a drone in <paramref name="slot"/> should claim leadership: there is no leader and it has the first
+    /// slot, or the leader has been silent for the timeout plus one beacon period for each lower slot, so that the
+    /// lowest slot claims first and the others receive its beacon in time.
+    /// </summary>
+    public bool ShouldClaim(int slot, SimTime now, SimDuration timeout, SimDuration step) =>
+        Term == 0 ? slot == 0 : now - _heard > timeout + (step * slot);
+
+    /// <summary>Claims the next term.</summary>
+    public void Claim(AgentId self, SimTime now) => (Term, Leader, Beacon, _heard) = (Term + 1, self, null, now);
+
+    /// <summary>Gives up leadership and restarts the timeout: a restarted drone has missed beacons.</summary>
+    public void StandDown(AgentId self, SimTime now)
+    {
+        Leader = Leader == self ? AgentId.None : Leader;
+        _heard = now;
+    }
+}

@@ -1,0 +1,178 @@
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>A point that a drone follows.</summary>
+internal interface ITrack
+{
+    /// <summary>Its position and velocity at a time since the start of the run, s, as far as known now.</summary>
+    Body At(double seconds);
+}
+
+/// <summary>
+/// Gets a drone to a moving point: directly, or on a planned way where hazards lie between them or ahead of the point.
+/// The guard only keeps distances, so a drone that it holds back steps aside, to the right and up, and if that does not
+/// help in random directions.
+/// </summary>
+internal sealed class Navigator(FlightPlan plan)
+{
+    /// <summary>A way leads to where the point will be after so many seconds, or later if that place is not free.
+    /// </summary>
+    private const double Ahead = 3;
+    private const double FarthestAhead = 600;
+    private const double CornerSpeed = 3;
+    private const double SlowestPace = 2;
+
+    /// <summary>A point lower than this is on the ground, m.</summary>
+    private const double Grounded = 0.5;
+    private const double SideSpeed = 3;
+    private const double StalledSeconds = 4;
+    private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
+    private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
+
+    private List<Vec3> _way = [];
+    private SimTime _nextLook;
+    private double _pace;
+
+    /// <summary>How strongly it steps aside, 0 to 1.</summary>
+    private double _urge;
+    private double _stalled;
+    private Vec3? _escape;
+
+    /// <summary>Forgets the way, since there is another point to follow.</summary>
+    public void Reset() => (_way, _nextLook) = ([], SimTime.Zero);
+
+    /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
+    public double WayLeft(Vec3 position)
+    {
+        double length = 0;
+        foreach (Vec3 corner in _way)
+        {
+            (length, position) = (length + position.DistanceTo(corner), corner);
+        }
+
+        return length;
+    }
+
+    /// <summary>What to fly in this tick.</summary>
+    /// <param name="context">The drone's context.</param>
+    /// <param name="body">The drone.</param>
+    /// <param name="track">The point to follow.</param>
+    /// <param name="fastest">Highest speed of the approach, m/s.</param>
+    /// <param name="byLaw">The velocity to fly while nothing is in the way, m/s; null to track the point.</param>
+    public Setpoint Follow(
+        AgentContext context, DroneBody body, ITrack track, double fastest = double.PositiveInfinity,
+        Vec3? byLaw = null)
+    {
+        (double now, double tick) = (context.Now.Seconds, plan.Tick.Seconds);
+        Vec3 position = body.Estimate.Position;
+        if (plan.PlansWays && context.Now >= _nextLook)
+        {
+            Look(context.Now, position, track);
+        }
+
+        Body aim = track.At(now);
+        double floor = aim.Position.Z < Grounded ? double.NegativeInfinity : Math.Min(1, aim.Position.Z / 2);
+        if (_way.Count > 0)
+        {
+            Vec3 next = _way[0] - position;
+            double speed = Math.Min(
+                Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
+            return new Setpoint(
+                StepAside(context, body, Vec3.Zero, next.Normalized() * speed, next.Length), Floor: floor);
+        }
+
+        Vec3 target = AboveGround(position, aim.Position);
+        Vec3 approach = byLaw - aim.Velocity ?? SlotTracking.DesiredVelocity(
+            position, target, Vec3.Zero, plan.Control.Gain.Value, plan.Control.Deceleration).ClampLength(fastest);
+        return new Setpoint(
+            aim.Velocity + StepAside(context, body, aim.Velocity, approach, position.DistanceTo(target)),
+            (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
+    }
+
+    /// <summary>A point on the ground is approached from above, and aimed below so that the drone does not hover by the
+    /// error of its position.</summary>
+    private Vec3 AboveGround(Vec3 position, Vec3 aim)
+    {
+        const double Centred = 0.3, Approach = 2, Sink = 0.2;
+        double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
+        return aim.Z >= Grounded || plan.Ideal ? aim
+            : aim with { Z = above > 0 ? Math.Max(aim.Z, above) : aim.Z > Airspace.Touching ? aim.Z : -Sink };
+    }
+
+    private double Braking(double metres) => BrakingCurve.Speed(metres, plan.Control.Deceleration, 1);
+
+    private void Look(SimTime now, Vec3 position, ITrack track)
+    {
+        _nextLook = Ticks.After(now, LookEvery);
+        Airspace airspace = plan.Airspace;
+        (Vec3 aim, Vec3 goal) = (track.At(now.Seconds).Position, track.At(now.Seconds + Ahead).Position);
+        if (airspace.IsClear(position, aim) && airspace.IsClear(aim, goal))
+        {
+            _way.Clear();
+            return;
+        }
+
+        double ahead = Ahead;
+        while (ahead < FarthestAhead && !airspace.IsFree(goal))
+        {
+            ahead *= 1.2;
+            goal = track.At(now.Seconds + ahead).Position;
+        }
+
+        if (!Extend(position, goal))
+        {
+            _way = PathPlanner.Find(airspace, position, goal) ?? [];
+            _nextLook = _way.Count == 0 ? now + LookAfterFailure : _nextLook;
+        }
+
+        _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));
+    }
+
+    /// <summary>Moves the end of the way to the goal and skips corners that are no longer needed, which smooths it.
+    /// </summary>
+    /// <returns>Whether the way is still clear.</returns>
+    private bool Extend(Vec3 position, Vec3 goal)
+    {
+        if (_way.Count == 0)
+        {
+            return false;
+        }
+
+        _way[^1] = goal;
+        while (_way.Count > 1 && plan.Airspace.IsClear(position, _way[1]))
+        {
+            _way.RemoveAt(0);
+        }
+
+        return plan.Airspace.IsClear(position, _way[0]) && (_way.Count == 1 || plan.Airspace.IsClear(_way[^2], goal));
+    }
+
+    /// <summary>The approach velocity, m/s, with a step aside while the guard holds the drone back.</summary>
+    private Vec3 StepAside(AgentContext context, DroneBody body, Vec3 aimVelocity, Vec3 approach, double distance)
+    {
+        const double RiseSeconds = 0.8, DecaySeconds = 1.5, Pressing = 1;
+        double tick = plan.Tick.Seconds;
+        Vec3 ahead = approach.Normalized();
+        bool isStalled = body.IsHeldBack && distance > 0.5 * plan.Control.Tolerance
+            && (body.State.Velocity - aimVelocity).Dot(ahead) < 0.5 * Math.Min(SideSpeed, approach.Length);
+        _urge = Math.Clamp(_urge + (isStalled ? tick / RiseSeconds : -tick / DecaySeconds), 0, 1);
+        if (_urge <= 0)
+        {
+            (_stalled, _escape) = (0, null);
+            return approach;
+        }
+
+        _stalled += tick;
+        if (_stalled > StalledSeconds)
+        {
+            var random = context.Random;
+            _escape = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), random.NextUniform(-0.5, 1));
+            _stalled = 0;
+        }
+
+        Vec3 right = VectorMath.DirectionOr(VectorMath.RightOf(ahead), new Vec3(1, 0, 0));
+        Vec3 side = _escape ?? (right * 0.7) + VectorMath.Up;
+        side = VectorMath.DirectionOr(side - (ahead * side.Dot(ahead)), right);
+        return (approach * (1 - _urge))
+            + ((approach.ClampLength(Pressing) + (side * Math.Min(SideSpeed, distance))) * _urge);
+    }
+}

@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>
+/// Flies a task of a search: to the nearer end of a strip and along it, looking at what passes within half a swath, or
+/// to the place of a find, where it stays for the task's duration.
+/// </summary>
+internal sealed class Searcher(FlightPlan plan, int number) : ITrack
+{
+    /// <summary>The reason for which a drone returns a task that it gets no nearer to.</summary>
+    public const string Unreachable = "cannot get there";
+
+    private const string Stream = "sensors";
+    private const double PatienceSeconds = 40;
+
+    private readonly Progress _progress = new();
+
+    /// <summary>The targets that it has passed on this strip.</summary>
+    private readonly SortedSet<int> _passed = [];
+    private TaskId? _task;
+    private Vec3 _from;
+    private Vec3 _to;
+    private SimDuration _stay;
+    private SpeedProfile _profile;
+    private SimTime _began;
+
+    public bool IsBusy => _task is not null;
+
+    /// <summary>The targets that it has found, by number.</summary>
+    public ImmutableArray<int> Found { get; private set; } = [];
+
+    /// <summary>Null while the task goes on.</summary>
+    public TaskOutcome? Outcome { get; private set; }
+
+    private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
+
+    /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
+    public static (Vec3 Start, Vec3 End) EndsOf(TaskSpec task, Vec3 position)
+    {
+        (Vec3 first, Vec3 last) = (task.Locations[0], task.Locations[^1]);
+        return position.DistanceTo(first) <= position.DistanceTo(last) ? (first, last) : (last, first);
+    }
+
+    public Body At(double seconds)
+    {
+        (double distance, double speed) = _profile.At(seconds - _began.Seconds);
+        Vec3 direction = (_to - _from).Normalized();
+        return new Body(_from + (direction * distance), direction * speed);
+    }
+
+    public void Take(TaskSpec task, Vec3 position)
+    {
+        (_task, _stay, _began, Outcome) = (task.Id, task.Duration, SimTime.Never, null);
+        (_from, _to) = EndsOf(task, position);
+        double speed = EnergyBudget.SpeedAlong(plan, (_to - _from).Normalized(), Leg.Search.Speed);
+        _profile = SpeedProfile.Of(_from.DistanceTo(_to), speed, 0.4 * plan.Model.Braking);
+        _passed.Clear();
+        _progress.Reset();
+    }
+
+    public void Drop() => _task = null;
+
+    public Setpoint Steer(AgentContext context, DroneBody body, Navigator navigator)
+    {
+        Vec3 position = body.Estimate.Position;
+        bool hasBegun = _began < SimTime.Never;
+        double left = position.DistanceTo(hasBegun ? _to : _from);
+        bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
+        if (isDue && left <= plan.Control.Tolerance)
+        {
+            (_began, Outcome) = hasBegun ? (_began, new TaskOutcome(null)) : (context.Now, (TaskOutcome?)null);
+            _progress.Reset();
+        }
+        else if (_progress.StalledFor(context.Now, isDue ? Math.Max(left, navigator.WayLeft(position)) : null)
+            > PatienceSeconds)
+        {
+            Outcome = new TaskOutcome(Unreachable);
+        }
+
+        if (hasBegun && Leg.IsStrip(_task!.Value))
+        {
+            Look(context, body.State.Position);
+        }
+
+        return navigator.Follow(context, body, this, plan.CruiseSpeed);
+    }
+
+    /// <summary>One draw for each target and strip, so that the control period has no influence.</summary>
+    private void Look(AgentContext context, Vec3 position)
+    {
+        SearchLeg leg = Leg;
+        for (int target = 0; target < leg.Search.Targets.Count; target++)
+        {
+            bool isInSight =
+                VectorMath.Horizontal(leg.Search.Targets[target] - position).Length <= leg.Search.Swath / 2;
+            if (isInSight && _passed.Add(target) && !Found.Contains(target)
+                && context.Stream(Stream).NextDouble() < leg.Detection[number])
+            {
+                Found = Found.Add(target);
+                context.Emit(new TargetFound(target));
+            }
+        }
+    }
+}

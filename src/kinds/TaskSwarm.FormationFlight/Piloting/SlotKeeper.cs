@@ -1,0 +1,215 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>Keeps a drone in its slot by the control law, or in reserve behind and above the formation.</summary>
+internal sealed class SlotKeeper(FlightPlan plan) : ITrack
+{
+    private readonly Leadership _lead = new();
+    private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
+    [Transient]
+    private readonly List<Vec3> _agreement = [];
+    private MissionState _mission = MissionState.None;
+    private int _slotLeg = -1;
+
+    /// <summary>Its place in the frame; it stays when a slot is given up, until there is another.</summary>
+    private Vec3? _offset;
+
+    /// <summary>From its slot to where it began the transit; null before its first tick in the slot.</summary>
+    private Vec3? _gap;
+
+    /// <summary>Own slot; -1 without one.</summary>
+    public int Slot { get; private set; } = -1;
+
+    /// <summary>The colour of its light, 0xRRGGBB. It stays between two legs, so that formations do not flicker.
+    /// </summary>
+    public int Light { get; private set; }
+
+    private FormationLeg? Leg => _mission.Leg < plan.Legs.Count && _mission.Leg >= 0
+        ? plan.Legs[_mission.Leg] as FormationLeg
+        : null;
+
+    private Formation Shape => Leg!.Shape.With(_mission.Slots);
+
+    private bool HasSlot => Slot >= 0 && _slotLeg == _mission.Leg && Leg is not null && Slot < Shape.Count;
+
+    /// <summary>Seconds since the frame set off; negative before.</summary>
+    public double SinceDeparture(double seconds) => seconds - _mission.Departure.Seconds;
+
+    public Body At(double seconds)
+    {
+        Reference frame = FrameAt(seconds);
+        var body = new Body(frame.Place(_offset!.Value), frame.VelocityAt(_offset.Value));
+        if (_gap is not Vec3 gap || _mission.Transit is not (SimTime from, SpeedProfile longest))
+        {
+            return body;
+        }
+
+        (double distance, double speed) = longest.At(seconds - from.Seconds);
+        return new Body(
+            body.Position + (gap * (1 - (distance / longest.Length))),
+            body.Velocity - (gap * (speed / longest.Length)));
+    }
+
+    /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
+    public Vec3? SlotPlace(double seconds) => HasSlot ? FrameAt(seconds).Place(Shape.Offsets[Slot]) : null;
+
+    public void Take(int leg, int slot) => (_slotLeg, Slot, _gap) = (leg, slot, null);
+
+    public void Drop() => (Slot, _gap) = (-1, null);
+
+    public void Restart(AgentContext context) => _lead.StandDown(context.Self, context.Now);
+
+    public void Hear(MissionState mission)
+    {
+        if (mission.Leg != _mission.Leg)
+        {
+            _heard.Clear();
+            (_offset, _gap) = (null, null);
+        }
+
+        _mission = mission;
+        Light = Leg is null || mission.Reserve >= 0 ? 0 : Light;
+    }
+
+    public void Hear(AgentId sender, LeaderState leader, SimTime now)
+    {
+        _lead.Hear(sender, leader, now);
+        if (leader.Leg == _mission.Leg && leader.Departure < _mission.Departure)
+        {
+            _mission = _mission with { Departure = leader.Departure };
+        }
+    }
+
+    public void Hear(ConsensusState state, SimTime now) => _heard[state.Slot] = (state.Body.Position, now);
+
+    /// <summary>Claims leadership if the leader is silent, and sends the beacon if it leads.</summary>
+    public void Lead(AgentContext context, Body body)
+    {
+        if (HasSlot && _lead.Leader != context.Self
+            && _lead.ShouldClaim(Slot, context.Now, plan.Control.LeaderTimeout, plan.Control.Beacon))
+        {
+            _lead.Claim(context.Self, context.Now);
+            context.Emit(new LeadershipTaken(_lead.Term));
+        }
+
+        if (_lead.Leader == context.Self)
+        {
+            context.Broadcast(
+                [.. plan.Drones.Where(drone => drone != context.Self)],
+                new LeaderState(
+                    _lead.Term, _mission.Leg, _mission.Departure, body, HasSlot ? Slot : -1, context.Now));
+        }
+    }
+
+    /// <summary>In consensus, sends the drone's state to the holders of the neighbouring slots.</summary>
+    public void TellNeighbours(AgentContext context, Body body)
+    {
+        if (plan.Graph is null || !HasSlot)
+        {
+            return;
+        }
+
+        var state = new ConsensusState(Slot, body);
+        foreach (int neighbour in plan.Graph.Neighbours(Slot))
+        {
+            if (neighbour < _mission.Holders.Length && _mission.Holders[neighbour] != AgentId.None)
+            {
+                context.Send(_mission.Holders[neighbour], state);
+            }
+        }
+    }
+
+    /// <summary>Distance from its slot at an instant, m; in a formation that is adrift, the largest disagreement with a
+    /// neighbour. Null without a slot on the current leg.</summary>
+    public double? Error(SimTime at, Vec3 position)
+    {
+        if (SlotPlace(at.Seconds) is not Vec3 place)
+        {
+            return null;
+        }
+
+        Reference frame = FrameAt(at.Seconds);
+        Vec3 own = position - VectorMath.Turn(Shape.Offsets[Slot], frame.Heading);
+        return plan.IsAdrift && Agreement(at, frame).Count > 0
+            ? _agreement.Max(own.DistanceTo)
+            : position.DistanceTo(place);
+    }
+
+    /// <summary>What to fly in this tick; null without a place in a formation.</summary>
+    public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
+    {
+        if (Leg is not { } leg)
+        {
+            return null;
+        }
+
+        (double now, Vec3 position) = (context.Now.Seconds, body.Estimate.Position);
+        double transit = _mission.Transit is (SimTime from, SpeedProfile longest)
+            ? (now - from.Seconds) / longest.Seconds
+            : 1;
+        if (HasSlot)
+        {
+            (_offset, Light) = (Shape.Offsets[Slot], leg.Route.Rgb ?? 0);
+            Vec3 start = body.IsAirborne ? position : VectorMath.Horizontal(position);
+            _gap ??= transit < 0.5 ? start - SlotPlace(now) : Vec3.Zero;
+        }
+        else if (_mission.Reserve >= 0 && Slot < 0)
+        {
+            _offset = leg.ReservePlace(plan, _mission.Slots, _mission.Reserve);
+        }
+
+        return _offset is null ? null : navigator.Follow(
+            context, body, this, byLaw: HasSlot && transit >= 1 ? ByLaw(context, position, _offset.Value) : null);
+    }
+
+    private Reference FrameAt(double seconds) => Leg!.Course.At(SinceDeparture(seconds));
+
+    /// <summary>The desired velocity by a law that depends on other drones, m/s; null for the virtual structure.
+    /// </summary>
+    private Vec3? ByLaw(AgentContext context, Vec3 position, Vec3 offset)
+    {
+        ControlSection control = plan.Control;
+        if (control.Law == ControlLaw.VirtualStructure)
+        {
+            return null;
+        }
+
+        Reference frame = FrameAt(context.Now.Seconds);
+        if (control.Law == ControlLaw.Consensus)
+        {
+            return ConsensusLaw.Tracking(
+                position - VectorMath.Turn(offset, frame.Heading), Agreement(context.Now, frame), frame,
+                frame.VelocityAt(offset), control.Gain.Value, _lead.Term > 0 ? control.Pin : 0);
+        }
+
+        if (_lead.Beacon is not { Slot: >= 0 } beacon || beacon.Leg != _mission.Leg || beacon.Slot >= Shape.Count
+            || context.Now - beacon.At > control.LeaderTimeout)
+        {
+            return null;
+        }
+
+        Vec3 displacement = VectorMath.Turn(offset - Shape.Offsets[beacon.Slot], frame.Heading);
+        var leader = new Body(
+            beacon.Leader.Position + (beacon.Leader.Velocity * (context.Now - beacon.At).Seconds),
+            beacon.Leader.Velocity - (VectorMath.RightOf(displacement) * frame.TurnRate));
+        return LeaderFollowerLaw.DesiredVelocity(
+            position, leader, displacement, control.Gain.Value, control.Deceleration);
+    }
+
+    /// <summary>Where the neighbours that are still heard take the formation's origin to be, m.</summary>
+    private List<Vec3> Agreement(SimTime now, Reference frame)
+    {
+        _agreement.Clear();
+        Formation shape = Shape;
+        foreach ((int slot, (Vec3 position, SimTime at)) in _heard)
+        {
+            if (slot < shape.Count && now - at <= plan.Control.LeaderTimeout + plan.Tick)
+            {
+                _agreement.Add(position - VectorMath.Turn(shape.Offsets[slot], frame.Heading));
+            }
+        }
+
+        return _agreement;
+    }
+}
