@@ -20,7 +20,7 @@ formations:
 control: { law: virtual-structure, separation: 3m }
 
 mission:
-  at: [20, 0, 30]
+  at: [20, -3, 30]
   legs:
     - { formation: vee, waypoints: [[220, 0, 30], [320, 120, 40], [320, 320, 40]], speed: 6m/s, hold: 5s }
 

@@ -26,7 +26,7 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private readonly GpsReceiver _gps = new(plan.Gps);
     [Transient]
-    private readonly SeparationGuard _guard = new(plan.BrakingSeconds, plan.Tick.Seconds);
+    private readonly SeparationGuard _guard = new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration);
     private readonly List<AgentId> _touching = [];
     private readonly List<int> _hit = [];
     private Vec3 _wind = plan.Wind.Mean;
@@ -169,7 +169,7 @@ internal sealed class DroneBody(FlightPlan plan)
             }
         }
 
-        Vec3 safe = _guard.Filter(wanted, plan.Model.MaxAcceleration);
+        Vec3 safe = _guard.Filter(wanted);
         IsHeldBack = safe != wanted;
         return safe;
     }
@@ -185,9 +185,10 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private void WatchDrones(AgentContext context)
     {
+        Body self = State.Body;
         foreach (Contact other in Around.Drones)
         {
-            double distance = Around.Passes(State.Body, other);
+            double distance = Around.Passes(self, other);
             if (distance >= plan.Control.Collision)
             {
                 _touching.Remove(other.Id);

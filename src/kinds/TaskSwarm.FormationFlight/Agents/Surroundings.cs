@@ -29,6 +29,7 @@ internal sealed class Surroundings(FlightPlan plan)
     private readonly List<Contact> _contacts = [];
     private readonly List<AgentId> _near = [];
     private readonly List<int> _hazards = [];
+    private readonly double _tickSeconds = plan.Tick.Seconds;
     private SimTime _nextScan;
     private double _closest = double.PositiveInfinity;
 
@@ -97,7 +98,7 @@ internal sealed class Surroundings(FlightPlan plan)
 
         Vec3 apart = other.Body.Position - self.Position;
         double distance = VectorMath.NearestOnSegment(
-            apart, apart + ((other.Body.Velocity - self.Velocity) * plan.Tick.Seconds)).Length;
+            apart, apart + ((other.Body.Velocity - self.Velocity) * _tickSeconds)).Length;
         _closest = Math.Min(_closest, distance);
         return distance;
     }
@@ -161,7 +162,8 @@ internal sealed class Surroundings(FlightPlan plan)
             {
                 _near.Add(other.Id);
             }
-            else if (other.Offset.LengthSquared <= sensing * sensing && other.Id != plan.Ground)
+            else if (other.Offset.LengthSquared <= Math.Min(sensing * sensing, _closest * _closest)
+                && other.Id != plan.Ground)
             {
                 Passes(self, new Contact(other.Id, new Body(self.Position + other.Offset, other.Velocity), false));
             }

@@ -7,8 +7,10 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <param name="FromParked">Distance that they keep from drones on the ground, m.</param>
 internal sealed record GuardParameters(double Separation, double Downwash, double Comfort, double FromParked)
 {
+    private readonly double _flatness = Separation / Downwash;
+
     /// <summary>A vector in the space in which the downwash ellipsoid is a sphere.</summary>
-    public Vec3 Flatten(Vec3 v) => new(v.X, v.Y, v.Z * Separation / Downwash);
+    public Vec3 Flatten(Vec3 v) => new(v.X, v.Y, v.Z * _flatness);
 }
 
 /// <summary>
@@ -27,7 +29,8 @@ internal sealed record GuardParameters(double Separation, double Downwash, doubl
 /// </remarks>
 /// <param name="brakingSeconds">T; at least half a tick.</param>
 /// <param name="tickSeconds">The control period.</param>
-internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
+/// <param name="most">Largest acceleration, m/s^2.</param>
+internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds, double most)
 {
     private const int MostPasses = 40;
 
@@ -39,6 +42,12 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
 
     private readonly List<Limit> _limits = [];
     private Body _self;
+
+    /// <summary>Highest speed of the stopping point in this tick, or of any drone, m/s.</summary>
+    private double _reach;
+
+    /// <summary>During a tick of constant acceleration a, the stopping point moves at v + Lever a.</summary>
+    private double Lever => brakingSeconds + (tickSeconds / 2);
 
     /// <summary>Where a body comes to rest if it brakes from now on, m.</summary>
     public static Vec3 StoppingPoint(Body body, double brakingSeconds) =>
@@ -62,7 +71,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
     /// <summary>Begins a tick without limits.</summary>
     public void Begin(Body self)
     {
-        _self = self;
+        (_self, _reach) = (self, self.Velocity.Length + (Lever * most));
         _limits.Clear();
     }
 
@@ -73,9 +82,19 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
     public void Avoid(GuardParameters p, Body other, bool takesShare)
     {
         Vec3 apart = p.Flatten(_self.Position - other.Position);
-        Vec3 normal = VectorMath.DirectionOr(ClosestApproach(p, _self, other, brakingSeconds), apart.Normalized());
+        Vec3 stops = apart + (p.Flatten(_self.Velocity - other.Velocity) * brakingSeconds);
+        Vec3 closest = VectorMath.NearestOnSegment(apart, stops);
         double distance = other.Position.Z <= 0 ? p.FromParked : p.Separation;
-        double gap = normal.Dot(apart + (p.Flatten(_self.Velocity - other.Velocity) * brakingSeconds)) - distance;
+
+        // Most neighbours leave more room than a stopping point can cover in one tick.
+        double ample = distance + (4 * _reach * tickSeconds);
+        if (closest.LengthSquared > ample * ample)
+        {
+            return;
+        }
+
+        Vec3 normal = VectorMath.DirectionOr(closest, apart.Normalized());
+        double gap = normal.Dot(stops) - distance;
         normal = p.Flatten(normal);
 
         // Of two that fly the same way, the one behind gets more of the gap; the shares still add up to it.
@@ -103,15 +122,9 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
     }
 
     /// <summary>The acceleration within all limits that is nearest to the wanted one, m/s^2.</summary>
-    /// <param name="wanted">At most <paramref name="most"/>.</param>
-    /// <param name="most">Largest acceleration, m/s^2.</param>
-    public Vec3 Filter(Vec3 wanted, double most)
+    public Vec3 Filter(Vec3 wanted)
     {
-        // The stopping point moves at v + lever a during a tick of constant acceleration.
-        double lever = brakingSeconds + (tickSeconds / 2);
-        double radius = lever * most;
-        _limits.RemoveAll(limit => limit.Away.Dot(_self.Velocity) - radius >= limit.Least);
-        Vec3 free = _self.Velocity + (wanted * lever);
+        Vec3 free = _self.Velocity + (wanted * Lever);
         Vec3 moved = Project(free);
         if (moved == free)
         {
@@ -119,14 +132,14 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
         }
 
         // Every point between a safe velocity and rest is safe, and rest is within reach.
-        double share = ShareWithin(moved, radius);
+        double share = ShareWithin(moved, Lever * most);
         foreach (Limit limit in _limits)
         {
             (double speed, double least) = (limit.Away.Dot(moved), Math.Min(0, limit.Least) - Slack);
             share = speed < least ? Math.Min(share, least / speed) : share;
         }
 
-        return (((moved * share) - _self.Velocity) / lever).ClampLength(most);
+        return (((moved * share) - _self.Velocity) / Lever).ClampLength(most);
     }
 
     /// <summary>Lets the stopping point approach against a normal by at most <paramref name="room"/> metres in this
@@ -134,7 +147,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds)
     private void Add(Vec3 normal, double room)
     {
         double length = normal.Length;
-        if (length > 0)
+        if (length > 0 && room < length * _reach * tickSeconds)
         {
             _limits.Add(new Limit(normal / length, Math.Min(Retreat, -room / (length * tickSeconds))));
         }

@@ -70,7 +70,9 @@ internal sealed class Navigator(FlightPlan plan)
         }
 
         Body aim = track.At(now);
-        double floor = aim.Position.Z < Grounded ? double.NegativeInfinity : Math.Min(1, aim.Position.Z / 2);
+        double floor = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
+            : aim.Position.Z < Grounded ? double.NegativeInfinity
+            : Grounded / 2;
         if (_way.Count > 0)
         {
             Vec3 next = _way[0] - position;

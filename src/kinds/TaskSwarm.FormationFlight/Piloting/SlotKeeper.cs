@@ -5,6 +5,10 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// <summary>Keeps a drone in its slot by the control law, or in reserve behind and above the formation.</summary>
 internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 {
+    /// <summary>A long transit from the ground is shallow, so drones first rise to this height, m, at this speed, m/s.
+    /// </summary>
+    private const double LiftHeight = 4, LiftSpeed = 2;
+
     private readonly Leadership _lead = new();
     private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
     [Transient]
@@ -46,9 +50,10 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         (double distance, double speed) = longest.At(seconds - from.Seconds);
+        Vec3 position = body.Position + (gap * (1 - (distance / longest.Length)));
+        double lifted = Math.Min(Math.Min(LiftHeight, body.Position.Z), LiftSpeed * (seconds - from.Seconds));
         return new Body(
-            body.Position + (gap * (1 - (distance / longest.Length))),
-            body.Velocity - (gap * (speed / longest.Length)));
+            position with { Z = Math.Max(position.Z, lifted) }, body.Velocity - (gap * (speed / longest.Length)));
     }
 
     /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
