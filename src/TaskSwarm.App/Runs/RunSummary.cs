@@ -87,11 +87,13 @@ internal static class RunSummary
             console.MarkupLine($"  [grey]and {Readable.Count(shortfall.Undone.Count - MostListed)} other reasons[/]");
         }
 
-        // Where tasks have stops, a pickup can be late although its task is not.
+        // Misses include the tasks that were given up, which stand above. Where tasks have stops, a pickup can be late
+        // although its task is not.
+        int givenUp = report.Result.Ledger.CountOf(TaskState.Failed) + report.Result.Ledger.CountOf(TaskState.Expired);
         MetricSet metrics = report.Result.Metrics;
         (long late, string what) = metrics.Find("stops.late") is double stops
             ? ((long)stops, "stop")
-            : (Whole(metrics, "tasks.deadline.misses"), "task");
+            : (Whole(metrics, "tasks.deadline.misses") - givenUp, "task");
         if (late > 0)
         {
             console.MarkupLine($"  [yellow]{Readable.Of(late, what)} late[/]");
