@@ -119,7 +119,7 @@ internal static class FlightPlanner
         }
 
         double spacing = Spacing(downwash);
-        if (spacing < asked && downwash > asked)
+        if (spacing < Math.Min(asked, Spacing(asked)))
         {
             scenario.Problem(
                 nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),

@@ -194,7 +194,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         if (wasAirborne && !_body.IsAirborne && _pilot.IsLanding)
         {
             double fromHome = VectorMath.Horizontal(_body.State.Position - Pad).Length;
-            context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency));
+            context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency || _pilot.Lander.IsStranded));
         }
 
         if (_pilot.Outcome(context, _body) is { } outcome)
@@ -238,7 +238,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             Withdraw(context, isTooWindy ? Withdrawal.Wind : Withdrawal.Battery);
         }
 
-        _isEmergency |= isTooWindy || (joules < EnergyBudget.ForEmergency(_plan, position) && !_pilot.IsDescending);
+        _isEmergency |= isTooWindy
+            || (joules < EnergyBudget.ForEmergency(_plan, position) && !_pilot.Lander.IsDescending);
     }
 
     /// <summary>Within range the station has failed, and the drone rejoins when it is back. Beyond range the mission

@@ -82,8 +82,11 @@ internal sealed class Surroundings(FlightPlan plan)
         found.Clear();
         foreach (Neighbour other in _sensed)
         {
-            var body = new Body(position + other.Offset, other.Velocity);
-            found.Add(Locate(plan, body, context.World.DownSince(other.Id), context.Now));
+            if (other.Id != plan.Ground)
+            {
+                var body = new Body(position + other.Offset, other.Velocity);
+                found.Add(Locate(plan, body, context.World.DownSince(other.Id), context.Now));
+            }
         }
     }
 

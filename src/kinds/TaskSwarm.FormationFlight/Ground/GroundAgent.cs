@@ -41,6 +41,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     /// <summary>Whether the leg is over, and its holders are yet to complete their tasks.</summary>
     private bool _isClosing = true;
     private bool _isGivenUp;
+    private bool _hasFailedTasks;
 
     /// <summary>A ground station before the first leg.</summary>
     public GroundAgent(FlightPlan plan, ContractNetOptions options, IAwardRule rule)
@@ -141,7 +142,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         return Control.Revise(context, task, lastHolder, reason);
     }
 
-    public void OnClosed(AgentContext context, TaskSpec task, TaskState final) => _fleet.Release(task.Id);
+    public void OnClosed(AgentContext context, TaskSpec task, TaskState final)
+    {
+        _fleet.Release(task.Id);
+        _hasFailedTasks |= final == TaskState.Failed;
+    }
 
     private bool IsFree(AgentId drone) => _fleet.IsFree(drone);
 
@@ -179,7 +184,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         bool isOver = _isGivenUp || _leg == _plan.Legs.Count - 1;
         if (isOver && !_fleet.HasReturning)
         {
-            context.FinishRun(_isGivenUp ? "the mission is given up" : "the mission is flown");
+            context.FinishRun("the mission is " + (_isGivenUp ? "given up" : _hasFailedTasks ? "over" : "flown"));
         }
 
         if (isOver || !_fleet.Free.Any())

@@ -26,7 +26,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private double _swept;
     private double _closest = double.PositiveInfinity;
 
-    public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null;
+    public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null
+        || _landings.Exists(landing => landing.IsEmergency);
 
     public IReadOnlyList<string> Troubles => _hasRead ? [.. Accidents().Concat(Omissions()).Concat(plan.Findings)] : [];
 

@@ -94,7 +94,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         }
 
         double spacing = found.With(SlotsOf(found)).SmallestSpacing();
-        if (!plan.Ideal && spacing < plan.Control.Separation)
+        if (!plan.Ideal && spacing < plan.Control.Separation - 1e-6)
         {
             scenario.Problem(name.Problem(
                 Invariant($"a formation whose slots are {spacing:0.##} m apart"),

@@ -9,6 +9,9 @@ internal static class PreflightCheck
     /// <summary>How many slots of a leg are named.</summary>
     private const int MostNamed = 5;
 
+    /// <summary>Between slots that are so many separations apart, a drone can push through to its own.</summary>
+    private const double RoomToPass = 1.25;
+
     public static void Run(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         foreach (FormationLeg leg in plan.Legs.OfType<FormationLeg>().Where(_ => !plan.IsAdrift))
@@ -79,6 +82,13 @@ internal static class PreflightCheck
             scenario.Lack(leg.Route.Formation!.Value.Problem(
                 Invariant($"slot {slot} at {place}, {why}, at the end of the leg"), "slots that a drone can reach",
                 "move the last waypoint, or change the formation"));
+        }
+
+        if (plan.Guard is not null && ProximityPairs.SmallestDistance(offsets) < RoomToPass * plan.Control.Separation)
+        {
+            scenario.Note(
+                $"the slots of {leg.Name} are hardly farther apart than control.separation, so drones may not "
+                + Invariant($"get past each other; {RoomToPass * plan.Control.Separation:0.##} m leave room"));
         }
 
         if (plan.PlansWays && places.Select(place => plan.Airspace.Nearby(place, plan.Control.Tolerance))

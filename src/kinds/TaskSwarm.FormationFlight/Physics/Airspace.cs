@@ -133,18 +133,21 @@ internal sealed class Airspace
 
     /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
     /// </summary>
-    public Vec3 LandingSpot(Vec3 above)
+    /// <param name="above">The place.</param>
+    /// <param name="isTaken">Whether a spot is of no use for another reason.</param>
+    /// <param name="firstAngle">The direction that is tried first, rad.</param>
+    public Vec3 LandingSpot(Vec3 above, Predicate<Vec3>? isTaken = null, double firstAngle = 0)
     {
         const int Directions = 16;
         const double Farthest = 1000;
         Vec3 below = VectorMath.Horizontal(above);
-        for (double radius = 1; radius < Farthest && !IsFree(below); radius *= 1.3)
+        for (double radius = 0; radius < Farthest; radius = Math.Max(1, radius * 1.3))
         {
-            for (int k = 0; k < Directions; k++)
+            for (int k = 0; k < (radius > 0 ? Directions : 1); k++)
             {
-                double angle = 2 * Math.PI * k / Directions;
+                double angle = firstAngle + (2 * Math.PI * k / Directions);
                 Vec3 spot = below + (new Vec3(Math.Cos(angle), Math.Sin(angle), 0) * radius);
-                if (IsFree(spot))
+                if (isTaken?.Invoke(spot) != true && IsFree(spot))
                 {
                     return spot;
                 }

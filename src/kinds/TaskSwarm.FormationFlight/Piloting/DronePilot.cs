@@ -10,7 +10,6 @@ internal readonly record struct TaskOutcome(string? Failure);
 internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 {
     private readonly Navigator _navigator = new(plan);
-    private readonly Lander _lander = new(plan, number);
     [Transient]
     private readonly List<Body> _flock = [];
     private MissionState _mission = MissionState.None;
@@ -24,11 +23,10 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// <summary>Null unless the drones fly a show.</summary>
     public PathFollower? Show { get; } = plan.Show is { } show ? new PathFollower(plan, show.Paths[number]) : null;
 
-    /// <summary>Whether it is on the way to a landing, or has landed.</summary>
-    public bool IsLanding => _lander.Place is not null;
+    public Lander Lander { get; } = new(plan, number);
 
-    /// <summary>Whether it is above the spot where it lands.</summary>
-    public bool IsDescending => _lander.IsDescending;
+    /// <summary>Whether it is on the way to a landing, or has landed.</summary>
+    public bool IsLanding => Lander.Place is not null;
 
     private MissionLeg? Leg => _mission.Leg >= 0 && _mission.Leg < plan.Legs.Count ? plan.Legs[_mission.Leg] : null;
 
@@ -84,8 +82,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     {
         (Vec3? hover, _hover) = (_hover, null);
         LandingPlace? planned = (Leg as LandingLeg)?.Place;
-        _lander.Aim(planned == LandingPlace.Here ? planned : forced ?? planned, body);
-        Setpoint? setpoint = IsLanding ? _lander.Steer(context, body, _navigator)
+        Lander.Aim(planned == LandingPlace.Here ? planned : forced ?? planned, body);
+        Setpoint? setpoint = IsLanding ? Lander.Steer(context, body, _navigator)
             : Show is not null ? Show.Steer(context, body)
             : plan.IsFlock ? Flock(context, body)
             : Search.IsBusy ? Search.Steer(context, body, _navigator)

@@ -1,8 +1,10 @@
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>
 /// Flies to a spot at the present height and descends onto it. Where spots are nearer than the separation, the lower
-/// drone lands first. A drone that gets no nearer takes a spot next to the first.
+/// drone lands first. It takes the nearest free spot if its own is taken, or if it gets no nearer.
 /// </summary>
 internal sealed class Lander(FlightPlan plan, int number) : ITrack
 {
@@ -18,15 +20,25 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private const double Centred = 0.3;
     private const double PatienceSeconds = 20;
 
+    /// <summary>How far around its spot it looks for other drones, m.</summary>
+    private const double Sight = 50;
+    private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
+
+    private readonly Progress _progress = new();
+    [Transient]
+    private readonly List<Body> _others = [];
     private Vec3 _spot;
     private double _height;
-    private readonly Progress _progress = new();
+    private SimTime _nextLook;
 
     /// <summary>Where it lands; null if it does not.</summary>
     public LandingPlace? Place { get; private set; }
 
     /// <summary>Whether it has come near enough to the spot to descend.</summary>
     public bool IsDescending { get; private set; }
+
+    /// <summary>Whether it was to land at home, but found no way there.</summary>
+    public bool IsStranded { get; private set; }
 
     private double Near => 1 + (1.5 * plan.Control.Separation);
 
@@ -38,6 +50,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         if (place != Place && place is not null)
         {
             Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
+            IsStranded = false;
             Choose(place == LandingPlace.Home ? plan.Pads[number] : here, body.Estimate.Position);
         }
 
@@ -52,6 +65,12 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
             return null;
         }
 
+        if (IsDescending && context.Now >= _nextLook && plan.Guard is { } guard)
+        {
+            _nextLook = Ticks.After(context.Now, LookEvery);
+            AvoidTakenSpot(context, body, guard);
+        }
+
         Vec3 position = body.Estimate.Position;
         Vec3 level = VectorMath.Horizontal(_spot - position);
         bool yields = IsDescending && HasDroneBelow(context.Self, body);
@@ -60,6 +79,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         {
             var random = context.Random;
             var step = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
+            IsStranded |= !IsDescending && Place == LandingPlace.Home;
             Choose((IsDescending ? _spot : position) + (step * Near), position);
         }
 
@@ -86,6 +106,24 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         _progress.Reset();
     }
 
+    /// <summary>A pad is taken only by a drone that stands on it; elsewhere also by one that is about to land there.
+    /// </summary>
+    private void AvoidTakenSpot(AgentContext context, DroneBody body, GuardParameters guard)
+    {
+        const double Margin = 1.1;
+        body.Around.Within(context, _spot, Sight, _others);
+        bool isPad = _spot == VectorMath.Horizontal(plan.Pads[number]);
+        double lower = isPad ? 0 : Math.Max(0, body.State.Position.Z - (guard.Separation / 2));
+        double room = Margin * (isPad ? guard.FromParked : guard.Separation);
+        _others.RemoveAll(other => other.Position.Z > lower);
+        bool IsTaken(Vec3 spot) => _others.Exists(other => VectorMath.Horizontal(other.Position - spot).Length < room);
+        if (IsTaken(_spot))
+        {
+            Choose(plan.Airspace.LandingSpot(_spot, IsTaken, context.Random.NextUniform(0, 2 * Math.PI)),
+                body.Estimate.Position);
+        }
+    }
+
     /// <summary>Whether a drone that is lower, or as high with a lower number, is in the way of the descent.</summary>
     private bool HasDroneBelow(AgentId self, DroneBody body)
     {
@@ -98,30 +136,5 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
                 && above.Z < 1.3 * guard.Downwash
                 && VectorMath.Horizontal(_spot - other.Body.Position).Length < guard.Comfort;
         });
-    }
-}
-
-/// <summary>Tells for how long a distance has not reached a new low.</summary>
-internal sealed class Progress
-{
-    /// <summary>What counts as nearer, m.</summary>
-    private const double Step = 0.5;
-
-    private double _least = double.PositiveInfinity;
-    private SimTime _since;
-
-    public void Reset() => _least = double.PositiveInfinity;
-
-    /// <summary>Seconds without progress.</summary>
-    /// <param name="now">The present.</param>
-    /// <param name="metres">The distance now; null while waiting for a good reason.</param>
-    public double StalledFor(SimTime now, double? metres)
-    {
-        if (metres is null || metres < _least - Step)
-        {
-            (_least, _since) = (metres ?? double.PositiveInfinity, now);
-        }
-
-        return (now - _since).Seconds;
     }
 }

@@ -26,8 +26,9 @@ public sealed class FlightInputTests
     [InlineData(
         "drones: { count: 4, maxspeed: 3m/s }",
         "test.yaml:5:21: drones.maxspeed: found the unknown field \"maxspeed\"; expected only count, "
-        + "slots, dynamics, mass, drag, maxSpeed, maxAcceleration, battery, reserve, rotorArea, "
-        + "efficiency, avionics, timeConstant, start; did you mean \"maxSpeed\"?")]
+        + "slots, dynamics, mass, drag, maxSpeed, maxAcceleration, maxClimb, maxDescent, maxTilt, "
+        + "thrustToWeight, battery, reserve, rotorArea, efficiency, avionics, timeConstant, gps, start, paths;"
+        + " did you mean \"maxSpeed\"?")]
     [InlineData(
         "drones: { count: 400, start: { scatter: 20m } }\n"
         + "control: { law: flocking }",
@@ -128,6 +129,25 @@ public sealed class FlightInputTests
         "drones: { count: 4 }\n"
         + "mission: { at: [0, 0, 9], legs: [] }",
         "test.yaml:6:33: mission.legs: found an empty list; expected a list of 1 to 1000 items")]
+    [InlineData(
+        "drones: { count: 2 }\n"
+        + "obstacles: [{ name: house, box: [-5, 10, 0], to: [5, 20, 40] }]\n"
+        + "formations: { f: { shape: custom, offsets: [[0, 15, 0], [0, 0, -35]] } }\n"
+        + "mission: { at: [0, 0, 30], legs: [{ formation: f }] }",
+        "test.yaml:8:48: mission.legs[0].formation: found slot 0 at (0, 15, 30), inside house, at the end of the "
+        + "leg; expected slots that a drone can reach; move the last waypoint, or change the formation\n"
+        + "test.yaml:8:48: mission.legs[0].formation: found slot 1 at (0, 0, -5), 5 m under the ground, at the end "
+        + "of the leg; expected slots that a drone can reach; move the last waypoint, or change the formation")]
+    [InlineData(
+        "drones: { count: 1 }\n"
+        + "fence: { area: [[10, 10], [90, 10], [90, 90]] }\n"
+        + "mission: { at: [0, 0, 9], legs: [{ land: here }] }",
+        "test.yaml:6:8: fence: found 1 of 1 drones beyond it at the start; expected a fence around drones.start")]
+    [InlineData(
+        "drones: { count: 1 }\n"
+        + "mission: { at: [0, 0, 9], legs: [{ land: home, waypoints: [[1, 1, 1]] }] }",
+        "test.yaml:6:42: mission.legs[0].land: found a landing with a formation or waypoints; expected a leg of its "
+        + "own: { land: home }")]
     public void What_is_wrong_is_said_with_place_and_remedy(string text, string expected)
     {
         Assert.Equal(expected, string.Join('\n', SomeFlight.ProblemsOf(Head + text)));

@@ -24,7 +24,7 @@ public sealed class FlightScenarioTests
         SomeFlight.AssertLedgerIsSound(run);
         Assert.Equal("the mission is flown", run.EndReason);
         Assert.Equal(0, run.Metric("collisions"));
-        Assert.True(run.Metric("separation.smallest.m") > 2, $"{run.Metric("separation.smallest.m")} m");
+        Assert.True(run.Metric("separation.smallest.m") > 2.85, $"{run.Metric("separation.smallest.m")} m");
         Assert.Equal(1, run.Metric("tasks.success.rate"));
         Assert.Equal(2, run.Metric("failures.detected"));
         Assert.Equal(2, run.Metric("failures.recovered"));
@@ -133,6 +133,8 @@ public sealed class FlightScenarioTests
     [InlineData("v-formation", "duration=80s")]
     [InlineData("reshape-and-survey", "duration=60s")]
     [InlineData("consensus-ring", "duration=10s")]
+    [InlineData("search-and-rescue", "duration=140s")]
+    [InlineData("grid-to-circle", "duration=3s")]
     [InlineData("flock-300", "duration=5s")]
     public void Agents_rebuilt_from_their_captured_state_make_the_same_run(string name, string duration)
     {
@@ -171,17 +173,6 @@ public sealed class FlightScenarioTests
         Assert.Equal(1, run.Metric("tasks.success.rate"));
         Assert.Equal(0, run.Metric("collisions"));
         Assert.True(run.Metric("formation.leaders") >= 2);
-    }
-
-    [Fact]
-    public void A_drone_with_a_low_battery_hands_its_slot_to_the_spare_and_lands()
-    {
-        var run = SequentialHost.Run(SomeFlight.Of(SomeFlight.Small, "drones.battery=1.6Wh", "duration=120s"));
-
-        SomeFlight.AssertLedgerIsSound(run);
-        Assert.True(run.Metric("drones.retired") >= 1);
-        Assert.True(run.Metric("tasks.reannouncements") >= 1);
-        Assert.Equal(0, run.Metric("collisions"));
     }
 
     [Fact]

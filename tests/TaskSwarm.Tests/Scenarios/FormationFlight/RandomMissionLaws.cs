@@ -86,8 +86,9 @@ public sealed class RandomMissionLaws
 
     private static string Pick(RandomStream random, params string[] choices) => choices[random.NextInt(choices.Length)];
 
-    private static string Point(RandomStream random, double reach) => Invariant(
-        $"[{random.NextUniform(-reach, reach):0}, {random.NextUniform(-reach, reach):0}, {random.NextUniform(12, 35):0}]");
+    private static string Point(RandomStream random, double reach) =>
+        Invariant($"[{random.NextUniform(-reach, reach):0}, {random.NextUniform(-reach, reach):0}, ")
+        + Invariant($"{random.NextUniform(12, 35):0}]");
 
     private static string Leg(RandomStream random, int shape) =>
         Invariant(

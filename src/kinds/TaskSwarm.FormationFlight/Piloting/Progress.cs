@@ -1,0 +1,32 @@
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>Tells for how long a distance has not reached a new low.</summary>
+internal sealed class Progress
+{
+    /// <summary>What counts as nearer, m.</summary>
+    private const double Step = 0.5;
+
+    /// <summary>A distance that grows by more at once is that of a new way, m.</summary>
+    private const double Jump = 10;
+
+    private double _last;
+    private double _least = double.PositiveInfinity;
+    private SimTime _since;
+
+    public void Reset() => _least = double.PositiveInfinity;
+
+    /// <summary>Seconds without progress.</summary>
+    /// <param name="now">The present.</param>
+    /// <param name="metres">The distance now; null while waiting for a good reason.</param>
+    public double StalledFor(SimTime now, double? metres)
+    {
+        _least += metres - _last is double growth and > Jump ? growth : 0;
+        _last = metres ?? 0;
+        if (metres is null || metres < _least - Step)
+        {
+            (_least, _since) = (metres ?? double.PositiveInfinity, now);
+        }
+
+        return (now - _since).Seconds;
+    }
+}
