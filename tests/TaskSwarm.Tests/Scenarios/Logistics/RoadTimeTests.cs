@@ -1,6 +1,8 @@
 using System.Text;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -91,6 +93,16 @@ public sealed class RoadTimeTests : DispatcherTest
             """);
 
         Sheet("arrival departure late_min").ShouldBe(["07:30", "09:00 09:00 0.0", "10:00"]);
+    }
+
+    [Fact]
+    public void A_centrally_planned_day_is_the_same_if_it_is_restored_after_every_window()
+    {
+        Simulation day = SomeTown.Load(
+            Head.Replace("effort:", "strategy: large-neighbourhood-search, effort:", StringComparison.Ordinal)
+            + Ring + "travel: { hours: [{ during: 08:00-09:00, factor: 0.5 }] }");
+
+        SnapshotLaws.ShouldBeSame(Snapshots.Run(day, every: 1, 1), SequentialHost.Run(day));
     }
 
     [Fact]
