@@ -3,11 +3,20 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Crews;
 
+/// <summary>A time in which an agent is expected to travel or wait before a task of its queue.</summary>
+/// <param name="Agent">The agent's index in the plan.</param>
+/// <param name="From">When all its slots are free.</param>
+/// <param name="Place">The task at whose location it is then; -1 for its initial location.</param>
+/// <param name="Previous">The task before the gap in its queue; -1 for none.</param>
+/// <param name="Next">The task whose start ends the gap.</param>
+internal readonly record struct IdleGap(int Agent, SimTime From, int Place, int Previous, int Next);
+
 /// <summary>The dispatcher's forecast of when each agent becomes free.</summary>
 internal sealed class CrewForecast
 {
     private readonly CrewState _crew;
     private readonly AgentForecast[] _agents;
+    private readonly List<IdleGap> _gaps = [];
 
     private CrewForecast(CrewState crew, SimTime now)
     {
@@ -19,6 +28,9 @@ internal sealed class CrewForecast
             AddBegun(task, now);
         }
     }
+
+    /// <summary>The gaps in all queues.</summary>
+    public IReadOnlyList<IdleGap> Gaps => _gaps;
 
     public AgentForecast this[int agent] => _agents[agent];
 
@@ -50,7 +62,13 @@ internal sealed class CrewForecast
         (_crew[task].Start, _crew[task].End) = (start, end);
         foreach (int agent in team)
         {
-            _agents[agent].Add(task, parts, start, end);
+            AgentForecast queue = _agents[agent];
+            if (queue.FreeFrom < start)
+            {
+                _gaps.Add(new IdleGap(agent, queue.FreeFrom, queue.Place, queue.Last, task));
+            }
+
+            queue.Add(task, parts, start, end);
         }
     }
 
@@ -106,6 +124,12 @@ internal sealed class AgentForecast
 
     /// <summary>The task at whose location the agent will be; -1 for its initial location.</summary>
     public int Place { get; private set; }
+
+    /// <summary>The last task of the queue; -1 if it is empty.</summary>
+    public int Last { get; private set; } = -1;
+
+    /// <summary>When all slots are free.</summary>
+    public SimTime FreeFrom => new(_slots[^1]);
 
     /// <summary>Queued work; see <see cref="AllocationTask.LoadOf"/>.</summary>
     private SimDuration Load { get; set; }
@@ -164,6 +188,7 @@ internal sealed class AgentForecast
         Spent += _tasks.NeedOf(_agent, task, parts);
         Load += _tasks[task].LoadOf(end - start);
         Count++;
+        Last = task;
         Occupy(_tasks[task].Slots, end.Micros);
         if (_tasks[task].Place is not null || _tasks.Plan.Whole.Travel is not null)
         {

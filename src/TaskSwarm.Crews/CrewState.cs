@@ -38,6 +38,9 @@ internal sealed class TaskProgress
     /// <summary>Actual or expected end.</summary>
     public SimTime End { get; set; } = SimTime.Never;
 
+    /// <summary>When no agent took it last.</summary>
+    public SimTime PutOffAt { get; set; }
+
     /// <summary>How often it has been taken back as a straggler.</summary>
     public int Repeat { get; set; }
 

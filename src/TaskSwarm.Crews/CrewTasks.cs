@@ -53,9 +53,13 @@ internal sealed class CrewTasks
         _absences = plan.Absences.ToLookup(a => a.Agent);
         _rank = TopologicalRanks();
         _work = MeanDurations();
+        HasWindows = Enumerable.Range(0, Count).Any(HasWindow);
     }
 
     public CrewPlan Plan { get; }
+
+    /// <summary>Whether any task has a deadline or a latest start.</summary>
+    public bool HasWindows { get; }
 
     public int Count => _wholeOf.Length;
 
@@ -64,6 +68,9 @@ internal sealed class CrewTasks
 
     /// <summary>The task of the plan to which a part belongs; the task itself if it is no part.</summary>
     public int WholeOf(int task) => _wholeOf[task];
+
+    /// <summary>Whether a task has a deadline or a latest start.</summary>
+    public bool HasWindow(int task) => SimTime.Min(this[task].LatestStart, this[task].Deadline) < SimTime.Never;
 
     /// <summary>The number of a task of the plan.</summary>
     public int NumberOf(int whole) => _numberOf[whole];

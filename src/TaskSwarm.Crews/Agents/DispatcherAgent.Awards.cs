@@ -17,6 +17,9 @@ internal sealed partial class DispatcherAgent
             case PlannedAward award:
                 Award(context, award);
                 break;
+            case Backfill backfill:
+                FillGap(context, backfill.Task.Number);
+                break;
             case Decision.PutOff { Task.Number: int task } when Tasks[task].LatestStart < context.Now
                 || Tasks[task].Deadline < context.Now:
                 ContractNet.Abandon(context, decision.Task, ReasonCode.TooLate);
@@ -67,8 +70,15 @@ internal sealed partial class DispatcherAgent
     protected override bool MayCall(AgentContext context, TaskSpec spec, AgentId agent) =>
         Plan.Whole.CanDo(PlaceOf(agent), Tasks.WholeOf(spec.Id.Number));
 
-    /// <summary>Whether agents that are in repair or busy could do a task later. Idle ones that do not take it never
-    /// will, once its inputs are there.</summary>
+    public void OnPutOff(AgentContext context, TaskSpec spec, Reason reason)
+    {
+        Crew[spec.Id.Number].PutOffAt = context.Now;
+        Note(AllocationChange.PutOff);
+        PlanBackfill(spec);
+    }
+
+    /// <summary>Whether agents that are in repair, silent or busy could do a task later. Idle ones that do not take it
+    /// never will, once its inputs are there.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec spec)
     {
         int task = spec.Id.Number;
@@ -79,9 +89,14 @@ internal sealed partial class DispatcherAgent
         ];
         ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
         return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
-            && (!Array.TrueForAll(able, Crew.IsIdle)
+            && (!Array.TrueForAll(able, agent => Crew.IsIdle(agent) && !IsSilent(agent, task))
                 || (able.Length > 0 && Tasks[task].Inputs.Any(input => !Crew.IsDone(input.Task))));
     }
+
+    /// <summary>Whether an agent has sent nothing since the last try for a task. It may have crashed: the retries can
+    /// end before the failure detector notices. Central strategies ask nobody.</summary>
+    private bool IsSilent(int agent, int task) => _protocol is not CentralPlanner
+        && Plan.ContractNet.Heartbeat.Micros > 0 && _heardAt[agent] < Crew[task].PutOffAt;
 
     public IMessage? TermsOf(AgentContext context, TaskSpec spec, AgentId winner)
     {
@@ -233,6 +248,18 @@ internal sealed partial class DispatcherAgent
         _reordered.Clear();
     }
 
+    /// <summary>
+    /// Asks for a new plan if a running task has overtaken one that must keep a window. A task that changes hands is
+    /// awarded a round trip later than the rest of its plan, and its new holder may have begun the next one by then.
+    /// </summary>
+    private void NoteOvertaking(int running, int task, IReadOnlyList<int> team, QueuePosition order)
+    {
+        if (Tasks.HasWindow(task) && order.CompareTo(Crew[running].Order) < 0 && team.Any(Crew[running].Team.Contains))
+        {
+            Note(AllocationChange.Outdated);
+        }
+    }
+
     /// <summary>Awards a task that its holders have returned as planned, if its new holders are up.</summary>
     public void OnReturned(AgentContext context, TaskSpec spec, bool wasHeld, Decision next)
     {
@@ -240,6 +267,10 @@ internal sealed partial class DispatcherAgent
         {
             Crew[spec.Id.Number].Phase = TaskPhase.Open;
             Enqueue(next);
+            foreach (int running in Crew.In(TaskPhase.Running))
+            {
+                NoteOvertaking(running, spec.Id.Number, award.Team, award.Order);
+            }
         }
         else
         {

@@ -11,6 +11,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     private readonly AllocationInitiator _protocol;
     private readonly TaskSplitter _splitter;
     private readonly SortedSet<int> _unknown = [];
+    private readonly SimTime[] _heardAt;
     private int _planned;
     private string _strategy;
     private SimTime _awaited = SimTime.Never;
@@ -21,6 +22,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
             RuleOf(tasks.Plan))
     {
         Crew = new CrewState(tasks);
+        _heardAt = new SimTime[Crew.Agents];
         _protocol = AllocationInitiator.For(Crew, ContractNet);
         _splitter = new TaskSplitter(Crew);
         (_planned, _strategy) = (Plan.Whole.Tasks.Count, Plan.Strategy.Name);
@@ -67,6 +69,14 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         AwaitTasks(context);
         Note(AllocationChange.NewTasks);
         Settle(context);
+    }
+
+    protected override void OnHeard(AgentContext context, AgentId sender)
+    {
+        if (PlaceOf(sender) is >= 0 and var place && place < _heardAt.Length)
+        {
+            _heardAt[place] = context.Now;
+        }
     }
 
     protected override void OnOtherMessage(AgentContext context, AgentId sender, IMessage message)
@@ -352,6 +362,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         progress.End = started.Start + new SimDuration(progress.Team.Max(a => Crew.ExpectedMicros(a, started.Task)));
         RecordPlaces(started.Task);
         WatchFor(context, started.Task);
+        foreach (int held in Tasks.HasWindows ? Crew.In(TaskPhase.Held) : [])
+        {
+            NoteOvertaking(started.Task, held, Crew[held].Team, Crew[held].Order);
+        }
     }
 
     // ---- stragglers -----------------------------------------------------------------------------------------------

@@ -108,6 +108,11 @@ public abstract class Initiator : Agent, IInitiatorHost
     {
     }
 
+    /// <summary>Called for every message before it is handled, since each is a sign of life.</summary>
+    protected virtual void OnHeard(AgentContext context, AgentId sender)
+    {
+    }
+
     /// <summary>Called at the end of each reaction to a message or timer.</summary>
     protected virtual void OnReacted(AgentContext context)
     {
@@ -116,6 +121,7 @@ public abstract class Initiator : Agent, IInitiatorHost
     /// <inheritdoc/>
     public sealed override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        OnHeard(context, sender);
         if (!ContractNet.OnMessage(context, sender, message))
         {
             OnOtherMessage(context, sender, message);

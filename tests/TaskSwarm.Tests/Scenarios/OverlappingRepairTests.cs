@@ -20,6 +20,17 @@ public sealed class OverlappingRepairTests
         faults: [{ at: 35min, crash: ada, repair: 164min }, { at: 185min, crash: ben, repair: 14min }]
         """).ShouldBe(1);
 
+    /// <summary>Ten retries end after 197 seconds; the crash is detected after 240.</summary>
+    [Theory]
+    [InlineData("contract-net")]
+    [InlineData("sequential-auction")]
+    [InlineData("combinatorial-auction")]
+    [InlineData("cbba")]
+    public void A_task_is_kept_for_a_worker_whose_crash_is_not_detected_yet(string strategy) => Done(strategy, """
+        tasks: [{ name: only, only: [ben], work: 1680 }]
+        faults: [{ at: 0min, crash: ben, repair: 53min }]
+        """).ShouldBe(1);
+
     private static long Done(string strategy, string sections) => TextRuns.Run($$"""
         taskswarm: 1
         kind: workflow
