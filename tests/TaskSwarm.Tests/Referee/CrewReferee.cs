@@ -1,4 +1,7 @@
 using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Tests.Referee;
@@ -54,6 +57,7 @@ internal sealed class CrewReferee(CrewDay day, DayLog log)
             return new Finding(Law.ClosesEveryTask, state);
         }
 
+        ready = Math.Max(ready, LostAt(task));
         int rest = job.Steps.Skip(step + 1).Sum(s => s.Minutes);
         foreach (string name in job.Steps[step].Workers)
         {
@@ -71,6 +75,25 @@ internal sealed class CrewReferee(CrewDay day, DayLog log)
         }
 
         return null;
+    }
+
+    /// <summary>When a holder of a task last broke down, minutes from the opening; 0 if none did. That an idle worker
+    /// should have had the task instead is known only afterwards.</summary>
+    private double LostAt(TaskRecord task)
+    {
+        (AgentId holder, double lost) = (AgentId.None, 0);
+        foreach (EventRecord record in log.Records.TakeWhile(r => r.Time < task.EndedAt))
+        {
+            (holder, lost) = record.Event switch
+            {
+                TaskAwarded award when award.Task == task.Id => (award.Winner, lost),
+                TaskReannounced again when again.Task == task.Id => (AgentId.None, lost),
+                AgentCrashed when record.Agent == holder => (AgentId.None, Clock(record.Time.Seconds)),
+                _ => (holder, lost),
+            };
+        }
+
+        return lost;
     }
 
     /// <summary>When a worker was up after its last work, minutes from the opening.</summary>
