@@ -553,8 +553,13 @@ internal sealed class ReauctionInitiator : RoundInitiator
     {
         var (before, now) = (prioritiesBefore, State.OpenPriorities);
         var order = now.AsSpan().SequenceCompareTo(before);
-        return order == 0 ? Change() <= limit : order < 0;
+        return order == 0 ? Change() <= limit && !BreaksPromise() : order < 0;
     }
+
+    /// <summary>Whether a request has lost its place during the day. A lower cost is no reason for that: the hours in
+    /// which it could have been served otherwise may have passed while it had an award.</summary>
+    private bool BreaksPromise() =>
+        plannedRounds == 0 && moved.Exists(m => State.HolderOf(m.Request) == AuctionState.Nobody);
 
     private void Settle(bool keep)
     {
