@@ -1,5 +1,7 @@
+using System.Buffers.Binary;
 using System.Globalization;
 using System.IO.Compression;
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Text;
 
@@ -90,6 +92,14 @@ internal sealed class MatrixText : IDisposable
                 at++;
             }
 
+            if (at + sizeof(ulong) <= text.Length
+                && ShortCell(text[at..], separator, out long all, out int places) is > 0 and var size)
+            {
+                numbers[n] = (float)(all * tenths[places]);
+                at += size;
+                continue;
+            }
+
             int from = at, decimals = 0;
             long digits = Digits(text, ref at, 0);
             int whole = at - from;
@@ -136,6 +146,43 @@ internal sealed class MatrixText : IDisposable
     };
 
     public void Dispose() => stream.Dispose();
+
+    /// <summary>Reads a cell such as <c>1234.5</c> whose separator is within eight bytes, all digits at once (SWAR): a
+    /// loop over them mispredicts its end in most cells.</summary>
+    /// <returns>The cell's length in bytes; 0 if it is another kind of cell.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int ShortCell(ReadOnlySpan<byte> text, byte separator, out long digits, out int decimals)
+    {
+        // Digits become 0 to 9; adding 0x76 sets the high bit of every other byte.
+        ulong word = BinaryPrimitives.ReadUInt64LittleEndian(text) ^ 0x3030303030303030;
+        ulong others = (word | (word + 0x7676767676767676)) & 0x8080808080808080;
+        int whole = BitOperations.TrailingZeroCount(others) >> 3, length = whole;
+        (digits, decimals) = (0, 0);
+        if (whole is 0 or sizeof(ulong))
+        {
+            return 0;
+        }
+
+        if (text[whole] != separator)
+        {
+            length = BitOperations.TrailingZeroCount(others & (others - 1)) >> 3;
+            if (length == sizeof(ulong) || text[length] != separator || text[whole] is not ((byte)'.' or (byte)','))
+            {
+                return 0;
+            }
+
+            ulong beforePoint = (1UL << (8 * whole)) - 1;
+            word = (word & beforePoint) | ((word >> 8) & ~beforePoint);
+            decimals = length - whole - 1;
+        }
+
+        // With leading zeros in place of the rest, neighbours are joined to numbers of 2, 4 and 8 digits.
+        word <<= 64 - (8 * (whole + decimals));
+        word = ((word * 10) + (word >> 8)) & 0x00FF00FF00FF00FF;
+        word = ((word * 100) + (word >> 16)) & 0x0000FFFF0000FFFF;
+        digits = (uint)((word * 10_000) + (word >> 32));
+        return length;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static long Digits(ReadOnlySpan<byte> text, ref int at, long value)
