@@ -1,6 +1,7 @@
 using System.Globalization;
 using SkiaSharp;
 using TaskSwarm.Hosting.Playback;
+using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.App.Pictures;
 
@@ -409,6 +410,12 @@ internal sealed class FrameDrawing : IDisposable
 
     private string Clock(double seconds)
     {
+        if (_header.Clock is { } periods)
+        {
+            return new LocalClock(periods).TextOf(
+                seconds, _header.End < 120 ? "HH:mm:ss.f" : _header.End < 86_400 ? "HH:mm:ss" : "d MMM HH:mm");
+        }
+
         var time = TimeSpan.FromSeconds(seconds);
         return _header.End < 120 ? string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s")
             : _header.End < 86_400 ? time.ToString(@"h\:mm\:ss", CultureInfo.InvariantCulture)

@@ -1,4 +1,5 @@
 using ScottPlot;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Pictures;
@@ -22,7 +23,7 @@ internal static class PanelDrawing
     public const int Bottom = 56;
 
     /// <summary>The plot of a panel and its height in pixels.</summary>
-    public static (Plot Plot, int Height) Of(PlotPanel panel, int width)
+    public static (Plot Plot, int Height) Of(PlotPanel panel, int width, LocalClock? clock = null)
     {
         var plot = new Plot();
         plot.Title(panel.Title, 15);
@@ -36,9 +37,9 @@ internal static class PanelDrawing
         int height = panel switch
         {
             MapPanel map => MapDrawing.Draw(plot, map, width),
-            SeriesPanel series => SeriesDrawing.Draw(plot, series, width),
-            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, width),
-            TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road),
+            SeriesPanel series => SeriesDrawing.Draw(plot, series, width, clock),
+            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, width, clock),
+            TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road, clock),
             BandPanel bands => BandDrawing.Draw(plot, bands),
             _ => throw new InvalidOperationException($"There is no drawing of {panel.GetType().Name}."),
         };

@@ -3,6 +3,7 @@ using System.Text;
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Hosting.Export;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -21,7 +22,10 @@ internal static class PictureFile
     public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
 
     /// <summary>Draws a plot to a file; the extension selects the format.</summary>
-    public static void Save(RunPlot picture, string path)
+    /// <param name="picture">The plot.</param>
+    /// <param name="path">The file.</param>
+    /// <param name="clock">Labels the axes of time; null for the time since the start of the run.</param>
+    public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
         if (IsTable(path))
         {
@@ -30,7 +34,7 @@ internal static class PictureFile
         }
 
         EmbeddedFont.Use();
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, Width))];
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, Width, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         if (IsPng(path))
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScottPlot;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Pictures;
@@ -12,7 +13,7 @@ internal static class SeriesDrawing
 
     /// <summary>Draws the panel.</summary>
     /// <returns>Its height in pixels.</returns>
-    public static int Draw(Plot plot, SeriesPanel panel, int width)
+    public static int Draw(Plot plot, SeriesPanel panel, int width, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(
             panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)));
@@ -35,7 +36,7 @@ internal static class SeriesDrawing
         double top = high + (perPixel * (heads + 6));
         plot.Axes.SetLimits(time.From, time.To, low, top);
         time.Draw(plot, panel.Moments, pixels, top, perPixel * LabelHeight);
-        time.Label(plot);
+        time.Label(plot, clock);
         plot.YLabel(panel.YLabel);
         PanelDrawing.ShowLegend(plot, panel.Series.Count > DataHeight / PanelDrawing.EntryHeight
             ? []
@@ -64,7 +65,7 @@ internal static class TimeSpaceDrawing
 
     /// <summary>Draws the panel.</summary>
     /// <returns>Its height in pixels.</returns>
-    public static int Draw(Plot plot, TimeSpacePanel panel)
+    public static int Draw(Plot plot, TimeSpacePanel panel, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds));
         foreach (Series path in panel.Paths)
@@ -97,7 +98,7 @@ internal static class TimeSpaceDrawing
 
         double end = panel.Paths.SelectMany(p => p.Values).DefaultIfEmpty(1).Max();
         plot.Axes.SetLimits(time.From, time.To, 0, end);
-        time.Label(plot);
+        time.Label(plot, clock);
         plot.YLabel("along the road (m)");
         PanelDrawing.ShowLegend(plot, []);
         return DataHeight + PanelDrawing.Top + PanelDrawing.Bottom;
@@ -117,7 +118,7 @@ internal static class GanttDrawing
 
     /// <summary>Draws the panel.</summary>
     /// <returns>Its height in pixels.</returns>
-    public static int Draw(Plot plot, GanttPanel panel, int width)
+    public static int Draw(Plot plot, GanttPanel panel, int width, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
             .Concat(panel.Moments.Select(m => m.Seconds)));
@@ -135,7 +136,7 @@ internal static class GanttDrawing
         int data = (int)((rows + heads) * rowHeight);
         plot.Axes.SetLimits(time.From, time.To, rows - 0.5, top);
         time.Draw(plot, panel.Moments, pixels, top, -(LabelHeight + 2) / (double)rowHeight);
-        time.Label(plot);
+        time.Label(plot, clock);
         LabelRows(plot, panel.Rows, rowHeight);
         plot.Grid.YAxisStyle.IsVisible = false;
         PanelDrawing.ShowLegend(plot, whats.Length > MostWhats ? [] : [.. whats.Select(Item)]);
@@ -184,13 +185,23 @@ internal static class GanttDrawing
     };
 }
 
-/// <summary>The axis of simulated time, in seconds, minutes or hours, with vertical lines at moments.</summary>
+/// <summary>The axis of simulated time, in seconds, minutes, hours or clock times, with vertical lines at
+/// moments.</summary>
 internal sealed class TimeAxis
 {
     private const int MostLabels = 24;
     private const int Levels = 3;
     private const double LabelSize = 11;
     private const double CharacterWidth = 6.2;
+    private const int MostTicks = 12;
+    private const double Day = 86_400;
+
+    /// <summary>Seconds between clock times on which people count.</summary>
+    private static readonly double[] Steps =
+    [
+        0.001, 0.01, 0.05, 0.1, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600,
+        43_200,
+    ];
 
     private readonly double _unit;
     private readonly string _name;
@@ -229,8 +240,35 @@ internal sealed class TimeAxis
     /// <summary>Converts seconds to the axis' unit.</summary>
     public double Scale(double seconds) => seconds / _unit;
 
-    /// <summary>Labels the axis.</summary>
-    public void Label(Plot plot) => plot.XLabel($"simulated time ({_name})");
+    /// <summary>Labels the axis, with local times if there is a clock.</summary>
+    public void Label(Plot plot, LocalClock? clock)
+    {
+        if (clock is null)
+        {
+            plot.XLabel($"simulated time ({_name})");
+            return;
+        }
+
+        var ticks = new ScottPlot.TickGenerators.NumericManual();
+        foreach ((double seconds, string label) in ClockTicks(clock))
+        {
+            ticks.AddMajor(Scale(seconds), label);
+        }
+
+        plot.Axes.Bottom.TickGenerator = ticks;
+        plot.XLabel($"local time, from {clock.TextOf(0, "yyyy-MM-dd HH:mm")}");
+    }
+
+    /// <summary>Round local times on the axis, in simulated seconds; midnight is labelled with its date.</summary>
+    public IEnumerable<(double Seconds, string Label)> ClockTicks(LocalClock clock)
+    {
+        double least = (To - From) * _unit / MostTicks;
+        double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
+        string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
+        string LabelOf(double seconds) =>
+            clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.TextOf(seconds, "d MMM");
+        return clock.Ticks(From * _unit, To * _unit, step).Select(seconds => (seconds, LabelOf(seconds)));
+    }
 
     /// <summary>Number of label rows for some moments, from 0 to 3.</summary>
     public int LevelsOf(IReadOnlyList<Moment> moments, double pixels) =>

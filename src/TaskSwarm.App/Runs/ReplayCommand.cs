@@ -95,7 +95,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         const int Full = 1 << 16;
         var clock = Stopwatch.StartNew();
-        var events = new EventText(RunFacts.Of(run));
+        RunCalendar? calendar = run.Simulation.Calendar;
+        var events = new EventText(RunFacts.Of(run), calendar is null ? null : RunClock.Of(run.Simulation));
         var lines = new StringBuilder();
         IEnumerable<WindowRecord> windows =
             archive.WindowsAsync(run, from, to, CancellationToken.None).ToBlockingEnumerable(CancellationToken.None);
@@ -108,7 +109,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(Math.Min(wait, int.MaxValue / 1000.0)));
             }
 
-            lines.Append(CultureInfo.InvariantCulture, $"{record.Time.Seconds,14:0.000000}  {events.Of(record)}\n");
+            lines.Append(CultureInfo.InvariantCulture, $"{TimeOf(record.Time, calendar)}  {events.Of(record)}\n");
             if (speed is not null || lines.Length >= Full)
             {
                 terminal.Out.Write(lines.ToString());
@@ -128,11 +129,17 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             TaskLedger tasks = at.Ledger;
             terminal.Out.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{at.SimulatedTime.Seconds,14:0.000000}  snapshot: {tasks.Done} of {Readable.Of(tasks.Count, "task")} "
+                $"{TimeOf(at.SimulatedTime, run.Simulation.Calendar)}  "
+                + $"snapshot: {tasks.Done} of {Readable.Of(tasks.Count, "task")} "
                 + $"done, {tasks.CountOf(TaskState.Started)} begun, {tasks.CountOf(TaskState.Awarded)} awarded, "
                 + $"{tasks.CountOf(TaskState.Announced)} open; {Readable.Of(at.Events, "event")}"));
         }
     }
+
+    /// <summary>The first column of a line, to the microsecond: the local time, or seconds without a date.</summary>
+    private static string TimeOf(SimTime time, RunCalendar? calendar) => calendar is not null && RunClock.HasDate(time)
+        ? calendar.At(time).ToString("yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture)
+        : string.Create(CultureInfo.InvariantCulture, $"{time.Seconds,14:0.000000}");
 
     private int Verify(RunArchive archive, PersistedRun run, ParseResult parsed)
     {

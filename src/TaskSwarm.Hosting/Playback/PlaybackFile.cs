@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Playback;
@@ -100,6 +102,9 @@ internal sealed record PlaybackHeader
     public required double End { get; init; }
 
     public required double Planned { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ClockPeriod>? Clock { get; init; }
 
     public required string Space { get; init; }
 

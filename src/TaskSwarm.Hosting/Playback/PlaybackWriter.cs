@@ -108,6 +108,8 @@ internal sealed class PlaybackWriter
             Tick = _run.Clock.Tick,
             End = _now.Seconds,
             Planned = simulation.End.Seconds,
+            Clock = (LocalClock.Of(simulation.Calendar, simulation.End) ?? LocalClock.Of(simulation.Calendar, _now))
+                ?.Periods,
             Space = stage.Space,
             Box = stage.Grid.Box,
             Marks =

@@ -9,12 +9,14 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Formats domain events for display, with names of agents and fields.</summary>
 /// <param name="facts">Provides the agents' names.</param>
-internal sealed class EventText(RunFacts facts)
+/// <param name="clock">Shows the instants among rounded fields; null for seconds since the start of the run.</param>
+internal sealed class EventText(RunFacts facts, RunClock? clock = null)
 {
     /// <summary>The event's agent, name and fields, with rounded numbers.</summary>
     public string Of(in EventRecord record) => $"{facts.NameOf(record.Agent)}  {Briefly(record.Event)}";
@@ -55,6 +57,7 @@ internal sealed class EventText(RunFacts facts)
         AgentId agent => facts.NameOf(agent),
         TaskId task => facts.NameOf(task),
         TaskSpec task => task.Name,
+        SimTime time when clock is not null && RunClock.HasDate(time) => clock.TextOf(time),
         double number => number.ToString("0.######", CultureInfo.InvariantCulture),
         IEnumerable items => $"[{string.Join(' ', items.Cast<object?>().Select(Short))}]",
         _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
@@ -112,7 +115,7 @@ internal sealed record RecordProperty(string Name, string Words, Func<object, ob
         // Compiled, since a long run has a hundred million events.
         ParameterExpression record = Expression.Parameter(typeof(object));
         return Of(
-            property.Name, type == typeof(Kernel.Time.SimTime) || type == typeof(Kernel.Time.SimDuration),
+            property.Name, type == typeof(SimTime) || type == typeof(SimDuration),
             Expression.Lambda<Func<object, object?>>(
                 Expression.Convert(
                     Expression.Property(Expression.Convert(record, property.DeclaringType!), property), typeof(object)),

@@ -12,6 +12,9 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
 {
     private const long SecondMicros = 1_000_000;
 
+    /// <summary>900 years: a run starts in the year 9000 at the latest, and dates end with 9999.</summary>
+    private const long LatestMicros = 900L * 365 * 86_400 * SecondMicros;
+
     /// <summary>Whether dates are known.</summary>
     public bool HasDates => calendar is not null;
 
@@ -19,6 +22,9 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
     public static RunClock? Of(Simulation simulation) => (simulation.Calendar, simulation.Midnight) is (null, null)
         ? null
         : new RunClock(simulation.Calendar, simulation.Midnight ?? SimTime.Zero);
+
+    /// <summary>Whether an instant can be shown as a date; the end of a window that never closes cannot.</summary>
+    public static bool HasDate(SimTime time) => time.Micros is >= 0 and < LatestMicros;
 
     /// <summary>A sentence of an explanation with clock times for its seconds since the start of the run.</summary>
     public string Reword(string sentence) => Instant().Replace(sentence, seconds => TextOf(

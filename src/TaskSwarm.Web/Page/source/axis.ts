@@ -1,3 +1,4 @@
+import { type Clock, formatDay } from './clock';
 import { formatTime } from './format';
 import { colour } from './theme';
 
@@ -22,18 +23,29 @@ export function timeStep(length: number, most: number): number {
   return power * ([1, 2, 5, 10].find((factor) => factor * power >= least * (1 - 1e-9)) ?? 10);
 }
 
-/** The times of the labels between two instants. */
-export function timeTicks(from: number, to: number, step: number): number[] {
+/** The times of the labels between two instants; with a clock they are round local times. */
+export function timeTicks(from: number, to: number, step: number, clock?: Clock): number[] {
+  const periods = clock ?? [{ from, offset: 0 }];
   const ticks = [];
-  for (let number = Math.ceil(from / step - 1e-9); number * step <= to; number++) {
-    ticks.push(number * step);
+  for (const [at, period] of periods.entries()) {
+    const phase = period.offset % Math.max(step, 1);
+    const next = periods[at + 1]?.from ?? Infinity;
+    let number = Math.ceil((Math.max(from, period.from) + phase) / step - 1e-9);
+    for (; number * step - phase <= to && number * step - phase < next; number++) {
+      ticks.push(number * step - phase);
+    }
   }
 
   return ticks;
 }
 
-/** A label of a time axis; from a day on, days and hours say enough. */
-export function formatTick(time: number, step: number): string {
+/** A label of a time axis; from a day on, days and hours say enough. Midnight of a clock shows its date. */
+export function formatTick(time: number, step: number, clock?: Clock): string {
+  if (clock !== undefined) {
+    const ofDay = formatTime(time, step, clock).replace(/.* /, '');
+    return ofDay === '00:00' ? formatDay(clock, time) : ofDay;
+  }
+
   return time < DAY || step % MINUTE !== 0 ? formatTime(time, step)
     : time % DAY === 0 ? `${time / DAY} d` : formatTime(time, step).replace(/:00$/, '');
 }
@@ -52,14 +64,15 @@ export class TimeScale {
 }
 
 /** Draws labels at whole steps, and gives their places for grid lines. */
-export function drawTimeAxis(context: CanvasRenderingContext2D, scale: TimeScale, height: number): number[] {
+export function drawTimeAxis(
+  context: CanvasRenderingContext2D, scale: TimeScale, height: number, clock?: Clock): number[] {
   const step = timeStep(scale.to - scale.from, scale.width / 90);
   context.font = '11px system-ui, sans-serif';
   context.textBaseline = 'middle';
   context.fillStyle = colour('--faint');
-  return timeTicks(scale.from, scale.to, step).map((time) => {
+  return timeTicks(scale.from, scale.to, step, clock).map((time) => {
     const x = Math.round(scale.x(time));
-    const text = formatTick(time, step);
+    const text = formatTick(time, step, clock);
     const width = context.measureText(text).width;
     const end = scale.left + scale.width;
     context.textAlign = 'left';

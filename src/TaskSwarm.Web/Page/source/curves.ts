@@ -190,8 +190,9 @@ export class CurvesPanel implements Panel {
       axes: [
         {
           ...axis, size: 23, gap: 5,
-          splits: (_plot, _axis, from, to) => timeTicks(from, to, stepOf(from, to)),
-          values: ({ scales: { x } }, splits) => splits.map((at) => formatTick(at, stepOf(x!.min!, x!.max!))),
+          splits: (_plot, _axis, from, to) => timeTicks(from, to, stepOf(from, to), this.session.clock),
+          values: ({ scales: { x } }, splits) => splits.map(
+            (at) => formatTick(at, stepOf(x!.min!, x!.max!), this.session.clock)),
         },
         {
           ...axis, size: 54, gap: 4, space: 26, ...(unit === 's' ? { incrs: SECONDS } : {}),

@@ -1,3 +1,8 @@
+import { type Clock, formatDay, formatTimeOfDay, isLaterDay } from './clock';
+
+/** Seconds from which on an instant has no date: such ones stand for windows that never close. */
+const ENDLESS = 1e10;
+
 /** The number of decimals that tells instants apart which are `step` seconds from each other. */
 function decimalsFor(step: number): number {
   return step >= 1 ? 0 : Math.min(Math.ceil(-Math.log10(step)), 6);
@@ -6,13 +11,19 @@ function decimalsFor(step: number): number {
 /**
  * A simulated time as clocks show it: `4.250 s` up to a minute, then `12:04`, `1:23:04.5`, `2 d 03:10:00`.
  * @param step seconds between instants that have to be told apart
+ * @param clock makes it the local time: `08:41:07`, `08:41` if minutes are enough, `3 Mar 08:41` after the first day
  */
-export function formatTime(seconds: number, step = 1): string {
+export function formatTime(seconds: number, step = 1, clock?: Clock): string {
   if (!Number.isFinite(seconds)) {
     return 'never';
   }
 
   const decimals = decimalsFor(step);
+  if (clock !== undefined && seconds < ENDLESS) {
+    const time = formatTimeOfDay(clock, Math.max(seconds, 0), decimals).slice(0, step >= 60 ? 5 : undefined);
+    return isLaterDay(clock, seconds) ? `${formatDay(clock, seconds)} ${time}` : time;
+  }
+
   const unit = 10 ** decimals;
   const whole = Math.floor(Math.max(seconds, 0) * unit + 1e-6) / unit;
   if (whole < 60) {

@@ -143,7 +143,7 @@ export class GanttPanel implements Panel {
     const [from, to] = this.session.view;
     this.scale = new TimeScale(from, to, this.gutter, width - this.gutter - 8);
     const axis = fitCanvas(this.axis, width, AXIS);
-    const ticks = drawTimeAxis(axis, this.scale, AXIS);
+    const ticks = drawTimeAxis(axis, this.scale, AXIS, this.session.clock);
     const context = fitCanvas(this.canvas, width, height);
     this.canvas.style.marginBottom = `${-height}px`;
     const start = Math.max(this.rowAt(scrollTop), 0);
@@ -485,11 +485,11 @@ export class GanttPanel implements Panel {
     const run = this.session.runs[hit.run]!;
     const bars = barsOf(run);
     const [from, to] = [run.seconds(bars.from[hit.bar]!), Math.min(run.seconds(bars.to[hit.bar]!), run.header.end)];
-    const step = (to - from) / 20;
+    const timeOf = (at: number) => formatTime(at, (to - from) / 20, this.session.clock);
     this.tip.replaceChildren(
       create('strong', {}, run.header.tasks[bars.task[hit.bar]!] ?? hit.row.name),
       ` ${run.header.barKinds[bars.kind[hit.bar]!]} · ${hit.row.name}`,
-      create('br'), `${formatTime(from, step)} to ${formatTime(to, step)}, ${formatSpan(to - from)}`);
+      create('br'), `${timeOf(from)} to ${timeOf(to)}, ${formatSpan(to - from)}`);
     this.tip.hidden = false;
     const box = this.element.getBoundingClientRect();
     const chart = this.tip.offsetParent!.getBoundingClientRect();

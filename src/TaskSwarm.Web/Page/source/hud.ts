@@ -51,7 +51,7 @@ export class Hud {
     write(this.letter, this.session.runs.length > 1 ? LETTERS[this.run]! : '');
     const { end, run } = picture.run.header;
     const isBehind = run.state === 'running' && view.time > end;
-    write(this.behind, isBehind ? `Simulated up to ${formatTime(end)} so far` : '');
+    write(this.behind, isBehind ? `Simulated up to ${formatTime(end, 1, this.session.clock)} so far` : '');
     this.scale.hidden = scale === null;
     if (scale !== null) {
       write(this.scale, scale.text);
@@ -118,7 +118,7 @@ export class Hud {
   private makeLine(run: Playback, mark: Moment, count: number): HTMLElement {
     const line = add(null, 'button', mark.kind) as HTMLButtonElement;
     line.type = 'button';
-    add(line, 'time', '').textContent = formatTime(mark.time, run.header.planned / 1000);
+    add(line, 'time', '').textContent = formatTime(mark.time, run.header.planned / 1000, this.session.clock);
     line.append(` ${tell(run, mark, count)}`);
     line.addEventListener('click', () => this.session.select(mark.task >= 0
       ? { run: this.run, kind: 'task', index: mark.task } : { run: this.run, kind: 'agent', index: mark.agent }));

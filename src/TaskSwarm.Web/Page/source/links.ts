@@ -1,3 +1,4 @@
+import { isLaterDay } from './clock';
 import { button, create } from './dom';
 import { formatSpan, formatTime } from './format';
 import type { Playback } from './playback';
@@ -12,12 +13,16 @@ const INSTANT = /(?:\b(?:at|until|from|to|release|due|arrived|began|departed|sin
 
 /** An instant as exactly as people read it: late in a long run no fractions of a second. */
 export function formatInstant(session: Session, at: number): string {
-  return formatTime(at, at < 60 ? 0.001 : session.end > 3600 ? 1 : 0.1).replace(/\.?0+(?= s$)/, '');
+  const step = at < 60 && session.clock === undefined ? 0.001 : session.end > 3600 ? 1 : 0.1;
+  return formatTime(at, step, session.clock).replace(/\.?0+(?= s$)/, '');
 }
 
 /** Gives lists the width that their times need. */
 export function fitTimes(element: HTMLElement, session: Session): void {
-  element.style.setProperty('--times', session.end >= 86_400 ? '88px' : session.end >= 3600 ? '54px' : '46px');
+  const { clock, end } = session;
+  const pixels = clock === undefined ? (end >= 86_400 ? 88 : end >= 3600 ? 54 : 46)
+    : (isLaterDay(clock, end) ? 104 : 60) + (end > 3600 ? 0 : 12);
+  element.style.setProperty('--times', `${pixels}px`);
 }
 
 /** An instant as a link that moves the cursor there. */

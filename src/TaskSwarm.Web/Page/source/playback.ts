@@ -4,6 +4,8 @@
  * to an agent or a task are consecutive: those of number i are `first[i]` up to, but not including, `first[i + 1]`.
  */
 
+import type { Clock } from './clock';
+
 /** The tick that means "never". */
 export const NEVER = 0xffffffff;
 
@@ -40,6 +42,8 @@ export interface Header {
   end: number;
   /** Simulated seconds at which the scenario ends at the latest. */
   planned: number;
+  /** The local time; absent if the scenario has no `start`. */
+  clock?: Clock;
   space: 'map' | 'volume' | 'graph';
   /** Corners of the world: u16 coordinates go from 0 at `min` to 65535 at `max`. */
   box: { min: [number, number, number]; max: [number, number, number] };

@@ -1,4 +1,5 @@
 import type { Backend, Difference } from './backend';
+import { type Clock, commonClock } from './clock';
 import type { Playback } from './playback';
 
 /** What the user has selected: an agent or a task of one of the runs. */
@@ -68,6 +69,11 @@ export class Session {
   /** The length of the whole axis of time: while a run goes on, up to its planned end, so that it does not shrink. */
   get length(): number {
     return Math.max(this.end, ...(this.isLive ? this.runs.map((run) => run.header.planned) : []));
+  }
+
+  /** The local time in which instants are shown; without one they count from the begin of the runs. */
+  get clock(): Clock | undefined {
+    return commonClock(this.runs.map((run) => run.header.clock));
   }
 
   /** Whether a run that is shown still goes on. */

@@ -1,4 +1,5 @@
 import type { Story } from './backend';
+import type { Clock } from './clock';
 import { button, create } from './dom';
 import { formatTime } from './format';
 import { fitTimes, linkedText, runChoice, subjectLink } from './links';
@@ -172,7 +173,8 @@ export class StoryPanel implements Panel {
     }
 
     const { run, selection: { kind, index } } = selected;
-    const text = (kind === 'agent' ? agentState : taskState)(run, index, this.session.time);
+    const { time, clock } = this.session;
+    const text = kind === 'agent' ? agentState(run, index, time) : taskState(run, index, time, clock);
     if (this.state.textContent !== text) {
       this.state.textContent = text;
     }
@@ -227,12 +229,12 @@ function agentState(run: Playback, agent: number, time: number): string {
   return `now ${STATUS[status]}${held === 0 ? '' : `, holds ${held} ${held === 1 ? 'task' : 'tasks'}`}`;
 }
 
-function taskState(run: Playback, task: number, time: number): string {
+function taskState(run: Playback, task: number, time: number, clock?: Clock): string {
   const change = run.taskAt(task, time);
   if (change === null) {
     return 'not announced yet';
   }
 
   const agent = change.agent < 0 ? '' : `, ${agentName(run, change.agent)}`;
-  return `now ${change.kind}${agent}, since ${formatTime(change.since)}`;
+  return `now ${change.kind}${agent}, since ${formatTime(change.since, 1, clock)}`;
 }

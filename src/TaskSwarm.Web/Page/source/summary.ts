@@ -1,3 +1,4 @@
+import { type Clock, formatDate } from './clock';
 import { create } from './dom';
 import { formatSpan, formatTime } from './format';
 import type { Header, Playback } from './playback';
@@ -23,10 +24,15 @@ export class SummaryPanel implements Panel {
   }
 }
 
+function localTimes(clock: Clock, end: number): string {
+  return `${formatDate(clock, 0)} to ${formatTime(end, 60, clock)}`;
+}
+
 function describeRun({ header }: Playback, prefix: string): HTMLElement {
   const { run, end } = header;
   const facts: [string, string][] = [
     ['run', run.id], ['kind', run.kind], ['strategy', run.strategy], ['seed', run.seed],
+    ...(header.clock === undefined ? [] : [['local time', localTimes(header.clock, end)] as [string, string]]),
     ['simulated', `${formatTime(end)} of ${formatSpan(header.planned)}`],
     [run.state === 'completed' && run.shortfall !== '' ? 'ended' : run.state, run.endReason || 'so far'], ['agents', String(header.agentCount)],
   ];

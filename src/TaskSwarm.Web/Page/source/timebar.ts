@@ -1,4 +1,4 @@
-import { timeStep } from './axis';
+import { formatTick, timeStep, timeTicks } from './axis';
 import { formatSpan, formatTime } from './format';
 import { marksOf, tell, type Moment } from './moments';
 import { lastUpTo, type Playback } from './playback';
@@ -225,8 +225,8 @@ export class TimeBar implements Panel {
     const x = this.xOf(session.time);
     this.cursor.style.transform = `translateX(${x.toFixed(1)}px)`;
     this.cursor.hidden = x < -1 || x > this.width + 1;
-    const text = formatTime(session.time, this.whole / 5000);
-    const all = `${text} / ${formatTime(session.end, Math.max(this.whole / 5000, 0.1))}`;
+    const text = formatTime(session.time, this.whole / 5000, session.clock);
+    const all = `${text} / ${formatTime(session.end, Math.max(this.whole / 5000, 0.1), session.clock)}`;
     if (this.clock.textContent !== all) {
       this.clock.textContent = all;
       track.ariaValueMin = '0';
@@ -270,7 +270,7 @@ export class TimeBar implements Panel {
     const [mark, run] = this.markAt(clientX);
     const time = mark?.time ?? this.timeAt(clientX);
     this.hint.hidden = time < 0 || time > this.whole;
-    this.hint.textContent = formatTime(time, (this.to - this.from) / 1000)
+    this.hint.textContent = formatTime(time, (this.to - this.from) / 1000, this.session.clock)
       + (mark === null ? '' : ` · ${tell(run!, mark)}`);
     const x = clientX - this.track.getBoundingClientRect().left;
     const left = Math.min(Math.max(x - this.hint.offsetWidth / 2, 0), this.width - this.hint.offsetWidth);
@@ -338,9 +338,10 @@ export class TimeBar implements Panel {
     const step = timeStep(span, width / 90);
     context.font = '11px system-ui, sans-serif';
     context.textAlign = 'center';
-    for (let time = Math.ceil(this.from / step) * step; time <= this.to; time += step) {
+    const { clock } = this.session;
+    for (const time of timeTicks(this.from, this.to, step, clock)) {
       const x = this.xOf(time);
-      const text = formatTime(time, step);
+      const text = clock === undefined ? formatTime(time, step) : formatTick(time, step, clock);
       const half = context.measureText(text).width / 2;
       context.fillStyle = colour('--line');
       context.fillRect(Math.round(x), MARKS + AWARDS, 1, 4);

@@ -28,7 +28,8 @@ export function showTop(session: Session): void {
     state.className = `state ${badge.kind}`;
     state.textContent = badge.text;
     state.title = [run.endReason, ...run.undone.map(({ reason, count }) => `${count} ${reason}`)].join('\n');
-    const fork = run.fork === null ? '' : ` · fork of ${run.fork.parent} at ${formatTime(run.fork.at)}`;
+    const fork = run.fork === null ? ''
+      : ` · fork of ${run.fork.parent} at ${formatTime(run.fork.at, 1, session.clock)}`;
     const facts = document.createElement('span');
     facts.className = 'facts';
     facts.textContent = `${run.strategy} · seed ${run.seed}${fork}`;

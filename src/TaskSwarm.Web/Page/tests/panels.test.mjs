@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 
 const { outputFiles: [bundle] } = await build({
   stdin: {
-    contents: ['axis', 'bars', 'changes', 'difference', 'document', 'playback', 'top', 'values']
+    contents: ['axis', 'bars', 'changes', 'clock', 'difference', 'document', 'format', 'playback', 'top', 'values']
       .map((name) => `export * from './source/${name}';`).join('\n'),
     resolveDir: '.',
   },
@@ -142,4 +142,28 @@ test('Metrics have titles without their unit, and values with it', () => {
   assert.equal(page.formatValue(0.25, '1'), '25 %');
   assert.equal(page.formatValue(2_500_000, 'B'), '2.50 MB');
   assert.equal(page.formatValue(Number.NaN, 's'), '–');
+});
+
+// From 22:50 on 28 March 2026 in Berlin, where clocks went from 2:00 to 3:00 in that night.
+const BEGIN = Date.UTC(2026, 2, 28, 22, 50) / 1000;
+const SPRING = [{ from: 0, offset: BEGIN }, { from: 11400, offset: BEGIN + 3600 }];
+
+test('an axis with a clock has round local times, and skips the hour that clocks skip', () => {
+  const ticks = page.timeTicks(0, 16000, 3600, SPRING);
+  assert.deepEqual(ticks, [600, 4200, 7800, 11400, 15000]);
+  assert.deepEqual(
+    ticks.map((at) => page.formatTick(at, 3600, SPRING)), ['23:00', '29 Mar', '01:00', '03:00', '04:00']);
+});
+
+test('an instant with a clock is a local time, with its day after the first one', () => {
+  assert.equal(page.formatTime(67.25, 0.01, SPRING), '22:51:07.25');
+  assert.equal(page.formatTime(11399, 1, SPRING), '29 Mar 01:59:59');
+  assert.equal(page.formatTime(11400, 60, SPRING), '29 Mar 03:00');
+});
+
+test('two runs have a clock only if they begin at the same time', () => {
+  assert.equal(page.commonClock([SPRING.slice(0, 1), SPRING]), SPRING);
+  assert.equal(page.commonClock([SPRING, [{ from: 0, offset: 0 }]]), undefined);
+  assert.equal(page.commonClock([undefined, SPRING]), undefined);
+  assert.equal(page.commonClock([]), undefined);
 });
