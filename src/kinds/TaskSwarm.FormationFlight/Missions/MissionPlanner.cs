@@ -122,7 +122,12 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             direction => EnergyBudget.SpeedAlong(plan, direction, leg.Speed.Value),
             Math.Min(Acceleration, 0.4 * plan.Model.Braking),
             leg.Heading is null ? shape.With(slots).Offsets.Max(offset => offset.Length) : null);
-        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, course));
+
+        // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
+        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, course))
+        {
+            Tasks = Sections.Drones.Slots ?? Drones,
+        };
     }
 
     private SearchLeg? SearchOf(SearchSection search)

@@ -1,3 +1,4 @@
+using TaskSwarm.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.FormationFlight;
@@ -9,6 +10,13 @@ public sealed class FlightInputTests
         kind: formation-flight
         name: broken
         duration: 60s
+
+        """;
+
+    private const string OneDrone = """
+        drones: { count: 1 }
+        formations: { l: { shape: line } }
+        mission: { at: [0, 0, 30], legs: [{ formation: l }] }
 
         """;
 
@@ -151,5 +159,32 @@ public sealed class FlightInputTests
     public void What_is_wrong_is_said_with_place_and_remedy(string text, string expected)
     {
         Assert.Equal(expected, string.Join('\n', SomeFlight.ProblemsOf(Head + text)));
+    }
+
+    [Theory]
+    [InlineData("wind: { mean: [25, 0, 0] }", "the drones cannot fly against a wind of more than 19.8 m/s")]
+    [InlineData(
+        "wind: { mean: [10, 0, 0], gust: 4m/s }",
+        "in wind and gusts above 13.9 m/s, drones may lack the thrust to keep their separation")]
+    [InlineData(
+        "network: { range: 20m }",
+        "the mission leads 30 m from the ground station, but network.range is 20 m; drones that lose contact fly home")]
+    [InlineData(
+        "obstacles: [{ name: mast, cylinder: [2, 0, 0], radius: 1m, height: 50m }]",
+        "leg 1 ends with a slot nearer to mast than the 3 m that drones keep")]
+    public void What_will_probably_go_wrong_is_said_before_the_flight(string text, string expected)
+    {
+        Assert.Equal([expected], SomeFlight.RemarksOn(Head + OneDrone + text));
+    }
+
+    [Fact]
+    public void A_stored_run_with_a_slot_in_a_house_can_still_be_read()
+    {
+        ScenarioResult loaded = SomeFlight.Loader().LoadText(
+            "test.yaml", Head + OneDrone + "obstacles: [{ name: house, box: [-5, -5, 20], to: [5, 5, 40] }]",
+            ScenarioOverrides.None);
+
+        Assert.Null(loaded.Simulation);
+        Assert.NotNull(loaded.ForReading);
     }
 }

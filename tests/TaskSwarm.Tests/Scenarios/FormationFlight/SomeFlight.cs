@@ -60,7 +60,7 @@ internal static class SomeFlight
         Assert.Equal(0, result.Metric("tasks.violations"));
     }
 
-    private static ScenarioLoader Loader() => TaskSwarm.Shipped.With([new FormationFlightKind()]).Loader;
+    public static ScenarioLoader Loader() => TaskSwarm.Shipped.With([new FormationFlightKind()]).Loader;
 
     private static Simulation Load(Func<ScenarioLoader, ScenarioResult> load)
     {
