@@ -40,6 +40,9 @@ public interface IScenarioKind
     /// <summary>The tables that may stand for lists of the kind's own, with the names of their columns.</summary>
     IReadOnlyList<TableLayout> Tables => [];
 
+    /// <summary>The fields of the kind's own in which the name of a file may stand for the value.</summary>
+    IReadOnlyList<FileField> FileFields => [];
+
     /// <summary>Commands of the kind's own that answer a file.</summary>
     IReadOnlyList<IFileCommand> Commands => [];
 

@@ -68,7 +68,7 @@ internal static class ScenarioCommands
     public static Command Import(Terminal terminal, ScenarioCatalog catalog)
     {
         Argument<string> format = Options.ChoiceArgument(
-            "FORMAT", "The file's format, which a table needs not: "
+            "FORMAT", "The file's format, which tables and files of flights need not: "
             + string.Join("; ", catalog.Importers.Select(i => $"{i.Name}, {i.Description}")) + ".",
             [.. catalog.Importers.Select(i => i.Name)]);
         var file = new Argument<string>("FILE") { Description = "The file, packed (.gz) or not." };
@@ -81,9 +81,9 @@ internal static class ScenarioCommands
         }
 
         var command = new DocumentedCommand(
-            "import", "Make a runnable scenario of tables or of a public instance.",
+            "import", "Make a runnable scenario of tables, of a mission or show, or of a public instance.",
             "import orders.csv --vehicles vehicles.csv --out day.yaml", "import li-lim lc101.txt --out lc101.yaml",
-            "import solomon c101.txt.gz --out c101.yaml",
+            "import solomon c101.txt.gz --out c101.yaml", "import survey.plan --out survey.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
             format, file, output, force,
@@ -109,15 +109,23 @@ internal static class ScenarioCommands
         });
     }
 
-    /// <summary>The same command line, with the format of a table that is to be imported: <c>import orders.csv</c>.
-    /// </summary>
+    /// <summary>The same command line, with the format of a file that is to be imported without one:
+    /// <c>import orders.csv</c>.</summary>
     public static IReadOnlyList<string> WithFormat(IReadOnlyList<string> args, ScenarioCatalog catalog) =>
-        args is ["import", var file, ..] && TableImport.IsTable(file) && (args.Count == 2 || args[2].StartsWith('-'))
-        && catalog.Importers.FirstOrDefault(i => i.ReadsTables) is { } importer
+        args is ["import", var file, ..] && (args.Count == 2 || args[2].StartsWith('-'))
+        && ImporterOf(catalog, file, TableImport.IsTable(file), args.Any(IsVehicles)) is { } importer
             ? [args[0], importer.Name, .. args.Skip(1)]
             : args;
 
-    /// <summary>The text of a scenario, or the scenario made of a table.</summary>
+    private static bool IsVehicles(string argument) => argument.StartsWith("--vehicles", StringComparison.Ordinal);
+
+    /// <summary>The importer that recognises a file, or else that of tables if it is one.</summary>
+    private static IScenarioImporter? ImporterOf(ScenarioCatalog catalog, string file, bool isTable, bool hasOther) =>
+        catalog.Importers.FirstOrDefault(i => !hasOther && i.Recognises(file))
+        ?? catalog.Importers.FirstOrDefault(i => isTable && i.ReadsTables);
+
+    /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows.
+    /// </summary>
     /// <param name="terminal">Receives what was assumed.</param>
     /// <param name="catalog">The importers.</param>
     /// <param name="file">The scenario or table.</param>
@@ -131,7 +139,7 @@ internal static class ScenarioCommands
             ".json" => other is not null,
             _ => other is not null || TableImport.IsTable(file),
         };
-        if (isTable && catalog.Importers.FirstOrDefault(i => i.ReadsTables) is { } importer)
+        if (ImporterOf(catalog, file, isTable, other is not null) is { } importer)
         {
             return ReadImported(terminal, importer, file, other, file);
         }

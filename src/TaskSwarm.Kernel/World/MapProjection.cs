@@ -42,6 +42,9 @@ public sealed record MapProjection(GeoPoint Origin)
 
     private readonly double _north = North(Origin.Latitude, 0).Y;
 
+    /// <summary>Height of the plane above sea level, m; null if it is unknown.</summary>
+    public double? Altitude { get; init; }
+
     /// <summary>Metres east and north of the origin, to the millimetre: every computer gets the same place.</summary>
     public Vec3 ToPlane(GeoPoint place)
     {

@@ -39,14 +39,29 @@ internal static class EarthPlaces
             return root;
         }
 
-        var map = new MapProjection(zero);
+        MapProjection map = ProjectionOf(root) ?? new MapProjection(zero);
         projection = map;
         IEnumerable<MapEntry> entries = root.Entries.Select(entry => entry.Key == OriginKey
             ? entry
             : entry with { Value = entry.Value.Rewrite(node => Convert(node, map)) });
-        return new MapNode(
-            root.Place, root.Find(OriginKey) is null ? [.. entries, EntryOf(zero, root.Place)] : [.. entries]);
+        return WithOrigin(new MapNode(root.Place, [.. entries]), map);
     }
+
+    /// <summary>The projection about a scenario's origin; null if it has no valid one.</summary>
+    public static MapProjection? ProjectionOf(MapNode root) =>
+        root.Find(OriginKey)?.Value is MapNode origin && PointOf(origin) is { } zero
+            ? new MapProjection(zero)
+            {
+                Altitude = Value(origin, Altitude) is { } written
+                    && Shape.Measure("m").TryRead(written, NodePath.Root, new Problems(), out double metres)
+                        ? metres
+                        : null,
+            }
+            : null;
+
+    /// <summary>The same scenario with the origin of a projection, unless it has one.</summary>
+    public static MapNode WithOrigin(MapNode root, MapProjection map) =>
+        root.Find(OriginKey) is null ? new MapNode(root.Place, [.. root.Entries, EntryOf(map, root.Place)]) : root;
 
     /// <summary>Whether a pair of numbers is more likely to be degrees than metres: it has more decimals than anybody
     /// gives a metre.</summary>
@@ -127,11 +142,12 @@ internal static class EarthPlaces
         Math.Round((places.Min(p => p.Latitude) + places.Max(p => p.Latitude)) / 2, 2),
         Math.Round((places.Min(p => p.Longitude) + places.Max(p => p.Longitude)) / 2, 2));
 
-    private static MapEntry EntryOf(GeoPoint origin, SourcePlace place)
+    private static MapEntry EntryOf(MapProjection map, SourcePlace place)
     {
-        MapEntry Degrees(string key, double value) => new(
-            key, place, new ScalarNode(place, Invariant($"{value:0.######}"), isQuoted: false));
+        MapEntry Number(string key, double value) => new(
+            key, place, new ScalarNode(place, Invariant($"{value:0.#######}"), isQuoted: false));
+        MapEntry[] degrees = [Number(Latitude[0], map.Origin.Latitude), Number(Longitude[0], map.Origin.Longitude)];
         return new MapEntry(OriginKey, place, new MapNode(
-            place, [Degrees(Latitude[0], origin.Latitude), Degrees(Longitude[0], origin.Longitude)]));
+            place, map.Altitude is { } metres ? [.. degrees, Number(Altitude[0], metres)] : degrees));
     }
 }

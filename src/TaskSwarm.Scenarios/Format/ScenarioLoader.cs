@@ -77,6 +77,17 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
         var before = root;
         root = OverrideApplier.Apply(root, overrides, problems);
+        var named = new CompanionFiles(file, files);
+        if (root is MapNode changed && KindOf(changed)?.FileFields is [_, ..] fields)
+        {
+            if (new FileFields(changed, named, problems, added).Read(fields) is not { } filled)
+            {
+                return Failed(problems, "");
+            }
+
+            root = filled;
+        }
+
         var (calendar, projection, midnight) = ((RunCalendar?)null, (MapProjection?)null, (SimTime?)null);
         if (root is MapNode written)
         {
@@ -96,7 +107,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             return Failed(problems, resolved);
         }
         var setting = new ScenarioSetting(calendar, projection, added, []);
-        var simulation = Build(map, file, problems, files, setting);
+        var simulation = Build(map, problems, named, setting);
         if (simulation is not null)
         {
             simulation = simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
@@ -114,8 +125,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             : Failed(problems, resolved) with { ForReading = readable };
     }
 
-    private Simulation? Build(
-        MapNode map, string file, Problems problems, IDictionary<string, string> companions, ScenarioSetting setting)
+    private Simulation? Build(MapNode map, Problems problems, CompanionFiles companions, ScenarioSetting setting)
     {
         // A file of another format version may be valid there, so no other problems are reported.
         if (map.Find(FormatVersion.Key) is not null && !Has<FormatVersion>(map, problems))
@@ -135,7 +145,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             return null;
         }
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
-        var source = new ScenarioContext(kind, known, file, found, problems, companions, setting);
+        var source = new ScenarioContext(kind, known, found, problems, companions, setting);
         return kind.Build(((IScenarioFields)read).ReadFrom(source)) is { } simulation
             ? simulation with { MetricGoals = kind.MetricGoals }
             : null;

@@ -7,7 +7,6 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
-using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -15,14 +14,13 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>The context in which a scenario is read.</summary>
 /// <param name="Kind">Its kind.</param>
 /// <param name="Strategies">Every strategy.</param>
-/// <param name="File">Its file.</param>
 /// <param name="Fields">Collects problems with its fields.</param>
 /// <param name="Problems">Collects all other problems.</param>
-/// <param name="Companions">Contents of the files that it names; files that are read are added.</param>
+/// <param name="Companions">The files that it names.</param>
 /// <param name="Setting">When and where it takes place.</param>
 internal sealed record ScenarioContext(
-    IScenarioKind Kind, StrategyCatalog Strategies, string File, SectionProblems Fields, Problems Problems,
-    IDictionary<string, string> Companions, ScenarioSetting Setting);
+    IScenarioKind Kind, StrategyCatalog Strategies, SectionProblems Fields, Problems Problems,
+    CompanionFiles Companions, ScenarioSetting Setting);
 
 /// <summary>When and where a scenario takes place, and what its kind remarks on it.</summary>
 /// <param name="Calendar">Its dates, if it has any.</param>
@@ -123,75 +121,18 @@ public abstract class ScenarioReading
     /// <param name="path">The file, relative to the scenario's folder.</param>
     /// <param name="error">What is wrong with it.</param>
     /// <param name="most">Most bytes of text.</param>
-    public string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes)
-    {
-        error = null;
-        if (context.Companions.TryGetValue(path, out var known))
-        {
-            return known;
-        }
-
-        if (IsEmptyOrPipe(path))
-        {
-            error = new Problem(
-                new SourcePlace(path, 0, 0), "file", "an empty file, a pipe or a device", "a regular file");
-            return null;
-        }
-
-        var text = InstanceFile.ReadText(Resolve(path), out error, most);
-        if (text is not null)
-        {
-            context.Companions.Add(path, text);
-        }
-
-        return text;
-    }
+    public string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
+        context.Companions.ReadText(path, out error, most);
 
     /// <summary>The bytes of a file that the scenario names.</summary>
     /// <param name="path">The file, relative to the scenario's folder.</param>
     /// <param name="read">Reads a file by its path; its exceptions are propagated.</param>
     /// <exception cref="InvalidDataException">The copy of the file in a stored run or from another node is damaged.
     /// </exception>
-    public byte[] ReadBytes(string path, Func<string, byte[]> read)
-    {
-        if (!context.Companions.TryGetValue(path, out var known))
-        {
-            var bytes = IsEmptyOrPipe(path)
-                ? throw new InvalidDataException("it is empty, a pipe or a device")
-                : read(Resolve(path));
-            context.Companions.Add(path, Convert.ToBase64String(bytes));
-            return bytes;
-        }
-
-        try
-        {
-            return Convert.FromBase64String(known);
-        }
-        catch (FormatException error)
-        {
-            throw new InvalidDataException("what is stored of it is damaged", error);
-        }
-    }
-
-    // A pipe without a writer blocks for ever, and its data can be read only once, but a comparison reads the files for
-    // every run. The operating system reports a length of 0 for pipes and devices.
-    private bool IsEmptyOrPipe(string path)
-    {
-        try
-        {
-            var named = new FileInfo(Resolve(path));
-            var file = named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named;
-            return file is { Exists: true, Length: 0 };
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            // The following read reports the reason.
-            return false;
-        }
-    }
+    public byte[] ReadBytes(string path, Func<string, byte[]> read) => context.Companions.ReadBytes(path, read);
 
     /// <summary>The path of a file that the scenario names, relative to the scenario's folder.</summary>
-    public string Resolve(string path) => Path.Combine(ScenarioFile.FolderOf(context.File), path);
+    public string Resolve(string path) => context.Companions.Resolve(path);
 
     /// <summary>The indices of names and patterns in a list of names; reports those without a match.</summary>
     public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns, IReadOnlyList<string> names) =>

@@ -36,6 +36,7 @@ internal static class ScenarioSchema
     private static JsonObject SchemaOf(IScenarioKind kind, StrategyCatalog strategies)
     {
         var schema = IScenarioFields.Of(kind, strategies).Schema();
+        FileFields.AllowNames(schema, kind.FileFields);
         schema.Insert(0, "title", kind.Name);
         schema.Insert(1, "description", kind.Description);
         schema["patternProperties"] = new JsonObject { ["^" + ExtensionPrefix] = new JsonObject() };

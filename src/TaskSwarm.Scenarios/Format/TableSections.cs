@@ -102,7 +102,8 @@ internal static class TableSections
         return inner;
     }
 
-    private static SourceNode ToNode(JsonNode? node, SourcePlace place) => node switch
+    /// <summary>A value of JSON as if it stood at one place of a file.</summary>
+    public static SourceNode ToNode(JsonNode? node, SourcePlace place) => node switch
     {
         JsonObject map => new MapNode(
             place, [.. map.Select(pair => new MapEntry(pair.Key, place, ToNode(pair.Value, place)))]),

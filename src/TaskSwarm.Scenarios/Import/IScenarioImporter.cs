@@ -16,6 +16,10 @@ public interface IScenarioImporter
     /// <summary>Whether the files are tables of people's own, which need no name of a format.</summary>
     bool ReadsTables => false;
 
+    /// <summary>Whether a file or folder is of this format beyond doubt, so that the format needs no name. It may look
+    /// into a regular file, and throws no exception.</summary>
+    bool Recognises(string path) => false;
+
     /// <summary>Converts the text of a file.</summary>
     /// <param name="text">The text.</param>
     /// <param name="file">The file name, for problems and for the scenario's name.</param>

@@ -9,7 +9,11 @@ namespace TaskSwarm.Scenarios.Import;
 public static class InstanceFile
 {
     /// <summary>The text of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
-    public static string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes)
+    public static string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
+        ReadBytes(path, out error, most) is { } bytes ? TextBytes.Decode(bytes) : null;
+
+    /// <summary>The bytes of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
+    public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes)
     {
         ArgumentNullException.ThrowIfNull(path);
         string found, expected;
@@ -21,9 +25,7 @@ public static class InstanceFile
             if (ScenarioFile.ReadBytes(content, most) is { } bytes)
             {
                 error = null;
-                return !isPacked || IsComplete(file, bytes)
-                    ? TextBytes.Decode(bytes)
-                    : throw new InvalidDataException(path);
+                return !isPacked || IsComplete(file, bytes) ? bytes : throw new InvalidDataException(path);
             }
             (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
         }

@@ -26,27 +26,43 @@ internal static class TableFile
     {
         if (path.EndsWithIgnoringCase(".xlsx"))
         {
-            return OpenWorkbook(path, problems);
+            return OpenWorkbook(path, () => File.OpenRead(path), problems);
         }
 
-        if (InstanceFile.ReadText(path, out Problem? error, MostBytes) is not { } text)
+        if (InstanceFile.ReadBytes(path, out Problem? error, MostBytes) is not { } bytes)
         {
             problems.Add(error!);
             return null;
         }
 
+        return Open(path, bytes, [], problems);
+    }
+
+    /// <summary>Reads a table from the bytes of its file; null if errors were reported.</summary>
+    /// <param name="path">The file's name.</param>
+    /// <param name="bytes">Its content.</param>
+    /// <param name="unnamed">The columns of a text that begins with numbers; none if it must name them.</param>
+    /// <param name="problems">Receives errors.</param>
+    public static TextTable? Open(string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems)
+    {
+        if (path.EndsWithIgnoringCase(".xlsx"))
+        {
+            return OpenWorkbook(path, () => new MemoryStream(bytes), problems);
+        }
+
+        string text = TextBytes.Decode(bytes);
         char first = text.AsSpan().TrimStart() is [var c, ..] ? c : ' ';
-        return first is '{' or '[' ? OpenJson(path, text, problems) : TextTable.OpenAny(path, text, problems);
+        return first is '{' or '[' ? OpenJson(path, text, problems) : TextTable.OpenAny(path, text, problems, unnamed);
     }
 
     private static bool EndsWithIgnoringCase(this string path, string ending) =>
         path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
 
-    private static TextTable? OpenWorkbook(string path, List<Problem> problems)
+    private static TextTable? OpenWorkbook(string path, Func<Stream> open, List<Problem> problems)
     {
         try
         {
-            using FileStream file = File.OpenRead(path);
+            using Stream file = open();
             RawRow[] rows = [.. file.Query(useHeaderRow: false).Cast<IDictionary<string, object?>>()
                 .Select((row, i) => new RawRow(i + 1, [.. row.Values.Select(TextOf)]))
                 .Where(row => Array.Exists(row.Cells, cell => cell.Length > 0))];

@@ -25,14 +25,31 @@ public static partial class TableImport
     /// <param name="rows">Receives the row of each item; see <see cref="ImportResult.Rows"/>.</param>
     public static IReadOnlyList<JsonObject> Read(
         string path, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
-        IDictionary<string, SourcePlace> rows)
+        IDictionary<string, SourcePlace> rows) =>
+        Read(path, errors => TableFile.Open(path, errors), layout, problems, notes, rows);
+
+    /// <summary>The items that the bytes of a table describe.</summary>
+    /// <param name="path">The file's name.</param>
+    /// <param name="bytes">Its content.</param>
+    /// <param name="layout">The columns that are known.</param>
+    /// <param name="problems">Receives errors in the file.</param>
+    /// <param name="notes">Receives what is left out.</param>
+    /// <param name="rows">Receives the row of each item; see <see cref="ImportResult.Rows"/>.</param>
+    public static IReadOnlyList<JsonObject> Read(
+        string path, byte[] bytes, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
+        IDictionary<string, SourcePlace> rows) =>
+        Read(path, errors => TableFile.Open(path, bytes, layout.Unnamed, errors), layout, problems, notes, rows);
+
+    private static List<JsonObject> Read(
+        string path, Func<List<Problem>, TextTable?> open, TableLayout layout, ICollection<Problem> problems,
+        ICollection<string> notes, IDictionary<string, SourcePlace> rows)
     {
         ArgumentNullException.ThrowIfNull(layout);
         ArgumentNullException.ThrowIfNull(problems);
         ArgumentNullException.ThrowIfNull(notes);
         var errors = new List<Problem>();
         List<JsonObject> records = [];
-        if (TableFile.Open(path, errors) is { } table)
+        if (open(errors) is { } table)
         {
             var items = layout.Read(table, new Dictionary<string, string>(), out var unused);
             foreach ((TableRow row, JsonObject record) in items)

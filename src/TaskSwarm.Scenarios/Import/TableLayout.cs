@@ -15,6 +15,10 @@ namespace TaskSwarm.Scenarios.Import;
 public sealed record TableLayout(
     string Section, IReadOnlyList<TableColumn> Columns, Func<JsonObject, JsonObject> ToRecord)
 {
+    /// <summary>The keys of the columns of a text that begins with numbers, in order; none if a table must name its
+    /// columns.</summary>
+    public IReadOnlyList<string> Unnamed { get; init; } = [];
+
     /// <summary>The items that a table describes.</summary>
     /// <param name="table">The table.</param>
     /// <param name="chosen">The names of columns by key, for those that people choose themselves.</param>
@@ -123,6 +127,7 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
                 value * SizeOf(mass.Groups[2].Value.ToLowerInvariant()),
         CellForm.Number => row.Number(place, MostNumber) * SizeOf(unit),
         CellForm.Degrees => row.Degrees(place),
+        CellForm.Metres => row.Coordinate(place, 1e6, "metres within 1000 km, such as -12.5"),
         CellForm.Any when row.Cells[place] is not ['0', >= '0' and <= '9', ..]
             && row.Table.Habits.Number(row.Cells[place], isWhole: false) is { } number => number,
         CellForm.Any when bool.TryParse(row.Cells[place], out bool truth) => truth,
@@ -192,4 +197,7 @@ public enum CellForm
 
     /// <summary>A time of the day, with or without a date.</summary>
     Clock,
+
+    /// <summary>A coordinate in metres, of either sign.</summary>
+    Metres,
 }

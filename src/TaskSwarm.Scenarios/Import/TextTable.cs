@@ -86,10 +86,21 @@ public sealed class TextTable
     /// <param name="file">The file's name, for messages.</param>
     /// <param name="text">Its text.</param>
     /// <param name="problems">Receives errors.</param>
-    internal static TextTable? OpenAny(string file, string text, List<Problem> problems)
+    /// <param name="unnamed">The columns of a text that begins with numbers; none if it must name them.</param>
+    internal static TextTable? OpenAny(
+        string file, string text, List<Problem> problems, IReadOnlyList<string>? unnamed = null)
     {
         string separator = Separators.MaxBy(s => Parse(text, s).Take(TitleRows).Sum(r => r.Cells.Count(HasText) - 1))!;
-        return OpenAny(file, () => Parse(text, separator), problems);
+        if (unnamed is not [_, ..] || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
+        {
+            return OpenAny(file, () => Parse(text, separator), problems);
+        }
+
+        // In a list of numbers a comma is a decimal one wherever another separator stands.
+        separator = Separators.Skip(1).FirstOrDefault(s => text.Contains(s, StringComparison.Ordinal), separator);
+        int width = Parse(text, separator).Take(TitleRows).Max(row => row.Cells.Count(HasText));
+        string[] names = [.. Enumerable.Range(0, width).Select(i => unnamed.ElementAtOrDefault(i) ?? $"no. {i + 1}")];
+        return OpenAny(file, () => Parse(text, separator).Prepend(new RawRow(0, names)), problems);
     }
 
     /// <summary>A table with all columns of some rows.</summary>
@@ -217,17 +228,21 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
         (int)Read(column, max, isWhole: true, Invariant($"a whole number from 0 to {max}"));
 
     /// <summary>The degrees in a cell, from -180 to 180; otherwise reports an error and returns 0.</summary>
-    internal double Degrees(int column)
+    internal double Degrees(int column) => Coordinate(column, 180, "degrees, such as 48.15");
+
+    /// <summary>The coordinate in a cell, of either sign up to a maximum; otherwise reports an error and returns 0.
+    /// </summary>
+    internal double Coordinate(int column, double max, string expected)
     {
-        // Degrees have no thousands, so a comma and a point mean the same.
+        // Coordinates are written without thousands, so a comma and a point mean the same.
         string text = Cells[column].TrimEnd('°').Replace(',', '.').Replace('−', '-');
         if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
-            && Math.Abs(value) <= 180)
+            && Math.Abs(value) <= max)
         {
             return value;
         }
 
-        Refuse(column, "degrees, such as 48.15");
+        Refuse(column, expected);
         return 0;
     }
 

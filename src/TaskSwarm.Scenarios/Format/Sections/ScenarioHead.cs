@@ -46,7 +46,8 @@ internal sealed record CommonSections(
 [Section("a place on the Earth")]
 internal sealed record OriginSection(
     [Field("degrees north", Min = -85, Max = 85)] double Lat,
-    [Field("degrees east", Min = -180, Max = 180)] double Lon);
+    [Field("degrees east", Min = -180, Max = 180)] double Lon,
+    [Field("the ground's height above sea level", Min = "-500m", Max = "9km")] double? Alt);
 
 /// <summary>The head of a scenario of any kind.</summary>
 internal sealed record ScenarioHead(

@@ -1,0 +1,142 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Scenarios.Format;
+
+/// <summary>A field of a kind in which the name of a file may stand for the value, such as
+/// <c>waypoints: survey.plan</c>. The value replaces the name before the fields are read, so neither the kind's
+/// sections nor a stored run know of the file.</summary>
+/// <param name="Path">The field: keys with points between them, <c>*</c> for every key of a map and <c>[]</c> for every
+/// item of a list: <c>mission.legs.[].waypoints</c>.</param>
+/// <param name="Read">Makes the value; null if it has reported a problem.</param>
+public sealed record FileField(string Path, Func<NamedFile, JsonNode?> Read)
+{
+    /// <summary>The key that gets the value, if it is another one than that of the file's name.</summary>
+    public string? ValueKey { get; init; }
+}
+
+/// <summary>A file whose name stands in a <see cref="FileField"/>.</summary>
+public sealed class NamedFile
+{
+    private readonly FileFields _fields;
+
+    internal NamedFile(FileFields fields, Located<string> name) => (_fields, Name) = (fields, name);
+
+    /// <summary>The name as the scenario has it.</summary>
+    public Located<string> Name { get; }
+
+    /// <summary>Where on the Earth the scenario takes place. If it is null, a file in degrees sets it, to at most seven
+    /// decimals, and it becomes the scenario's <c>origin</c>.</summary>
+    public MapProjection? Map
+    {
+        get => _fields.Map;
+        set => _fields.Map ??= value;
+    }
+
+    /// <summary>A field at the top of the scenario, as it is written; null if there is none.</summary>
+    public JsonNode? Section(string key) => _fields.Root.Find(key)?.Value.ToJson();
+
+    /// <summary>The bytes of a file, uncompressed; null if a problem was reported.</summary>
+    /// <param name="path">The file, relative to the scenario's folder.</param>
+    /// <param name="most">Most bytes.</param>
+    public byte[]? ReadBytes(string path, int most) => _fields.ReadBytes(Name with { Value = path }, most);
+
+    /// <summary>Tells the user, before the run, what was assumed or left out.</summary>
+    public void Note(string sentence) => _fields.Notes.Add(sentence);
+
+    /// <summary>Reports a problem; the scenario is then rejected.</summary>
+    public void Problem(Problem problem) => _fields.Problems.Add(problem);
+}
+
+/// <summary>Replaces the names of files in the fields of one scenario by what the files hold.</summary>
+/// <param name="root">The scenario.</param>
+/// <param name="companions">The files that it names.</param>
+/// <param name="problems">Receives errors in the files.</param>
+/// <param name="notes">Receives what was assumed or left out.</param>
+internal sealed class FileFields(MapNode root, CompanionFiles companions, Problems problems, List<string> notes)
+{
+    private const string EveryKey = "*";
+    private const string EveryItem = "[]";
+
+    public MapNode Root => root;
+
+    public Problems Problems => problems;
+
+    public List<string> Notes => notes;
+
+    public MapProjection? Map { get; set; } = EarthPlaces.ProjectionOf(root);
+
+    /// <summary>Lets the fields of a JSON Schema take a text beside their own type.</summary>
+    public static void AllowNames(JsonNode schema, IEnumerable<FileField> fields)
+    {
+        foreach (JsonNode found in fields.Where(field => field.ValueKey is null).SelectMany(
+            field => field.Path.Split('.').Aggregate<string, IEnumerable<JsonNode>>([schema], Inside)))
+        {
+            found["type"] = new JsonArray(found["type"]!.DeepClone(), "string");
+        }
+
+        static IEnumerable<JsonNode> Inside(IEnumerable<JsonNode> schemas, string step) => schemas
+            .Select(inner => step switch
+            {
+                EveryKey => inner["additionalProperties"],
+                EveryItem => inner["items"],
+                _ => inner["properties"]?[step],
+            })
+            .SelectMany(inner => inner?["anyOf"] as JsonArray ?? (IEnumerable<JsonNode?>)[inner]).OfType<JsonNode>();
+    }
+
+    /// <summary>The scenario with values for names; null if a file was refused. Fields are read in the given order,
+    /// so the first file in degrees gives the origin.</summary>
+    public MapNode? Read(IEnumerable<FileField> fields)
+    {
+        int before = problems.Count;
+        var read = (MapNode)fields.Aggregate<FileField, SourceNode>(
+            root, (node, field) => Replace(node, field.Path.Split('.'), NodePath.Root, field));
+        if (read.Weight > Math.Max(root.Weight, ScenarioLimits.Nodes))
+        {
+            // A stored run with more could not be read again.
+            problems.Add(
+                root.Place, "", "more values than the limit in the files that it names",
+                FormattableString.Invariant($"at most {ScenarioLimits.Nodes}"));
+        }
+
+        return problems.Count > before ? null : Map is null ? read : EarthPlaces.WithOrigin(read, Map);
+    }
+
+    public byte[]? ReadBytes(Located<string> path, int most)
+    {
+        try
+        {
+            return companions.ReadBytes(path.Value, file =>
+                InstanceFile.ReadBytes(file, out Problem? error, most) ?? throw new InvalidDataException(error!.Found));
+        }
+        catch (InvalidDataException e)
+        {
+            problems.Add(path.Problem(
+                $"\"{ScalarNode.Shorten(path.Value)}\": {e.Message}",
+                FormattableString.Invariant($"a file of at most {most >> 20} MB, named from the scenario's folder")));
+            return null;
+        }
+    }
+
+    private SourceNode Replace(SourceNode node, string[] steps, NodePath path, FileField field) => (node, steps) switch
+    {
+        // Every file has an ending; another word is left to the field, which says what it takes.
+        (ScalarNode { Kind: ScalarKind.Text } name, []) when name.Text.Contains('.', StringComparison.Ordinal)
+            && field.Read(new NamedFile(this, new Located<string>(name.Text, name.Place, path.ToString()))) is { } value
+            => TableSections.ToNode(value, name.Place),
+        (ListNode list, [EveryItem, .. var rest]) => new ListNode(
+            list.Place, [.. list.Items.Select((item, i) => Replace(item, rest, path.Item(i), field))]),
+        (MapNode map, [var key, .. var rest]) => new MapNode(map.Place,
+        [
+            .. map.Entries.Select(entry => key == EveryKey || key == entry.Key
+                ? With(entry, Replace(entry.Value, rest, path.Field(entry.Key), field), rest is [] ? field : null)
+                : entry).Reverse().DistinctBy(entry => entry.Key).Reverse(),
+        ]),
+        _ => node,
+    };
+
+    private static MapEntry With(MapEntry entry, SourceNode value, FileField? field) =>
+        value == entry.Value ? entry : entry with { Key = field?.ValueKey ?? entry.Key, Value = value };
+}
