@@ -1,0 +1,154 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Xml;
+using System.Xml.Linq;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import;
+
+/// <summary>A file of another program. Its readers stop at the first error, by <see cref="FlightFileException"/>.
+/// </summary>
+/// <param name="name">Its name for messages.</param>
+/// <param name="bytes">Its content.</param>
+/// <param name="note">Receives what was left out or guessed.</param>
+internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
+{
+    /// <summary>Size of a mission, map or picture.</summary>
+    public const int MostBytes = 32 << 20;
+
+    private const int MostEntries = 100_000;
+    private const int DeepestXml = 200;
+
+    public string Name => name;
+
+    public byte[] Bytes => bytes;
+
+    public string Text => field ??= TextBytes.Decode(bytes);
+
+    /// <summary>The first character that is not white space.</summary>
+    public char Initial => Text.AsSpan().TrimStart() is [var first, ..] ? first : ' ';
+
+    public bool IsZip => bytes is [(byte)'P', (byte)'K', 3 or 5, 4 or 6, ..];
+
+    /// <summary>The lines with text, numbered from 1. The text of a large show is never in memory as a whole.</summary>
+    public IEnumerable<(int Number, string Text)> Lines
+    {
+        get
+        {
+            using var reader = new StreamReader(new MemoryStream(bytes));
+            for (int number = 1; reader.ReadLine() is { } line; number++)
+            {
+                if (!string.IsNullOrWhiteSpace(line))
+                {
+                    yield return (number, line.Trim());
+                }
+            }
+        }
+    }
+
+    /// <summary>A finite number with a decimal point; null if the text is none.</summary>
+    public static double? NumberIn(ReadOnlySpan<char> text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
+        && double.IsFinite(number) ? number : null;
+
+    /// <summary>Whether a name has one of some endings, in any case.</summary>
+    public static bool EndsIn(string name, params string[] endings) =>
+        endings.Any(ending => name.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>A number of things: <c>1 path</c>, <c>2 paths</c>.</summary>
+    public static string Count(int count, string thing) => Invariant($"{count} {thing}{(count == 1 ? "" : "s")}");
+
+    /// <summary>Tells the user what was left out or guessed.</summary>
+    public void Note(string sentence) =>
+        note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
+
+    /// <summary>The error to throw.</summary>
+    /// <param name="line">From 1; 0 for the whole file.</param>
+    /// <param name="what">The part of the file.</param>
+    /// <param name="found">What was found, as a noun phrase.</param>
+    /// <param name="expected">What would be right, as a noun phrase.</param>
+    /// <param name="hint">The remedy.</param>
+    public FlightFileException Error(int line, string what, string found, string expected, string? hint = null) =>
+        new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
+
+    /// <summary>The error to throw, at an element.</summary>
+    public FlightFileException Error(XElement at, string found, string expected) =>
+        Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
+
+    /// <summary>The root of the file as XML. Nothing that it refers to is fetched.</summary>
+    public XElement Xml()
+    {
+        // Illustrator declares its namespaces as entities.
+        var settings = new XmlReaderSettings
+        {
+            DtdProcessing = DtdProcessing.Parse,
+            XmlResolver = null,
+            MaxCharactersFromEntities = 1 << 20,
+        };
+        try
+        {
+            using (var scout = XmlReader.Create(new StringReader(Text), settings))
+            {
+                while (scout.Read())
+                {
+                    if (scout.Depth > DeepestXml)
+                    {
+                        throw Error(
+                            ((IXmlLineInfo)scout).LineNumber, "file", "elements nested deeper than the limit",
+                            Invariant($"at most {DeepestXml} levels"));
+                    }
+                }
+            }
+
+            using var reader = XmlReader.Create(new StringReader(Text), settings);
+            return XDocument.Load(reader, LoadOptions.SetLineInfo).Root!;
+        }
+        catch (XmlException e)
+        {
+            throw Error(e.LineNumber, "file", "text that is not XML", "a complete XML document", "save it again");
+        }
+    }
+
+    /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
+    /// <param name="isWanted">Selects by the path in the archive.</param>
+    /// <param name="most">Most bytes of all of them, unpacked.</param>
+    public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int most)
+    {
+        try
+        {
+            using var zip = new ZipArchive(new MemoryStream(bytes), ZipArchiveMode.Read);
+            ZipArchiveEntry[] entries = [.. zip.Entries.Where(e => !IsHidden(e.FullName) && isWanted(e.FullName))];
+
+            // No more is unpacked than an entry declares, so the declared sizes bound the memory.
+            return entries.Length > MostEntries || entries.Sum(entry => (double)(ulong)entry.Length) > most
+                ? throw Error(
+                    0, "file", "an archive that unpacks to more than the limit",
+                    Invariant($"at most {most >> 20} MB in {MostEntries} files"), "export it at a lower rate")
+                : [.. entries.Select(Unpack)];
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException or NotSupportedException)
+        {
+            throw Error(0, "file", "a damaged or encrypted archive", "a complete zip file without a password");
+        }
+    }
+
+    /// <summary>Whether a path within an archive or folder is one that people do not see.</summary>
+    public static bool IsHidden(string path) =>
+        path.Split('/', '\\').Any(part => part is "__MACOSX" or (['.', _, ..] and not ".."));
+
+    private FlightFile Unpack(ZipArchiveEntry entry)
+    {
+        var content = new byte[entry.Length];
+        using Stream stream = entry.Open();
+        stream.ReadExactly(content);
+        string path = string.Concat(entry.FullName.Replace('\\', '/').Where(c => !char.IsControl(c)));
+        return new FlightFile($"{Path.TrimEndingDirectorySeparator(name)}/{path}", content, note);
+    }
+}
+
+/// <summary>A file of another program cannot be used.</summary>
+/// <param name="problems">Why; at least one.</param>
+internal sealed class FlightFileException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
+{
+    public IReadOnlyList<Problem> Problems => problems;
+}

@@ -1,0 +1,142 @@
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>What a mission or map holds, in metres east, north and up. A height that the file lacks is NaN.</summary>
+internal sealed record FlightMap
+{
+    /// <summary>Where the flight takes off; null if the file does not say.</summary>
+    public Vec3? Home { get; init; }
+
+    /// <summary>The paths, in the order in which they are flown.</summary>
+    public IReadOnlyList<MapRoute> Routes { get; init; } = [];
+
+    public IReadOnlyList<MapZone> Zones { get; init; } = [];
+
+    public IReadOnlyList<MapPoint> Points { get; init; } = [];
+
+    /// <summary>Whether the file has metres, not degrees.</summary>
+    public bool IsInMetres { get; init; }
+
+    /// <summary>Reads a file of any format that has places; its content decides which it is.</summary>
+    public static FlightMap Read(FlightFile file, MapSite site)
+    {
+        if (FlightFile.EndsIn(file.Name, ".xlsx"))
+        {
+            return PlaceTable.Read(file, site);
+        }
+
+        if (file.IsZip)
+        {
+            return KmlFile.Read(
+                file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MostBytes) is [var first, ..]
+                    ? first
+                    : throw file.Error(0, "file", "an archive without a .kml", "a KMZ file", "a show is drones.paths"),
+                site);
+        }
+
+        return file.Initial switch
+        {
+            '<' => KmlFile.Read(file, site),
+            '{' when JsonPart.Of(file) is var root => root["type"].Exists
+                ? GeoJsonFile.Read(file, root, site)
+                : PlanFile.Read(file, root, site),
+            _ when WaypointsFile.Begins(file.Text) => WaypointsFile.Read(file, site),
+            _ => PlaceTable.Read(file, site),
+        };
+    }
+
+    /// <summary>Only what has a name.</summary>
+    public FlightMap Named(string name) => this with
+    {
+        Routes = [.. Routes.Where(route => route.Name == name)],
+        Zones = [.. Zones.Where(zone => zone.Name == name)],
+        Points = [.. Points.Where(point => point.Name == name)],
+    };
+
+    /// <summary>The names of everything, for messages.</summary>
+    public IEnumerable<string> Names => Routes.Select(r => r.Name).Concat(Zones.Select(z => z.Name))
+        .Concat(Points.Select(p => p.Name)).Where(name => name.Length > 0).Distinct();
+
+    /// <summary>The places that are flown to, in order: those of the paths, or else the points.</summary>
+    public IReadOnlyList<Vec3> Waypoints =>
+        Routes.Count > 0 ? [.. Routes.SelectMany(route => route.Waypoints)] : [.. Points.Select(point => point.At)];
+}
+
+/// <summary>A part of a flight at one speed.</summary>
+/// <param name="Name">Its name in the file; may be empty.</param>
+/// <param name="Waypoints">Its places, m.</param>
+internal sealed record MapRoute(string Name, IReadOnlyList<Vec3> Waypoints)
+{
+    /// <summary>Speed, m/s; null if the file has none.</summary>
+    public double? Speed { get; init; }
+
+    /// <summary>Time at the last waypoint, s.</summary>
+    public double Hold { get; init; }
+
+    /// <summary>What follows the last waypoint.</summary>
+    public RouteEnd End { get; init; }
+}
+
+/// <summary>What follows the last waypoint of a route.</summary>
+internal enum RouteEnd
+{
+    /// <summary>The next route.</summary>
+    FlyOn,
+
+    /// <summary>A landing below it.</summary>
+    LandHere,
+
+    /// <summary>The return to the launch point, and a landing there.</summary>
+    LandHome,
+}
+
+/// <summary>A single place with its name, which may be empty.</summary>
+internal readonly record struct MapPoint(string Name, Vec3 At);
+
+/// <summary>What a file says a polygon is for.</summary>
+internal enum ZoneRole
+{
+    /// <summary>It does not say.</summary>
+    Area,
+
+    /// <summary>Drones stay inside.</summary>
+    Inclusion,
+
+    /// <summary>Drones stay outside.</summary>
+    Exclusion,
+}
+
+/// <summary>A polygon on the ground.</summary>
+/// <param name="Name">Its name in the file; may be empty.</param>
+/// <param name="Role">What it is for.</param>
+/// <param name="Corners">At least three, m; the first is not repeated.</param>
+/// <param name="Ceiling">Its height, m; null if it has none.</param>
+internal sealed record MapZone(string Name, ZoneRole Role, IReadOnlyList<Vec3> Corners, double? Ceiling = null)
+{
+    private const int CircleCorners = 32;
+
+    /// <summary>Whether it is an inner ring of another polygon.</summary>
+    public bool IsHole { get; init; }
+
+    /// <summary>Its area by the shoelace formula, m^2; negative if the corners run clockwise.</summary>
+    public double SignedArea => Polygon.Sides(Corners).Sum(side => side.From.Cross(side.To).Z) / 2;
+
+    /// <summary>A circle as a polygon that errs on the safe side: within an inclusion, around an exclusion.</summary>
+    public static MapZone Circle(ZoneRole role, Vec3 centre, double radius) => new(
+        "", role,
+        [.. Round(centre, role == ZoneRole.Exclusion ? radius / Math.Cos(Math.PI / CircleCorners) : radius)]);
+
+    /// <summary>Places on a level circle, anticlockwise from the east.</summary>
+    public static IEnumerable<Vec3> Round(Vec3 centre, double radius, int corners = CircleCorners) =>
+        Enumerable.Range(0, corners).Select(i => centre + new Vec3(
+            radius * Math.Cos(2 * Math.PI * i / corners), radius * Math.Sin(2 * Math.PI * i / corners), 0));
+
+    /// <summary>The corners of a ring on the ground, without repetitions.</summary>
+    public static IReadOnlyList<Vec3> CornersOf(IEnumerable<Vec3> ring)
+    {
+        Vec3[] level = [.. ring.Select(corner => corner with { Z = 0 })];
+        return [.. level.Where((corner, i) => i == 0 || (corner != level[i - 1] && corner != level[0]))];
+    }
+
+    /// <summary>Whether a place is inside, seen from above.</summary>
+    public bool Contains(Vec3 place) => Polygon.Contains(Corners, place);
+}

@@ -1,0 +1,83 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Reads the points, lines, tracks and polygons of KML, in any of its namespaces.</summary>
+internal static partial class KmlFile
+{
+    public static FlightMap Read(FlightFile file, MapSite site)
+    {
+        XElement root = file.Xml();
+        if (Inside(root, "NetworkLink").Any())
+        {
+            file.Note("left out its network links");
+        }
+
+        MapFeature[] features = [.. Inside(root, "Placemark").SelectMany(mark => FeaturesOf(file, mark))];
+        return features.Length > 0
+            ? MapFeature.ToMap(file, site, features)
+            : throw file.Error(root, "no placemark with coordinates", "KML with a path, a polygon or points");
+    }
+
+    private static IEnumerable<MapFeature> FeaturesOf(FlightFile file, XElement mark)
+    {
+        double? ceiling = mark.Descendants()
+            .Where(e => e.Name.LocalName is "Data" or "SimpleData"
+                && MapFeature.CeilingKeys.Contains(e.Attribute("name")?.Value))
+            .Select(e => FlightFile.NumberIn(Child(e, "value") ?? e.Value)).FirstOrDefault(height => height > 0);
+        foreach (XElement shape in mark.Descendants())
+        {
+            FeatureForm? form = (shape.Name.LocalName, shape.Parent!.Name.LocalName) switch
+            {
+                ("Point", _) => FeatureForm.Point,
+                ("LineString" or "Track", _) => FeatureForm.Line,
+                ("LinearRing", "innerBoundaryIs") => FeatureForm.Hole,
+                ("LinearRing", _) => FeatureForm.Outline,
+                _ => null,
+            };
+            if (form is not null && PlacesOf(file, shape) is [_, ..] places)
+            {
+                yield return new MapFeature(Child(mark, "name") ?? "", form.Value, places)
+                {
+                    Labels = mark.Parent?.Name.LocalName == "Folder" ? Child(mark.Parent, "name") ?? "" : "",
+                    Ceiling = ceiling,
+                };
+            }
+        }
+    }
+
+    private static GeoPlace[] PlacesOf(FlightFile file, XElement shape)
+    {
+        // Without a mode, KML puts a geometry on the ground whatever its altitudes.
+        string? mode = shape.AncestorsAndSelf().TakeWhile(e => e.Name.LocalName != "Placemark")
+            .Select(e => Child(e, "altitudeMode")).FirstOrDefault(word => word is not null);
+        return
+        [
+            .. Inside(shape, "coordinates").SelectMany(list => Commas().Replace(list.Value, ",")
+                .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(tuple => PlaceOf(list, tuple))),
+            .. Inside(shape, "coord").Select(one => PlaceOf(one, one.Value.Trim())),
+        ];
+
+        GeoPlace PlaceOf(XElement at, string tuple) =>
+            tuple.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(n => FlightFile.NumberIn(n)).ToArray()
+                is [>= -180 and <= 180, >= -GeoPlace.MostLatitude and <= GeoPlace.MostLatitude, ..] numbers
+            && numbers is [_, _] or [_, _, >= -GeoPlace.MostHeight and <= GeoPlace.MostHeight, ..]
+                ? new GeoPlace(
+                    new GeoPoint(numbers[1]!.Value, numbers[0]!.Value),
+                    mode is "absolute" or "relativeToGround" ? numbers.ElementAtOrDefault(2) ?? double.NaN : double.NaN,
+                    mode == "absolute" ? HeightDatum.SeaLevel : HeightDatum.Ground)
+                : throw file.Error(at, InstanceText.Quoted(tuple), "longitude,latitude,altitude such as 8.54,47.39,50");
+    }
+
+    private static IEnumerable<XElement> Inside(XElement element, string name) =>
+        element.Descendants().Where(inner => inner.Name.LocalName == name);
+
+    private static string? Child(XElement element, string name) =>
+        element.Elements().FirstOrDefault(child => child.Name.LocalName == name)?.Value.Trim();
+
+    /// <summary>Google Earth accepts spaces after the commas of a tuple, so files have them.</summary>
+    [GeneratedRegex(@",[ \t]+")]
+    private static partial Regex Commas();
+}

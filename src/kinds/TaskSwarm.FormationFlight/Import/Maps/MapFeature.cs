@@ -1,0 +1,86 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>The geometries that KML and GeoJSON share.</summary>
+internal enum FeatureForm
+{
+    Point,
+    Line,
+
+    /// <summary>The outer ring of a polygon.</summary>
+    Outline,
+
+    /// <summary>An inner ring of a polygon.</summary>
+    Hole,
+}
+
+/// <summary>A geometry of a map, in degrees.</summary>
+/// <param name="Name">The name of its feature; may be empty.</param>
+/// <param name="Form">What it is.</param>
+/// <param name="Places">Its places; at least one.</param>
+internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOnlyList<GeoPlace> Places)
+{
+    /// <summary>The properties that may give a polygon's height, m.</summary>
+    public static readonly string[] CeilingKeys = ["ceiling", "maxAltitude", "max_altitude", "max_alt", "height"];
+
+    /// <summary>Words beside the name that may say what a polygon is for.</summary>
+    public string Labels { get; init; } = "";
+
+    /// <summary>The height of a polygon that a property gives, m.</summary>
+    public double? Ceiling { get; init; }
+
+    private ZoneRole Role => TableColumn.Fold($"{Name} {Labels}") switch
+    {
+        var words when Form == FeatureForm.Hole || Forbidding().IsMatch(words) => ZoneRole.Exclusion,
+        var words when Enclosing().IsMatch(words) => ZoneRole.Inclusion,
+        _ => ZoneRole.Area,
+    };
+
+    /// <summary>The map of a file's geometries.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="site">Gets the map's origin.</param>
+    /// <param name="features">The geometries in order.</param>
+    /// <param name="origin">The origin that the file states; null to take its middle.</param>
+    public static FlightMap ToMap(
+        FlightFile file, MapSite site, IReadOnlyList<MapFeature> features, GeoPlace? origin = null)
+    {
+        // Programs that know no heights write zeros.
+        MapFeature[] all = [.. features.Select(f => f.Places.All(p => p.Height is 0 or double.NaN) ? f.Level() : f)];
+        site.Anchor(origin, [.. all.SelectMany(f => (f.Form >= FeatureForm.Outline ? f.Level() : f).Places)]);
+        MapZone[] zones = [.. all.Where(f => f.Form >= FeatureForm.Outline).Select(f => f.ToZone(site))];
+        if (zones.Any(zone => zone.Corners.Count < 3))
+        {
+            file.Note("left out polygons with fewer than 3 corners");
+        }
+
+        return new FlightMap
+        {
+            Routes = [.. all.Where(f => f.Form == FeatureForm.Line)
+                .Select(f => new MapRoute(f.Name, [.. f.Places.Select(site.ToMetres)]))],
+            Zones = [.. zones.Where(zone => zone.Corners.Count >= 3)],
+            Points = [.. all.Where(f => f.Form == FeatureForm.Point)
+                .SelectMany(f => f.Places.Select(place => new MapPoint(f.Name, site.ToMetres(place))))],
+        };
+    }
+
+    private MapFeature Level() => this with { Places = [.. Places.Select(place => new GeoPlace(place.Point))] };
+
+    private MapZone ToZone(MapSite site)
+    {
+        // Only a height above the ground is meant as one: others are those of the terrain under the corners.
+        double top = Places.Min(place => place.Datum == HeightDatum.Ground ? place.Height : double.NaN);
+        IReadOnlyList<Vec3> corners = MapZone.CornersOf(Level().Places.Select(site.ToMetres));
+        return new MapZone(Name, Role, corners, Ceiling ?? (top > 0 ? top : null))
+        {
+            IsHole = Form == FeatureForm.Hole,
+        };
+    }
+
+    [GeneratedRegex("keep_?out|no_?fly|no_?go(_|$)|(^|_)nfz|exclu|restrict|prohibit|forbid|obstacle")]
+    private static partial Regex Forbidding();
+
+    [GeneratedRegex("fence|keep_?in|inclu")]
+    private static partial Regex Enclosing();
+}

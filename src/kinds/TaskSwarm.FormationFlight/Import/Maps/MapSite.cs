@@ -1,0 +1,122 @@
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>What a height is measured from.</summary>
+internal enum HeightDatum
+{
+    Ground,
+    SeaLevel,
+
+    /// <summary>Files of the format have both.</summary>
+    Either,
+}
+
+/// <summary>A place as a file has it.</summary>
+/// <param name="Point">Its degrees.</param>
+/// <param name="Height">Its height, m; NaN if it has none.</param>
+/// <param name="Datum">What the height is measured from.</param>
+internal readonly record struct GeoPlace(
+    GeoPoint Point, double Height = double.NaN, HeightDatum Datum = HeightDatum.Ground)
+{
+    /// <summary>The latitude up to which scenarios take place, degrees.</summary>
+    public const double MostLatitude = 85;
+
+    /// <summary>Height above and below the datum that a file may have, m.</summary>
+    public const double MostHeight = 100_000;
+}
+
+/// <summary>Ties the degrees and altitudes of one file to the metres of a scenario.</summary>
+/// <param name="file">The file.</param>
+/// <param name="map">The scenario's projection; null if the file is to give one.</param>
+internal sealed class MapSite(FlightFile file, MapProjection? map)
+{
+    /// <summary>Height at which a path without one is flown, m.</summary>
+    public const double UsualHeight = 30;
+
+    /// <summary>Altitudes up to this are taken for heights above the ground if nothing else is known, m: the open
+    /// category of drones ends at 120 m.</summary>
+    private const double HighestFlight = 150;
+
+    private const double Farthest = 1e6;
+
+    private double _ground;
+
+    /// <summary>The projection; null as long as there was no place in degrees.</summary>
+    public MapProjection? Map { get; private set; } = map;
+
+    /// <summary>Chooses the origin if there is none, and the height of the ground. Comes before
+    /// <see cref="ToMetres"/>.</summary>
+    /// <param name="home">The launch point with the ground's height above sea level; null if the file has none.</param>
+    /// <param name="places">All places of the file.</param>
+    public void Anchor(GeoPlace? home, IReadOnlyList<GeoPlace> places)
+    {
+        if (home is null && places.Count == 0)
+        {
+            return;
+        }
+
+        double? ground = home?.Height is double known and not double.NaN ? Math.Round(known, 3) : null;
+        GeoPoint origin = home?.Point ?? MiddleOf(places);
+        Map ??= new MapProjection(new GeoPoint(Math.Round(origin.Latitude, 7), Math.Round(origin.Longitude, 7)))
+        {
+            Altitude = ground is >= -500 and <= 9000 ? ground : null,
+        };
+        GeoPlace[] absolute = [.. places.Where(p => p.Datum != HeightDatum.Ground && !double.IsNaN(p.Height))];
+        _ground = absolute.Length == 0 ? 0 : GroundUnder(absolute, Map.Altitude ?? ground);
+    }
+
+    /// <summary>Metres east, north and above the ground.</summary>
+    public Vec3 ToMetres(GeoPlace place)
+    {
+        Vec3 at = Map!.ToPlane(place.Point);
+
+        // The origin is a home rounded to seven decimals, and the home is still to be at [0, 0].
+        at = at.Length < 0.01 ? Vec3.Zero : at;
+        return at.Length <= Farthest
+            ? at with { Z = place.Datum == HeightDatum.Ground ? place.Height : place.Height - _ground }
+            : throw file.Error(
+                0, "place", Invariant($"latitude {place.Point.Latitude}, longitude {place.Point.Longitude}"),
+                Invariant($"a place within 1000 km of the origin {Map.Origin.Latitude}, {Map.Origin.Longitude}"),
+                "are latitude and longitude exchanged?");
+    }
+
+    private double GroundUnder(GeoPlace[] places, double? known)
+    {
+        (double lowest, double highest) = (places.Min(p => p.Height), places.Max(p => p.Height));
+        bool isInDoubt = places[0].Datum == HeightDatum.Either;
+        if (known is { } ground)
+        {
+            if (highest < ground && (isInDoubt || highest <= HighestFlight))
+            {
+                file.Note(Invariant($"its altitudes are below {ground} m: took them for heights above the ground"));
+                return 0;
+            }
+
+            if (isInDoubt && ground != 0)
+            {
+                file.Note(Invariant($"took its altitudes to be above sea level, with the ground at {ground} m"));
+            }
+
+            return ground;
+        }
+
+        if (highest <= HighestFlight)
+        {
+            file.Note("took its altitudes for heights above the ground; if they are above sea level, give origin.alt");
+            return 0;
+        }
+
+        file.Note(Invariant(
+            $"its altitudes are above sea level; guessed the ground at {lowest - UsualHeight:0.#} m: give origin.alt"));
+        return lowest - UsualHeight;
+    }
+
+    private static GeoPoint MiddleOf(IReadOnlyList<GeoPlace> places)
+    {
+        // Longitudes count from the first, so that the date line does not matter.
+        double first = places[0].Point.Longitude;
+        double[] east = [.. places.Select(p => Math.IEEERemainder(p.Point.Longitude - first, 360))];
+        return new GeoPoint(
+            (places.Min(p => p.Point.Latitude) + places.Max(p => p.Point.Latitude)) / 2,
+            Math.IEEERemainder(first + ((east.Min() + east.Max()) / 2), 360));
+    }
+}

@@ -1,0 +1,95 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Reads a table with a place in each row, in metres or degrees.</summary>
+internal static class PlaceTable
+{
+    private static readonly TableLayout Layout = new(
+        "places",
+        [
+            new("x", CellForm.Metres, InMetres("x", "east", "ahead", "forward", "dx")),
+            new("y", CellForm.Metres, InMetres("y", "north", "left", "dy")),
+            new("z", CellForm.Metres, InMetres("z", "up", "height", "agl", "dz")),
+            new("lat", CellForm.Degrees, "lat", "latitude", "lat_deg", "latitude_deg"),
+            new("lon", CellForm.Degrees, "lon", "lng", "long", "longitude", "lon_deg", "longitude_deg"),
+            new("alt", CellForm.Metres, InMetres("alt", "altitude")),
+            new("amsl", CellForm.Metres, InMetres("amsl", "alt_amsl", "msl", "elevation", "ele")),
+            new("name", CellForm.Text, "name", "id", "drone", "slot", "pad", "label"),
+        ],
+        values => values)
+    {
+        Unnamed = ["x", "y", "z"],
+    };
+
+    /// <summary>Whether the names of columns are those of places in space and of nothing else.</summary>
+    public static bool IsHeader(IReadOnlyList<string> names)
+    {
+        string?[] keys = [.. names.Select(TableColumn.Fold).Where(name => name.Length > 0)
+            .Select(name => Layout.Columns.FirstOrDefault(column => column.Names.Contains(name))?.Key)];
+        return !keys.Contains(null) && keys.Any(key => key is "z" or "alt" or "amsl");
+    }
+
+    public static FlightMap Read(FlightFile file, MapSite site)
+    {
+        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
+        IReadOnlyList<JsonObject> records = TableImport.Read(file.Name, file.Bytes, Layout, problems, notes, rows);
+        if (problems.Count > 0)
+        {
+            throw new FlightFileException(problems);
+        }
+
+        bool isInDegrees = records.Count > 0 && records[0]["lat"] is not null;
+        (string east, string north) = isInDegrees ? ("lon", "lat") : ("x", "y");
+        int lacking = records.Count == 0 ? 0 : records.ToList().FindIndex(record => record[east] is null
+            || record[north] is null || (isInDegrees && Math.Abs(Number(record, north)) > GeoPlace.MostLatitude));
+        if (lacking >= 0)
+        {
+            throw file.Error(
+                rows.GetValueOrDefault(Invariant($"{Layout.Section}[{lacking}]")).Line, "row", "no place",
+                "x and y in metres, or lat (within 85) and lon in degrees",
+                "name the columns x, y, z or lat, lon, alt");
+        }
+
+        notes.ForEach(note => file.Note(note[(note.IndexOf(": left out", StringComparison.Ordinal) + 2)..]));
+        Vec3[] places = isInDegrees ? FromDegrees(records, site) : FromMetres(file, records);
+        return new FlightMap
+        {
+            IsInMetres = !isInDegrees,
+            Points = [.. places.Select((at, i) => new MapPoint(records[i]["name"]?.GetValue<string>() ?? "", at))],
+        };
+    }
+
+    private static Vec3[] FromDegrees(IReadOnlyList<JsonObject> records, MapSite site)
+    {
+        GeoPlace[] places =
+        [
+            .. records.Select(record => new GeoPlace(
+                new GeoPoint(Number(record, "lat"), Number(record, "lon")), Number(record, "z", "alt", "amsl"),
+                record["z"] is not null ? HeightDatum.Ground
+                : record["alt"] is not null ? HeightDatum.Either
+                : HeightDatum.SeaLevel)),
+        ];
+        site.Anchor(null, places);
+        return [.. places.Select(site.ToMetres)];
+    }
+
+    private static Vec3[] FromMetres(FlightFile file, IReadOnlyList<JsonObject> records)
+    {
+        Vec3[] places = [.. records.Select(r => new Vec3(Number(r, "x"), Number(r, "y"), Number(r, "z", "alt")))];
+        Vec3[] level = [.. places.Select(place => place with { Z = 0 })];
+        return level[0].Length > 5 && level.Max(level[0].DistanceTo) is > 0 and < 0.05
+            ? throw file.Error(
+                0, "columns", "places within 5 cm of each other, which look like degrees", "metres",
+                "for degrees name the columns lat and lon")
+            : places;
+    }
+
+    /// <summary>The number in the first of some columns that has one; NaN if none has.</summary>
+    private static double Number(JsonObject record, params string[] keys) =>
+        keys.Select(key => record[key]).FirstOrDefault(value => value is not null)?.GetValue<double>() ?? double.NaN;
+
+    private static string[] InMetres(params string[] names) =>
+        [.. names.SelectMany(name => new[] { name, name + "_m" })];
+}

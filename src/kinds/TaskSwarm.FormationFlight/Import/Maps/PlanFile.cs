@@ -1,0 +1,146 @@
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Reads the <c>.plan</c> files of QGroundControl: mission and geofence.</summary>
+internal static class PlanFile
+{
+    private const int FixedWing = 1;
+    private const int MostLayers = 100;
+
+    public static FlightMap Read(FlightFile file, JsonPart root, MapSite site)
+    {
+        // A .mission of early versions is a plan's mission alone.
+        JsonPart mission = root["items"].Exists ? root : root["mission"];
+        if (!mission["items"].IsList && !root["geoFence"].Exists)
+        {
+            throw mission["items"].Error("the items of a QGroundControl plan, or GeoJSON with a type");
+        }
+
+        JsonPart written = mission["plannedHomePosition"]["coordinate"].Or(mission["plannedHomePosition"]);
+        GeoPlace? home = written.IsList && (written[0].Optional != 0 || written[1].Optional != 0)
+            ? new GeoPlace(PointOf(written), written[2].Optional ?? double.NaN)
+            : null;
+        if (root["rallyPoints"]["points"].Items.Any())
+        {
+            file.Note("left out the rally points");
+        }
+
+        double? speed = mission[mission["vehicleType"].Optional == FixedWing ? "cruiseSpeed" : "hoverSpeed"].Optional;
+        return MissionRoutes.Read(
+            file, site, home,
+            [.. mission["items"].Items.SelectMany(item => ItemsOf(file, item)), .. FenceOf(root["geoFence"])],
+            speed > 0 ? speed : null);
+    }
+
+    private static IEnumerable<MissionItem> ItemsOf(FlightFile file, JsonPart item)
+    {
+        JsonPart transects = item["TransectStyleComplexItem"];
+        return item["complexItemType"].Text switch
+        {
+            null => [SimpleOf(item)],
+            _ when transects["Items"].IsList => transects["Items"].Items.Select(SimpleOf),
+            _ when transects["VisualTransectPoints"].IsList => transects["VisualTransectPoints"].Items.Select(
+                point => At(
+                    point, MavCommand.Waypoint, PointOf(point),
+                    transects["CameraCalc"]["DistanceToSurface"].Number(0, GeoPlace.MostHeight))),
+            "StructureScan" => LayersOf(file, item),
+            "fwLandingPattern" or "vtolLandingPattern" => LandingOf(item),
+            _ => throw item["complexItemType"].Error(
+                "a survey or corridor scan with its items, a structure scan or a landing pattern",
+                "open the plan in a current QGroundControl and save it again"),
+        };
+    }
+
+    private static MissionItem SimpleOf(JsonPart item)
+    {
+        // Early versions keep the last three parameters apart, and the first four by name.
+        JsonPart[] parameters = item["params"].IsList
+            ? [.. item["params"].Items, .. item["coordinate"].Items]
+            : [item["param1"], item["param2"], item["param3"], item["param4"], .. item["coordinate"].Items];
+        return parameters.Length < 7
+            ? throw item["params"].Error("a list of 7 parameters")
+            : new MissionItem(
+                (int)(item["doJumpId"].Or(item["id"]).Optional ?? -1), (MavCommand)item["command"].Number(0, 65_535),
+                (int)item["frame"].Number(0, 255), [.. parameters.Select(p => p.Exists ? p.Number(-1e39, 1e39) : 0)],
+                expected => item.Error(expected));
+    }
+
+    /// <summary>The plan of a structure scan has no items: a round at a distance from the structure for each layer.
+    /// </summary>
+    private static IEnumerable<MissionItem> LayersOf(FlightFile file, JsonPart scan)
+    {
+        file.Note("the rounds of a structure scan are worked out anew, and may differ from QGroundControl's");
+        GeoPoint[] outline = [.. scan["polygon"].Items.Select(PointOf)];
+        var plane = new MapProjection(outline.FirstOrDefault());
+        var zone = new MapZone("", ZoneRole.Area, MapZone.CornersOf(outline.Select(plane.ToPlane)));
+        if (zone.Corners.Count < 3)
+        {
+            throw scan["polygon"].Error("a polygon of at least 3 vertices");
+        }
+
+        Vec3[] round = Widened(zone, scan["CameraCalc"]["DistanceToSurface"].Number(0, 10_000));
+        int layers = (int)scan["Layers"].Number(1, MostLayers);
+        double bottom = scan["ScanBottomAlt"].Optional ?? 0;
+        double step = (scan["StructureHeight"].Number(bottom, GeoPlace.MostHeight) - bottom) / layers;
+        IEnumerable<double> heights = Enumerable.Range(0, layers).Select(layer => bottom + (step * (layer + 0.5)));
+        return
+            from height in scan["StartFromTop"].Truth == true ? heights.Reverse() : heights
+            from corner in round.Append(round[0])
+            select At(scan, MavCommand.Waypoint, plane.ToEarth(corner), height);
+    }
+
+    /// <summary>The corners of a polygon whose edges have moved outwards by a distance, m.</summary>
+    private static Vec3[] Widened(MapZone zone, double distance)
+    {
+        var up = new Vec3(0, 0, Math.Sign(zone.SignedArea));
+        int count = zone.Corners.Count;
+        Vec3 Normal(int edge) => (zone.Corners[(edge + 1) % count] - zone.Corners[edge]).Normalized().Cross(up);
+        return
+        [
+            .. zone.Corners.Select((corner, i) => (corner, Before: Normal((i + count - 1) % count), After: Normal(i)))
+                .Select(c => c.corner + ((c.Before + c.After) * (distance / Math.Max(0.1, 1 + c.Before.Dot(c.After))))),
+        ];
+    }
+
+    private static MissionItem[] LandingOf(JsonPart pattern)
+    {
+        JsonPart approach = pattern["landingApproachCoordinate"].Or(pattern["loiterCoordinate"]);
+        return
+        [
+            At(pattern, MavCommand.Waypoint, PointOf(approach), approach[2].Optional ?? 0) with
+            {
+                Frame = pattern["altitudesAreRelative"].Truth == false ? MissionItem.Global : MissionItem.Relative,
+            },
+            At(pattern, MavCommand.Land, PointOf(pattern["landCoordinate"]), 0),
+        ];
+    }
+
+    /// <summary>The geofence as the items in which an autopilot receives it.</summary>
+    private static IEnumerable<MissionItem> FenceOf(JsonPart fence)
+    {
+        // Version 1 has a single polygon, in the fence itself.
+        foreach (JsonPart polygon in fence["polygons"].Items.Prepend(fence))
+        {
+            JsonPart[] corners = [.. polygon["polygon"].Items];
+            MavCommand command =
+                polygon["inclusion"].Truth == false ? MavCommand.ExclusionVertex : MavCommand.InclusionVertex;
+            foreach (JsonPart corner in corners)
+            {
+                yield return At(polygon["polygon"], command, PointOf(corner), 0, corners.Length);
+            }
+        }
+
+        foreach (JsonPart circle in fence["circles"].Items)
+        {
+            yield return At(
+                circle, circle["inclusion"].Truth == false ? MavCommand.ExclusionCircle : MavCommand.InclusionCircle,
+                PointOf(circle["circle"]["center"]), 0, circle["circle"]["radius"].Optional ?? 0);
+        }
+    }
+
+    private static MissionItem At(JsonPart part, MavCommand command, GeoPoint point, double height, double first = 0) =>
+        new(-1, command, MissionItem.Relative, [first, 0, 0, 0, point.Latitude, point.Longitude, height],
+            expected => part.Error(expected));
+
+    private static GeoPoint PointOf(JsonPart pair) =>
+        new(pair[0].Number(-GeoPlace.MostLatitude, GeoPlace.MostLatitude), pair[1].Number(-180, 180));
+}

@@ -1,0 +1,73 @@
+namespace TaskSwarm.FormationFlight.Import.Shows;
+
+/// <summary>Reads tables with a time, a place and perhaps a colour in each row: those of Skybrush, of PX4's logs, and
+/// tables of all drones with a column of their names.</summary>
+internal static class SampledPaths
+{
+    private const double Farthest = 1e6;
+    private const double LongestSeconds = 1e6;
+
+    public static IReadOnlyList<TimedPath> Read(FlightFile show, IReadOnlyList<ShowTable> tables, PointBudget budget)
+    {
+        if (tables.FirstOrDefault(table => table.IsPolynomial) is { } other)
+        {
+            throw other.File.Error(1, "show", "polynomials among tables of times and places", "files of one kind");
+        }
+
+        double guessed = tables.Where(table => table.Time.PerSecond == 0 && !table.IsUlog)
+            .Select(table => GuessUnit(show, table)).FirstOrDefault();
+        return [.. tables.SelectMany(table => Read(
+            table, table.IsUlog ? 1e6 : table.Time.PerSecond > 0 ? table.Time.PerSecond : guessed, budget))];
+    }
+
+    /// <summary>Units of a second: whole times that are at least 10 apart are milliseconds.</summary>
+    private static double GuessUnit(FlightFile show, ShowTable table)
+    {
+        double[] times =
+            [.. table.Rows.Select(row => table.Number(row, table.Time.Column, 0, 1e15)).Distinct().Order()];
+        bool isMillis = times.All(double.IsInteger) && times.Zip(times.Skip(1)).All(t => t.Second - t.First >= 10)
+            && times.LastOrDefault() >= 1000;
+        show.Note($"took its times for {(isMillis ? "milliseconds" : "seconds")}; a column time_s or time_ms says so");
+        return isMillis ? 1e3 : 1;
+    }
+
+    private static IEnumerable<TimedPath> Read(ShowTable table, double perSecond, PointBudget budget)
+    {
+        int[] place = table.Place;
+        int[] colour = [table.Find("red", "r"), table.Find("green", "g"), table.Find("blue", "b")];
+        int drone = table.Find("drone", "agent", "name", "drone_id", "id");
+        string own = Path.GetFileNameWithoutExtension(table.File.Name);
+        (bool isUlog, bool isLit) = (table.IsUlog, !colour.Contains(-1));
+        var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
+        foreach ((int Line, string[] Cells) row in table.Rows)
+        {
+            double Metres(int axis) => table.Number(row, place[axis], -Farthest, Farthest);
+            int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, 255));
+
+            // PX4 counts north, east and down.
+            var point = new PathPoint(
+                table.Number(row, table.Time.Column, 0, LongestSeconds * perSecond) / perSecond,
+                isUlog ? new Vec3(Metres(1), Metres(0), 0 - Metres(2)) : new Vec3(Metres(0), Metres(1), Metres(2)),
+                isLit ? (Share(0) << 16) | (Share(1) << 8) | Share(2) : 0);
+            string name = row.Cells.ElementAtOrDefault(drone) ?? own;
+            List<PathPoint> points = paths.TryGetValue(name, out List<PathPoint>? known) ? known : paths[name] = [];
+
+            // Where parts of a show were joined, a row stands twice.
+            if (points is [.., var same] && same.Seconds == point.Seconds && same.Position == point.Position)
+            {
+                points.RemoveAt(points.Count - 1);
+            }
+
+            budget.Take(1, table.File, row.Line);
+            points.Add(points is [.., var last] && last.Seconds >= point.Seconds
+                ? throw table.File.Error(
+                    row.Line, "time", Invariant($"{point.Seconds} s after {last.Seconds} s"),
+                    "times that rise from row to row", "sort the rows, and give each drone a file of its own")
+                : point);
+        }
+
+        return paths.Count > 0
+            ? paths.Select(path => new TimedPath(path.Key, path.Value))
+            : throw table.File.Error(1, "show", "a header without rows", "at least one time and place");
+    }
+}

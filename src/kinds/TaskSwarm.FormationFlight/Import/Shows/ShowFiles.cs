@@ -1,0 +1,133 @@
+using System.IO.Compression;
+using System.Text.RegularExpressions;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Shows;
+
+/// <summary>Reads the files of a show: one for each drone in a zip archive or a folder, or a single one.</summary>
+internal static partial class ShowFiles
+{
+    /// <summary>Size of a show as it is stored with a run.</summary>
+    private const int MostPackedBytes = 128 << 20;
+
+    private const int MostUnpackedBytes = 512 << 20;
+
+    /// <summary>How deep the folder of a show is searched.</summary>
+    public static EnumerationOptions Searched { get; } = new() { RecurseSubdirectories = true, MaxRecursionDepth = 4 };
+
+    /// <summary>The bytes of a file, or the tables of a folder as a zip archive.</summary>
+    /// <exception cref="InvalidDataException">It cannot be read; the message is a noun phrase.</exception>
+    public static byte[] Load(string path)
+    {
+        if (!Directory.Exists(path))
+        {
+            return InstanceFile.ReadBytes(path, out Problem? error, MostPackedBytes)
+                ?? throw new InvalidDataException($"{error!.Found} ({error.Expected})");
+        }
+
+        using var packed = new MemoryStream();
+        using (var zip = new ZipArchive(packed, ZipArchiveMode.Create, leaveOpen: true))
+        {
+            long size = 0;
+            foreach (string name in TablesIn(path))
+            {
+                byte[] bytes = Load(Path.Combine(path, name));
+                if ((size += bytes.Length) > MostUnpackedBytes || packed.Length > MostPackedBytes)
+                {
+                    throw new InvalidDataException(Invariant($"a folder of more than {MostUnpackedBytes >> 20} MB"));
+                }
+
+                // Without its own date, the same show gives the same bytes on another day.
+                ZipArchiveEntry entry = zip.CreateEntry(name, CompressionLevel.Fastest);
+                entry.LastWriteTime = new DateTimeOffset(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
+                using Stream stream = entry.Open();
+                stream.Write(bytes);
+            }
+        }
+
+        return packed.ToArray();
+    }
+
+    /// <summary>The paths of a show, in the natural order of the names: <c>Drone 2</c> before <c>Drone 10</c>.
+    /// </summary>
+    /// <param name="file">What <see cref="Load"/> has given.</param>
+    /// <param name="site">Converts a show in degrees.</param>
+    public static IReadOnlyList<TimedPath> Read(FlightFile file, MapSite site)
+    {
+        if (!file.IsZip && file.Initial == '{')
+        {
+            return TimedLines.Read(file, site);
+        }
+
+        FlightFile[] files = file.IsZip
+            ? [.. file.Unzip(IsTable, MostUnpackedBytes).OrderBy(f => SortKey(f.Name), StringComparer.Ordinal)
+                .ThenBy(f => f.Name, StringComparer.Ordinal)]
+            : [file];
+        ShowTable[] tables = [.. files.Select(ShowTable.Open).OfType<ShowTable>()];
+        if (tables.Length == 0)
+        {
+            throw (files is [var only, ..] ? only : file).Error(
+                Math.Min(files.Length, 1), "show", files.Length == 0 ? "no CSV file" : "no table of times and places",
+                "a CSV file for each drone with the columns ms,x,y,z,r,g,b, or with Crazyswarm's polynomials",
+                "in Skybrush Studio export the show as CSV; a .plan is imported by itself");
+        }
+
+        string[] others = [.. files.Except(tables.Select(table => table.File)).Select(f => Path.GetFileName(f.Name))];
+        if (others.Length > 0)
+        {
+            file.Note($"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others[0]}");
+        }
+
+        var budget = new PointBudget();
+        return tables.All(table => table.IsPolynomial)
+            ? PolynomialPaths.Read(file, tables, budget)
+            : SampledPaths.Read(file, tables, budget);
+    }
+
+    private static bool IsTable(string name) => FlightFile.EndsIn(name, ".csv");
+
+    private static string[] TablesIn(string folder)
+    {
+        try
+        {
+            // Pipes and devices have no length, and would never end.
+            return
+            [
+                .. new DirectoryInfo(folder).EnumerateFiles("*", Searched)
+                    .Where(f => IsTable(f.Name) && (f.ResolveLinkTarget(true) as FileInfo ?? f).Length > 0)
+                    .Select(f => Path.GetRelativePath(folder, f.FullName).Replace('\\', '/'))
+                    .Where(name => !FlightFile.IsHidden(name)).Order(StringComparer.Ordinal),
+            ];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new InvalidDataException("a folder that cannot be read", e);
+        }
+    }
+
+    private static string SortKey(string name) =>
+        Digits().Replace(name.ToUpperInvariant(), number => number.Value.PadLeft(20, '0'));
+
+    [GeneratedRegex("[0-9]+")]
+    private static partial Regex Digits();
+}
+
+/// <summary>Limits the points of all paths of a show, and so its memory.</summary>
+internal sealed class PointBudget
+{
+    private const int MostPoints = 10_000_000;
+
+    private double _points;
+
+    /// <summary>Counts points that a line of a file is about to give.</summary>
+    public void Take(double points, FlightFile file, int line)
+    {
+        if ((_points += points) > MostPoints)
+        {
+            throw file.Error(
+                line, "show", "more points than the limit", Invariant($"at most {MostPoints} for all drones"),
+                "export it at a lower rate, or in parts");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Shows;
+
+/// <summary>A CSV file of a show, whose columns have names or the usual order. It is read line by line, since shows
+/// have millions of them.</summary>
+internal sealed class ShowTable
+{
+    /// <summary>Columns of a polynomial piece that count: its duration, and 8 coefficients for x, y and z.</summary>
+    public const int PolynomialColumns = 25;
+
+    private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
+
+    private static readonly (string Name, double PerSecond)[] Times =
+    [
+        ("time_msec", 1e3), ("time_ms", 1e3), ("t_ms", 1e3), ("ms", 1e3), ("msec", 1e3), ("timestamp_ms", 1e3),
+        ("time_s", 1), ("time_sec", 1), ("t_s", 1), ("seconds", 1), ("timestamp", 0), ("time", 0), ("t", 0),
+    ];
+
+    private readonly char _separator;
+    private readonly bool _hasHeader;
+    private readonly string[] _names;
+
+    private ShowTable(FlightFile file, string first)
+    {
+        File = file;
+        _separator = ";\t,".FirstOrDefault(first.Contains, ',');
+        string[] cells = TextTable.CellsOf(first, _separator);
+        _hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
+        _names = _hasHeader ? [.. cells.Select(TableColumn.Fold)]
+            : cells.Length >= PolynomialColumns ? ["duration", "x_0"]
+            : cells.Length >= Usual.Length ? Usual
+            : Usual[..Math.Min(cells.Length, 4)];
+        Time = Times.Select(time => (Column: Find(time.Name), time.PerSecond))
+            .FirstOrDefault(time => time.Column >= 0, (-1, 0));
+    }
+
+    public FlightFile File { get; }
+
+    /// <summary>The column of times and how many of its units a second has; 0 if its name does not say.</summary>
+    public (int Column, double PerSecond) Time { get; }
+
+    public bool IsPolynomial => _names is ["duration", "x_0", ..];
+
+    /// <summary>Whether it is PX4's <c>vehicle_local_position</c> as <c>ulog2csv</c> writes it.</summary>
+    public bool IsUlog => _names is ["timestamp", ..] && Find("xy_valid") >= 0;
+
+    /// <summary>The columns of x, y and z; -1 for one that is missing.</summary>
+    public int[] Place => [Find("x", "x_m", "px"), Find("y", "y_m", "py"), Find("z", "z_m", "pz")];
+
+    /// <summary>The rows below the header.</summary>
+    public IEnumerable<(int Line, string[] Cells)> Rows =>
+        LinesOf(File).Skip(_hasHeader ? 1 : 0).Select(line => (line.Number, TextTable.CellsOf(line.Text, _separator)));
+
+    /// <summary>The table of a file; null if it holds no paths.</summary>
+    public static ShowTable? Open(FlightFile file) =>
+        LinesOf(file).Select(line => new ShowTable(file, line.Text)).FirstOrDefault() is { } table
+        && (table.IsPolynomial || (table.Time.Column >= 0 && !table.Place.Contains(-1))) ? table : null;
+
+    /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
+    public int Find(params string[] names) =>
+        names.Select(name => Array.IndexOf(_names, name)).FirstOrDefault(column => column >= 0, -1);
+
+    /// <summary>The number in a cell, which must be there and within bounds.</summary>
+    public double Number((int Line, string[] Cells) row, int column, double min, double max) =>
+        column < row.Cells.Length && NumberIn(row.Cells[column]) is { } number && number >= min && number <= max
+            ? number
+            : throw File.Error(
+                row.Line, _names.ElementAtOrDefault(column) ?? Invariant($"column {column + 1}"),
+                column < row.Cells.Length ? InstanceText.Quoted(row.Cells[column]) : "the end of the line",
+                Invariant($"a number from {min} to {max}"));
+
+    /// <summary>NumPy writes its header as a comment.</summary>
+    private static IEnumerable<(int Number, string Text)> LinesOf(FlightFile file) =>
+        file.Lines.Where(line => line.Text[0] != '#');
+
+    private double? NumberIn(string cell) => FlightFile.NumberIn(_separator == ',' ? cell : cell.Replace(',', '.'));
+}
