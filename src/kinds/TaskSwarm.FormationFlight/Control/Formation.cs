@@ -1,3 +1,5 @@
+using TaskSwarm.FormationFlight.Shapes;
+
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>
@@ -24,7 +26,7 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 /// <summary>An entry of the section <c>formations</c>: a shape for any number of slots.</summary>
 [Variants(
     "a formation", typeof(VeePlan), typeof(LinePlan), typeof(ColumnPlan), typeof(CirclePlan), typeof(GridPlan),
-    typeof(CustomPlan), Key = "shape", Description = "how the slots lie")]
+    typeof(CustomPlan), typeof(TextPlan), typeof(PicturePlan), Key = "shape", Description = "how the slots lie")]
 internal abstract record FormationPlan
 {
     public virtual int MostSlots => int.MaxValue;

@@ -75,7 +75,7 @@ public sealed class FlightInputTests
         + "formations: { vee: { shape: wedge } }\n"
         + "control: { law: flocking }",
         "test.yaml:6:29: formations.vee.shape: found \"wedge\"; expected one of vee, line, column, "
-        + "circle, grid, custom")]
+        + "circle, grid, custom, text, picture")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "control: { law: flocking, tick: 30ms, sample: 100ms }",

@@ -1,0 +1,104 @@
+using System.Collections.Concurrent;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Shapes;
+
+/// <summary>A formation whose slots lie along the strokes of a drawing, as many as there are drones. Its origin is the
+/// middle of its lower edge, and it reads from behind, looking ahead.</summary>
+/// <param name="Spacing">Distance between the two nearest slots, m; it sets the size.</param>
+/// <param name="Upright">Whether it stands; otherwise it lies flat with its top ahead.</param>
+internal abstract record DrawnPlan(double Spacing, bool Upright) : FormationPlan
+{
+    private const int MostDrawn = 10_000;
+
+    /// <summary>Placing takes milliseconds, and every drone asks for the same formation.</summary>
+    private readonly ConcurrentDictionary<int, Formation> _made = [];
+
+    public override int MostSlots =>
+        Drawing.All(stroke => stroke.All(point => point == stroke[0]))
+            ? Drawing.Select(stroke => stroke[0]).Distinct().Count()
+            : MostDrawn;
+
+    /// <summary>The strokes, x to the right and y up, in any unit.</summary>
+    protected abstract IReadOnlyList<IReadOnlyList<Vec3>> Drawing { get; }
+
+    public override Formation Make(int count) => _made.GetOrAdd(Math.Min(count, MostSlots), Place);
+
+    private Formation Place(int count)
+    {
+        IReadOnlyList<Vec3> dots = Stippling.Place(Drawing, count);
+
+        // The margin keeps the rounding of products from bringing two slots below the spacing.
+        double scale = dots.Count < 2 ? 0 : Spacing * (1 + 1e-9) / Stippling.SmallestGap(dots);
+        var origin = new Vec3((dots.Min(dot => dot.X) + dots.Max(dot => dot.X)) / 2, dots.Min(dot => dot.Y), 0);
+        return new Formation(
+            "drawing",
+            [
+                .. Stippling.Ranked(dots, origin).Select(dot => (dot - origin) * scale)
+                    .Select(at => Upright ? new Vec3(0, 0 - at.X, at.Y) : new Vec3(at.Y, 0 - at.X, 0)),
+            ]);
+    }
+}
+
+/// <summary>Words in capital letters of single strokes.</summary>
+[Section("a text", Word = "text")]
+internal sealed record TextPlan(
+    [Field("what the drones write, in quotes; \\n begins another line")] string Text,
+    [DrawnSpacing] double Spacing,
+    [Upright] bool Upright) : DrawnPlan(Spacing, Upright), ICheckedSection
+{
+    protected override IReadOnlyList<IReadOnlyList<Vec3>> Drawing { get; } = StrokeFont.Write(Text);
+
+    public void Check(SectionProblems problems)
+    {
+        if (StrokeFont.Missing(Text) is { Length: > 0 } missing)
+        {
+            problems.Add(
+                nameof(Text), $"{InstanceText.Quoted(missing)}, which the font lacks",
+                $"Latin letters, digits and {StrokeFont.Signs}", "draw other signs as a picture");
+        }
+        else if (Drawing.Count == 0)
+        {
+            problems.Add(nameof(Text), "only spaces", "something to write");
+        }
+    }
+}
+
+/// <summary>The lines and outlines of a picture. Its file has become strokes before the section is read.</summary>
+[Section("a picture", Word = "picture")]
+internal sealed record PicturePlan(
+    [Field("an SVG or PNG file")] string? File,
+    [Field(
+        "instead of a file: lines of points, to the right and up, in any unit", Min = -1e6, Max = 1e6, Dimensions = 2,
+        MinItems = 1, MaxItems = 10_000)]
+    IReadOnlyList<IReadOnlyList<Vec3>>? Strokes,
+    [DrawnSpacing] double Spacing,
+    [Upright] bool Upright) : DrawnPlan(Spacing, Upright), ICheckedSection
+{
+    protected override IReadOnlyList<IReadOnlyList<Vec3>> Drawing => Strokes!;
+
+    public void Check(SectionProblems problems)
+    {
+        if (Strokes is null)
+        {
+            problems.Add(
+                nameof(File), File is null ? "nothing" : InstanceText.Quoted(File), "a file that ends in .svg or .png");
+        }
+    }
+}
+
+/// <summary>The field <c>spacing</c> of texts and pictures.</summary>
+[AttributeUsage(AttributeTargets.Parameter)]
+internal sealed class DrawnSpacingAttribute : FieldAttribute
+{
+    public DrawnSpacingAttribute()
+        : base("distance of the nearest slots; it sets the size") => (Above, Max, Default) = ("0m", "1km", "6m");
+}
+
+/// <summary>The field <c>upright</c> of texts and pictures.</summary>
+[AttributeUsage(AttributeTargets.Parameter)]
+internal sealed class UprightAttribute : FieldAttribute
+{
+    public UprightAttribute()
+        : base("whether it stands in the sky; otherwise it lies flat, with its top ahead") => Default = true;
+}

@@ -1,0 +1,72 @@
+using TaskSwarm.FormationFlight.Import;
+
+namespace TaskSwarm.FormationFlight.Shapes;
+
+/// <summary>Makes the strokes of a formation from an SVG or PNG file.</summary>
+internal static class PictureFile
+{
+    /// <summary>The longer side of a picture. Its points are whole numbers, so the last bits of the sines in its arcs
+    /// and rotations do not reach the run.</summary>
+    private const double Size = 10_000;
+
+    private const int MostPoints = 20_000;
+    private const int MostStrokes = 2000;
+
+    /// <summary>The strokes with x to the right and y up, without points that add nothing.</summary>
+    public static IReadOnlyList<Vec3[]> Read(FlightFile file)
+    {
+        bool isPng = PngPicture.Begins(file.Bytes);
+        IReadOnlyList<Vec3[]> drawn = isPng ? PngPicture.Read(file)
+            : file.Initial == '<' ? SvgPicture.Read(file)
+            : throw file.Error(0, "file", "neither SVG nor PNG", "a picture in one of these formats");
+        Vec3[] all = [.. drawn.SelectMany(stroke => stroke).DefaultIfEmpty()];
+        (double left, double bottom) = (all.Min(p => p.X), all.Max(p => p.Y));
+        double side = Math.Max(all.Max(p => p.X) - left, bottom - all.Min(p => p.Y));
+        if (side is not (> 0 and < 1e30) || !all.All(point => point.IsFinite))
+        {
+            throw file.Error(
+                0, "picture", "nothing to draw", isPng ? "a figure on a plain background" : "paths or basic shapes",
+                isPng ? null : "turn texts into paths");
+        }
+
+        double tolerance = Math.Max(side / 500, isPng ? 0.8 : 0);
+        Vec3[][] strokes =
+        [
+            .. drawn.Take(MostStrokes + 1).Select(stroke => Simplified(stroke, tolerance).Select(p => new Vec3(
+                Math.Round((p.X - left) / side * Size), Math.Round((bottom - p.Y) / side * Size), 0)).ToArray()),
+        ];
+        return strokes.Length <= MostStrokes && strokes.Sum(stroke => stroke.Length) <= MostPoints
+            ? strokes
+            : throw file.Error(
+                0, "picture", "more detail than drones can show",
+                Invariant($"at most {MostStrokes} lines with {MostPoints} corners"), "take a logo, not a photograph");
+    }
+
+    /// <summary>The points of a line that it needs to stay within a tolerance (Douglas and Peucker).</summary>
+    private static IEnumerable<Vec3> Simplified(Vec3[] line, double tolerance)
+    {
+        var isKept = new bool[line.Length];
+        isKept[0] = isKept[^1] = true;
+        var open = new Stack<(int From, int To)>([(0, line.Length - 1)]);
+        for (int kept = 0; kept <= MostPoints && open.TryPop(out (int From, int To) part);)
+        {
+            (Vec3 from, Vec3 way) = (line[part.From], line[part.To] - line[part.From]);
+            (int farthest, double most) = (-1, tolerance);
+            for (int i = part.From + 1; i < part.To; i++)
+            {
+                double share = way == Vec3.Zero ? 0 : Math.Clamp((line[i] - from).Dot(way) / way.LengthSquared, 0, 1);
+                double off = line[i].DistanceTo(from + (way * share));
+                (farthest, most) = off > most ? (i, off) : (farthest, most);
+            }
+
+            if (farthest >= 0)
+            {
+                (isKept[farthest], kept) = (true, kept + 1);
+                open.Push((part.From, farthest));
+                open.Push((farthest, part.To));
+            }
+        }
+
+        return line.Where((_, i) => isKept[i]);
+    }
+}

@@ -1,0 +1,194 @@
+namespace TaskSwarm.FormationFlight.Shapes;
+
+/// <summary>
+/// Places a given number of dots along strokes. Ends and corners get one first, since the eye reads a figure by them.
+/// The others are shared among the stretches between by D'Hondt's method, and then moved by a local search that widens
+/// the smallest gaps, which are where strokes meet or run side by side.
+/// </summary>
+internal sealed class Stippling
+{
+    private const int Rounds = 4;
+    private const int SlidesInRound = 12;
+
+    /// <summary>Places for each dot that are tried when a crowded one is moved elsewhere.</summary>
+    private const int PlacesTried = 6;
+
+    private readonly Stretch[] _stretches;
+    private readonly double _pitch;
+    private readonly List<Dot> _dots = [];
+
+    /// <summary>The dots by squares with a side of two pitches; only looked up, never enumerated.</summary>
+    private readonly Dictionary<(long X, long Y), List<Dot>> _cells = [];
+
+    private Stippling(IReadOnlyList<IReadOnlyList<Vec3>> strokes, int count)
+    {
+        double length = strokes.Sum(stroke => stroke.Zip(stroke.Skip(1), (from, to) => from.DistanceTo(to)).Sum());
+        _pitch = length > 0 ? length / count : 1e-9;
+        _stretches = [.. strokes.SelectMany(stroke => Stretch.Of(stroke, _pitch / 4))];
+    }
+
+    /// <summary>The dots, all in different places.</summary>
+    /// <param name="strokes">Lines of points in a plane; a line of one point is a dot.</param>
+    /// <param name="count">How many; if no stroke has a length, at most one for each.</param>
+    public static IReadOnlyList<Vec3> Place(IReadOnlyList<IReadOnlyList<Vec3>> strokes, int count)
+    {
+        var stippling = new Stippling(strokes, count);
+        stippling.PinCorners(count);
+        stippling.Fill(count);
+        for (int round = 0; round < Rounds; round++)
+        {
+            stippling.Slide();
+            stippling.MoveCrowded();
+        }
+
+        stippling.Slide();
+        return [.. stippling._dots.Select(dot => dot.At)];
+    }
+
+    /// <summary>The distance between the two nearest dots.</summary>
+    public static double SmallestGap(IReadOnlyList<Vec3> dots) => new Formation("", dots).SmallestSpacing();
+
+    /// <summary>The dots from the one nearest to a place, each as far as possible from those before it: if the last are
+    /// missing, the figure is thinner but whole.</summary>
+    public static IEnumerable<Vec3> Ranked(IReadOnlyList<Vec3> dots, Vec3 first)
+    {
+        double[] nearest = [.. dots.Select(_ => double.PositiveInfinity)];
+        int next = Enumerable.Range(0, dots.Count).MinBy(i => dots[i].DistanceTo(first));
+        for (int rank = 0; rank < dots.Count; rank++)
+        {
+            Vec3 taken = dots[next];
+            yield return taken;
+            for (int i = 0; i < nearest.Length; i++)
+            {
+                nearest[i] = Math.Min(nearest[i], (dots[i] - taken).LengthSquared);
+            }
+
+            next = Array.IndexOf(nearest, nearest.Max());
+        }
+    }
+
+    private void PinCorners(int count)
+    {
+        Dot[] corners = [.. _stretches.SelectMany(s => new[] { new Dot(s, 0), new Dot(s, s.Length) })];
+        var kept = new List<Dot>();
+        for (double apart = 0.7 * _pitch; kept.Count == 0 || kept.Count > count; apart *= 1.2)
+        {
+            kept.Clear();
+            foreach (Dot corner in corners.TakeWhile(_ => kept.Count <= count))
+            {
+                if (!kept.Exists(other => other.At.DistanceTo(corner.At) < apart))
+                {
+                    kept.Add(corner);
+                }
+            }
+        }
+
+        kept.ForEach(corner => Add(corner, isPinned: true));
+    }
+
+    private void Fill(int count)
+    {
+        var inner = new int[_stretches.Length];
+        var widest = new PriorityQueue<int, (double, int)>(_stretches.Select((s, i) => (i, (-s.Length, i))));
+        for (int placed = _dots.Count; placed < count; placed++)
+        {
+            int i = widest.Dequeue();
+            widest.Enqueue(i, (-_stretches[i].Length / (++inner[i] + 1), i));
+        }
+
+        foreach ((Stretch stretch, int dots) in _stretches.Zip(inner))
+        {
+            for (int k = 1; k <= dots; k++)
+            {
+                Add(new Dot(stretch, stretch.Length * k / (dots + 1)), isPinned: false);
+            }
+        }
+    }
+
+    /// <summary>Moves each dot along its stretch, in ever smaller steps, while that takes it away from the nearest.
+    /// </summary>
+    private void Slide()
+    {
+        for (int slide = 0; slide < SlidesInRound; slide++)
+        {
+            double step = _pitch / (5 + (3 * slide));
+            foreach (Dot dot in _dots.Where(dot => !dot.IsPinned))
+            {
+                double Room(double along) => RoomAt(dot.Stretch.At(along), dot);
+                Move(dot, dot.Stretch, new[] { dot.Along, dot.Along - step, dot.Along + step }.MaxBy(Room));
+            }
+        }
+    }
+
+    /// <summary>Moves the most crowded dots into the widest gaps, if they have clearly more room there.</summary>
+    private void MoveCrowded()
+    {
+        var gaps = new Queue<(Dot Place, double Room)>(
+            _stretches.SelectMany(stretch => Enumerable.Range(0, 1 + (int)(PlacesTried * stretch.Length / _pitch))
+                    .Select(k => new Dot(stretch, k * _pitch / PlacesTried)))
+                .Select(place => (place, Room: RoomAt(place.At, null))).OrderByDescending(gap => gap.Room));
+        foreach (Dot dot in _dots.Where(dot => !dot.IsPinned).OrderBy(dot => RoomAt(dot.At, dot)).ToList())
+        {
+            // A gap that has got a dot since is none any more.
+            while (gaps.TryPeek(out (Dot Place, double Room) gap) && RoomAt(gap.Place.At, null) < 0.9 * gap.Room)
+            {
+                gaps.Dequeue();
+            }
+
+            if (gaps.TryPeek(out (Dot Place, double Room) best) && best.Room > 1.1 * RoomAt(dot.At, dot))
+            {
+                Move(dot, best.Place.Stretch, best.Place.Along);
+            }
+        }
+    }
+
+    /// <summary>The distance from a place to the nearest dot but one; at most two pitches.</summary>
+    private double RoomAt(Vec3 place, Dot? except)
+    {
+        (long x, long y) = CellOf(place);
+        double nearest = 4 * _pitch * _pitch;
+        for (int i = 0; i < 9; i++)
+        {
+            if (_cells.TryGetValue((x + (i / 3) - 1, y + (i % 3) - 1), out List<Dot>? dots))
+            {
+                foreach (Dot dot in dots)
+                {
+                    nearest = dot == except ? nearest : Math.Min(nearest, (dot.At - place).LengthSquared);
+                }
+            }
+        }
+
+        return Math.Sqrt(nearest);
+    }
+
+    private void Add(Dot dot, bool isPinned)
+    {
+        dot.IsPinned = isPinned;
+        _dots.Add(dot);
+        Neighbours(dot).Add(dot);
+    }
+
+    private void Move(Dot dot, Stretch stretch, double along)
+    {
+        Neighbours(dot).Remove(dot);
+        (dot.Stretch, dot.Along, dot.At) = (stretch, Math.Clamp(along, 0, stretch.Length), stretch.At(along));
+        Neighbours(dot).Add(dot);
+    }
+
+    private List<Dot> Neighbours(Dot dot) =>
+        _cells.TryGetValue(CellOf(dot.At), out List<Dot>? dots) ? dots : _cells[CellOf(dot.At)] = [];
+
+    private (long X, long Y) CellOf(Vec3 at) =>
+        ((long)Math.Floor(at.X / (2 * _pitch)), (long)Math.Floor(at.Y / (2 * _pitch)));
+
+    private sealed class Dot(Stretch stretch, double along)
+    {
+        public Stretch Stretch { get; set; } = stretch;
+
+        public double Along { get; set; } = along;
+
+        public Vec3 At { get; set; } = stretch.At(along);
+
+        public bool IsPinned { get; set; }
+    }
+}
