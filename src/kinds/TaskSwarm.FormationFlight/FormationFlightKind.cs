@@ -1,6 +1,8 @@
+using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight;
 
@@ -43,6 +45,12 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("collisions.*", MetricDirection.Lower, IsShown: false),
         new("separation.smallest.m", MetricDirection.Higher, IsShown: false),
     ];
+
+    /// <inheritdoc/>
+    public IReadOnlyList<IScenarioImporter> Importers => FlightImporter.All;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<FileField> FileFields => FlightFields.All;
 
     /// <inheritdoc/>
     public string Template => """

@@ -1,0 +1,147 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.FormationFlight.Shapes;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import;
+
+/// <summary>The fields of a flight that take a file for their list of places, and what each takes from it.</summary>
+internal static class FlightFields
+{
+    /// <summary>Missions come first, since their home is the best origin.</summary>
+    public static IReadOnlyList<FileField> All { get; } =
+    [
+        new("mission.legs.[].waypoints", named => FromMap(named, (file, map) => Waypoints(file, map, HeightIn(named)))),
+        new("drones.start.pads", named => FromMap(named, Pads)),
+        new("fence", named => FromMap(named, (file, map) => FenceOf(file, map).ToJson())),
+        new("fence.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Inclusion))),
+        new("fence.keepOut", named => FromMap(named, KeepOut)),
+        new("fence.keepOut.[]", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Exclusion))),
+        new("search.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Area))),
+        new("search.targets", named => FromMap(named, (file, map) => PlaceJson.Level(PointsOf(file, map)))),
+        new("formations.*.offsets", named => FromMap(named, (file, map) => PlaceJson.Of(PointsOf(file, map), 0))),
+        new("formations.*.file", named => From(
+            named, named.Name.Value, file => new JsonArray([.. PictureFile.Read(file).Select(PlaceJson.Level)])))
+        {
+            ValueKey = "strokes",
+        },
+    ];
+
+    private static JsonNode? From(NamedFile named, string path, Func<FlightFile, JsonNode> read)
+    {
+        try
+        {
+            return named.ReadBytes(path, FlightFile.MostBytes) is { } bytes
+                ? read(new FlightFile(path, bytes, named.Note))
+                : null;
+        }
+        catch (FlightFileException e)
+        {
+            e.Problems.ToList().ForEach(named.Problem);
+            return null;
+        }
+    }
+
+    /// <summary>Reads a map, or with <c>site.kml#North field</c> what has that name in it.</summary>
+    private static JsonNode? FromMap(NamedFile named, Func<FlightFile, FlightMap, JsonNode> take)
+    {
+        string written = named.Name.Value;
+        int mark = written.IndexOf('#', written.IndexOf('.', written.LastIndexOf('/') + 1) + 1);
+        bool isPart = mark > 0 && written.AsSpan(0, mark).Contains('.');
+        return From(named, isPart ? written[..mark] : written, file =>
+        {
+            var site = new MapSite(file, named.Map);
+            var map = FlightMap.Read(file, site);
+            named.Map = site.Map;
+            string part = written[(mark + 1)..];
+            return !isPart ? take(file, map)
+                : map.Names.Contains(part) ? take(file, map.Named(part))
+                : throw new FlightFileException([named.Name.Problem(
+                    $"no {InstanceText.Quoted(part)} in {file.Name}", "the name of a path, polygon or point",
+                    Suggestion.DidYouMean(part, map.Names) ?? $"it has {NamesOf(map.Names)}")]);
+        });
+    }
+
+    /// <summary>The height of <c>mission.at</c>, as it is written.</summary>
+    private static JsonNode HeightIn(NamedFile named) => named.Section("mission")?["at"] switch
+    {
+        JsonArray { Count: 3 } place => place[2],
+        JsonObject degrees => degrees["alt"] ?? degrees["altitude"],
+        _ => null,
+    } ?? MapSite.UsualHeight;
+
+    private static JsonArray Waypoints(FlightFile file, FlightMap map, JsonNode height)
+    {
+        IReadOnlyList<Vec3> places = map.Waypoints is [_, ..] way ? way
+            : map.Zones is [var zone, ..]
+                ? [.. zone.Corners.Append(zone.Corners[0]).Select(c => c with { Z = double.NaN })]
+            : throw file.Error(0, "waypoints", "no place to fly to", "a mission, a path, points or a polygon");
+        if (places.Any(place => double.IsNaN(place.Z)))
+        {
+            file.Note("places without a height are flown at that of mission.at");
+        }
+
+        if (map.Routes.Any(route => route.Speed is not null || route.Hold > 0 || route.End != RouteEnd.FlyOn))
+        {
+            file.Note("took only its places; import makes legs of its speeds, waits and landings too");
+        }
+        else if (map.Routes.Count > 1)
+        {
+            file.Note($"its {map.Routes.Count} paths are flown one after another; FILE#NAME takes one");
+        }
+
+        return PlaceJson.Of(places, height);
+    }
+
+    /// <summary>Pads in degrees are on the ground, whatever the altitude of the terrain.</summary>
+    private static JsonArray Pads(FlightFile file, FlightMap map) => PlaceJson.Of(
+        map.Home is { } home ? [home] : PointsOf(file, map).Select(pad => map.IsInMetres ? pad : pad with { Z = 0 }),
+        0);
+
+    private static IReadOnlyList<Vec3> PointsOf(FlightFile file, FlightMap map) =>
+        map.Points.Count > 0 ? [.. map.Points.Select(point => point.At)]
+        : map.Waypoints is [_, ..] way ? way
+        : throw file.Error(0, "points", "no point", "a table of places, or a map with points");
+
+    /// <summary>The polygons of a map; without any, its only path or its points make one.</summary>
+    private static IReadOnlyList<MapZone> ZonesOf(FlightFile file, FlightMap map) =>
+        map.Zones.Count > 0 ? map.Zones
+        : map.Home is null && map.Routes.Count <= 1 && MapZone.CornersOf(map.Waypoints) is { Count: >= 3 } corners
+            ? [new MapZone("", ZoneRole.Area, corners)]
+            : throw file.Error(0, "polygon", "none", "a polygon, a geofence, or a table of at least 3 corners");
+
+    private static MapFence FenceOf(FlightFile file, FlightMap map) => MapFence.Of(file, ZonesOf(file, map), map.Home);
+
+    /// <summary>The first polygon with a role, or else the first that has no contrary one.</summary>
+    private static JsonArray Polygon(FlightFile file, FlightMap map, ZoneRole role)
+    {
+        IReadOnlyList<MapZone> zones = ZonesOf(file, map);
+        MapZone taken = zones.OrderBy(zone => zone.Role != role).ThenBy(zone => zone.Role != ZoneRole.Area)
+            .ThenBy(zone => zone.Role == ZoneRole.Exclusion).First();
+        if (zones.Count > 1)
+        {
+            file.Note($"took {(taken.Name.Length > 0 ? InstanceText.Quoted(taken.Name) : "one")} of its {zones.Count} "
+                + "polygons and holes; FILE#NAME takes another");
+        }
+
+        return PlaceJson.Level(taken.Corners);
+    }
+
+    private static JsonArray KeepOut(FlightFile file, FlightMap map)
+    {
+        IReadOnlyList<MapZone> zones = ZonesOf(file, map);
+        ZoneRole role = zones.Any(zone => zone.Role == ZoneRole.Exclusion && !zone.IsHole) ? ZoneRole.Exclusion
+            : zones.Any(zone => zone.Role == ZoneRole.Area) ? ZoneRole.Area
+            : ZoneRole.Exclusion;
+        MapZone[] taken = [.. zones.Where(zone => zone.Role == role)];
+        if (taken.Length < zones.Count)
+        {
+            file.Note($"keeps out of {taken.Length} of its {FlightFile.Count(zones.Count, "polygon")}");
+        }
+
+        return PlaceJson.Polygons(taken);
+    }
+
+    private static string NamesOf(IEnumerable<string> names) =>
+        string.Join(", ", names.Take(10).Select(InstanceText.Quoted).DefaultIfEmpty("no names"));
+}

@@ -1,0 +1,125 @@
+using System.Text;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.FormationFlight.Import.Shows;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import;
+
+/// <summary>Makes a scenario of a mission, a map, a table of places or a show. The content of a file decides how it is
+/// read; the name of a format matters only for what the places of a table are.</summary>
+/// <param name="name">The format on the command line.</param>
+/// <param name="description">What it is.</param>
+/// <param name="recognises">Whether a path is of the format.</param>
+internal sealed class FlightImporter(string name, string description, Func<string, bool> recognises)
+    : IScenarioImporter
+{
+    /// <summary>Characters at the start of a file by which it is recognised.</summary>
+    private const int Glance = 1 << 16;
+
+    private const int FilesGlancedAt = 100;
+
+    public static IReadOnlyList<IScenarioImporter> All { get; } =
+    [
+        new FlightImporter(
+            "qgc", "a .plan of QGroundControl or a .waypoints of Mission Planner",
+            path => FlightFile.EndsIn(path, ".plan", ".waypoints", ".mission")
+                || WaypointsFile.Begins(HeadOf(path, ".txt"))),
+        new FlightImporter("kml", "paths and areas for drones", path => FlightFile.EndsIn(path, ".kml", ".kmz")),
+        new FlightImporter(
+            "geojson", "paths and areas for drones",
+            path => HeadOf(path, ".geojson") is var head && (head.Contains("LineString\"", StringComparison.Ordinal)
+                || head.Contains("Polygon\"", StringComparison.Ordinal))),
+        new FlightImporter(
+            "skybrush", "a drone show with a CSV file for each drone",
+            path => FlightFile.EndsIn(path, ".zip", ".skyc") || HoldsShow(path)
+                || TableIn(path) is { IsPolynomial: false }),
+        new FlightImporter("crazyswarm", "polynomial trajectories", path => TableIn(path) is { IsPolynomial: true }),
+        new FlightImporter("ulog-csv", "local positions of PX4", _ => false),
+        new FlightImporter(
+            "places", "a table of waypoints, or of offsets or pads if it looks so",
+            path => HeadOf(path, ".csv").Split('\n')[0] is var line
+                && ",;\t".Any(separator => PlaceTable.IsHeader(TextTable.CellsOf(line, separator)))),
+        new FlightImporter(MapScenario.Offsets, "a table of the slots of a formation", _ => false),
+        new FlightImporter(MapScenario.Pads, "a table of the places where drones start", _ => false),
+    ];
+
+    public string Name => name;
+
+    public string Description => description;
+
+    private bool IsOfShows => name is "skybrush" or "crazyswarm" or "ulog-csv";
+
+    public bool Recognises(string path) => recognises(path);
+
+    public ImportResult Import(string text, string file) => Import(file, () => Encoding.UTF8.GetBytes(text));
+
+    public ImportResult ImportFile(string path, string? other = null) => Import(path, () => ShowFiles.Load(path));
+
+    private ImportResult Import(string path, Func<byte[]> load)
+    {
+        var notes = new List<string>();
+        try
+        {
+            var file = new FlightFile(path, load(), notes.Add);
+            var site = new MapSite(file, null);
+            if (!IsOfShows && !TimedLines.AreIn(file))
+            {
+                return new ImportResult(MapScenario.Write(file, FlightMap.Read(file, site), site.Map, name), [])
+                {
+                    Notes = [.. notes.Distinct()],
+                };
+            }
+
+            // What the show's files leave open is said whenever the scenario reads them.
+            string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+            IReadOnlyList<TimedPath> paths = ShowFiles.Read(file, site);
+            notes.Clear();
+            string scenario = ShowScenario.Write(file, full, paths, site.Map);
+            return new ImportResult(scenario, []) { Notes = notes, Files = [full] };
+        }
+        catch (InvalidDataException e)
+        {
+            return new ImportResult(null, [new Problem(new SourcePlace(path, 0, 0), "file", e.Message, description)]);
+        }
+        catch (FlightFileException e)
+        {
+            return new ImportResult(null, e.Problems);
+        }
+    }
+
+    private static bool HoldsShow(string folder)
+    {
+        try
+        {
+            return Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*", ShowFiles.Searched)
+                .Take(FilesGlancedAt).Any(file => TableIn(file) is not null);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    private static ShowTable? TableIn(string path) =>
+        ShowTable.Open(new FlightFile(path, Encoding.UTF8.GetBytes(HeadOf(path, ".csv")), _ => { }));
+
+    /// <summary>The start of a regular file with an ending; otherwise empty.</summary>
+    private static string HeadOf(string path, string ending)
+    {
+        try
+        {
+            if (!FlightFile.EndsIn(path, ending) || new FileInfo(path) is not { Exists: true, Length: > 0 })
+            {
+                return "";
+            }
+
+            using var reader = new StreamReader(path);
+            var head = new char[Glance];
+            return new string(head, 0, reader.ReadBlock(head));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,243 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Writes the scenario that a mission, a map or a table of places suggests, with its places in metres.
+/// </summary>
+internal static class MapScenario
+{
+    /// <summary>The format of a table of slots.</summary>
+    public const string Offsets = "offsets";
+
+    /// <summary>The format of a table of pads.</summary>
+    public const string Pads = "pads";
+
+    /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
+    private const double UsualSpeed = 5;
+
+    private const double FastestLeg = 100;
+    private const double Descent = 1;
+    private const int Searchers = 4;
+
+    /// <summary>The scenario.</summary>
+    /// <param name="file">The file; it receives what was guessed.</param>
+    /// <param name="map">What it holds.</param>
+    /// <param name="origin">Where that is; null for a table in metres.</param>
+    /// <param name="format">The format that the user named.</param>
+    public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
+    {
+        string use = format is Offsets or Pads ? format
+            : map.Routes.Count + map.Zones.Count > 0 ? ""
+            : UseOf(file, map);
+        if (use is Offsets or Pads && map.Points.Count > 0)
+        {
+            return Formation(file, map, origin, use == Pads);
+        }
+
+        return map.Routes.Count > 0 || (map.Points.Count > 0 && map.Zones.Count == 0) ? Mission(file, map, origin)
+            : map.Zones.Any(zone => zone.Role != ZoneRole.Exclusion) ? Search(file, map, origin)
+            : throw file.Error(
+                0, "file", "nothing to fly", "a mission with a waypoint, a path, points, or an area to search",
+                map.Zones.Count > 0 ? "name it as the fence of a scenario" : null);
+    }
+
+    private static string UseOf(FlightFile file, FlightMap map)
+    {
+        string words = TableColumn.Fold(Path.GetFileName(file.Name) + " " + file.Lines.FirstOrDefault().Text);
+        bool Has(params string[] some) => some.Any(word => words.Contains(word, StringComparison.Ordinal));
+        string use = map.IsInMetres && Has("offset", "slot", "formation", "ahead") ? Offsets
+            : Has("pad") || map.Points.All(point => point.At.Z == 0) ? Pads
+            : "waypoints";
+        if (map.Points.Count > 0)
+        {
+            file.Note($"took its places for {use}; the formats {Offsets} and {Pads} say otherwise");
+        }
+
+        return use;
+    }
+
+    /// <summary>One drone flies the paths. They are a line's, so that more drones fly abreast.</summary>
+    private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
+    {
+        MapRoute[] routes = [.. RoutesOf(file, map)];
+        Vec3 first = routes[0].Waypoints[0];
+        Vec3 home = map.Home ?? first with { Z = 0 };
+        double seconds = SecondsOf(routes, home);
+        var text = new ScenarioText(file, (1.5 * seconds) + 120, origin);
+        text.Line($"drones:\n  count: 1");
+        text.Field("  start", new JsonObject { ["at"] = PlaceJson.Of(home, 0) });
+        if (Math.Ceiling(1.3 * routes.Max(route => route.Speed!.Value)) is > 12 and var fastest)
+        {
+            text.Line($"  maxSpeed: {fastest}m/s\n  drag: {Math.Min(0.03, 4 / (fastest * fastest)):0.#####}");
+        }
+
+        text.Battery(seconds);
+        text.Line($"formations:\n  abreast: {{ shape: line, spacing: 8m }}\nmission:");
+        text.Field("  at", PlaceJson.Of(first, 0));
+        text.Line($"  legs:");
+        foreach (MapRoute route in routes)
+        {
+            text.Line($"    - formation: abreast");
+            text.Line($"      speed: {route.Speed:0.###}m/s\n      hold: {route.Hold:0.###}s");
+            text.Field("      waypoints", PlaceJson.Of(route.Waypoints, 0));
+            if (route.End != RouteEnd.FlyOn)
+            {
+                text.Line($"    - land: {(route.End == RouteEnd.LandHome ? "home" : "here")}");
+            }
+        }
+
+        MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area
+            || routes.SelectMany(route => route.Waypoints).All(zone.Contains))];
+        if (zones.Length < map.Zones.Count)
+        {
+            file.Note($"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
+        }
+
+        AddFence(text, MapFence.Of(file, zones, home));
+        return text.ToString();
+    }
+
+    /// <summary>The routes with every speed and height filled in; a map's last one ends at home.</summary>
+    private static IEnumerable<MapRoute> RoutesOf(FlightFile file, FlightMap map)
+    {
+        IReadOnlyList<MapRoute> routes = map.Routes.Count > 0 ? map.Routes : [new MapRoute("", map.Waypoints)];
+        if (map.Waypoints.Any(place => place.Z is not > 0))
+        {
+            file.Note(Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
+        }
+
+        if (routes.Any(route => route.Speed is null))
+        {
+            file.Note(Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
+        }
+
+        if (map.Routes.Count > 0 && map.Points.Count > 0)
+        {
+            file.Note($"left out {FlightFile.Count(map.Points.Count, "point")} beside its paths");
+        }
+
+        return routes.Select((route, i) => route with
+        {
+            Waypoints = [.. route.Waypoints.Select(at => at.Z > 0 ? at : at with { Z = MapSite.UsualHeight })],
+            Speed = Math.Clamp(route.Speed ?? UsualSpeed, 0.01, FastestLeg),
+            End = map.Home is null && i == routes.Count - 1 ? RouteEnd.LandHome : route.End,
+        });
+    }
+
+    /// <summary>The time of a flight that stops at every waypoint, s.</summary>
+    private static double SecondsOf(MapRoute[] routes, Vec3 home)
+    {
+        (Vec3 at, double seconds) = (home, 0);
+        foreach (MapRoute route in routes)
+        {
+            double speed = route.Speed!.Value;
+            foreach (Vec3 next in route.Waypoints)
+            {
+                seconds += Math.Max(at.DistanceTo(next) / speed, Math.Abs(next.Z - at.Z) / 3)
+                    + Math.Min(speed / 2, 2 * Math.Sqrt(at.DistanceTo(next)));
+                at = next;
+            }
+
+            Vec3 end = route.End == RouteEnd.LandHome ? home : route.End == RouteEnd.LandHere ? at with { Z = 0 } : at;
+            seconds += route.Hold + 2 + (at.DistanceTo(end) / UsualSpeed) + ((at.Z - end.Z) / Descent);
+            at = end;
+        }
+
+        return seconds;
+    }
+
+    /// <summary>Some drones search the first polygon, for the map's points.</summary>
+    private static string Search(FlightFile file, FlightMap map, MapProjection? origin)
+    {
+        MapZone area = map.Zones.FirstOrDefault(zone => zone.Role == ZoneRole.Area)
+            ?? map.Zones.First(zone => zone.Role == ZoneRole.Inclusion);
+        MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area)];
+        var fence = MapFence.Of(file, zones, map.Home);
+        double side = Math.Sqrt(Math.Abs(area.SignedArea));
+        double swath = Math.Clamp(Math.Round(side / 8), 5, 40);
+        double height = Math.Min(MapSite.UsualHeight, Math.Floor(0.75 * fence.Area?.Ceiling ?? MapSite.UsualHeight));
+        Vec3 home = map.Home ?? ClearPlace(area, fence);
+        double seconds = (side * side / swath / Searchers / UsualSpeed * 1.5)
+            + (4 * area.Corners.Max(home.DistanceTo) / UsualSpeed) + (20 * map.Points.Count);
+        file.Note(Invariant($"has no path: {Searchers} drones search its area at {height} m, in a swath of {swath} m"));
+        if (map.Zones.Count(zone => zone.Role == ZoneRole.Area) is > 1 and var areas)
+        {
+            file.Note($"left out {FlightFile.Count(areas - 1, "other polygon")}");
+        }
+
+        var text = new ScenarioText(file, (2 * seconds) + 300, origin);
+        text.Line($"drones:\n  count: {Searchers}");
+        text.Field("  start", new JsonObject { ["at"] = PlaceJson.Of(home, 0) });
+        text.Battery(seconds);
+        text.Line($"search:\n  height: {height}m\n  swath: {swath}m");
+        text.Field("  area", PlaceJson.Level(area.Corners));
+        if (map.Points.Count > 0)
+        {
+            text.Field("  targets", PlaceJson.Level(map.Points.Select(point => point.At)));
+        }
+
+        AddFence(text, fence);
+        return text.ToString();
+    }
+
+    /// <summary>A place for the pads: the nearest to an area's middle that the fence allows, with room around it.
+    /// </summary>
+    private static Vec3 ClearPlace(MapZone area, MapFence fence)
+    {
+        const double Room = 12;
+        Vec3 middle = area.Corners.Aggregate((sum, corner) => sum + corner) / area.Corners.Count;
+        double reach = area.Corners.Max(middle.DistanceTo) + (2 * Room);
+        IEnumerable<Vec3> tried = Enumerable.Range(0, 20).SelectMany(ring => MapZone.Round(middle, reach * ring / 20));
+        Vec3 place = tried.FirstOrDefault(
+            at => MapZone.Round(at, Room, 8).Append(at).All(
+                near => fence.Area?.Contains(near) != false && !fence.KeepOut.Any(zone => zone.Contains(near))),
+            middle);
+        return new Vec3(Math.Round(place.X), Math.Round(place.Y), 0);
+    }
+
+    /// <summary>A drone for each point: they form these slots, or rise from these pads into a grid.</summary>
+    private static string Formation(FlightFile file, FlightMap map, MapProjection? origin, bool arePads)
+    {
+        Vec3[] places = [.. map.Points.Select(
+            p => double.IsNaN(p.At.Z) || (arePads && !map.IsInMetres) ? p.At with { Z = 0 } : p.At)];
+        double gap = new Formation("", places).SmallestSpacing();
+        if (gap == 0)
+        {
+            throw file.Error(0, "places", "two in the same place", "a place of its own for each drone");
+        }
+
+        Vec3 middle = arePads ? places.Aggregate((sum, place) => sum + place) / places.Length : Vec3.Zero;
+        double height = Math.Ceiling(MapSite.UsualHeight - Math.Min(0, places.Min(place => place.Z)));
+        double reach = places.Max(middle.DistanceTo) + (8 * Math.Sqrt(places.Length)) + height;
+        var text = new ScenarioText(file, 240 + (2 * reach), origin);
+        text.Line($"drones:");
+        if (arePads)
+        {
+            text.Line($"  start:");
+            text.Field("    pads", PlaceJson.Of(places, 0));
+            text.Line($"formations:\n  figure: {{ shape: grid, spacing: 8m }}");
+        }
+        else
+        {
+            text.Line($"  count: {places.Length}\nformations:\n  figure:\n    shape: custom");
+            text.Field("    offsets", PlaceJson.Of(places, 0));
+        }
+
+        text.Distances(0.75 * gap);
+        text.Line($"mission:\n  at: [{Math.Round(middle.X) + 0.0}, {Math.Round(middle.Y) + 0.0}, {height}]\n  legs:");
+        text.Line($"    - {{ formation: figure, hold: 10s, formWithin: {Math.Ceiling(60 + reach)}s }}");
+        text.Line($"    - land: home");
+        return text.ToString();
+    }
+
+    private static void AddFence(ScenarioText text, MapFence fence)
+    {
+        JsonObject fields = fence.ToJson();
+        if (fields.Count > 0)
+        {
+            text.Line($"fence:");
+            fields.ToList().ForEach(field => text.Field("  " + field.Key, field.Value!));
+        }
+    }
+}

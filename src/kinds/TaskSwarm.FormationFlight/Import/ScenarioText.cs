@@ -1,0 +1,88 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.FormationFlight.Import;
+
+/// <summary>The text of an imported scenario, line by line.</summary>
+internal sealed class ScenarioText
+{
+    private const int Width = 116;
+
+    /// <summary>A little more than the usual drone needs in level flight, W.</summary>
+    private const double UsualWatts = 180;
+
+    private const double UsualWattHours = 50;
+    private const double UsualSeparation = 3;
+
+    private readonly FlightFile _file;
+    private readonly StringBuilder _text = new();
+
+    /// <summary>Writes the head.</summary>
+    /// <param name="file">The imported file.</param>
+    /// <param name="seconds">The duration of the run.</param>
+    /// <param name="map">The origin; null for a file in metres.</param>
+    public ScenarioText(FlightFile file, double seconds, MapProjection? map)
+    {
+        _file = file;
+        string name = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(file.Name)));
+        Line($"taskswarm: 1\nkind: formation-flight\nname: {ImportText.SafeName(InstanceFile.NameOf(name))}");
+        Line($"description: {TableImport.ToYaml($"Imported from {name}.")}\nduration: {Math.Ceiling(seconds):0}s");
+        if (map is not null)
+        {
+            string altitude = map.Altitude is { } metres ? Invariant($", alt: {metres}") : "";
+            (double latitude, double longitude) = map.Origin;
+            Line($"origin: {{ lat: {latitude:0.#######}, lon: {longitude:0.#######}{altitude} }}");
+        }
+
+        Line($"network: {{ latency: 20ms }}");
+    }
+
+    /// <summary>Adds a line; its numbers have a decimal point.</summary>
+    public void Line(FormattableString line) => _text.Append(Invariant(line)).Append('\n');
+
+    /// <summary>Adds a field, and breaks a long list after its items.</summary>
+    /// <param name="key">What stands before the colon, with its indent.</param>
+    /// <param name="value">The value.</param>
+    public void Field(string key, JsonNode value)
+    {
+        string indent = new(' ', key.Length - key.TrimStart().Length + 2);
+        string line = key + ":";
+        foreach (string item in TableImport.ToYaml(value).Replace("], ", "],\n", StringComparison.Ordinal).Split('\n'))
+        {
+            if (line.Length + item.Length >= Width)
+            {
+                Line($"{line}");
+                line = indent[1..];
+            }
+
+            line += " " + item;
+        }
+
+        Line($"{line}");
+    }
+
+    /// <summary>Adds <c>drones.battery</c> if the usual one would not last for a flight, s.</summary>
+    public void Battery(double seconds)
+    {
+        double wattHours = Math.Ceiling(UsualWatts * seconds / 3600 / 0.8 / 10) * 10;
+        if (wattHours > UsualWattHours)
+        {
+            _file.Note(Invariant($"gave the drones {wattHours} Wh so that they last; set drones.battery to yours"));
+            Line($"  battery: {wattHours}Wh");
+        }
+    }
+
+    /// <summary>Adds <c>control</c> if drones must come nearer than the usual separation, m.</summary>
+    public void Distances(double separation)
+    {
+        if (separation < UsualSeparation)
+        {
+            _file.Note(Invariant($"its places are close together: drones keep only {separation:0.###} m apart"));
+            Line($"control:\n  separation: {separation:0.###}m\n  collision: {Math.Min(0.6, separation / 2.5):0.###}m");
+            Line($"  tolerance: {separation / 3:0.###}m");
+        }
+    }
+
+    public override string ToString() => _text.ToString();
+}
