@@ -4,6 +4,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Export;
 using TaskSwarm.Hosting.Export.Routes;
+using TaskSwarm.Hosting.Export.Trajectories;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
@@ -20,19 +21,22 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
     [
         "export k7f2 --out k7f2", "export k7f2 --out k7f2 --format csv --from 1h --to 2h",
         "export k7f2 --out k7f2.json.gz --format perfetto", "export k7f2 --out routes.xlsx --format routes",
+        "export k7f2 --out show.zip --format skybrush --rate 25",
     ];
 
     private readonly Argument<string> _run = StoreOption.Run();
 
     private readonly Option<string?> _format = Options.Choice(
         "--format", "The files' format: parquet (default), csv, or jsonl, one JSON object a line; or perfetto, one "
-        + "file that ui.perfetto.dev and chrome://tracing open; or routes, one file with the stops of each vehicle.",
-        "parquet", "csv", "jsonl", Perfetto, Routes);
+        + "file that ui.perfetto.dev and chrome://tracing open; or routes, one file with the stops of each vehicle; "
+        + "or the trajectories of a flight for Skybrush, Crazyswarm, QGroundControl, maps, or as logs of PX4.",
+        ["parquet", "csv", "jsonl", Perfetto, Routes, .. TrajectoryFormat.All.Select(format => format.Name)]);
 
     private readonly Option<string> _out = Options.Required(
         "--out", "PATH", "The folder of the files, one for each table; it is made if it is not there. With perfetto, "
         + "the file; one that ends in .gz is compressed. With routes, the file, whose ending selects what it is: "
-        + RouteFile.Endings + ".");
+        + RouteFile.Endings
+        + ". With trajectories, a folder or .zip with a file for each drone; with geojson, the file.");
 
     private readonly Option<bool> _force = new("--force") { Description = "Replace the files of an earlier export." };
 
@@ -44,13 +48,21 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly StoreOption _store = new(terminal, catalog);
 
+    private readonly TrajectoryExport _trajectories = new(terminal);
+
     public Command Build() => new DocumentedCommand(
         "export", "Write a run's events, messages, positions, figures, agents and tasks into files for pandas, DuckDB, "
         + "Excel and others.", Examples)
     {
-        _run, _format, _out, _force, _from, _to, _store,
+        _run, _format, _out, _force, _from, _to, _trajectories.Rate, _trajectories.Origin, _store,
     }.Does(parsed => _store.Use(parsed, _run, (archive, run) => parsed.GetValue(_format) switch
     {
+        var name when TrajectoryFormat.All.FirstOrDefault(format => format.Name == name) is { } format =>
+            ExportTrajectories(archive, run, format, parsed),
+        _ when parsed.GetValue(_trajectories.Rate) is not null || parsed.GetValue(_trajectories.Origin) is not null =>
+            throw new UsageException(
+                "--rate and --origin belong to the formats of trajectories: "
+                + string.Join(", ", TrajectoryFormat.All.Select(format => format.Name))),
         Perfetto => ExportTrace(archive, run, parsed),
         Routes => ExportRoutes(archive, run, parsed),
         _ => Export(archive, run, parsed),
@@ -118,6 +130,21 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
                 trace.Write(packed ?? plain, from, to, interrupts);
             },
             "written; open it in https://ui.perfetto.dev or chrome://tracing", "nothing was exported");
+    }
+
+    private int ExportTrajectories(RunArchive archive, PersistedRun run, TrajectoryFormat format, ParseResult parsed)
+    {
+        string path = parsed.GetRequiredValue(_out);
+        if (!run.HasEnded)
+        {
+            terminal.Error.WriteLine($"Run {run.Record.Id} has not come to its end: its paths are those so far.");
+        }
+
+        return run.Gap is string gap
+            ? throw new UsageException($"{path}: cannot be made: {gap}")
+            : _trajectories.Write(
+                new StoredHistory(archive, run), format, path, parsed.GetValue(_force),
+                parsed.GetValue(_from) ?? SimTime.Zero, parsed.GetValue(_to) ?? SimTime.Never, parsed);
     }
 
     private int ExportRoutes(RunArchive archive, PersistedRun run, ParseResult parsed)

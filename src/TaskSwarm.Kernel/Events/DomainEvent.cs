@@ -54,6 +54,26 @@ public interface IMovementEvent
 public readonly record struct Movement(Vec3 From, Vec3 To, SimTime? Departure = null, SimTime? Arrival = null);
 
 /// <summary>
+/// A domain event that samples the position and velocity of its emitter. Trajectories are exported from such events,
+/// at any rate.
+/// </summary>
+public interface ITrajectoryEvent
+{
+    /// <summary>Position and velocity at the time of the event: east, north and up.</summary>
+    Body Body { get; }
+}
+
+/// <summary>
+/// A domain event that sets the light of its emitter, for the animation of a run and for exported trajectories. Lights
+/// are dark at the start.
+/// </summary>
+public interface ILightEvent
+{
+    /// <summary>The colour from now on, 0xRRGGBB; 0 is dark.</summary>
+    int Rgb { get; }
+}
+
+/// <summary>
 /// A domain event that says what passed between two agents, such as a part or a file, for the animation of a run.
 /// Negotiation messages, and messages that carry data (<see cref="IDataMessage"/>), are shown without such an event.
 /// </summary>

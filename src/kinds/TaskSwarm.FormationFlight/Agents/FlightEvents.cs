@@ -11,9 +11,11 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// sensed.</param>
 internal sealed record DroneSampled(
     Vec3 Position, Vec3 Velocity, Vec3 Target, int Slot, int Leg, double Energy, double Closest)
-    : DomainEvent, IMovementEvent
+    : DomainEvent, IMovementEvent, ITrajectoryEvent
 {
     Movement IMovementEvent.Movement => new(Position, Position);
+
+    Body ITrajectoryEvent.Body => new(Position, Velocity);
 }
 
 /// <summary>Two drones came closer than the collision distance; reported once per encounter by the drone with the lower
