@@ -164,6 +164,15 @@ internal sealed class FrameDrawing : IDisposable
             canvas.DrawLine(from, to, _paint);
         }
 
+        foreach (PlaybackArea area in _header.Areas)
+        {
+            Stroke(Faint.WithAlpha((byte)(area.IsObstacle ? 200 : 100)), 1.2f);
+            foreach ((SKPoint3 from, SKPoint3 to) in AreaOutlines.Of(area, _header.Space == "volume"))
+            {
+                canvas.DrawLine(_camera.Show(from), _camera.Show(to), _paint);
+            }
+        }
+
         foreach (PlaybackMark mark in _header.Marks)
         {
             Stroke(Faint, 1.5f);
@@ -206,6 +215,8 @@ internal sealed class FrameDrawing : IDisposable
                     Stroke(Line, 1.5f);
                     canvas.DrawRect(Square(at, size), _paint);
                     break;
+                // Among lights, the signs of tasks would blur the figure.
+                case not ("failed" or "expired") when _run.HasLights:
                 case null or "cancelled":
                     break;
                 case "completed":
@@ -249,7 +260,7 @@ internal sealed class FrameDrawing : IDisposable
                 if (before is var (earlier, from) && time > earlier && from != at)
                 {
                     double age = (tick - ((time + earlier) / 2)) / length;
-                    Stroke(ColourOf(agent).WithAlpha((byte)(170 * (1 - age))), width);
+                    Stroke(ColourOf(agent, time).WithAlpha((byte)((_run.HasLights ? 70 : 170) * (1 - age))), width);
                     canvas.DrawLine(from, at, _paint);
                 }
 
@@ -300,11 +311,15 @@ internal sealed class FrameDrawing : IDisposable
                 Stroke(status == 2 ? Bad : Bad.WithAlpha(110), 3);
                 DrawCross(canvas, at, radius * 0.8f);
             }
+            else if (_run.HasLights)
+            {
+                DrawLight(canvas, at, radius, _run.LightAt(agent, tick));
+            }
             else
             {
                 Fill(Paper);
                 canvas.DrawCircle(at, radius + 2, _paint);
-                Fill(ColourOf(agent));
+                Fill(ColourOf(agent, tick));
                 canvas.DrawCircle(at, radius, _paint);
                 if (status == 0 && _tasks.Length > 0)
                 {
@@ -323,6 +338,15 @@ internal sealed class FrameDrawing : IDisposable
         {
             WriteBeside(canvas, PlaceOf(mark), mark.Name, 0, Faint);
         }
+    }
+
+    /// <summary>A light with its glow; a dark one is small and grey.</summary>
+    private void DrawLight(SKCanvas canvas, SKPoint at, float radius, SKColor? light)
+    {
+        Fill(light?.WithAlpha(50) ?? SKColors.Transparent);
+        canvas.DrawCircle(at, 1.8f * radius, _paint);
+        Fill(light ?? Faint);
+        canvas.DrawCircle(at, light is null ? 0.6f * radius : radius, _paint);
     }
 
     private SKPoint PlaceOf(PlaybackMark mark) =>
@@ -405,7 +429,7 @@ internal sealed class FrameDrawing : IDisposable
     private IEnumerable<Moment> Recent(double tick, double seconds) =>
         _moments.Where(m => m.Tick <= tick && m.Tick > tick - (seconds * _ticksPerSecond));
 
-    private SKColor ColourOf(int agent) => Colours[
+    private SKColor ColourOf(int agent, double tick) => _run.HasLights ? _run.LightAt(agent, tick) ?? Faint : Colours[
         (_header.Squads.Count > 1 ? _squads[agent] : _places.Length <= MostNames ? agent : 0) % Colours.Length];
 
     private string Clock(double seconds)

@@ -11,6 +11,8 @@ internal sealed class PlaybackReader
     private readonly byte[] _file;
     private readonly uint[] _pathFirst, _pathTime, _statusFirst, _statusTime, _changeFirst, _changeTime;
     private readonly ushort[] _pathX, _pathY, _pathZ, _statusHeld;
+    private readonly uint[] _lightFirst, _lightTime;
+    private readonly int[] _lightRgb;
     private readonly byte[] _statusValue, _changeKind;
 
     public PlaybackReader(byte[] file)
@@ -24,9 +26,13 @@ internal sealed class PlaybackReader
         (_statusValue, _statusHeld) = (Column<byte>("status.value"), Column<ushort>("status.held"));
         (_changeFirst, _changeTime) = (Column<uint>("change.first"), Column<uint>("change.time"));
         _changeKind = Column<byte>("change.kind");
+        (_lightFirst, _lightTime) = (Column<uint>("light.first"), Column<uint>("light.time"));
+        _lightRgb = Column<int>("light.rgb");
     }
 
     public PlaybackHeader Header { get; }
+
+    public bool HasLights => _lightFirst.Length > 0;
 
     /// <summary>A column; empty if the run has none.</summary>
     public T[] Column<T>(string name)
@@ -77,6 +83,13 @@ internal sealed class PlaybackReader
         int row = LastUpTo(_statusTime, (int)_statusFirst[agent], (int)_statusFirst[agent + 1], tick);
         return row < _statusFirst[agent] ? (0, 0) : (_statusValue[row], _statusHeld[row]);
     }
+
+    /// <summary>The colour of an agent's light; null while it is dark.</summary>
+    public SKColor? LightAt(int agent, double tick) =>
+        HasLights && LastUpTo(_lightTime, (int)_lightFirst[agent], (int)_lightFirst[agent + 1], tick) is var row
+        && row >= _lightFirst[agent] && _lightRgb[row] != 0
+            ? new SKColor(0xFF000000 | (uint)_lightRgb[row])
+            : null;
 
     /// <summary>A task's last change up to a tick; null before the first.</summary>
     public string? ChangeOf(int task, double tick)

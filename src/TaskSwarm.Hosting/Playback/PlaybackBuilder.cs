@@ -22,6 +22,7 @@ internal sealed class PlaybackBuilder
         Simulation = simulation;
         Scene = simulation.Scene();
         Clock = new PlaybackClock(simulation.End);
+        Lights = new LightLog(Clock);
         Work = new WorkLog(Account);
         Moments = new MomentLog(Account);
         Messages = new MessageLog(simulation.Network);
@@ -43,6 +44,8 @@ internal sealed class PlaybackBuilder
     public PlaybackClock Clock { get; }
 
     public MovementLog Movement { get; } = new();
+
+    public LightLog Lights { get; }
 
     public RunAccount Account { get; } = new();
 
@@ -77,6 +80,7 @@ internal sealed class PlaybackBuilder
             AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
             AddInstant(record.Time);
             Movement.OnEvent(record);
+            Lights.OnEvent(record);
             Account.OnEvent(record);
             Work.OnEvent(record);
             Moments.OnEvent(record);

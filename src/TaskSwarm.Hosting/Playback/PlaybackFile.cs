@@ -164,7 +164,11 @@ internal sealed record PlaybackBox(double[] Min, double[] Max);
 
 internal sealed record PlaybackMark(string Name, string Kind, double[] At, double Radius);
 
-internal sealed record PlaybackArea(string Name, string Form, double[] Low, double[] High, bool IsObstacle);
+internal sealed record PlaybackArea(string Name, string Form, double[] Low, double[] High, bool IsObstacle)
+{
+    /// <summary>East and north of each corner of a polygon; null for other forms.</summary>
+    public double[][]? Corners { get; init; }
+}
 
 internal sealed record PlaybackMetric(string Name, string Unit, string Column);
 

@@ -119,7 +119,10 @@ internal sealed class PlaybackWriter
             Areas =
             [
                 .. stage.Areas.Select(a => new PlaybackArea(
-                    a.Name, WordOf(a.Form), Numbers(a.Low), Numbers(a.High), a.IsObstacle)),
+                    a.Name, WordOf(a.Form), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
+                {
+                    Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
+                }),
             ],
             AgentCount = _run.AgentCount,
             Agents =
@@ -170,6 +173,7 @@ internal sealed class PlaybackWriter
         _file.Add("status.time", status.Time);
         _file.Add("status.value", status.Value);
         _file.Add("status.held", status.Held);
+        _run.Lights.Write(_file, _run.AgentCount, 4 * _limits.Bars);
     }
 
     private void WriteTasks(PlaybackStage stage)

@@ -61,7 +61,24 @@ public enum SceneSpace
 /// <param name="Low">The corner with the smallest coordinates.</param>
 /// <param name="High">The corner with the largest coordinates; on a map or in a graph, heights do not count.</param>
 /// <param name="IsObstacle">Whether agents must stay outside.</param>
-public sealed record SceneArea(string Name, AreaForm Form, Vec3 Low, Vec3 High, bool IsObstacle = false);
+public sealed record SceneArea(string Name, AreaForm Form, Vec3 Low, Vec3 High, bool IsObstacle = false)
+{
+    /// <summary>The corners of a <see cref="AreaForm.Polygon"/> in order; their heights do not count.</summary>
+    public IReadOnlyList<Vec3> Corners { get; init; } = [];
+
+    /// <summary>A polygon on the ground with upright walls.</summary>
+    /// <param name="name">Display name.</param>
+    /// <param name="corners">At least three, in order.</param>
+    /// <param name="height">Height of the walls, m; 0 for a flat area.</param>
+    /// <param name="isObstacle">Whether agents must stay outside.</param>
+    public static SceneArea Polygon(string name, IReadOnlyList<Vec3> corners, double height, bool isObstacle = false) =>
+        new(
+            name, AreaForm.Polygon, new Vec3(corners.Min(c => c.X), corners.Min(c => c.Y), 0),
+            new Vec3(corners.Max(c => c.X), corners.Max(c => c.Y), height), isObstacle)
+        {
+            Corners = corners,
+        };
+}
 
 /// <summary>The form of an area.</summary>
 public enum AreaForm
@@ -74,6 +91,9 @@ public enum AreaForm
 
     /// <summary>A sphere; from above a circle.</summary>
     Sphere,
+
+    /// <summary>An upright prism; from above the polygon of <see cref="SceneArea.Corners"/>.</summary>
+    Polygon,
 }
 
 /// <summary>The place of an agent.</summary>

@@ -1,6 +1,6 @@
 import {
-  BoxGeometry, CircleGeometry, CylinderGeometry, DoubleSide, EdgesGeometry, Mesh, MeshBasicMaterial, PlaneGeometry,
-  SphereGeometry, type BufferGeometry, type Scene,
+  BoxGeometry, CircleGeometry, CylinderGeometry, DoubleSide, EdgesGeometry, ExtrudeGeometry, Mesh, MeshBasicMaterial,
+  PlaneGeometry, Shape, ShapeGeometry, SphereGeometry, Vector2, type BufferGeometry, type Scene,
 } from 'three';
 import { mergeGeometries } from 'three/examples/jsm/utils/BufferGeometryUtils.js';
 import type { Rgb, Strokes } from './batches';
@@ -25,7 +25,9 @@ export class Areas {
       const material = new MeshBasicMaterial({
         transparent: true, opacity: isObstacle ? 0.16 : 0.05, depthTest: false, depthWrite: false, side: DoubleSide,
       });
-      const mesh = new Mesh(mergeGeometries(shapes), material);
+      // Only geometries of one kind can be merged, and an extruded one has no index.
+      const mesh = new Mesh(
+        mergeGeometries(shapes.map((shape) => shape.index ? shape.toNonIndexed() : shape)), material);
       mesh.renderOrder = -1;
       scene.add(mesh);
       this.fills.push({ mesh, isObstacle });
@@ -56,8 +58,15 @@ export class Areas {
   }
 }
 
-function shapeOf({ form, low, high }: Area, isFlat: boolean, middle: Place): BufferGeometry {
+function shapeOf({ form, low, high, corners }: Area, isFlat: boolean, middle: Place): BufferGeometry {
   const [w, h, d] = [high[0] - low[0], high[1] - low[1], high[2] - low[2]];
+  if (corners) {
+    const outline = new Shape(corners.map(([x, y]) => new Vector2(x - middle[0], y - middle[1])));
+    const prism = isFlat || d <= 0 ? new ShapeGeometry(outline)
+      : new ExtrudeGeometry(outline, { depth: d, bevelEnabled: false });
+    return prism.translate(0, 0, isFlat ? 0 : low[2] - middle[2]);
+  }
+
   const shape = isFlat ? form === 'box' ? new PlaneGeometry(1, 1) : new CircleGeometry(0.5, 48)
     : form === 'box' ? new BoxGeometry(1, 1, 1)
     : form === 'sphere' ? new SphereGeometry(0.5, 18, 12)

@@ -44,8 +44,10 @@ export class Labels {
     this.marks = [...marks, ...areas].map(({ name }) => name);
     const places = [
       ...marks.map(({ at }) => at),
-      ...areas.map(({ form, low, high }) =>
-        [form === 'box' ? low[0] : (low[0] + high[0]) / 2, high[1], world.run.space === 'volume' ? high[2] : 0]),
+      ...areas.map(({ form, low, high, corners }) => [
+        ...corners?.find(([, y]) => y === high[1]) ?? [form === 'box' ? low[0] : (low[0] + high[0]) / 2, high[1]],
+        world.run.space === 'volume' ? high[2] : 0,
+      ]),
     ];
     this.markPositions = Float32Array.from(
       places.flatMap((at) => at.map((value, axis) => value - world.middle[axis]!)));
@@ -81,6 +83,12 @@ export class Labels {
     }
 
     this.marks.forEach((_, index) => place({ kind: 'mark', index }, palette.faint));
+    // Names would hide the figure that many lights draw.
+    if (world.run.hasLights && agents.length > MOST) {
+      this.names.send();
+      return;
+    }
+
     for (const key of before.keys()) {
       const [kind, index] = key.split(' ') as [Named['kind'], string];
       if (kind === 'agent' || (kind === 'task' && isNamed(Number(index)))) {

@@ -22,6 +22,9 @@ const CROWD = 2000;
 /** With more agents than this, no stems show their heights. */
 const STEMS_MOST = 400;
 
+/** The rim of a light. */
+const RIM: Rgb = [0, 0, 0];
+
 /** Reach of the pointer in pixels. */
 const REACH = 16;
 
@@ -170,7 +173,7 @@ export class Picture {
     const length = Math.min(TRAIL_SECONDS * view.speed, this.run.header.planned / 8);
     for (let agent = 0; agent < world.status.length && world.status.length <= CROWD; agent++) {
       if (world.moves[agent] && world.status[agent]! < Status.Gone) {
-        this.drawPast(agent, time - length, time, this.tintOf(agent), 1.6, 0, 0.55);
+        this.drawPast(agent, time - length, time, this.tintOf(agent), 1.6, 0, this.run.hasLights ? 0.25 : 0.55);
       }
     }
 
@@ -251,7 +254,8 @@ export class Picture {
     for (const task of placedTasks) {
       const state = taskStates[task]!;
       const at = 3 * task;
-      if (state === 'future' && !this.isGraph) {
+      // Among lights, the signs of tasks would blur the figure.
+      if ((state === 'future' && !this.isGraph) || (this.run.hasLights && state !== 'lost')) {
         continue;
       }
 
@@ -274,7 +278,9 @@ export class Picture {
   private tintOf(agent: number): Rgb {
     const status = this.world.status[agent]!;
     const { bad, busy, faint, squads } = this.palette;
-    return status === Status.Down ? bad : status === Status.Gone ? faint
+    const light = this.world.lights[agent];
+    return status === Status.Down ? bad : status === Status.Gone || light === 0 ? faint
+      : light !== undefined ? [(light >> 16) / 255, ((light >> 8) & 255) / 255, (light & 255) / 255]
       : !this.world.isWork ? squads[this.shapes[agent]! % squads.length]!
       : status === Status.Busy ? busy : faint;
   }
@@ -314,6 +320,11 @@ export class Picture {
       return;
     }
 
+    if (this.run.hasLights) {
+      this.drawLight(agent, size);
+      return;
+    }
+
     const isFilled = status === Status.Busy || !isWork;
     const glyph = states.length > CROWD ? Glyph.plain : agentGlyph(this.shapes[agent]!, moves[agent]!, isFilled);
     sprites.add(p[at]!, p[at + 1]!, p[at + 2]!, glyph, size, this.tintOf(agent), 1, 0, 0,
@@ -327,6 +338,19 @@ export class Picture {
     } else if (held > 1 && size > 17) {
       sprites.add(p[at]!, p[at + 1]!, p[at + 2]!, badgeGlyph(held), 16, palette.ink, 1, 0.45 * size, 0.45 * size);
     }
+  }
+
+  /** A light with its glow, and a rim that shows a white one on white paper; a dark one is small and grey. */
+  private drawLight(agent: number, size: number): void {
+    const { positions: p, lights } = this.world;
+    const [x, y, z] = [p[3 * agent]!, p[3 * agent + 1]!, p[3 * agent + 2]!];
+    const tint = this.tintOf(agent);
+    if (lights[agent] !== 0) {
+      this.sprites.add(x, y, z, Glyph.shadow, 2.2 * size, tint, 0.7);
+      this.sprites.add(x, y, z, Glyph.dot, size + 2, RIM, 0.6);
+    }
+
+    this.sprites.add(x, y, z, Glyph.dot, lights[agent] === 0 ? 0.6 * size : size, tint);
   }
 
   /** Far agents first, so that near ones cover them. */
@@ -349,7 +373,7 @@ export class Picture {
       const at = 3 * agent;
       if (status[agent]! < Status.Gone && !Number.isNaN(p[at])) {
         this.sprites.add(p[at]!, p[at + 1]!, 0, Glyph.shadow, 0.6 * size, ink, 0.3);
-        if (status.length <= STEMS_MOST) {
+        if (status.length <= STEMS_MOST && !this.run.hasLights) {
           this.lines.add(p[at]!, p[at + 1]!, 0, p[at]!, p[at + 1]!, p[at + 2]!, faint, 1, 0.1, 0.35);
         }
       }

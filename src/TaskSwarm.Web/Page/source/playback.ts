@@ -51,7 +51,9 @@ export interface Header {
   /** Obstacles, and areas with a name, such as a group of machines; `low` and `high` are corners of their box. */
   areas: {
     name: string;
-    form: 'box' | 'cylinder' | 'sphere';
+    form: 'box' | 'cylinder' | 'sphere' | 'polygon';
+    /** x and y of each corner of a polygon, whose walls stand upright. */
+    corners?: [number, number][] | null;
     low: [number, number, number];
     high: [number, number, number];
     isObstacle: boolean;
@@ -255,6 +257,18 @@ export class Playback {
 
     const row = this.rowAt(times, from, to, time / this.header.tick, this.statusHints, agent);
     return { status: this.column('status.value')[row]! as Status, held: this.column('status.held')[row] ?? 0 };
+  }
+
+  /** Whether any agent has a light. */
+  get hasLights(): boolean {
+    return this.columns.has('light.first');
+  }
+
+  /** The colour of an agent's light as 0xRRGGBB; 0 while it is dark. */
+  lightAt(agent: number, time: number): number {
+    const [from, to] = this.rows('light', agent);
+    const row = lastUpTo(this.column('light.time'), from, to, time / this.header.tick);
+    return row < from ? 0 : this.column('light.rgb')[row]!;
   }
 
   /** The last change of a task up to a time: its kind's word and the agent concerned, or null before the first. */

@@ -30,6 +30,8 @@ export class Snapshot {
   readonly status: Uint8Array;
   /** How many tasks each agent holds. */
   readonly held: Uint16Array;
+  /** The colour of each agent's light as 0xRRGGBB; empty in a run without lights. */
+  readonly lights: Uint32Array;
   readonly taskPositions: Float32Array;
   /** Tasks that have a place. */
   readonly placedTasks: readonly number[];
@@ -54,6 +56,7 @@ export class Snapshot {
     this.directions = new Float32Array(3 * run.agentCount);
     this.status = new Uint8Array(count);
     this.held = new Uint16Array(count);
+    this.lights = new Uint32Array(run.hasLights ? count : 0);
     this.isWork = hasWork(run);
     this.moves = Array.from({ length: count }, (_, agent) => {
       const [from, to] = run.rows('path', agent);
@@ -77,6 +80,7 @@ export class Snapshot {
     const { run, positions, middle, status } = this;
     run.positionsAt(time, positions, this.directions);
     run.statusesAt(time, status, this.held);
+    this.lights.forEach((_, agent) => { this.lights[agent] = run.lightAt(agent, time); });
     for (let agent = 0; agent < status.length; agent++) {
       for (let axis = 0; axis < 3; axis++) {
         positions[3 * agent + axis]! -= middle[axis]!;

@@ -121,3 +121,12 @@ test('Times are written as clocks show them', () => {
     [4.25, 59.999, 724, 4984.5, 183000].map((time) => page.formatTime(time, time === 4.25 ? 0.01 : 1)),
     ['4.25 s', '59 s', '12:04', '1:23:04', '2 d 02:50:00']);
 });
+
+test('a light is dark before its first change, and then has the colour of its last one', () => {
+  const run = page.Playback.decode(encode({ agentCount: 2, agents: ['a', 'b'] }, {
+    'light.first': Uint32Array.of(0, 2, 2), 'light.time': Uint32Array.of(10, 20),
+    'light.rgb': Int32Array.of(0xffcc00, 0x0000ff),
+  }).buffer);
+  assert.deepEqual([9, 10, 19, 500].map((time) => run.lightAt(0, time)), [0, 0xffcc00, 0xffcc00, 0x0000ff]);
+  assert.equal(run.lightAt(1, 500), 0);
+});

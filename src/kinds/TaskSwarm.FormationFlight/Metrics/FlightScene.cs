@@ -4,11 +4,14 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// the formation comes to rest.</summary>
 internal static class FlightScene
 {
+    /// <summary>Height in which a fence without a ceiling is drawn at least, m.</summary>
+    private const double LowestWall = 10;
+
     public static Scene Of(FlightPlan plan) => new()
     {
         Space = SceneSpace.Volume,
         Marks = [.. MarksOf(plan)],
-        Areas = [.. plan.Obstacles.Select(AreaOf)],
+        Areas = [.. plan.Obstacles.Select(AreaOf), .. PolygonsOf(plan)],
         Agents = plan.Ground == AgentId.None ? [] : [new AgentPlace(plan.Ground, plan.Station)],
         Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
     };
@@ -31,6 +34,20 @@ internal static class FlightScene
             (pad, drone) => new TaskPlace(leg.TaskOf(drone), VectorMath.Horizontal(pad))),
         _ => [],
     };
+
+    /// <summary>The areas of the search and the fence. Walls without a ceiling are as high as the flight.</summary>
+    private static IEnumerable<SceneArea> PolygonsOf(FlightPlan plan)
+    {
+        FenceSection? fence = plan.Airspace.Fence;
+        double top = fence?.Ceiling ?? plan.Legs.SelectMany(leg => TasksOf(plan, leg)).Select(task => task.At)
+            .Concat(MarksOf(plan).Select(mark => mark.At)).Select(place => place.Z).Append(LowestWall).Max();
+        return
+        [
+            .. plan.Legs.OfType<SearchLeg>().Select(leg => SceneArea.Polygon("search", leg.Search.Area, 0)),
+            .. fence?.Area is { } area ? [SceneArea.Polygon("fence", area, top)] : Array.Empty<SceneArea>(),
+            .. fence?.KeepOut.Select(corners => SceneArea.Polygon("keep out", corners, top, isObstacle: true)) ?? [],
+        ];
+    }
 
     private static SceneArea AreaOf(SolidObstacle obstacle) => obstacle switch
     {
