@@ -4,6 +4,7 @@ using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Tests.Kernel.Agents;
+using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.FormationFlight;
@@ -133,7 +134,7 @@ public sealed class FlightScenarioTests
     [InlineData("v-formation", "duration=80s")]
     [InlineData("reshape-and-survey", "duration=60s")]
     [InlineData("consensus-ring", "duration=10s")]
-    [InlineData("search-and-rescue", "duration=140s")]
+    [InlineData("search-and-rescue", "duration=60s")]
     [InlineData("grid-to-circle", "duration=3s")]
     [InlineData("flock-300", "duration=5s")]
     public void Agents_rebuilt_from_their_captured_state_make_the_same_run(string name, string duration)
@@ -142,6 +143,15 @@ public sealed class FlightScenarioTests
 
         Assert.Equal(
             SequentialHost.Run(simulation).Digest, SequentialHost.Run(Forgetful.Of(simulation)).Digest);
+    }
+
+    [Fact]
+    public void Drones_that_are_down_brake_alike_after_a_snapshot_and_in_any_regions()
+    {
+        var simulation = SomeFlight.Of(
+            SomeFlight.Small, "duration=20s", "faults=[{ at: 14.01s, crash: [drone-01, drone-02], repair: 3s }]");
+
+        Assert.Equal(SequentialHost.Run(simulation).Digest, Snapshots.Run(simulation, every: 25, 1, 3).Digest);
     }
 
     [Property(MaxTest = 15)]

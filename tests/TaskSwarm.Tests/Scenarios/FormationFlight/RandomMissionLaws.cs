@@ -15,12 +15,11 @@ public sealed class RandomMissionLaws
     /// <summary>Mean wind and gusts of the default drone up to which the separation is promised, m/s.</summary>
     private const double StrongestWind = 13.8;
 
-    public static TheoryData<int> Few => [.. Enumerable.Range(0, 4)];
-
-    public static TheoryData<int> Many => [.. Enumerable.Range(4, 196)];
+    public static TheoryData<int> Many => [.. Enumerable.Range(0, 200)];
 
     [Theory]
-    [MemberData(nameof(Few))]
+    [InlineData(117)]
+    [InlineData(108)]
     public void Drones_stay_apart_and_arrive_or_are_reported(int seed) => Judge(seed);
 
     [Theory]
