@@ -38,7 +38,11 @@ internal sealed class TaskSwarmProcess : IDisposable
         StartProgram(Repository.Program, Repository.Root, args);
 
     /// <summary>Starts a program that has the same commands.</summary>
-    public static TaskSwarmProcess StartProgram(string program, string folder, params string[] args)
+    public static TaskSwarmProcess StartProgram(string program, string folder, params string[] args) =>
+        StartWithData(Data, program, folder, args);
+
+    /// <summary>Starts a program whose default store is its own, so that no other test makes its last run.</summary>
+    public static TaskSwarmProcess StartWithData(string data, string program, string folder, string[] args)
     {
         var start = new ProcessStartInfo(Launcher[0], [.. Launcher[1..], program, .. args])
         {
@@ -47,7 +51,7 @@ internal sealed class TaskSwarmProcess : IDisposable
             RedirectStandardError = true,
             RedirectStandardInput = true,
         };
-        start.Environment["XDG_DATA_HOME"] = Data;
+        start.Environment["XDG_DATA_HOME"] = data;
         // Profile-guided recompilation comes too late for runs of seconds and takes a third of their time.
         start.Environment["DOTNET_TieredPGO"] = "0";
         start.Environment["DOTNET_TC_CallCountingDelayMs"] = "1000";

@@ -60,14 +60,14 @@ public sealed partial class TutorialTests : IDisposable
         ];
         if (words[0] == "taskswarm")
         {
-            return TaskSwarmProcess.StartProgram(Repository.Program, _folder, words[1..]);
+            return TaskSwarmProcess.StartWithData(_folder, Repository.Program, _folder, words[1..]);
         }
 
         // dotnet run -c Release --project samples/NAME [-- ARGUMENTS], without a rebuild
         string sample = Path.GetFileName(words[5]);
         string program = Path.Combine(
             Repository.Root, words[5], "bin", Repository.Configuration, "net10.0", $"{sample}.dll");
-        return TaskSwarmProcess.StartProgram(program, _folder, [.. words.Skip(7)]);
+        return TaskSwarmProcess.StartWithData(_folder, program, _folder, [.. words.Skip(7)]);
     }
 
     /// <summary>Words as a shell splits them, with quotes around some.</summary>
