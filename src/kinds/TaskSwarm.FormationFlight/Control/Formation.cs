@@ -17,10 +17,6 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 
     /// <summary>How far ahead of the origin the last slot is, m.</summary>
     public double Rear { get; } = Offsets.Min(offset => offset.X);
-
-    /// <summary>Position of slot <paramref name="slot"/> when the formation's origin is at <paramref name="origin"/>
-    /// and points along the level unit vector <paramref name="heading"/>.</summary>
-    public Vec3 Place(int slot, Vec3 origin, Vec3 heading) => origin + VectorMath.Turn(Offsets[slot], heading);
 }
 
 /// <summary>An entry of the section <c>formations</c>: a shape for any number of slots.</summary>

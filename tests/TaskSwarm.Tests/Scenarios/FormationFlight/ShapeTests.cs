@@ -52,7 +52,8 @@ public sealed class ShapeTests
     {
         var column = new ColumnPlan(10).Make(2);
 
-        Assert.Equal(new Vec3(100, -10, 30), column.Place(1, new Vec3(100, 0, 30), new Vec3(0, 1, 0)));
+        var frame = new Reference(new Vec3(100, 0, 30), Vec3.Zero, new Vec3(0, 1, 0), 0);
+        Assert.Equal(new Vec3(100, -10, 30), frame.Place(column.Offsets[1]));
     }
 
     [Property]
