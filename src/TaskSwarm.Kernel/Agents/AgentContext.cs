@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -7,48 +8,50 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>
-/// What an agent can read and do during one reaction. Valid only during that reaction: agents must not keep it.
+/// What an agent can read and do during one reaction. Agents must not keep it: used after that reaction, or to act from
+/// another thread, it throws <see cref="InvalidOperationException"/>.
 /// </summary>
 public sealed class AgentContext
 {
     private readonly RegionCore _region;
+    private readonly int _number;
 
-    internal AgentContext(RegionCore region) => _region = region;
+    internal AgentContext(RegionCore region, int number) => (_region, _number) = (region, number);
 
     /// <summary>The reacting agent.</summary>
-    public AgentId Self => _region.Reacting.Id;
+    public AgentId Self => Reading.Reacting.Id;
 
     /// <summary>The reacting agent's name.</summary>
-    public string Name => _region.Reacting.Name;
+    public string Name => Reading.Reacting.Name;
 
     /// <summary>The instant of the event.</summary>
-    public SimTime Now => _region.Now;
+    public SimTime Now => Reading.Now;
 
     /// <summary>The agent's random stream for its behaviour.</summary>
-    public RandomStream Random => _region.Reacting.Stream(StreamPurposes.Behaviour, _region.Seed);
+    public RandomStream Random => Acting.Reacting.Stream(StreamPurposes.Behaviour, _region.Seed);
 
     /// <summary>The world snapshot published at the start of the window.</summary>
-    public WorldView World => _region.World;
+    public WorldView World => Reading.World;
 
     /// <summary>The product of the speed faults on the agent; 1 without any.</summary>
-    public double SpeedFactor => _region.Reacting.SpeedFactor;
+    public double SpeedFactor => Reading.Reacting.SpeedFactor;
 
     /// <summary>The product of the scenario's misreporting factors on the agent's bids; 1 without any.</summary>
-    public double BidFactor => _region.Reacting.BidFactor;
+    public double BidFactor => Reading.Reacting.BidFactor;
 
     /// <summary>Another of the agent's random streams, independent of <see cref="Random"/>.</summary>
     /// <param name="purpose">A constant name.</param>
-    public RandomStream Stream(string purpose) => _region.Reacting.Stream(purpose, _region.Seed);
+    public RandomStream Stream(string purpose) => Acting.Reacting.Stream(purpose, _region.Seed);
 
     /// <summary>The name of any agent.</summary>
-    public string NameOf(AgentId agent) => _region.Run.NameOf(agent);
+    public string NameOf(AgentId agent) => Reading.Run.NameOf(agent);
 
     /// <summary>Sends a message through the network.</summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such agent.</exception>
     public void Send(AgentId to, IMessage message)
     {
         ArgumentNullException.ThrowIfNull(message);
-        _region.Send(to, message);
+        Acting.Send(to, message);
     }
 
     /// <summary>Sends a message that is a structure, without allocating memory in steady state.</summary>
@@ -56,15 +59,17 @@ public sealed class AgentContext
     /// reaction. A pattern such as <c>case Bid bid</c> makes a copy.</remarks>
     /// <exception cref="ArgumentOutOfRangeException">There is no such agent.</exception>
     public void Send<TMessage>(AgentId to, TMessage message)
-        where TMessage : struct, IMessage => _region.Send(to, message);
+        where TMessage : struct, IMessage => Acting.Send(to, message);
 
     /// <summary>Sends one message to several agents, in the given order.</summary>
     public void Broadcast(IReadOnlyList<AgentId> to, IMessage message)
     {
         ArgumentNullException.ThrowIfNull(to);
+        RegionCore region = Acting;
         for (int i = 0; i < to.Count; i++)
         {
-            Send(to[i], message);
+            ArgumentNullException.ThrowIfNull(message);
+            region.Send(to[i], message);
         }
     }
 
@@ -74,21 +79,21 @@ public sealed class AgentContext
     public TimerId Schedule(SimDuration delay, IMessage tag)
     {
         ArgumentNullException.ThrowIfNull(tag);
-        return _region.Schedule(delay, tag);
+        return Acting.Schedule(delay, tag);
     }
 
     /// <summary>Cancels a pending timer of this agent. A timer that has fired must not be cancelled.</summary>
-    public void Cancel(TimerId timer) => _region.Reacting.Cancel(timer);
+    public void Cancel(TimerId timer) => Acting.Reacting.Cancel(timer);
 
     /// <summary>Publishes the agent's position and velocity; other agents see them from the next window on.</summary>
     /// <exception cref="ArgumentException">A component is infinite or NaN.</exception>
-    public void Publish(Body body) => _region.Publish(body);
+    public void Publish(Body body) => Acting.Publish(body);
 
     /// <summary>Emits a domain event.</summary>
     public void Emit(DomainEvent domainEvent)
     {
         ArgumentNullException.ThrowIfNull(domainEvent);
-        _region.Emit(domainEvent);
+        Acting.Emit(domainEvent);
     }
 
     /// <summary>
@@ -97,14 +102,28 @@ public sealed class AgentContext
     public void Spawn(AgentBlueprint blueprint)
     {
         ArgumentNullException.ThrowIfNull(blueprint);
-        _region.Spawn(blueprint);
+        Acting.Spawn(blueprint);
     }
 
     /// <summary>Permanently removes this agent from the run after the reaction.</summary>
     /// <param name="reason">Display text.</param>
-    public void Stop(string reason) => _region.StopReacting(reason);
+    public void Stop(string reason) => Acting.StopReacting(reason);
 
     /// <summary>Ends the whole run at the end of this window.</summary>
     /// <param name="reason">Display text.</param>
-    public void FinishRun(string reason) => _region.Finish(reason);
+    public void FinishRun(string reason) => Acting.Finish(reason);
+
+    /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
+    internal bool IsA<TAgent>(AgentId agent) => Reading.Run.CellAt(agent).Agent is TAgent;
+
+    /// <summary>The region, while this context's reaction lasts.</summary>
+    private RegionCore Reading => _region.OpenContext == _number ? _region : ThrowExpired();
+
+    /// <summary>The region, while this context's reaction lasts, and only on its thread.</summary>
+    private RegionCore Acting => _region.OpenContext == _number && _region.IsOnItsThread ? _region : ThrowExpired();
+
+    [DoesNotReturn]
+    private static RegionCore ThrowExpired() => throw new InvalidOperationException(
+        "An AgentContext was used after its reaction had returned, or on another thread. Use the context that the "
+        + "current reaction was given; to act later, call context.Schedule(delay, tag) and go on in OnTimer.");
 }

@@ -31,6 +31,7 @@ public sealed partial class AgentCell
         _blueprint = blueprint;
         Squad = squad;
         Agent = blueprint.Create();
+        AsyncReactions.Refuse(Agent.GetType());
         AgentState.RequireKept(Agent);
         Digest = StableHash.Of(name);
     }
@@ -182,7 +183,10 @@ public sealed partial class AgentCell
 
         _rare.InterruptedTurn = null;
         region.Due.ContinueTurn(rest);
-        return HandleEvents(region);
+        RegionCore? outer = region.EnterThread();
+        AgentCrash? crash = HandleEvents(region);
+        region.LeaveThread(outer);
+        return crash;
     }
 
     /// <summary>Begins to read what a turn accesses.</summary>

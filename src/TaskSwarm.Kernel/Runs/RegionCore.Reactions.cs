@@ -12,7 +12,18 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>The effects of a reaction are collected first and count only when the reaction has returned.</content>
 public sealed partial class RegionCore
 {
-    private readonly AgentContext _context;
+    /// <summary>Reactions get these many contexts in turn, so one that was kept is recognised without an allocation for
+    /// each reaction. When its turn comes again it is the current one, and so does no harm.</summary>
+    private const int Contexts = 61;
+
+    private const int NoContext = -1;
+
+    /// <summary>The region whose agents this thread is calling.</summary>
+    [ThreadStatic]
+    private static RegionCore? s_onThread;
+
+    private readonly AgentContext[] _contexts = new AgentContext[Contexts];
+    private int _lastContext;
     private readonly MessageBoxes _boxes = new();
     private Outgoing[] _outgoing = new Outgoing[Ample];
     private int _outgoingCount;
@@ -30,11 +41,28 @@ public sealed partial class RegionCore
 
     internal AgentCell Reacting => _reacting;
 
+    /// <summary>The number of the context that is valid now.</summary>
+    internal int OpenContext { get; private set; } = NoContext;
+
+    internal bool IsOnItsThread => s_onThread == this;
+
+    /// <summary>Lets agents act on the calling thread, until <see cref="LeaveThread"/>.</summary>
+    /// <returns>The region that had the thread: a reaction may run a simulation of its own.</returns>
+    internal RegionCore? EnterThread()
+    {
+        RegionCore? outer = s_onThread;
+        s_onThread = this;
+        return outer;
+    }
+
+    internal void LeaveThread(RegionCore? outer) => (s_onThread, OpenContext) = (outer, NoContext);
+
     internal AgentContext Begin(AgentCell cell, SimTime now)
     {
         _reacting = cell;
         _now = now;
-        return _context;
+        OpenContext = _lastContext = _lastContext == Contexts - 1 ? 0 : _lastContext + 1;
+        return _contexts[_lastContext];
     }
 
     internal void Abandon()

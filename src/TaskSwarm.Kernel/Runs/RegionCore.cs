@@ -42,8 +42,11 @@ public sealed partial class RegionCore
         _queue = new EventQueue(run.Simulation.Network.Lookahead);
         Due = new DueEvents(run);
         World = run.World.ForRegion();
-        _context = new AgentContext(this);
         _outbox = _outboxes[0];
+        for (int i = 0; i < Contexts; i++)
+        {
+            _contexts[i] = new AgentContext(this, i);
+        }
     }
 
     /// <summary>The region's number, from 0.</summary>
@@ -92,6 +95,7 @@ public sealed partial class RegionCore
         _committedBodies = 0;
         ReadOnlySpan<int> agents = Due.Agents;
         ReadOnlySpan<AgentCell> cells = _run.AllCells;
+        RegionCore? outer = EnterThread();
         bool readsAhead = cells.Length > CachedCells;
         for (int from = 0, to; from < agents.Length; from = to)
         {
@@ -111,6 +115,8 @@ public sealed partial class RegionCore
                 }
             }
         }
+
+        LeaveThread(outer);
     }
 
     /// <summary>Begins to read what the coming turns access. The processor reads it all at the same time; during the
