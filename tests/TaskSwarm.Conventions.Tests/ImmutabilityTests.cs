@@ -12,7 +12,7 @@ public sealed class ImmutabilityTests
 
     [Fact]
     public void A_message_that_can_be_changed_is_found() => Immutability.Offences(typeof(Careless)).ShouldBe(
-        ["Careless.Items is a List`1, which can be changed", "Careless.Open can be set"]);
+        ["Careless.Items is a List<int>, which can be changed", "Careless.Open can be set"]);
 
     [Fact]
     public void A_message_that_is_no_record_is_found() =>

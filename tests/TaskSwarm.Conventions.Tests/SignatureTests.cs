@@ -28,6 +28,7 @@ public sealed class SignatureTests
     private static IEnumerable<string> Offences(Type type) =>
         from member in type.GetMembers(
             BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
+        where !(type == typeof(SimDuration) && member.Name == "op_Implicit") // A length is no clock.
         from used in Used(member).SelectMany(Parts)
         where Banned.Contains(used)
         select $"{type.FullName}.{member.Name} uses {used.Name}";

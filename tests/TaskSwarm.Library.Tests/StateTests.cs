@@ -26,7 +26,7 @@ public sealed class StateTests
         var swarm = new Swarm(seed: 1, latency: 20.Milliseconds());
         swarm.Add("writer", () => new Writer());
         (await Should.ThrowAsync<NotSupportedException>(() => swarm.RunAsync(1.Seconds())))
-            .Message.ShouldStartWith("Writer._log is a System.IO.TextWriter, which cannot be kept");
+            .Message.ShouldStartWith("Writer._log has the type TextWriter, which cannot be kept");
     }
 
     [Fact]

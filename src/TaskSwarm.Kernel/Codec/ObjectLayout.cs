@@ -97,7 +97,8 @@ internal static class ObjectLayout
         FieldKind kind = FieldTypes.KindOf(type);
         if (kind == FieldKind.None)
         {
-            throw Unkept(holder, $"{type} is unknown to it; use a type that can, or mark the field [Transient]");
+            throw Unkept(
+                holder, $"{SourceNames.Of(type)} is unknown to it; use a type that can, or mark the field [Transient]");
         }
 
         if (type.HasElementType || type.IsGenericType)
@@ -213,8 +214,8 @@ internal static class ObjectLayout
         || type.Name.EndsWith("Comparer`1", StringComparison.Ordinal);
 
     private static NotSupportedException Unkept(FieldInfo field, string remedy) => new(
-        $"{field.DeclaringType!.Name}.{NameOf(field)} is a {field.FieldType}, which cannot be kept with the agent's "
-        + $"state: {remedy}.");
+        $"{field.DeclaringType!.Name}.{NameOf(field)} has the type {SourceNames.Of(field.FieldType)}, which cannot "
+        + $"be kept with the agent's state: {remedy}.");
 
     /// <summary>The name in code of a field, or of the property or parameter that it belongs to.</summary>
     public static string NameOf(FieldInfo field) =>

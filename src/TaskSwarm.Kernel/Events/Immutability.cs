@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Kernel.Events;
 
@@ -39,7 +40,8 @@ public static class Immutability
 
             if (IsMutable(property.PropertyType))
             {
-                yield return $"{type.Name}.{property.Name} is a {property.PropertyType.Name}, which can be changed";
+                yield return
+                    $"{type.Name}.{property.Name} is a {SourceNames.Of(property.PropertyType)}, which can be changed";
             }
         }
 

@@ -108,6 +108,10 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     /// <summary>Display text: seconds with their fraction and the unit.</summary>
     public override string ToString() => Seconds.ToString("0.######", CultureInfo.InvariantCulture) + "s";
 
+    /// <summary>The same length of simulated time, rounded to whole microseconds.</summary>
+    public static implicit operator SimDuration(TimeSpan span) =>
+        new((long)Math.Round((decimal)span.Ticks / TimeSpan.TicksPerMicrosecond, MidpointRounding.AwayFromZero));
+
     /// <summary>The sum of two durations.</summary>
     public static SimDuration operator +(SimDuration a, SimDuration b) => new(Add(a.Micros, b.Micros));
 

@@ -41,11 +41,11 @@ public sealed class AgentStateTests
     }
 
     [Theory]
-    [InlineData(typeof(WithClock), "WithClock._clock is a System.Diagnostics.Stopwatch")]
-    [InlineData(typeof(WithCallback), "WithCallback._then is a System.Action")]
-    [InlineData(typeof(WithStream), "WithStream._random is a TaskSwarm.Kernel.Random.RandomStream")]
+    [InlineData(typeof(WithClock), "WithClock._clock has the type Stopwatch")]
+    [InlineData(typeof(WithCallback), "WithCallback._then has the type Action")]
+    [InlineData(typeof(WithStream), "WithStream._random has the type RandomStream")]
     [InlineData(typeof(WithStreamsInside), "WithStreamsInside._all is a")]
-    [InlineData(typeof(WithParameter), "WithParameter.count is a System.Int32")]
+    [InlineData(typeof(WithParameter), "WithParameter.count has the type int")]
     public void A_field_that_cannot_be_kept_is_named_before_anything_runs(Type type, string expected) =>
         Should.Throw<NotSupportedException>(() => AgentState.RequireKept(Activator.CreateInstance(type, [.. type
             .GetConstructors()[0].GetParameters().Select(static _ => (object)1)])!)).Message.ShouldStartWith(expected);
