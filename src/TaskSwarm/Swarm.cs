@@ -1,7 +1,6 @@
 using Akka.Actor;
 using TaskSwarm.Actors;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
@@ -24,6 +23,7 @@ public sealed class Swarm
     private readonly SortedDictionary<string, IReadOnlyList<AgentId>> _groups = new(StringComparer.Ordinal);
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<(int, int), LinkSpec> _links = [];
+    private readonly List<SampleSpec> _samples = [];
     private int _linkedGroups;
     private RunActors _actors = new();
 
@@ -91,12 +91,35 @@ public sealed class Swarm
     /// <param name="tasks">The tasks, with unique numbers.</param>
     /// <param name="participants">The agents that bid; derived from <see cref="Participant"/>.</param>
     /// <exception cref="ArgumentException">There are tasks already, or two have the same number.</exception>
-    public AgentId AddTasks(IEnumerable<TaskSpec> tasks, IReadOnlyList<AgentId> participants)
+    public AgentId AddTasks(IEnumerable<TaskSpec> tasks, IReadOnlyList<AgentId> participants) =>
+        AddInitiator(tasks, participants, null, null);
+
+    /// <summary>Adds an agent called <c>initiator</c> that shares out tasks by the contract net, with other timeouts,
+    /// limits or another award rule than the usual ones.</summary>
+    /// <param name="tasks">The tasks, with unique numbers.</param>
+    /// <param name="participants">The agents that bid; derived from <see cref="Participant"/>.</param>
+    /// <param name="options">Timeouts and limits. If they change heartbeats, the participants' constructors need them
+    /// too; the run is refused otherwise.</param>
+    /// <param name="rule">Chooses among the bids; null for the lowest cost.</param>
+    /// <exception cref="ArgumentException">There are tasks already, or two have the same number.</exception>
+    public AgentId AddTasks(
+        IEnumerable<TaskSpec> tasks,
+        IReadOnlyList<AgentId> participants,
+        ContractNetOptions options,
+        IAwardRule? rule = null)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return AddInitiator(tasks, participants, options, rule);
+    }
+
+    private AgentId AddInitiator(
+        IEnumerable<TaskSpec> tasks, IReadOnlyList<AgentId> participants, ContractNetOptions? options, IAwardRule? rule)
     {
         TaskSpec[] all = [.. tasks];
-        return all.DistinctBy(static t => t.Id).Count() == all.Length
-            ? Add("initiator", () => new TaskListInitiator(all, participants))
-            : throw new ArgumentException("Two tasks have the same number.", nameof(tasks));
+        return all.GroupBy(static t => t.Id).FirstOrDefault(static same => same.Count() > 1)?.ToArray() is { } twice
+            ? throw new ArgumentException(
+                $"Two tasks have the same number: {twice[0].Name} and {twice[1].Name}.", nameof(tasks))
+            : Add("initiator", () => new TaskListInitiator(all, participants, options, rule));
     }
 
     /// <summary>Adds a group of agents, named <c>courier-01</c>, <c>courier-02</c> and so on.</summary>
@@ -156,34 +179,61 @@ public sealed class Swarm
         _links[(a, b)] = _links[(b, a)] = link;
     }
 
+    /// <summary>
+    /// Measures the agents at 0, <paramref name="every"/>, twice that, and so on, for
+    /// <see cref="SwarmResult.Samples"/>: <c>swarm.Sample&lt;Person&gt;("sick", 1.Days(), all => all.Count(p =>
+    /// p.IsSick))</c>. The run and its digest stay the same, and the values do not depend on the number of threads.
+    /// </summary>
+    /// <remarks>Agents are read between two windows, so a value includes all reactions up to its instant, and may
+    /// include those of less than one latency after it. A run fails at more than a million values of one sample.
+    /// </remarks>
+    /// <typeparam name="TAgent">The class of the agents, or a base class.</typeparam>
+    /// <param name="name">The sample's name, in results, tables and plots.</param>
+    /// <param name="every">Above zero.</param>
+    /// <param name="measure">Gets the agents that have not stopped, in the order of their numbers, and must not change
+    /// them. NaN stands for no value.</param>
+    /// <param name="chart">The label of the vertical axis in plots; samples with the same label share a panel.</param>
+    /// <exception cref="ArgumentException">The name is taken, or the interval is not above zero.</exception>
+    public void Sample<TAgent>(
+        string name, SimDuration every, Func<IReadOnlyList<TAgent>, double> measure, string chart = "")
+        where TAgent : Agent
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(every, SimDuration.Zero);
+        ArgumentNullException.ThrowIfNull(measure);
+        ArgumentNullException.ThrowIfNull(chart);
+        if (_samples.Exists(sample => sample.Name == name))
+        {
+            throw new ArgumentException($"There is a sample called {name} already.", nameof(name));
+        }
+
+        _samples.Add(new SampleSpec(name, every, chart, agents => measure([.. agents.OfType<TAgent>()])));
+    }
+
     /// <summary>Runs the swarm.</summary>
     /// <param name="until">Simulated time limit; the run ends earlier if no event is left or an agent calls
     /// <see cref="AgentContext.FinishRun"/>.</param>
     /// <param name="cancellation">Ends the run early; the result then covers the time simulated so far.</param>
-    /// <exception cref="SwarmFailedException">An agent threw an exception.</exception>
+    /// <exception cref="SwarmFailedException">An agent or a sample threw an exception.</exception>
     /// <exception cref="ArgumentException">A latency is not above zero, or an agent names an unknown squad.</exception>
-    /// <exception cref="InvalidOperationException">A message type is mutable, two agents are the same object, or bids
-    /// cannot arrive in time.</exception>
-    /// <exception cref="NotSupportedException">An agent has a field that cannot be saved for a restart.</exception>
+    /// <exception cref="InvalidOperationException">A message type is mutable, two agents are the same object, bids
+    /// cannot arrive in time, or an object that several agents hold has changed.</exception>
+    /// <exception cref="NotSupportedException">An agent has an <c>async</c> reaction, or a field that cannot be saved
+    /// for a restart.</exception>
     public async Task<SwarmResult> RunAsync(SimDuration until, CancellationToken cancellation = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(until, SimDuration.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(Threads, 1);
-        RunResult result;
         try
         {
             Simulation simulation = Simulate(until);
-            result = await Task.Run(() => Run(simulation, cancellation), CancellationToken.None);
+            return await Task.Run(() => Run(simulation, cancellation), CancellationToken.None);
         }
         finally
         {
             _actors.End();
             _actors = new RunActors();
         }
-
-        return result.Failure is RunFailure failure
-            ? throw new SwarmFailedException(failure)
-            : new SwarmResult(result);
     }
 
     /// <summary>The actor of an agent in the run that has begun last, or begins next. A message that another actor
@@ -212,14 +262,50 @@ public sealed class Swarm
         {
             Groups = [.. _groups.OrderBy(g => g.Value[0]).Select(g => new AgentGroup(g.Key, g.Value))],
         },
-        CreateReaders = static () => [new EventCollector()],
+        CreateReaders = Readers(),
         CreateMonitors = StandardMonitors.Create,
     };
 
-    private RunResult Run(Simulation simulation, CancellationToken cancellation)
+    /// <summary>The link between agents for which <see cref="Connect"/> has set none.</summary>
+    internal LinkSpec Link => _link;
+
+    internal bool HasSamples => _samples.Count > 0;
+
+    /// <summary>The readers of every run of this swarm, except the one that keeps all events in memory.</summary>
+    internal Func<IReadOnlyList<IRunReader>> Inspectors()
+    {
+        SampleSpec[] specs = [.. _samples];
+        return () =>
+        {
+            SampleSeries[] samples = [.. specs.Select(static spec => new SampleSeries(spec))];
+            return samples.Length == 0
+                ? [new SharedObjectWatch()]
+                : [new SharedObjectWatch(), .. samples, new SamplePlot(samples)];
+        };
+    }
+
+    private Func<IReadOnlyList<IRunReader>> Readers()
+    {
+        Func<IReadOnlyList<IRunReader>> inspectors = Inspectors();
+        return () => [new EventCollector(), .. inspectors()];
+    }
+
+    private SwarmResult Run(Simulation simulation, CancellationToken cancellation)
     {
         var run = new RunCore(simulation, regions: 1);
-        Check(run);
+        SwarmChecks.Require(run);
+        RunResult result = Execute(run, cancellation);
+
+        // A race on a shared object may be what made an agent fail, so it is reported first.
+        return result.Reader<SharedObjectWatch>()!.Complaint is string complaint
+            ? throw new InvalidOperationException(complaint)
+            : result.Failure is RunFailure failure
+                ? throw new SwarmFailedException(failure)
+                : new SwarmResult(result, [.. run.Cells.Select(static cell => cell.Agent)]);
+    }
+
+    private RunResult Execute(RunCore run, CancellationToken cancellation)
+    {
         return ActorHost.Run(
             run,
             new ActorHostOptions
@@ -233,39 +319,6 @@ public sealed class Swarm
                 Pace = Pace,
             },
             cancellation);
-    }
-
-    private static void Check(RunCore run)
-    {
-        string[] offences =
-        [
-            .. run.Cells.Select(static c => c.Agent.GetType().Assembly).Distinct().SelectMany(Immutability.Offences),
-        ];
-        if (offences.Length > 0)
-        {
-            throw new InvalidOperationException(
-                "Messages and events must be immutable records, since agents on several threads share them: " +
-                string.Join("; ", offences) + ".");
-        }
-
-        var agents = new HashSet<Agent>(ReferenceEqualityComparer.Instance);
-        SimDuration answer = run.Simulation.Network.Lookahead * 2;
-        foreach (AgentCell cell in run.Cells)
-        {
-            if (!agents.Add(cell.Agent))
-            {
-                throw new InvalidOperationException(
-                    $"{cell.Name} is the same object as another agent: the function given to Add must make a new one.");
-            }
-
-            if (cell.Agent is Initiator initiator && initiator.Options.ReplyWithin < answer)
-            {
-                throw new InvalidOperationException(
-                    $"{cell.Name} waits {initiator.Options.ReplyWithin} for bids, but a call and its answer take at " +
-                    $"least {answer}: give it {nameof(ContractNetOptions)} with a longer " +
-                    $"{nameof(ContractNetOptions.ReplyWithin)}.");
-            }
-        }
     }
 
     private NetworkModel Network()

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Monitors;
@@ -11,8 +12,18 @@ namespace TaskSwarm;
 public sealed class SwarmResult
 {
     private const int MostListed = 10;
+    private const int MostNamed = 3;
 
-    internal SwarmResult(RunResult run) => Run = run;
+    private readonly Agent[] _agents;
+    private readonly Lazy<Dictionary<Agent, AgentId>> _numbers;
+
+    internal SwarmResult(RunResult run, Agent[] agents)
+    {
+        (Run, _agents) = (run, agents);
+        _numbers = new(() => agents.Index().DistinctBy(static a => a.Item, ReferenceEqualityComparer.Instance)
+            .ToDictionary<(int Index, Agent Item), Agent, AgentId>(
+                static a => a.Item, static a => new AgentId(a.Index), ReferenceEqualityComparer.Instance));
+    }
 
     /// <summary>The kernel's complete result.</summary>
     public RunResult Run { get; }
@@ -43,6 +54,54 @@ public sealed class SwarmResult
         where T : DomainEvent
         => Log.Select(static r => r.Event).OfType<T>();
 
+    /// <summary>The events of one type with their times and the agents that emitted them, in that order.</summary>
+    public IEnumerable<(SimTime Time, AgentId Agent, T Event)> LogOf<T>()
+        where T : DomainEvent
+        => Log.Where(static r => r.Event is T).Select(static r => (r.Time, r.Agent, (T)r.Event));
+
+    /// <summary>The agents of a class as the run left them, in the order of their numbers; spawned and stopped ones
+    /// too.</summary>
+    public IReadOnlyList<T> Agents<T>()
+        where T : Agent
+        => [.. _agents.OfType<T>()];
+
+    /// <summary>One agent as the run left it.</summary>
+    /// <exception cref="ArgumentException">The run has no such agent, or it is of another class.</exception>
+    public T AgentOf<T>(AgentId agent)
+        where T : Agent
+        => _agents.ElementAtOrDefault(agent.Index) switch
+        {
+            T found => found,
+            Agent other => throw new ArgumentException(
+                $"{NameOf(agent)} is a {other.GetType().Name}, not a {typeof(T).Name}.", nameof(agent)),
+            null => throw new ArgumentException($"The run has no agent {agent}.", nameof(agent)),
+        };
+
+    /// <summary>The number of one of <see cref="Agents"/>, as for <see cref="NameOf"/>.</summary>
+    /// <exception cref="ArgumentException">It is no agent of this result.</exception>
+    public AgentId IdOf(Agent agent) => _numbers.Value.TryGetValue(agent, out AgentId id)
+        ? id
+        : throw new ArgumentException($"This {agent.GetType().Name} is no agent of this result.", nameof(agent));
+
+    /// <summary>The values of a <see cref="Swarm.Sample"/>, in order of time.</summary>
+    /// <exception cref="ArgumentException">There is no sample of this name.</exception>
+    public IReadOnlyList<(SimTime Time, double Value)> Samples(string name) =>
+        AllSamples.FirstOrDefault(s => s.Spec.Name == name)?.Points ?? throw new ArgumentException(
+            $"There is no sample {name}; swarm.Sample was given: "
+            + $"{string.Join(", ", AllSamples.Select(static s => s.Spec.Name).DefaultIfEmpty("none"))}.");
+
+    /// <summary>The samples as a table (RFC 4180): a row for each instant, with the column <c>seconds</c> and one for
+    /// each sample, empty where it has no value.</summary>
+    public string ToCsv() => ResultTables.OfSamples(this, [.. AllSamples]);
+
+    /// <summary>The events of one type as a table (RFC 4180), with the columns <c>seconds</c>, <c>agent</c> and one for
+    /// each property. Agents appear by name, times and durations in seconds.</summary>
+    public string ToCsv<T>()
+        where T : DomainEvent
+        => ResultTables.OfEvents<T>(this);
+
+    private IEnumerable<SampleSeries> AllSamples => Run.Readers.OfType<SampleSeries>();
+
     /// <summary>An agent's name.</summary>
     public string NameOf(AgentId agent) => Run.AgentNames[agent.Index];
 
@@ -62,6 +121,14 @@ public sealed class SwarmResult
             {
                 double response = Metrics.GetValueOrDefault("tasks.response.seconds.mean");
                 Add("tasks", $"{Run.Ledger.Done:N0} of {Run.Ledger.Count:N0} done, {response:0.#}s each on average");
+            }
+
+            foreach (IGrouping<string, TaskRecord> undone in
+                Run.Ledger.Undone(isOver: Run.Outcome != RunOutcome.Interrupted).Take(MostListed))
+            {
+                string names = string.Join(", ", undone.Take(MostNamed).Select(static t => t.Name));
+                string more = undone.Count() > MostNamed ? ", ..." : "";
+                Add("not done", $"{undone.Count():N0} {undone.Key} ({names}{more})");
             }
 
             if (Metrics["failures.total"] > 0)
@@ -90,15 +157,26 @@ public sealed class SwarmResult
 /// <summary>A run ended because an agent failed: its code threw an exception, or its failure was escalated above the
 /// top squad.</summary>
 /// <param name="failure">The agent, the time, and the event being handled.</param>
-public sealed class SwarmFailedException(RunFailure failure) : Exception(
-    $"{failure.Agent} failed at {failure.Time} while it handled {failure.Event}: {failure.Message} " +
-    $"Seed {failure.Seed} repeats it.")
+public sealed partial class SwarmFailedException(RunFailure failure) : Exception(
+    $"{failure.Agent} failed at {failure.Time} while it handled {failure.Event}{PlaceOf(failure)}: " +
+    $"{failure.Message.TrimEnd('.')}. Seed {failure.Seed} repeats it.")
 {
     /// <summary>The agent, the time, and the event being handled.</summary>
     public RunFailure Failure { get; } = failure;
 
     /// <summary>The message, and where in the agent's code the exception came from.</summary>
     public override string ToString() => $"{GetType()}: {Message}{Environment.NewLine}{Failure.Details}";
+
+    /// <summary>The innermost line of the program's own code, if the stack trace has one.</summary>
+    private static string PlaceOf(RunFailure failure) => OwnFrame().Match(failure.Details) is { Success: true } frame
+        ? $", in {Path.GetFileName(frame.Groups["file"].Value)} line {frame.Groups["line"].Value}"
+        : "";
+
+    [GeneratedRegex(
+        @"^ +at (?!System\.|TaskSwarm\.(Kernel|Processes)\.|TaskSwarm\.(ContextShortcuts|Sample|Swarm)\w*\.)"
+        + @".* in (?<file>.+):line (?<line>\d+)",
+        RegexOptions.Multiline)]
+    private static partial Regex OwnFrame();
 }
 
 /// <summary>Keeps every committed event in memory.</summary>

@@ -5,9 +5,13 @@ using TaskSwarm.Kernel.Tasks;
 namespace TaskSwarm;
 
 /// <summary>Announces a list of tasks, and ends the run when all are closed.</summary>
-internal sealed class TaskListInitiator(IReadOnlyList<TaskSpec> tasks, IReadOnlyList<AgentId> participants)
-    : Initiator(participants)
+internal sealed class TaskListInitiator(
+    IReadOnlyList<TaskSpec> tasks, IReadOnlyList<AgentId> participants, ContractNetOptions? options, IAwardRule? rule)
+    : Initiator(participants, options, rule)
 {
+    /// <summary>The participants that must agree with the options; none if no options were given.</summary>
+    public IReadOnlyList<AgentId> Bound { get; } = options is null ? [] : participants;
+
     public override void OnStart(AgentContext context)
     {
         foreach (TaskSpec task in tasks)

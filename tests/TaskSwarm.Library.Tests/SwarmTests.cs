@@ -82,8 +82,8 @@ public sealed class SwarmTests
         });
         swarm.Add("caller", () => new Scripted { Start = context => context.Send(broken, new Ping(1)) });
         SwarmFailedException error = await Should.ThrowAsync<SwarmFailedException>(() => swarm.RunAsync(1.Seconds()));
-        error.Message.ShouldBe(
-            "broken failed at 0.02s while it handled Ping: ArithmeticException: odd Seed 5 repeats it.");
+        error.Message.ShouldStartWith("broken failed at 0.02s while it handled Ping, in SwarmTests.cs line ");
+        error.Message.ShouldEndWith(": ArithmeticException: odd. Seed 5 repeats it.");
         error.ToString().ShouldContain(nameof(An_agent_that_throws_is_named_with_time_and_message));
     }
 

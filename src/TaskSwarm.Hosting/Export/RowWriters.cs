@@ -5,6 +5,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using Parquet;
 using Parquet.Schema;
+using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Hosting.Export;
 
@@ -26,8 +27,6 @@ internal interface IRowWriter
 /// </summary>
 internal sealed class CsvWriter : IRowWriter
 {
-    private static readonly SearchValues<char> Special = SearchValues.Create(",\"\r\n");
-
     private readonly Stream _stream;
 
     /// <summary>Writes the header.</summary>
@@ -46,9 +45,7 @@ internal sealed class CsvWriter : IRowWriter
     public ValueTask CompleteAsync(CancellationToken cancellation) => ValueTask.CompletedTask;
 
     /// <summary>A text as a field, quoted if necessary.</summary>
-    public static string Quote(string text) => text.AsSpan().ContainsAny(Special)
-        ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
-        : text;
+    public static string Quote(string text) => CsvField.Quote(text);
 
     /// <summary>Writes a row.</summary>
     public void Write(IEnumerable<object?> values) =>

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
@@ -28,32 +27,15 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     public static Shortfall Of(RunResult result)
     {
         bool isOver = result.Outcome != RunOutcome.Interrupted;
-        HashSet<AgentId> busy =
-            [.. result.Ledger.Tasks.Where(t => t.State == TaskState.Started).Select(t => t.Holder)];
         return new Shortfall(
             result.Ledger.Count,
-            [
-                .. result.Ledger.Tasks
-                    .Where(t => t.State is not (TaskState.Done or TaskState.Cancelled) && (isOver || t.IsFinal))
-                    .GroupBy(t => ReasonOf(t, busy.Contains(t.Holder)))
-                    .OrderByDescending(g => g.Count()).ThenBy(g => g.Key, StringComparer.Ordinal)
-                    .Select(g => new UndoneTasks(g.Key, [.. g])),
-            ],
+            [.. result.Ledger.Undone(isOver).Select(g => new UndoneTasks(g.Key, [.. g]))],
             isOver ? [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)] : []);
     }
 
     /// <summary>Whether a run reached its end, but its kind calls it a failure.</summary>
     public static bool IsFailure(RunResult result) =>
         result.Outcome == RunOutcome.Completed && result.Readers.OfType<ITroubleSource>().Any(r => r.HasFailed);
-
-    private static string ReasonOf(TaskRecord task, bool isHolderBusy) => task.State switch
-    {
-        TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",
-        TaskState.Awarded when isHolderBusy => "awarded, but its agent was busy until the end",
-        TaskState.Awarded => "awarded, but not begun when the run ended",
-        TaskState.Started => "begun, but not finished when the run ended",
-        _ => $"{task.State.ToString().ToLowerInvariant()}, {task.Reason ?? "no reason given"}",
-    };
 }
 
 /// <summary>Tasks that are not done for the same reason.</summary>

@@ -17,8 +17,14 @@ public abstract class Participant : Agent, IParticipantHost
 
     /// <summary>A participant without tasks.</summary>
     /// <param name="options">Timeouts and limits, the same as those of its initiators; null for the defaults.</param>
-    protected Participant(ContractNetOptions? options = null) =>
-        ContractNet = new ContractNetParticipant(options ?? new ContractNetOptions(), this);
+    protected Participant(ContractNetOptions? options = null)
+    {
+        ProtocolOptions = options ?? new ContractNetOptions();
+        ContractNet = new ContractNetParticipant(ProtocolOptions, this);
+    }
+
+    /// <summary>Timeouts and limits.</summary>
+    internal ContractNetOptions ProtocolOptions { get; }
 
     /// <summary>The agent's awards, for work that <see cref="Work"/> does not cover: starting, completing and failing
     /// tasks at arbitrary times.</summary>

@@ -41,6 +41,18 @@ public interface IMessageReader : IRunReader
     void OnMessage(in MessageRecord record);
 }
 
+/// <summary>A reader that looks at the agents themselves between two windows, when none reacts. It must not change
+/// them. Runs on several nodes do not call it, since no process has the states of all agents.</summary>
+internal interface IAgentInspector : IRunReader
+{
+    /// <summary>Called before each window, and at the end of a run that was not interrupted.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="next">The agents stay as they are until this instant.</param>
+    /// <param name="isEnd">Whether the run is over.</param>
+    /// <returns>A failure that ends the run; null for none.</returns>
+    RunFailure? Inspect(RunCore run, SimTime next, bool isEnd);
+}
+
 /// <summary>A run reader that knows when a run failed its purpose although it completed.</summary>
 public interface ITroubleSource
 {

@@ -14,6 +14,7 @@ public sealed partial class RunCore
 {
     private readonly IRunReader[] _readers;
     private readonly IMessageReader[] _messageReaders;
+    private readonly IAgentInspector[] _inspectors;
     private readonly TaskLedger _ledger;
     private readonly List<EventRecord> _committed = [];
     private List<SimTime>?[] _squadRestarts;

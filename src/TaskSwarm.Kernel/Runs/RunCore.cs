@@ -50,6 +50,7 @@ public sealed partial class RunCore
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
+        _inspectors = [.. _readers.OfType<IAgentInspector>()];
         _regions = CreateRegions(regions, []);
         for (int i = 0; i < simulation.Squads.Count; i++)
         {
@@ -136,7 +137,7 @@ public sealed partial class RunCore
     {
         SimTime start = NextEvent;
         window = default;
-        if (_ended || start > Simulation.End)
+        if (_ended || start > Simulation.End || !Inspect(start, isEnd: false))
         {
             return false;
         }
@@ -253,6 +254,11 @@ public sealed partial class RunCore
     {
         bool early = interrupted || _ended;
         SimTime end = early || NothingLeft() ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
+        if (!interrupted)
+        {
+            Inspect(end + new SimDuration(1), isEnd: true);
+        }
+
         var metrics = new MetricSet { At = end };
         foreach (IRunReader reader in _readers)
         {
@@ -283,6 +289,22 @@ public sealed partial class RunCore
             Readers = _readers,
             AgentNames = [.. _cells.Select(c => c.Name)],
         };
+    }
+
+    /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>
+    /// <returns>False if an inspector has ended the run.</returns>
+    private bool Inspect(SimTime next, bool isEnd)
+    {
+        foreach (IAgentInspector inspector in _inspectors)
+        {
+            if (IsWhole && inspector.Inspect(this, next, isEnd) is RunFailure failure)
+            {
+                Fail(failure);
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private bool NothingLeft() => _regions.All(r => r.Earliest == SimTime.Never);

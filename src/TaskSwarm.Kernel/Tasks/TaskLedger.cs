@@ -51,6 +51,27 @@ public sealed class TaskLedger : IRunMonitor
     /// <summary>How many tasks are in a state.</summary>
     public int CountOf(TaskState state) => _tasks.Values.Count(t => t.State == state);
 
+    /// <summary>The tasks that are neither done nor cancelled, by the reason in words; the most frequent first.
+    /// </summary>
+    /// <param name="isOver">Whether the run has ended; otherwise tasks that are still open are left out.</param>
+    public IEnumerable<IGrouping<string, TaskRecord>> Undone(bool isOver)
+    {
+        HashSet<AgentId> busy = [.. Tasks.Where(static t => t.State == TaskState.Started).Select(static t => t.Holder)];
+        return Tasks
+            .Where(t => t.State is not (TaskState.Done or TaskState.Cancelled) && (isOver || t.IsFinal))
+            .GroupBy(t => WhyUndone(t, busy.Contains(t.Holder)))
+            .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key, StringComparer.Ordinal);
+    }
+
+    private static string WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
+    {
+        TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",
+        TaskState.Awarded when isHolderBusy => "awarded, but its agent was busy until the end",
+        TaskState.Awarded => "awarded, but not begun when the run ended",
+        TaskState.Started => "begun, but not finished when the run ended",
+        _ => $"{task.State.ToString().ToLowerInvariant()}, {task.Reason ?? "no reason given"}",
+    };
+
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
