@@ -4,8 +4,10 @@ using TaskSwarm.Actors;
 using TaskSwarm.Allocation;
 using TaskSwarm.App;
 using TaskSwarm.App.Output;
+using TaskSwarm.App.Swarms;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm;
@@ -45,6 +47,39 @@ public sealed class TaskSwarmApp
             .AddKind<Foraging.ForagingKind>()
             .AddKind<Traffic.TrafficKind>();
         return ShippedStrategies.All.Aggregate(app, static (a, strategy) => a.AddStrategy(strategy));
+    }
+
+    /// <summary>
+    /// Gives a swarm all commands: <c>return await TaskSwarmApp.RunAsync(args, swarm);</c>. Without arguments the swarm
+    /// is run and stored; <c>run</c>, <c>sweep</c> and <c>validate</c> need no scenario file. The run has the digest
+    /// that <see cref="Swarm.RunAsync"/> gives.
+    /// </summary>
+    /// <remarks>Threads, host and pace come from the command line, not from the swarm. Nodes and later commands start
+    /// the program again, so it must build the same swarm each time.</remarks>
+    /// <param name="args">The command-line arguments, such as <c>--seed 7 --view</c> or <c>replay k7f2</c>.</param>
+    /// <param name="swarm">The swarm, with a seed below 2^53.</param>
+    /// <param name="until">Simulated time limit unless <c>--duration</c> gives another; one hour if null.</param>
+    /// <returns>The exit code, as of <see cref="RunAsync()"/>; 2 for a swarm that cannot run.</returns>
+    public static Task<int> RunAsync(string[] args, Swarm swarm, SimDuration? until = null)
+    {
+        ArgumentNullException.ThrowIfNull(args);
+        ArgumentNullException.ThrowIfNull(swarm);
+        var kind = new SwarmKind(swarm, until ?? 1.Hours());
+        if (kind.Mistake() is string mistake)
+        {
+            Console.Error.WriteLine(mistake);
+            return Task.FromResult(ExitCode.Usage);
+        }
+
+        TaskSwarmApp app = Create(SwarmArguments.Complete(args, kind.TemplateFileName));
+        if (kind.HasSamples && app._args is ["run", ..] && args.Any(SwarmArguments.IsForNodes))
+        {
+            Console.Error.WriteLine("A run on several nodes takes no samples, since no process has all agents.");
+        }
+
+        app._kinds.Add(kind);
+        app._system = swarm.ActorSystem;
+        return app.RunAsync();
     }
 
     /// <summary>Adds a kind of scenario.</summary>

@@ -1,3 +1,4 @@
+using System.Reflection;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -33,6 +34,14 @@ public interface IScenarioKind
 
     /// <summary>A small complete scenario with comments, for <c>taskswarm new</c>.</summary>
     string Template { get; }
+
+    /// <summary>A file name that stands for <see cref="Template"/> on the command line, without such a file; null for
+    /// none.</summary>
+    string? TemplateFileName => null;
+
+    /// <summary>The assembly that, with those it references, defines the kind's agents, messages and events. Stored
+    /// runs describe their types.</summary>
+    Assembly DefiningAssembly => GetType().Assembly;
 
     /// <summary>Importers that convert files of other formats to scenarios of the kind.</summary>
     IReadOnlyList<IScenarioImporter> Importers => [];

@@ -276,7 +276,7 @@ internal sealed class ComparisonSession(
     {
         IReadOnlyList<ulong> seeds = options.Seeds(parsed);
         string seed = seeds[0].ToString(CultureInfo.InvariantCulture);
-        string text = ScenarioLoader.ReadFile(file, out IReadOnlyList<Problem> unreadable)
+        string text = loader.TextOf(file, out IReadOnlyList<Problem> unreadable)
             ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
         var companions = new Dictionary<string, string>();
         var notes = new List<string>();

@@ -146,7 +146,7 @@ internal static class ScenarioCommands
 
         return other is not null
             ? throw new UsageException($"--vehicles belongs to a table of orders; {file} has vehicles of its own")
-            : ScenarioLoader.ReadFile(file, out IReadOnlyList<Problem> unreadable) is { } text
+            : catalog.Loader.TextOf(file, out IReadOnlyList<Problem> unreadable) is { } text
                 ? new ImportResult(text, [])
                 : throw new UsageException([.. unreadable.Select(p => p.ToString())]);
     }

@@ -24,15 +24,26 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
     /// <summary>The assembly that defines a kind; the kernel's if the kind is unknown.</summary>
     public Assembly AssemblyOf(string kind) =>
-        (kinds.FirstOrDefault(k => k.Name == kind)?.GetType() ?? typeof(RecordTypes)).Assembly;
+        kinds.FirstOrDefault(k => k.Name == kind)?.DefiningAssembly ?? typeof(RecordTypes).Assembly;
 
     /// <summary>Loads a file.</summary>
     /// <param name="path">The file; other files that it names are relative to it.</param>
     /// <param name="overrides">The overrides from the command line.</param>
     public ScenarioResult LoadFile(string path, ScenarioOverrides overrides) =>
-        ReadFile(path, out var problems) is { } text
+        TextOf(path, out var problems) is { } text
             ? LoadText(path, text, overrides)
             : new ScenarioResult(null, problems, problems.Count, "", ResolvedScenario.Hash(""));
+
+    /// <summary>The template that a name stands for (<see cref="IScenarioKind.TemplateFileName"/>), or else
+    /// <see cref="ReadFile"/>.</summary>
+    /// <param name="path">The name, file or pipe.</param>
+    /// <param name="problems">Why it cannot be read; empty if it can.</param>
+    /// <returns>The text, or null.</returns>
+    public string? TextOf(string path, out IReadOnlyList<Problem> problems)
+    {
+        problems = [];
+        return kinds.FirstOrDefault(k => k.TemplateFileName == path)?.Template ?? ReadFile(path, out problems);
+    }
 
     /// <summary>Reads the text of a file, to load it several times: a pipe can be read only once.</summary>
     /// <param name="path">The file, or a pipe.</param>
