@@ -44,7 +44,7 @@ public sealed class AgentStateTests
     [InlineData(typeof(WithClock), "WithClock._clock has the type Stopwatch")]
     [InlineData(typeof(WithCallback), "WithCallback._then has the type Action")]
     [InlineData(typeof(WithStream), "WithStream._random has the type RandomStream")]
-    [InlineData(typeof(WithStreamsInside), "WithStreamsInside._all is a")]
+    [InlineData(typeof(WithStreamsInside), "WithStreamsInside._all has the type List<(int, RandomStream)>")]
     [InlineData(typeof(WithParameter), "WithParameter.count has the type int")]
     public void A_field_that_cannot_be_kept_is_named_before_anything_runs(Type type, string expected) =>
         Should.Throw<NotSupportedException>(() => AgentState.RequireKept(Activator.CreateInstance(type, [.. type
