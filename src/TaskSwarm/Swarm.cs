@@ -321,6 +321,15 @@ public sealed class Swarm
             cancellation);
     }
 
+    /// <summary>Adds an agent that is part of the simulated world: see <see cref="AgentBlueprint.IsEnvironment"/>.
+    /// </summary>
+    internal AgentId AddEnvironment(string name, Func<Agent> create)
+    {
+        AgentId agent = Add(name, create);
+        _agents[agent.Index] = _agents[agent.Index] with { IsEnvironment = true };
+        return agent;
+    }
+
     private NetworkModel Network()
     {
         int[] groups = [.. Enumerable.Range(0, _linkedGroups + 1)];

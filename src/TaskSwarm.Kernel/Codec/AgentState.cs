@@ -89,4 +89,10 @@ public interface IRestorable
 {
     /// <summary>Called after all fields of the owning agent, reader or strategy have been restored.</summary>
     void OnRestored();
+
+    /// <summary>Called before the fields of an agent, a reader or one of their parts are written, so that it can put
+    /// into them what it holds in another form.</summary>
+    void OnSaving()
+    {
+    }
 }

@@ -345,6 +345,7 @@ internal sealed class PartCodec
         if (part is not null && !(writer.LeavesOutStrategy && part is IStrategyPart)
             && Of(part)._write is { } write && writer.Objects!.TryAdd(part, out _))
         {
+            (part as IRestorable)?.OnSaving();
             write(writer, part);
         }
     }

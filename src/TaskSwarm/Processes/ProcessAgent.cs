@@ -1,0 +1,258 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Processes;
+
+/// <summary>
+/// An agent whose life is written as one story, as a process of SimPy is: <see cref="Life"/> yields the steps that it
+/// waits for, and goes on when each has happened. After a crash it goes on where it was.
+/// </summary>
+/// <remarks>Snapshots keep where the story is and its local variables. Those that cannot be kept are refused when the
+/// first snapshot is made, with their name.</remarks>
+public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
+{
+    /// <summary>More steps without waiting are taken for an endless loop.</summary>
+    private const int MostStepsAtOnce = 1_000_000;
+
+    private readonly ContractNetInitiator _contracts;
+    private readonly Queue<(AgentId Sender, IMessage Message)> _inbox = [];
+    private readonly List<AgentId> _places = [];
+    private readonly Dictionary<TaskId, IReadOnlyList<AgentId>> _bidders = [];
+    private readonly Dictionary<TaskId, TaskState> _closed = [];
+    private Step? _awaited;
+
+    /// <summary>Numbers the requests to stocks, so that one that is repeated is served once.</summary>
+    private long _ticket;
+    private TimerId? _alarm;
+    private ReadOnlyMemory<byte> _saved;
+
+    /// <summary>The life, and above it the stories that it has called.</summary>
+    [Transient]
+    private List<IEnumerator<Step>> _stories = [];
+    [Transient]
+    private AgentContext? _context;
+    [Transient]
+    private bool _hasUnyielded;
+
+    /// <summary>A process that has not begun.</summary>
+    /// <param name="options">Timeouts and limits of <see cref="Tender"/>; null for the defaults.</param>
+    protected ProcessAgent(ContractNetOptions? options = null) =>
+        _contracts = new ContractNetInitiator(options ?? new ContractNetOptions(), new LowestCost(), this);
+
+    /// <inheritdoc/>
+    public sealed override bool KeepsJournal => true;
+
+    /// <summary>The context of the present reaction. Do not keep it in a variable across a step.</summary>
+    /// <exception cref="InvalidOperationException">The process is not running.</exception>
+    protected AgentContext Context =>
+        _context ?? throw new InvalidOperationException($"{GetType().Name} has a context only within its Life.");
+
+    /// <summary>The simulated time.</summary>
+    protected SimTime Now => Context.Now;
+
+    /// <summary>The agent's random stream.</summary>
+    protected RandomStream Random => Context.Random;
+
+    /// <summary>The story of the agent, from its start. When it ends, the places that it holds are released.</summary>
+    protected abstract IEnumerable<Step> Life();
+
+    /// <inheritdoc/>
+    public sealed override void OnStart(AgentContext context) =>
+        React(context, () => _stories = [Life().GetEnumerator()]);
+
+    /// <inheritdoc/>
+    public sealed override void OnRestart(AgentContext context, bool restored)
+    {
+        if (!restored)
+        {
+            OnStart(context);
+            return;
+        }
+
+        // Timers are gone, and answers that came meanwhile are lost.
+        _contracts.OnRestart(context);
+        React(context, () => Expect(_awaited));
+    }
+
+    /// <inheritdoc/>
+    public sealed override void OnMessage(AgentContext context, AgentId sender, IMessage message) =>
+        React(context, () =>
+    {
+        if (message is StockAnswer answer)
+        {
+            Served(answer);
+        }
+        else if (!_contracts.OnMessage(context, sender, message))
+        {
+            _inbox.Enqueue((sender, message));
+        }
+    });
+
+    /// <inheritdoc/>
+    public sealed override void OnTimer(AgentContext context, IMessage tag) => React(context, () =>
+    {
+        if (tag is not Alarm && !_contracts.OnTimer(context, tag))
+        {
+            _inbox.Enqueue((context.Self, tag));
+        }
+    });
+
+    void IRestorable.OnSaving() => _saved = StoryCodec.Write(this, _stories);
+
+    void IRestorable.OnRestored() => _stories = StoryCodec.Read(this, _saved);
+
+    IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task) => _bidders[task.Id];
+
+    void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner) =>
+        Winner = _awaited is Step.Award award && award.Task.Id == task.Id ? winner : Winner;
+
+    void IInitiatorHost.OnClosed(AgentContext context, TaskSpec task, TaskState final)
+    {
+        _bidders.Remove(task.Id);
+        _closed[task.Id] = final;
+    }
+
+    private void React(AgentContext context, Action handle)
+    {
+        _context = context;
+        handle();
+        for (int steps = 0; _stories.Count > 0 && HasHappened(); steps++)
+        {
+            if (steps == MostStepsAtOnce)
+            {
+                throw new InvalidOperationException(
+                    $"{context.Name} takes {MostStepsAtOnce} steps in no time: let its loop wait for something.");
+            }
+
+            Advance();
+        }
+
+        _context = null;
+    }
+
+    /// <summary>Runs the story up to its next step.</summary>
+    private void Advance()
+    {
+        IEnumerator<Step> story = _stories[^1];
+        _awaited = null;
+        bool goesOn = story.MoveNext();
+        if (!goesOn)
+        {
+            RequireYielded();
+            story.Dispose();
+            _stories.RemoveAt(_stories.Count - 1);
+            while (_stories.Count == 0 && _places.Count > 0)
+            {
+                GiveBack(_places[^1]);
+            }
+
+            return;
+        }
+
+        _hasUnyielded = false;
+        Begin(story.Current ?? throw new InvalidOperationException($"{Context.Name} yields null instead of a step."));
+    }
+
+    private void Begin(Step step)
+    {
+        switch (step)
+        {
+            case Step.Chapter chapter:
+                _stories.Add(chapter.Steps.GetEnumerator());
+                return;
+            case Step.Service service:
+                step = service with { Request = service.Request with { Ticket = ++_ticket } };
+                break;
+            case Step.Award award:
+                (_awaited, Winner, _bidders[award.Task.Id]) = (step, null, award.Bidders);
+                _contracts.Announce(Context, award.Task);
+                break;
+        }
+
+        _awaited = step;
+        Expect(step);
+    }
+
+    /// <summary>Sets the timer or sends the request that ends a step.</summary>
+    private void Expect(Step? step)
+    {
+        SimTime until = step switch
+        {
+            Step.Pause pause => pause.Until,
+            Step.Mail mail when _inbox.Count == 0 => mail.Until,
+            _ => SimTime.Never,
+        };
+        _alarm = until > Now && until < SimTime.Never ? Context.Schedule(until - Now, new Alarm()) : null;
+        if (step is Step.Service service)
+        {
+            Context.Send(service.Stock, service.Request);
+        }
+    }
+
+    private void Served(StockAnswer answer)
+    {
+        if (_awaited is Step.Service service && service.Request.Ticket == answer.Ticket)
+        {
+            (_awaited, Message) = (null, answer.Item ?? Message);
+            if (service.IsPlace)
+            {
+                _places.Add(service.Stock);
+            }
+        }
+    }
+
+    /// <summary>Whether the awaited step is over; takes what it brings.</summary>
+    private bool HasHappened()
+    {
+        switch (_awaited)
+        {
+            case Step.Pause pause:
+                return Now >= pause.Until;
+            case Step.Mail mail when _inbox.Count > 0 || Now >= mail.Until:
+                (Sender, Message) = _inbox.Count > 0 ? _inbox.Dequeue() : (AgentId.None, null);
+                if (_alarm is TimerId alarm && Now < mail.Until)
+                {
+                    Context.Cancel(alarm);
+                }
+
+                return true;
+            case Step.Award award:
+                return Winner is not null || _closed.ContainsKey(award.Task.Id);
+            case Step.Closure closure when _closed.TryGetValue(closure.Task, out TaskState final):
+                Outcome = final;
+                return true;
+            default:
+                return _awaited is null;
+        }
+    }
+
+    private void GiveBack(AgentId resource)
+    {
+        _places.Remove(resource);
+        Context.Send(resource, new StockRequest(StockRequest.Unanswered, Change: 1));
+    }
+
+    /// <summary>A step does nothing by itself, so a forgotten <c>yield return</c> would go unnoticed.</summary>
+    private Step Made(Step step)
+    {
+        RequireYielded();
+        _hasUnyielded = true;
+        return step;
+    }
+
+    private void RequireYielded()
+    {
+        if (_hasUnyielded)
+        {
+            throw new InvalidOperationException(
+                $"{Context.Name} makes a step and does not wait for it: write yield return before it.");
+        }
+    }
+
+    private sealed record Alarm : IMessage;
+}

@@ -1,0 +1,182 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Processes;
+
+/// <summary>
+/// Writes and reads the iterators of a process. The compiler makes a class of each iterator method, whose fields are
+/// its position and the local variables that live across a step; variables that lambdas capture are in classes of
+/// their own. A variable that refers to the agent, to what one of its fields holds, or to the same object as another
+/// variable, does so again after reading.
+/// </summary>
+internal sealed class StoryCodec
+{
+    private const BindingFlags Own =
+        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    /// <summary>Marks before a variable; from 0 on they number the objects that are known.</summary>
+    private const int Nothing = -1, Value = -2, Generated = -3;
+
+    private readonly Type[] _classes;
+    private readonly List<object?> _known;
+
+    private StoryCodec(ProcessAgent agent)
+    {
+        _classes = [.. Lineage(agent.GetType())];
+        _known =
+        [
+            agent,
+            .. _classes.Where(type => type != typeof(ProcessAgent)).SelectMany(type => type.GetFields(Own))
+                .Where(field => !field.FieldType.IsValueType).Select(field => field.GetValue(agent)),
+        ];
+    }
+
+    /// <exception cref="NotSupportedException">A variable cannot be kept; the message names it.</exception>
+    public static ReadOnlyMemory<byte> Write(ProcessAgent agent, List<IEnumerator<Step>> stories)
+    {
+        var codec = new StoryCodec(agent);
+        var writer = new StateWriter();
+        writer.Write(stories.Count);
+        foreach (IEnumerator<Step> story in stories)
+        {
+            codec.WriteGenerated(writer, codec.IsGenerated(story) ? story : throw new NotSupportedException(
+                $"{agent.GetType().Name} is in a story that a snapshot cannot keep: make it a method of this class "
+                + "that has yield return."));
+        }
+
+        return writer.ToArray();
+    }
+
+    /// <exception cref="InvalidOperationException">The program has other stories now.</exception>
+    public static List<IEnumerator<Step>> Read(ProcessAgent agent, ReadOnlyMemory<byte> saved)
+    {
+        var codec = new StoryCodec(agent);
+        return new StateReader(saved).ReadList(reader => (IEnumerator<Step>)codec.ReadGenerated(reader));
+    }
+
+    private static IEnumerable<Type> Lineage(Type type) =>
+        type == typeof(ProcessAgent) ? [type] : Lineage(type.BaseType!).Append(type);
+
+    /// <summary>Without the step that was yielded, the thread that made the iterator, and cached delegates.</summary>
+    private static IEnumerable<FieldInfo> VariablesOf(Type generated) => generated.GetFields(Own).Where(field =>
+        field.Name is not ("<>2__current" or "<>l__initialThreadId")
+        && !field.Name.StartsWith("<>9__", StringComparison.Ordinal));
+
+    /// <summary>Names the type with its fields, so that a changed program does not read the state of another.</summary>
+    private static string SignatureOf(Type generated) =>
+        $"{generated.DeclaringType!.Name}.{generated.Name}: "
+        + string.Join(", ", VariablesOf(generated).Select(variable => $"{variable.FieldType.Name} {variable.Name}"));
+
+    private static IHolder HolderOf(Type type) =>
+        (IHolder)Activator.CreateInstance(typeof(Holder<>).MakeGenericType(type))!;
+
+    /// <summary>An object of a mutable class may be part of what a field holds, and would come back as a copy.
+    /// </summary>
+    private static bool IsMutableObject(object value) => value.GetType() is { IsClass: true } type
+        && value is not System.Collections.IEnumerable && type.GetMethod("<Clone>$") is null;
+
+    private bool IsGenerated(object value) => value.GetType() is { IsGenericType: false } type
+        && type.IsDefined(typeof(CompilerGeneratedAttribute)) && _classes.Contains(type.DeclaringType);
+
+    private void WriteGenerated(StateWriter writer, object generated)
+    {
+        _known.Add(generated);
+        writer.Write(SignatureOf(generated.GetType()));
+        foreach (FieldInfo variable in VariablesOf(generated.GetType()))
+        {
+            object? value = variable.GetValue(generated);
+            int known = variable.FieldType.IsValueType || value is string
+                ? -1
+                : _known.FindIndex(other => ReferenceEquals(other, value));
+            int mark = value is null ? Nothing : known >= 0 ? known : IsGenerated(value) ? Generated : Value;
+            writer.Write(mark);
+            if (mark == Generated)
+            {
+                WriteGenerated(writer, value!);
+            }
+            else if (mark == Value)
+            {
+                WriteValue(writer, variable, value!);
+            }
+        }
+    }
+
+    private void WriteValue(StateWriter writer, FieldInfo variable, object value)
+    {
+        IHolder holder = HolderOf(variable.FieldType);
+        holder.Boxed = value;
+        try
+        {
+            AgentState.RequireKept(IsMutableObject(value) ? throw new NotSupportedException() : holder);
+            AgentState.Write(writer, holder);
+        }
+        catch (NotSupportedException cause)
+        {
+            throw new NotSupportedException(Refusal(variable), cause);
+        }
+
+        _known.Add(value);
+    }
+
+    private string Refusal(FieldInfo variable)
+    {
+        static string? Written(string name) =>
+            name[0] != '<' ? name : name[1] == '>' ? null : name[1..name.IndexOf('>', StringComparison.Ordinal)];
+        string story = $"{_classes[^1].Name}.{Written(variable.DeclaringType!.Name) ?? "Life"}";
+        return Written(variable.Name) is string name
+            ? $"{story} holds the variable {name} across a step, which a snapshot cannot keep: make it a field, "
+                + "or get it anew after the step."
+            : $"{story} waits within a foreach, whose position a snapshot cannot keep: count with for, or loop over an "
+                + "array.";
+    }
+
+    private object ReadGenerated(StateReader reader)
+    {
+        string? signature = reader.ReadString();
+        Type type = _classes.SelectMany(c => c.GetNestedTypes(BindingFlags.NonPublic))
+            .FirstOrDefault(t => t.IsDefined(typeof(CompilerGeneratedAttribute)) && SignatureOf(t) == signature)
+            ?? throw new InvalidOperationException(
+                $"the stories of {_classes[^1].Name} have changed since the snapshot");
+        object generated = RuntimeHelpers.GetUninitializedObject(type);
+        _known.Add(generated);
+        foreach (FieldInfo variable in VariablesOf(type))
+        {
+            variable.SetValue(generated, reader.ReadInt32() switch
+            {
+                Nothing => null,
+                Generated => ReadGenerated(reader),
+                Value => ReadValue(reader, variable),
+                int known => _known[known],
+            });
+        }
+
+        return generated;
+    }
+
+    private object? ReadValue(StateReader reader, FieldInfo variable)
+    {
+        IHolder holder = HolderOf(variable.FieldType);
+        AgentState.Read(reader, holder);
+        _known.Add(holder.Boxed);
+        return holder.Boxed;
+    }
+
+    private interface IHolder
+    {
+        object? Boxed { get; set; }
+    }
+
+    /// <summary>Gives a variable the codec that a field of its type has.</summary>
+    private sealed class Holder<T> : IHolder
+    {
+        private T? _value;
+
+        public object? Boxed
+        {
+            get => _value;
+            set => _value = (T?)value;
+        }
+    }
+}
