@@ -64,6 +64,12 @@ public sealed class SmallProgramTests
         "epidemic" => [("susceptible.last", 70, 190), ("sick.peak", 500, 700)],
         "market" => [("price.last", 110, 130)],
         "wolves-and-sheep" => [("sheep.last", 20, 2000), ("wolves.last", 5, 1000)],
+
+        // Erlang's C formula gives 2.84 in the long run; one day scatters widely around it.
+        "queue" => [("waiting.average", 1, 6)],
+
+        // By Little's law, an order every 20 s that takes 95 s and a wait for a picker keeps about five robots busy.
+        "warehouse" => [("busy.average", 4.5, 7)],
         _ => [],
     };
 }
