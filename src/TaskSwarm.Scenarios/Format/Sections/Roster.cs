@@ -33,8 +33,9 @@ public sealed class Roster
         }
     }
 
-    /// <summary>The matching agents, each once, in scenario order. Reports names and patterns without a
-    /// match.</summary>
+    /// <summary>The matching agents, each once, in scenario order. Reports names and patterns without a match. Where
+    /// no agent has a name exactly, zeros before its number do not count: <c>picker-3</c> finds <c>picker-03</c>.
+    /// </summary>
     public IReadOnlyList<AgentId> Find(IReadOnlyList<Located<string>> patterns)
     {
         var found = new SortedSet<int>();
@@ -43,7 +44,7 @@ public sealed class Roster
             int[] matches = pattern.Value.AsSpan().ContainsAny('*', '?')
                 ? [.. Enumerable.Range(0, names.Count)
                     .Where(i => names[i] is { } name && Matches(pattern.Value, name))]
-                : indexes.TryGetValue(pattern.Value, out var index) ? [index] : [];
+                : indexes.TryGetValue(pattern.Value, out var index) ? [index] : Renumbered(pattern.Value);
             found.UnionWith(matches);
             if (matches.Length == 0)
             {
@@ -53,6 +54,24 @@ public sealed class Roster
             }
         }
         return [.. found.Select(index => new AgentId(index))];
+    }
+
+    /// <summary>The one agent whose name differs only in the zeros before its number, which depend on the size of its
+    /// group (see <see cref="NumberedNames"/>).</summary>
+    private int[] Renumbered(string name)
+    {
+        const int MostDigits = 10;
+        var start = name.LastIndexOf('-') + 1;
+        if (start == 0 || start == name.Length || !name.Skip(start).All(char.IsAsciiDigit))
+        {
+            return [];
+        }
+
+        var number = name[start..].TrimStart('0');
+        int[] found = [.. Enumerable.Range(1, MostDigits)
+            .Select(digits => indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
+            .Where(index => index >= 0).Distinct()];
+        return found.Length == 1 ? found : [];
     }
 
     private string? Advice(string name) => problems.IsFull
