@@ -67,6 +67,22 @@ public sealed class ClusterNode : IAsyncDisposable
     {
         ActorSystem system = ClusterSystem.Start(
             settings, isNode: true, problem => log.Warning("{Problem:l}", problem));
+        try
+        {
+            return StartIn(system, settings, load, loader, log, arrive);
+        }
+        catch (Exception e)
+        {
+            // Otherwise it would go on to join the cluster, as a member that carries nothing.
+            _ = system.Terminate();
+            throw ClusterSystem.Unusable(settings, e);
+        }
+    }
+
+    private static ClusterNode StartIn(
+        ActorSystem system, ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader,
+        ILogger log, Action<Action>? arrive)
+    {
         var cluster = Akka.Cluster.Cluster.Get(system);
         string me = cluster.SelfAddress.ToString();
         var nodes = new AvailableNodes();

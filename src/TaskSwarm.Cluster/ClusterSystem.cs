@@ -21,7 +21,6 @@ internal static class ClusterSystem
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
     public static ActorSystem Start(ClusterSettings settings, bool isNode, Action<string> warn)
     {
-        string file = settings.ConfigurationFile ?? "the Akka settings";
         try
         {
             Config configuration = ClusterConfiguration.Of(settings, isNode);
@@ -39,10 +38,14 @@ internal static class ClusterSystem
         }
         catch (Exception e) when (e is not ClusterSetupException)
         {
-            // Akka parses its settings here, and each module throws exceptions of its own types.
-            throw new ClusterSetupException($"{file}: cannot be used ({Innermost(e).Message})", e);
+            throw Unusable(settings, e);
         }
     }
+
+    /// <summary>The error for an exception from the start of Akka or one of its modules, each of which parses its
+    /// settings then and throws exceptions of its own types.</summary>
+    public static ClusterSetupException Unusable(ClusterSettings settings, Exception e) =>
+        new($"{settings.ConfigurationFile ?? "the Akka settings"}: cannot be used ({Innermost(e).Message})", e);
 
     private static void CheckHost(Config transport)
     {

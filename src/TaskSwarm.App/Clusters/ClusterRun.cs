@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Reflection;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
@@ -50,7 +49,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         {
             span?.SetStatus(ActivityStatusCode.Error, reason);
             bool isResumable = outcome.Failure == RunFailureKind.Resumable;
-            throw new ClusterException([reason, .. isResumable ? ShellCommand.ResumeHint(order.RunId, store) : []])
+            throw new ClusterException(
+                [reason, .. isResumable ? ShellCommand.ResumeHint(order.RunId, store) : []])
             {
                 Code = CodeOf(outcome.Failure),
             };
@@ -107,8 +107,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         catch (OperationCanceledException)
         {
             return new ClusterRunOutcome(
-                default, "All node processes have ended before the run did.",
-                nodes!.HasBegun && order.Store is not null ? RunFailureKind.Resumable : RunFailureKind.Failed);
+                default, nodes!.StartFailure ?? "All node processes have ended before the run did.",
+                nodes.HasBegun && order.Store is not null ? RunFailureKind.Resumable : RunFailureKind.Failed);
         }
         finally
         {
@@ -142,7 +142,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             {
                 if (_divisions > 0)
                 {
-                    terminal.Error.WriteLine($"{run} goes on with {far.Nodes.Count} nodes from {far.Now}.");
+                    terminal.Error.WriteLine(
+                        $"{run} goes on with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}.");
                 }
                 else if (settings.IsVerbose)
                 {
@@ -152,143 +153,5 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                 _divisions = far.Divisions;
             }
         }
-    }
-}
-
-/// <summary>
-/// Node processes on this machine that execute one run, or the runs of a comparison. A node lost before a run starts is
-/// replaced, since the run waits for it; later the remaining nodes continue without it. Nodes of a comparison are
-/// always replaced, each once.
-/// </summary>
-internal sealed class LocalNodes : IDisposable
-{
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
-
-    private readonly Lock _lock = new();
-    private readonly CancellationTokenSource _gone = new();
-    private readonly List<Process> _nodes = [];
-    private readonly string[] _arguments;
-    private int _spare;
-    private bool _over;
-
-    /// <summary>Starts nodes.</summary>
-    /// <param name="seed">The seed node.</param>
-    /// <param name="count">Number of nodes.</param>
-    /// <param name="cluster">This process's cluster settings.</param>
-    /// <param name="joinTimeout">How long each node tries to join.</param>
-    public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
-    {
-        long timeout = (long)joinTimeout.TotalMicroseconds;
-        string? config = cluster.ConfigurationFile;
-        _arguments =
-        [
-            "node", "--seed-nodes", seed, "--once",
-            "--join-timeout", timeout.ToString(CultureInfo.InvariantCulture) + "us",
-            .. config is null ? [] : new[] { "--config", config },
-        ];
-        _spare = count;
-        lock (_lock)
-        {
-            for (int i = 0; i < count; i++)
-            {
-                StartNode();
-            }
-        }
-    }
-
-    /// <summary>Cancelled when all nodes have exited.</summary>
-    public CancellationToken AllGone => _gone.Token;
-
-    /// <summary>Whether the run has started.</summary>
-    public bool HasBegun { get; private set; }
-
-    /// <summary>Marks the run as started: lost nodes are no longer replaced.</summary>
-    public void Begin()
-    {
-        lock (_lock)
-        {
-            HasBegun = true;
-            _spare = 0;
-        }
-    }
-
-    /// <summary>Waits until all nodes have exited, and kills them after a timeout; at once if no run has been marked as
-    /// started, since some nodes may not have joined yet, and none has regions to hand over.</summary>
-    public async Task EndAsync()
-    {
-        Process[] nodes;
-        lock (_lock)
-        {
-            _over = true;
-            nodes = [.. _nodes];
-        }
-
-        using var limit = new CancellationTokenSource(HasBegun ? Patience : TimeSpan.Zero);
-        foreach (Process node in nodes)
-        {
-            try
-            {
-                await node.WaitForExitAsync(limit.Token);
-            }
-            catch (OperationCanceledException)
-            {
-                node.Kill();
-                await node.WaitForExitAsync();
-            }
-        }
-    }
-
-    public void Dispose()
-    {
-        lock (_lock)
-        {
-            _over = true;
-            _nodes.ForEach(static n => n.Dispose());
-        }
-
-        _gone.Dispose();
-    }
-
-    private void OnExited()
-    {
-        lock (_lock)
-        {
-            if (_over)
-            {
-                return;
-            }
-
-            if (_spare > 0)
-            {
-                _spare--;
-                StartNode();
-            }
-            else if (_nodes.TrueForAll(static n => n.HasExited))
-            {
-                _gone.Cancel();
-            }
-        }
-    }
-
-    private void StartNode()
-    {
-        // Nodes run this same program, so that they have the same kinds and strategies.
-        string program = Environment.ProcessPath!;
-        string[] head = Path.GetFileNameWithoutExtension(program) == "dotnet"
-            ? [Assembly.GetEntryAssembly()!.Location]
-            : [];
-        var node = new Process
-        {
-            StartInfo = new ProcessStartInfo(program, [.. head, .. _arguments])
-            {
-                RedirectStandardOutput = true,
-                // Nothing is written to it: its end signals to the node that this process has exited.
-                RedirectStandardInput = true,
-            },
-            EnableRaisingEvents = true,
-        };
-        node.Exited += (_, _) => OnExited();
-        node.Start();
-        _nodes.Add(node);
     }
 }

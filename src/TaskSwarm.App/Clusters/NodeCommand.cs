@@ -13,6 +13,9 @@ namespace TaskSwarm.App.Clusters;
 /// <summary><c>node</c>: runs this process as a cluster node.</summary>
 internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 {
+    /// <summary>The end of the line by which a node reports that it has joined.</summary>
+    public const string IsUp = " is up";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly Option<string?> _host = Options.Text(
@@ -109,7 +112,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         // Not IsUp: Akka publishes the event slightly before it updates its own cluster state.
         if (node.Up.IsCompleted)
         {
-            terminal.Out.WriteLine($"node {node.Address} is up");
+            terminal.Out.WriteLine($"node {node.Address}{IsUp}");
         }
 
         await node.Ended;

@@ -193,12 +193,13 @@ internal sealed class ComparisonSession(
         {
             var nodes = new FreeNodes(terminal, client, catalog.Loader);
             nodes.WaitForFirst(settings, stop.Token);
-            return new ComparisonService(catalog.Loader, log) { Elsewhere = nodes.Make }.Run(
+            ComparisonResult result = new ComparisonService(catalog.Loader, log) { Elsewhere = nodes.Make }.Run(
                 plan, options.Workers(parsed) ?? settings.Nodes, progress, results, stop.Token);
+            return local?.StartFailure is string failure ? throw new ClusterException(failure) : result;
         }
         finally
         {
-            if (local?.AllGone.IsCancellationRequested == true)
+            if (local is { AllGone.IsCancellationRequested: true, StartFailure: null })
             {
                 terminal.Error.WriteLine("All node processes have ended before the runs did.");
             }

@@ -1,0 +1,192 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Reflection;
+using TaskSwarm.Cluster;
+
+namespace TaskSwarm.App.Clusters;
+
+/// <summary>
+/// Node processes on this machine that execute one run, or the runs of a comparison. A node lost before a run starts is
+/// replaced, since the run waits for it; later the remaining nodes continue without it. Nodes of a comparison are
+/// always replaced, each once. A node that cannot start is not replaced: the next one would fail in the same way.
+/// </summary>
+internal sealed class LocalNodes : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    /// <summary>The exit code of a process that an unhandled exception has ended: SIGABRT.</summary>
+    private const int Aborted = 134;
+
+    private const int MostLines = 10;
+
+    private readonly Lock _lock = new();
+    private readonly CancellationTokenSource _gone = new();
+    private readonly List<Process> _nodes = [];
+    private readonly string[] _arguments;
+    private int _spare;
+    private bool _over;
+
+    /// <summary>Starts nodes.</summary>
+    /// <param name="seed">The seed node.</param>
+    /// <param name="count">Number of nodes.</param>
+    /// <param name="cluster">This process's cluster settings.</param>
+    /// <param name="joinTimeout">How long each node tries to join.</param>
+    /// <exception cref="UsageException">This process should be a node itself.</exception>
+    public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
+    {
+        // Each node would start nodes of its own, without end.
+        if (Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..])
+        {
+            throw new UsageException(
+                $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
+        }
+
+        long timeout = (long)joinTimeout.TotalMicroseconds;
+        string? config = cluster.ConfigurationFile;
+        _arguments =
+        [
+            "node", "--seed-nodes", seed, "--once",
+            "--join-timeout", timeout.ToString(CultureInfo.InvariantCulture) + "us",
+            .. config is null ? [] : new[] { "--config", config },
+        ];
+        _spare = count;
+        lock (_lock)
+        {
+            for (int i = 0; i < count; i++)
+            {
+                StartNode();
+            }
+        }
+    }
+
+    /// <summary>Cancelled when all nodes have exited, or one could not start.</summary>
+    public CancellationToken AllGone => _gone.Token;
+
+    /// <summary>Why a node could not start, with its last output; null if none has failed so.</summary>
+    public string? StartFailure { get; private set; }
+
+    /// <summary>Whether the run has started.</summary>
+    public bool HasBegun { get; private set; }
+
+    /// <summary>Marks the run as started: lost nodes are no longer replaced.</summary>
+    public void Begin()
+    {
+        lock (_lock)
+        {
+            HasBegun = true;
+            _spare = 0;
+        }
+    }
+
+    /// <summary>Waits until all nodes have exited, and kills them after a timeout; at once if no run has been marked as
+    /// started, since some nodes may not have joined yet, and none has regions to hand over.</summary>
+    public async Task EndAsync()
+    {
+        Process[] nodes;
+        lock (_lock)
+        {
+            _over = true;
+            nodes = [.. _nodes];
+        }
+
+        using var limit = new CancellationTokenSource(HasBegun ? Patience : TimeSpan.Zero);
+        foreach (Process node in nodes)
+        {
+            try
+            {
+                await node.WaitForExitAsync(limit.Token);
+            }
+            catch (OperationCanceledException)
+            {
+                node.Kill();
+                await node.WaitForExitAsync();
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_lock)
+        {
+            _over = true;
+            _nodes.ForEach(static n => n.Dispose());
+        }
+
+        _gone.Dispose();
+    }
+
+    /// <summary>Reads a node's standard output to its end, which also keeps the pipe from filling. Its errors go to
+    /// the terminal directly.</summary>
+    private async Task WatchAsync(Process node)
+    {
+        bool isUp = false;
+        var last = new Queue<string>();
+        node.OutputDataReceived += (_, read) =>
+        {
+            if (read.Data is string line)
+            {
+                isUp |= line.EndsWith(NodeCommand.IsUp, StringComparison.Ordinal);
+                last.Enqueue(line);
+                if (last.Count > MostLines)
+                {
+                    last.Dequeue();
+                }
+            }
+        };
+        node.BeginOutputReadLine();
+
+        // Never on the thread that is starting the nodes. The wait includes the end of the output.
+        await node.WaitForExitAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        OnExited(node, isUp, last);
+    }
+
+    private void OnExited(Process node, bool wasUp, IEnumerable<string> output)
+    {
+        lock (_lock)
+        {
+            if (_over || StartFailure is not null)
+            {
+                return;
+            }
+
+            // A node that a signal has ended may have been sound. On SIGTERM its exit code is 0.
+            bool hasFailed = node.ExitCode is < 0 or (> 0 and < 128) or Aborted || (node.ExitCode == 0 && _spare == 0);
+            if (!wasUp && !HasBegun && hasFailed)
+            {
+                StartFailure = string.Join(
+                    Environment.NewLine, [.. output, $"A node could not start (exit code {node.ExitCode})."]);
+                _gone.Cancel();
+            }
+            else if (_spare > 0)
+            {
+                _spare--;
+                StartNode();
+            }
+            else if (_nodes.TrueForAll(static n => n.HasExited))
+            {
+                _gone.Cancel();
+            }
+        }
+    }
+
+    private void StartNode()
+    {
+        // Nodes run this same program, so that they have the same kinds and strategies.
+        string program = Environment.ProcessPath!;
+        string[] head = Path.GetFileNameWithoutExtension(program) == "dotnet"
+            ? [Assembly.GetEntryAssembly()!.Location]
+            : [];
+        var node = new Process
+        {
+            StartInfo = new ProcessStartInfo(program, [.. head, .. _arguments])
+            {
+                RedirectStandardOutput = true,
+                // Nothing is written to it: its end signals to the node that this process has exited.
+                RedirectStandardInput = true,
+            },
+        };
+        node.Start();
+        _nodes.Add(node);
+        _ = WatchAsync(node);
+    }
+}
