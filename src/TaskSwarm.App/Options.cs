@@ -101,6 +101,12 @@ internal static class Options
     public static Option<string?> Format(string usual) => Choice(
         "--format", $"What to print: {usual} (default), or one JSON object.", "text", "json");
 
+    /// <summary>The option for the whole summary of a run.</summary>
+    public static Option<bool> AllMetrics() => new("--all")
+    {
+        Description = "Show all metrics in the summary, and what the simulation cost.",
+    };
+
     /// <summary>The option that changes values of a scenario.</summary>
     public static Option<string[]> Set(string description, string helpName = "path=value") => new("--set")
     {

@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Hosting;
 
 /// <summary>Formats quantities for display: few digits, a suitable unit, a decimal point.</summary>
-internal static class Readable
+internal static partial class Readable
 {
     private const double Minute = 60;
     private const double Hour = 3600;
@@ -53,6 +54,11 @@ internal static class Readable
         };
     }
 
+    /// <summary>A sentence with its seconds written as by <see cref="Time"/>: <c>at 200s</c> becomes <c>at 3 min 20
+    /// s</c>.</summary>
+    public static string Times(string sentence) => Seconds().Replace(
+        sentence, seconds => Time(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
+
     /// <summary>A number with at most four significant digits; whole numbers keep all digits.</summary>
     public static string Digits(double value)
     {
@@ -79,4 +85,8 @@ internal static class Readable
         long rest = Math.Abs(units % inLarge);
         return rest == 0 ? head : $"{head} {rest.ToString("00", CultureInfo.InvariantCulture)} {smallUnit}";
     }
+
+    // Only after a preposition: a task or an agent may be named like a time.
+    [GeneratedRegex(@"(?<=\b(?:at|after|by|for|from|in|since|to|until|within) )[0-9]{1,12}(?:\.[0-9]+)?s\b")]
+    private static partial Regex Seconds();
 }

@@ -56,7 +56,7 @@ public interface IScenarioKind
     IReadOnlyList<IFileCommand> Commands => [];
 
     /// <summary>The kind's metrics and their better direction, most informative first; <c>taskswarm compare</c> shows
-    /// them and selects the best strategy by them.</summary>
+    /// them and selects the best strategy by them, and the summary of a run shows the first ones.</summary>
     IReadOnlyList<MetricGoal> MetricGoals => [];
 
     /// <summary>Builds the simulation, usually by <see cref="ScenarioReading.Assemble"/>. Called only if all fields are

@@ -32,8 +32,8 @@ public sealed class OwnKindTests : IDisposable
         verified.Code.ShouldBe(0, verified.Output + verified.Error);
         InProcess.Run("replay", run.Run, "--verify", "--store", Store).Error.ShouldContain(
             "of kind warehouse, which this program does not know");
-        InProcess.Run("replay", run.Run, "--store", Store).Output
-            .ShouldBe(Run("replay", run.Run, "--store", Store).Output);
+        InProcess.Run("replay", run.Run, "--all", "--store", Store).Output
+            .ShouldBe(Run("replay", run.Run, "--all", "--store", Store).Output);
     }
 
     [Fact]
@@ -58,6 +58,7 @@ public sealed class OwnKindTests : IDisposable
 
     [Theory]
     [InlineData("good (warehouse, 9 agents", "validate", Depot)]
+    [InlineData("good (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
     [InlineData("how many people fetch orders", "schema")]
     [InlineData("warehouse: pickers fetch orders", "kinds")]
     [InlineData("did you mean \"cheapest-first\"?", "run", Depot, "--strategy", "cheapest-frist")]

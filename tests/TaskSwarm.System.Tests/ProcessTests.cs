@@ -14,6 +14,8 @@ public sealed class ProcessTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;
 
+    private static string AsStarted => "dotnet " + Path.GetRelativePath(Repository.Root, Repository.Program);
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
@@ -25,7 +27,7 @@ public sealed class ProcessTests : IDisposable
         ended.Output.ShouldContain("v-formation completed");
         ended.Output.ShouldNotContain('\u001b');
         ended.Output.ShouldNotContain('\r');
-        ended.Output.Split('\n').ShouldAllBe(l => l.Length <= 80 && l.TrimEnd() == l);
+        ended.Output.Split('\n').ShouldAllBe(l => (l.Length <= 80 || l.Contains(AsStarted)) && l.TrimEnd() == l);
         ended.Error.ShouldBeEmpty();
     }
 
@@ -76,7 +78,7 @@ public sealed class ProcessTests : IDisposable
         ended.Error.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries).ShouldBe(
         [
             "Ending after this window; press Ctrl-C again to end at once.", "Go on with it:",
-            $"  taskswarm resume {ended.Run}",
+            $"  {AsStarted} resume {ended.Run}",
         ]);
     }
 
@@ -102,6 +104,22 @@ public sealed class ProcessTests : IDisposable
         resumed.Code.ShouldBe(0, resumed.Error);
         resumed.Digest.ShouldBe(digest);
         InProcess.Run("replay", ended.Run, "--verify").Code.ShouldBe(0);
+    }
+
+    [Fact]
+    public void A_node_that_cannot_start_is_not_replaced_and_ends_the_run_with_its_error()
+    {
+        string settings = Path.Combine(_folder, "nodes.conf");
+        File.WriteAllText(settings, "akka.cluster.sharding.retry-interval = soon");
+
+        TaskSwarmProcess.Ended ended = TaskSwarmProcess.Run(
+            "run", Flight, "--nodes", "1", "--config", settings, "--store", "none");
+
+        ended.Code.ShouldBe(1, ended.Error);
+        string[] lines = ended.Error.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        lines.Length.ShouldBe(2, ended.Error);
+        lines[0].ShouldStartWith($"{settings}: cannot be used");
+        lines[1].ShouldBe("A node could not start (exit code 2).");
     }
 
     [Fact]

@@ -25,10 +25,11 @@ public sealed class StoreTests(StoreTests.Databases databases) : IClassFixture<S
     [Fact]
     public void A_replay_shows_the_events_between_two_times_and_the_summary_of_the_run()
     {
-        TaskSwarmProcess.Ended run = With(databases.Sqlite, "run", Couriers);
+        TaskSwarmProcess.Ended run = With(databases.Sqlite, "run", Couriers, "--all");
         string id = run.Output.Split('\n').Single(l => l.StartsWith("  run ", StringComparison.Ordinal))[6..].Trim();
 
-        TaskSwarmProcess.Ended replay = With(databases.Sqlite, "replay", id, "--from", "80min", "--to", "81min");
+        TaskSwarmProcess.Ended replay = With(
+            databases.Sqlite, "replay", id, "--from", "80min", "--to", "81min", "--all");
 
         replay.Code.ShouldBe(0, replay.Error);
         replay.Output.ShouldEndWith(run.Output);

@@ -50,7 +50,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             span?.SetStatus(ActivityStatusCode.Error, reason);
             bool isResumable = outcome.Failure == RunFailureKind.Resumable;
             throw new ClusterException(
-                [reason, .. isResumable ? ShellCommand.ResumeHint(order.RunId, store) : []])
+                [reason, .. isResumable ? ShellCommand.ResumeHint(terminal, order.RunId, store) : []])
             {
                 Code = CodeOf(outcome.Failure),
             };

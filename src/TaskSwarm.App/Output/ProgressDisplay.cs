@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Runtime.InteropServices;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Comparison;
@@ -114,7 +113,7 @@ internal sealed class RunProgressLine(string name, SimTime end)
         double seconds = Math.Max((now.Elapsed - then.Elapsed).TotalSeconds, 1e-3);
         double speed = (now.Simulated - then.Simulated).Seconds / seconds;
         double rate = (now.Events - then.Events) / seconds;
-        string time = $"{Clock(now.Simulated)}/{Clock(end)}";
+        string time = $"{Readable.Time(Math.Floor(now.Simulated.Seconds))} of {Readable.Time(end.Seconds)}";
         string[] state =
         [
             $"{Round(speed)}x", $"{Round(rate)} events/s",
@@ -138,14 +137,6 @@ internal sealed class RunProgressLine(string name, SimTime end)
             ? BarWidth
             : (int)Math.Clamp(now.Micros / (double)end.Micros * BarWidth, 0, BarWidth);
         return new string('█', filled) + new string('░', BarWidth - filled);
-    }
-
-    // Not by TimeSpan: its range is a tenth of the longest simulated time.
-    private static string Clock(SimTime time)
-    {
-        long seconds = time.Micros / 1_000_000;
-        string minutes = (seconds / 60 % 60).ToString(seconds < 3600 ? "0" : "00", CultureInfo.InvariantCulture);
-        return $"{(seconds < 3600 ? "" : $"{seconds / 3600}:")}{minutes}:{seconds % 60:00}";
     }
 
     private readonly record struct Sample(TimeSpan Elapsed, SimTime Simulated, long Events);

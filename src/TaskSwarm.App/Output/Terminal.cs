@@ -27,6 +27,9 @@ internal sealed class Terminal
     /// <summary>How the program that embeds this one takes part in runs; null: it does not.</summary>
     public OutsideActors? Outside { get; set; }
 
+    /// <summary>Finds the words with which the user starts this program, for commands in hints.</summary>
+    public Func<IReadOnlyList<string>> Program { get; init; } = static () => [CommandLine.Program];
+
     /// <summary>Whether results are coloured.</summary>
     public bool OutInColour { get; init; }
 
@@ -55,6 +58,7 @@ internal sealed class Terminal
             Out = Console.Out,
             Error = new StatusWriter(Console.Error, watched),
             In = watched && !Console.IsInputRedirected ? Console.In : null,
+            Program = Invocation.OfProcess,
             OutInColour = !Console.IsOutputRedirected && !plain,
             ErrorInColour = watched && !plain,
             Width = Console.IsOutputRedirected ? UsualWidth : WidthOfScreen(),

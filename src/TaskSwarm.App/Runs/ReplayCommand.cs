@@ -38,13 +38,14 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly HostOptions _host = new();
     private readonly Option<string?> _format = Options.Format("events and summary");
+    private readonly Option<bool> _all = Options.AllMetrics();
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
         "replay", "Show a persisted run again without simulating, or verify it.",
         "replay k7f2 --from 20min --to 25min --speed 10", "replay k7f2 --verify")
     {
-        _run, _speed, _from, _to, _summary, _verify, _format, _store, _host.All,
+        _run, _speed, _from, _to, _summary, _all, _verify, _format, _store, _host.All,
     }.Does(parsed => _store.Use(parsed, _run, (archive, run) =>
         parsed.GetValue(_verify) ? Verify(archive, run, parsed) : Replay(archive, run, parsed)));
 
@@ -73,14 +74,18 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         // The exit code is that of the replay, not of the stored run.
-        new RunOutput(terminal, json, parsed.GetValue(_store)).Show(run);
+        new RunOutput(terminal, json, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run);
         return ExitCode.Done;
     }
 
     /// <summary>Reports which data of a run were not stored, and how to obtain them.</summary>
     public static void WriteGap(Terminal terminal, PersistedRun run) => terminal.Error.WriteLines(
         run.Ending is StoredEnding ending
-            ? [run.Gap!, "The same run with all its events:", "  " + ending.Reproduce]
+            ?
+            [
+                run.Gap!, "The same run with all its events:",
+                "  " + ShellCommand.AsStarted(terminal, ending.Reproduce),
+            ]
             : [run.Gap!]);
 
     /// <summary>Writes one line per event, buffered: a console needs one system call per write.</summary>
@@ -166,7 +171,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private static string[] Lines(PersistedRun run, Verification made, bool interrupted)
     {
-        string id = run.Record.Id, span = $"{Readable.Of(made.Windows, "window")} from {made.From} to {made.Until}";
+        string id = run.Record.Id;
+        string span = Readable.Times($"{Readable.Of(made.Windows, "window")} from {made.From} to {made.Until}");
         return made.Mismatch is Mismatch mismatch
             ?
             [

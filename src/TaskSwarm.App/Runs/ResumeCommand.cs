@@ -20,6 +20,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly HostOptions _host = new();
     private readonly ClusterRunOptions _nodes = new();
     private readonly Option<string?> _format = Options.Format("a summary");
+    private readonly Option<bool> _all = Options.AllMetrics();
     private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
     private readonly StoreOption _store = new(terminal, catalog);
 
@@ -27,7 +28,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
         "resume", "Go on with a run that was cut off, from the last epoch that was committed.", "resume k7f2",
         "resume k7f2 --nodes 3")
     {
-        _run, _format, _view, _store, _host.All, _nodes.All,
+        _run, _format, _all, _view, _store, _host.All, _nodes.All,
     }.Does(parsed =>
     {
         ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
@@ -36,7 +37,8 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Resume(RunArchive archive, PersistedRun run, ParseResult parsed, ClusterRunSettings? nodes)
     {
-        var output = new RunOutput(terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_store));
+        var output = new RunOutput(
+            terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_all), parsed.GetValue(_store));
         if (run.HasEnded)
         {
             terminal.Error.WriteLine($"Run {run.Record.Id} came to its end; there is nothing to go on with.");
@@ -75,6 +77,7 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly HostOptions _host = new();
     private readonly ClusterRunOptions _nodes = new();
     private readonly Option<string?> _format = Options.Format("a summary");
+    private readonly Option<bool> _all = Options.AllMetrics();
     private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
     private readonly StoreOption _store = new(terminal, catalog);
 
@@ -86,7 +89,7 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
             "fork k7f2 --at 20min --set 'faults[]={ at: 21min, crash: van-2, repair: 5min }'",
             "fork k7f2 --at 20min --set allocation.strategy=mip", "diff k7f2 NEW")
         {
-            _run, _at, _set, _format, _view, _store, _host.All, _nodes.All,
+            _run, _at, _set, _format, _all, _view, _store, _host.All, _nodes.All,
         }.Does(parsed =>
         {
             ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
@@ -96,7 +99,8 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Fork(RunArchive archive, PersistedRun parent, ParseResult parsed, ClusterRunSettings? nodes)
     {
-        var output = new RunOutput(terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_store));
+        var output = new RunOutput(
+            terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_all), parsed.GetValue(_store));
         SimTime at = parsed.GetValue(_at)!.Value;
         var changes = new ScenarioOverrides { Set = parsed.GetValue(_set) ?? [] };
         ScenarioResult changed = archive.ForkedScenario(parent, at, changes);

@@ -51,6 +51,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<string?> _format = Options.Format("a summary");
 
+    private readonly Option<bool> _all = Options.AllMetrics();
+
     private readonly Option<string?> _plot = Options.Text(
         "--plot", "FILE.png|svg|csv", "Draw the run into a file, or write its curves as a table.");
 
@@ -87,7 +89,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
         _file, _vehicles, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All, _format,
-        _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _all, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with { Vehicles = parsed.GetValue(_vehicles) }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
@@ -98,7 +100,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "train signals.yaml --out 'signals/{agent}.onnx' --plot curve.png")
     {
         _file, _training.Out, _training.Episodes, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All,
-        _format, _plot, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _format, _all, _plot, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
     }.Does(parsed => Make(parsed, _training.Change(parsed, Read(parsed))));
 
     private int Make(ParseResult parsed, RunOptions options)
@@ -132,6 +134,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
                 }
                 : null,
             Json = parsed.GetValue(_format) == "json",
+            ShowsAll = parsed.GetValue(_all),
             IsWatched = parsed.GetValue(_view),
             Plot = parsed.GetValue(_plot),
             Plan = parsed.GetValue(_plan),
@@ -158,6 +161,9 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 
     /// <summary>Whether to print one JSON object instead of a summary.</summary>
     public bool Json { get; init; }
+
+    /// <summary>Whether the summary has all metrics.</summary>
+    public bool ShowsAll { get; init; }
 
     /// <summary>Whether to open the page on which the run is watched.</summary>
     public bool IsWatched { get; init; }
@@ -340,9 +346,18 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
             : "the node that had the plan is lost; make the run again");
-        int code = new RunOutput(terminal, options.Json, options.Store).Show(report, options.Log.File);
+        var output = new RunOutput(terminal, options.Json, options.ShowsAll, options.Store)
+        {
+            Further = IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : [],
+        };
+        int code = output.Show(report with { HasEvents = options.Keep == RunKeep.Events }, options.Log.File);
         return code == ExitCode.Done && !isWritten ? ExitCode.Failed : code;
     }
+
+    /// <summary>Whether <c>compare</c> can repeat the run: it takes scenario files only, and does not train.</summary>
+    private bool IsComparable(RunReport report) =>
+        report.Result.Failure is null && options.TrainedPolicy is null && !ShellCommand.IsPipe(options.File)
+        && Path.GetExtension(options.File).ToLowerInvariant() is ".yaml" or ".yml" or "";
 
     private static RunPlot Plot(RunReport report)
     {

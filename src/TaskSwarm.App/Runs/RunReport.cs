@@ -5,6 +5,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
@@ -22,6 +23,9 @@ internal sealed record RunReport(
 {
     /// <summary>Whether the run is in a store.</summary>
     public bool IsStored { get; init; }
+
+    /// <summary>Whether its events are kept, which the page needs.</summary>
+    public bool HasEvents { get; init; }
 
     /// <summary>The store's failure; null if the run is stored completely, or was not to be stored.</summary>
     public StoreException? Trouble { get; init; }
@@ -76,9 +80,13 @@ internal sealed record RunReport(
 /// <summary>Reports runs as a summary or as JSON, and continues stored runs.</summary>
 /// <param name="terminal">The terminal.</param>
 /// <param name="json">Whether to print one JSON object instead of a summary.</param>
+/// <param name="all">Whether a summary has all metrics.</param>
 /// <param name="store">The store option; null for the user's default store.</param>
-internal sealed class RunOutput(Terminal terminal, bool json, string? store)
+internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
+    /// <summary>What to suggest beside the steps that every stored run allows.</summary>
+    public IReadOnlyList<NextStep> Further { get; init; } = [];
+
     /// <summary>Resumes or forks a stored run, and reports it.</summary>
     /// <param name="run">The run, or the parent of the fork.</param>
     /// <param name="simulation">The run's last simulation.</param>
@@ -103,7 +111,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
             Notice = terminal.Error.WriteLine,
             Cancellation = interrupts,
         }).GetAwaiter().GetResult());
-        return Show(RunReport.Of(made, host, reproduce));
+        return Show(RunReport.Of(made, host, reproduce) with { HasEvents = run.Gap is null });
     }
 
     /// <summary>Resumes or forks a stored run on cluster nodes, and reports it.</summary>
@@ -126,7 +134,10 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
             Fork = fork,
             IsForked = fork is not null || run.Description.Scenarios.Count > 1,
         };
-        return Show(RunReport.Of(cluster.Make(order, simulation), host, reproduce, cluster.Cost));
+        return Show(RunReport.Of(cluster.Make(order, simulation), host, reproduce, cluster.Cost) with
+        {
+            HasEvents = run.Gap is null,
+        });
     }
 
     /// <summary>Shows the summary of a stored run, or how to resume it if it has none.</summary>
@@ -139,11 +150,12 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
                 run.Record.Id, ending.Result, ending.Settings, ending.WallSeconds, ending.Reproduce)
             {
                 IsStored = true,
+                HasEvents = run.Gap is null,
             });
         }
 
         terminal.Error.WriteLine($"Run {run.Record.Id} was cut off before its end, so it has no summary yet.");
-        terminal.Error.WriteLines(ShellCommand.ResumeHint(run.Record.Id, store));
+        terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, run.Record.Id, store));
         return ExitCode.Interrupted;
     }
 
@@ -157,9 +169,17 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
         {
             terminal.Out.WriteLine(RunJson.Of(report));
         }
+        else if (all)
+        {
+            terminal.DrawOut(console => RunSummary.WriteAll(console, report));
+        }
         else
         {
             terminal.DrawOut(console => RunSummary.Write(console, report));
+
+            // An interrupted run has one next step, which follows below.
+            NextSteps.Write(
+                terminal, report.ExitCode == ExitCode.Interrupted ? [] : [.. NextSteps.Of(report, store, Further)]);
         }
 
         if (report.Result.Failure is RunFailure failure)
@@ -167,7 +187,8 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
             terminal.DrawError(console => WriteFailure(console, failure, logFile));
 
             // Not wrapped, so that the command can be copied.
-            terminal.Error.WriteLines(["See it again with:", "  " + report.Reproduce]);
+            terminal.Error.WriteLines(
+                ["See it again with:", "  " + ShellCommand.AsStarted(terminal, report.Reproduce)]);
         }
 
         if (report.Trouble is StoreException trouble)
@@ -177,7 +198,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
 
         if (report.IsStored && report.ExitCode == ExitCode.Interrupted)
         {
-            terminal.Error.WriteLines(ShellCommand.ResumeHint(report.Run, store));
+            terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store));
         }
 
         return report.ExitCode;
@@ -192,7 +213,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, string? store)
         Grid grid = Terminal.NamedValues();
         void Add(string name, string value) => grid.AddRow(new Text(name), new Text(value));
         Add("agent", failure.Agent);
-        Add("at", $"{failure.Time} of simulated time");
+        Add("at", $"{Readable.Time(failure.Time.Seconds)} of simulated time");
         Add("event", failure.Event);
         Add("error", failure.Message);
         Add("seed", failure.Seed.ToString(CultureInfo.InvariantCulture));

@@ -2,10 +2,12 @@ using Spectre.Console;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using Fact = (string Name, string Value);
 
 namespace TaskSwarm.App.Runs;
 
@@ -14,15 +16,17 @@ internal static class RunSummary
 {
     private const int MostListed = 10;
     private const int MostNamed = 5;
-    private const int MostAgents = 20;
-    private const int FigureWidth = 11;
-
-    private static readonly string[] FigureNames = ["mean", "median", "95 %", "max"];
+    private const int MostFigures = 4;
+    private const int NameWidth = 8;
+    private const string None = "none";
 
     /// <summary>With fewer events per window, opening and closing a window costs more than its events.</summary>
     private const double NearlyEmpty = 4;
 
     private const int ManyWindows = 5000;
+
+    /// <summary>Nobody needs advice on the speed of a run that takes less real time.</summary>
+    private const double SlowSeconds = 30;
 
     private static readonly string[] SaidAbove =
     [
@@ -30,32 +34,44 @@ internal static class RunSummary
         "kernel.lookahead.seconds", "tasks.violations",
     ];
 
-    /// <summary>Writes the summary.</summary>
+    /// <summary>Writes how the run went, in about ten lines, and the table of its agents if it has one.</summary>
     public static void Write(IAnsiConsole console, RunReport report)
     {
         RunResult result = report.Result;
         WriteHead(console, report);
         console.WriteLine();
-        console.Write(Facts(report));
+        WriteFacts(console, [Kind(result), .. Work(result), Time(report, withSpeed: false), .. Ended(result)]);
+        MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
+        WriteFacts(console, Identity(report));
+        WriteViolations(console, result);
+        MetricTables.WriteAgents(console, AgentMetric.Of(result.Metrics.Values, result.AgentNames));
+        string[] hints = [.. Hints(result, isSlow: report.WallSeconds >= SlowSeconds)];
+        if (hints.Length > 0)
+        {
+            console.WriteLine();
+            Array.ForEach(hints, console.MarkupLine);
+        }
+    }
+
+    /// <summary>Writes the summary with the cost of the simulation and all metrics.</summary>
+    public static void WriteAll(IAnsiConsole console, RunReport report)
+    {
+        RunResult result = report.Result;
+        WriteHead(console, report);
+        console.WriteLine();
+        WriteFacts(console, AllFacts(report));
         WriteViolations(console, result);
         ILookup<string, AgentMetric> byAgent = AgentMetric.Of(result.Metrics.Values, result.AgentNames);
         IReadOnlyList<MetricRow> rows = MetricRow.Of(
             result.Metrics.Values, without: [.. SaidAbove, .. byAgent.SelectMany(a => a.Select(m => m.Name))]);
         console.WriteLine();
-        WriteFigures(console, rows);
-        if (byAgent.Count > 0)
+        MetricTables.WriteFigures(console, rows);
+        MetricTables.WriteAgents(console, byAgent);
+        MetricTables.WriteDistributions(console, rows);
+        foreach (string hint in Hints(result, isSlow: true))
         {
-            console.WriteLine();
-            WriteAgents(console, byAgent);
+            console.MarkupLine(hint);
         }
-
-        if (rows.Any(r => r.Figures.Count > 1))
-        {
-            console.WriteLine();
-            WriteDistributions(console, [.. rows.Where(r => r.Figures.Count > 1)]);
-        }
-
-        WriteHint(console, result);
     }
 
     /// <summary>How the run ended. If something is undone, that comes first: few readers look further.</summary>
@@ -74,7 +90,7 @@ internal static class RunSummary
         string reason = report.Result.EndReason;
         console.MarkupLine(isShort
             ? $"[bold]{name}[/]{(hasFailed ? $" [bold {colour}]failed[/]" : "")}: "
-                + $"[bold {colour}]{Markup.Escape(shortfall.Text)}[/]"
+                + $"[bold {colour}]{Markup.Escape(Readable.Times(shortfall.Text))}[/]"
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
         foreach (UndoneTasks undone in shortfall.Undone.Take(MostListed))
@@ -107,7 +123,7 @@ internal static class RunSummary
 
     private static string Line(UndoneTasks undone)
     {
-        string reason = Markup.Escape(undone.Reason);
+        string reason = Markup.Escape(Readable.Times(undone.Reason));
         int more = undone.Tasks.Count - MostNamed;
         string names = Markup.Escape(string.Join(", ", undone.Tasks.Take(MostNamed).Select(t => t.Name)));
         return undone.Tasks.Count == 1
@@ -132,47 +148,86 @@ internal static class RunSummary
         };
     }
 
-    private static Grid Facts(RunReport report)
+    /// <summary>Names and values; the values are markup.</summary>
+    private static void WriteFacts(IAnsiConsole console, IEnumerable<Fact> facts)
     {
-        RunResult result = report.Result;
-        Simulation simulation = result.Simulation;
-        double simulated = result.SimulatedTime.Seconds;
-        double perSecond = result.Events / Math.Max(report.WallSeconds, 1e-6);
         Grid grid = Terminal.NamedValues();
-        void Add(string name, string value) => grid.AddRow(
-            new Markup($"[grey]{name}[/]"), new Markup(value));
-        Add("kind", Markup.Escape($"{simulation.Kind}, strategy {simulation.Strategy}, seed {simulation.Seed}"));
-        if (result.Agents > 0)
+        grid.Columns[0].Width = NameWidth;
+        foreach ((string name, string value) in facts)
         {
-            Add("agents", Agents(report));
+            grid.AddRow(new Markup($"[grey]{name}[/]"), new Markup(value));
         }
 
-        Add("tasks", Tasks(result.Ledger));
-        Add("failures", Failures(result.Metrics));
-        Add("time", $"{Readable.Time(simulated)} simulated in {Readable.Time(report.WallSeconds)}, "
-            + $"{Speed(simulated / Math.Max(report.WallSeconds, 1e-6))} times real time");
-        if (RunClock.Of(simulation) is { } clock)
-        {
-            Add("ended", clock.TextOf(result.SimulatedTime));
-        }
-
-        Add("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
-            + Readable.Of(result.Messages, "message"));
-        Add("windows", $"{Readable.Count(result.Windows)} of {Readable.Time(simulation.Network.Lookahead.Seconds)}, "
-            + $"{Readable.Digits(EventsPerWindow(result))} events each on average");
-        if (report.Cluster is ClusterCost cost)
-        {
-            Add("cluster", Cluster(cost, result.Messages));
-        }
-
-        Add("digest", $"[bold]{result.Digest}[/]");
-        Add("run", Markup.Escape(report.Run));
-        return grid;
+        console.Write(grid);
     }
 
-    private static string Cluster(ClusterCost cost, long messages) =>
-        Readable.Of(cost.Nodes, "node") + (cost.Divisions > 1 ? $", divided {Readable.Of(cost.Divisions, "time")}" : "")
-        + $"; reports of {Readable.Short(cost.BytesSent)} bytes, {Readable.Digits(cost.BytesPerMessage(messages))} "
+    private static Fact[] AllFacts(RunReport report)
+    {
+        RunResult result = report.Result;
+        double perSecond = result.Events / Math.Max(report.WallSeconds, 1e-6);
+        string lookahead = Readable.Time(result.Simulation.Network.Lookahead.Seconds);
+        return
+        [
+            Kind(result), .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
+            ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)),
+            Time(report, withSpeed: true), .. Ended(result),
+            ("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
+                + Readable.Of(result.Messages, "message")),
+            ("windows", $"{Readable.Count(result.Windows)} of {lookahead}, "
+                + $"{Readable.Digits(EventsPerWindow(result))} events each on average"),
+            .. Identity(report, withCost: true),
+        ];
+    }
+
+    private static Fact Kind(RunResult result) => ("kind", Markup.Escape(
+        $"{result.Simulation.Kind}, strategy {result.Simulation.Strategy}, seed {result.Simulation.Seed}"));
+
+    /// <summary>Tasks and failures, if the run had any.</summary>
+    private static IEnumerable<Fact> Work(RunResult result) =>
+        ((Fact[])[("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics))]).Where(f => f.Value != None);
+
+    private static Fact Time(RunReport report, bool withSpeed)
+    {
+        double simulated = report.Result.SimulatedTime.Seconds;
+        return ("time", $"{Readable.Time(simulated)} simulated in {Readable.Time(report.WallSeconds)}"
+            + (withSpeed ? $", {Speed(simulated / Math.Max(report.WallSeconds, 1e-6))} times real time" : ""));
+    }
+
+    private static Fact[] Ended(RunResult result) =>
+        RunClock.Of(result.Simulation) is { } clock ? [("ended", clock.TextOf(result.SimulatedTime))] : [];
+
+    private static IEnumerable<Fact> Identity(RunReport report, bool withCost = false)
+    {
+        if (report.Cluster is ClusterCost cost)
+        {
+            yield return ("cluster", Nodes(cost) + (withCost ? Exchange(cost, report.Result.Messages) : ""));
+        }
+
+        yield return ("digest", $"[bold]{report.Result.Digest}[/]");
+        yield return ("run", Markup.Escape(report.Run));
+    }
+
+    /// <summary>The most informative metrics, one of each quantity: a mean is not followed by its percentiles.
+    /// </summary>
+    private static IEnumerable<(string Label, string Value)> MainFigures(RunResult result)
+    {
+        string? group = null;
+        foreach (string name in new MetricCatalog(result.Simulation.MetricGoals).Rank(result.Metrics.Values.Keys)
+            .Except([.. SaidAbove, "tasks.success.rate"]).DistinctBy(n => string.Join('.', n.Split('.').Take(2)))
+            .Take(MostFigures))
+        {
+            MetricFormat format = MetricFormat.Of(name);
+            bool isPlain = format.Label == format.Group || format.Group == group;
+            group = format.Group;
+            yield return ($"{(isPlain ? "" : group + " ")}{format.Label} ", format.Write(result.Metrics.Values[name]));
+        }
+    }
+
+    private static string Nodes(ClusterCost cost) => Readable.Of(cost.Nodes, "node")
+        + (cost.Divisions > 1 ? $", divided {Readable.Of(cost.Divisions, "time")}" : "");
+
+    private static string Exchange(ClusterCost cost, long messages) =>
+        $"; reports of {Readable.Short(cost.BytesSent)} bytes, {Readable.Digits(cost.BytesPerMessage(messages))} "
         + $"a message; {Readable.Time(cost.WaitedMilliseconds / 1000)} of waiting a window";
 
     private static string Speed(double speed) => Readable.Short(speed >= 10 ? Math.Round(speed) : speed);
@@ -181,7 +236,7 @@ internal static class RunSummary
     {
         if (ledger.Count == 0)
         {
-            return "none";
+            return None;
         }
 
         string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done";
@@ -207,7 +262,7 @@ internal static class RunSummary
         long total = Whole(metrics, "failures.total");
         if (total == 0)
         {
-            return "none";
+            return None;
         }
 
         long detected = Whole(metrics, "failures.detected");
@@ -251,127 +306,32 @@ internal static class RunSummary
         }
     }
 
-    /// <summary>Metrics with a single value: one or two lines per group.</summary>
-    private static void WriteFigures(IAnsiConsole console, IReadOnlyList<MetricRow> rows)
-    {
-        IGrouping<string, MetricRow>[] groups =
-            [.. rows.Where(r => r.Figures.Count == 1).GroupBy(r => r.Format.Group)];
-        int indent = groups.Max(g => g.Key.Length) + 4;
-        foreach (IGrouping<string, MetricRow> group in groups)
-        {
-            WritePairs(console, group.Key, indent, group.Select(row => (
-                row.Format.Label == row.Format.Group ? "" : row.Format.Label + " ",
-                row.Format.Write(row.Figures[0]))));
-        }
-    }
-
-    /// <summary>Labels and values after a heading. Wrapped here, because a label and its value, which differ in colour,
-    /// must stay on one line.</summary>
-    private static void WritePairs(
-        IAnsiConsole console, string name, int indent, IEnumerable<(string Label, string Value)> pairs)
-    {
-        string head = $"  [grey]{Markup.Escape(name.PadRight(indent - 2))}[/]";
-        string line = "";
-        int used = indent;
-        foreach ((string label, string value) in pairs)
-        {
-            int width = label.Length + value.Length + 2;
-            if (used + width > console.Profile.Width && line.Length > 0)
-            {
-                console.MarkupLine($"{head}{line},");
-                (head, line, used) = (new string(' ', indent), "", indent);
-            }
-
-            line += $"{(line.Length == 0 ? "" : ", ")}[grey]{Markup.Escape(label)}[/]{Markup.Escape(value)}";
-            used += width;
-        }
-
-        console.MarkupLine(head + line);
-    }
-
-    /// <summary>Distributions: mean, median, 95th percentile and maximum.</summary>
-    private static void WriteDistributions(IAnsiConsole console, IReadOnlyList<MetricRow> rows) =>
-        WriteTable(console, FigureNames, [.. rows.Select(row => new TableLine(
-            row.Format.Group, row.Format.Label == row.Format.Group ? "" : row.Format.Label,
-            [.. row.Figures.Select(row.Format.Write)]))]);
-
-    /// <summary>Metrics of single agents.</summary>
-    private static void WriteAgents(IAnsiConsole console, ILookup<string, AgentMetric> byAgent)
-    {
-        string[] labels = [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct()];
-        WriteTable(console, labels, [.. byAgent.Take(MostAgents).Select(agent => new TableLine(
-            agent.Key, "", [.. labels.Select(label => Cell(agent, label))]))]);
-        if (byAgent.Count > MostAgents)
-        {
-            console.MarkupLine($"  [grey]and {Readable.Count(byAgent.Count - MostAgents)} more[/]");
-        }
-
-        static string Cell(IEnumerable<AgentMetric> agent, string label) =>
-            agent.FirstOrDefault(m => m.Format.Label == label) is { } metric ? metric.Format.Write(metric.Value) : "";
-    }
-
-    /// <summary>One line each, or one paragraph each on a narrow screen.</summary>
-    private static void WriteTable(
-        IAnsiConsole console, IReadOnlyList<string> headers, IReadOnlyList<TableLine> lines)
-    {
-        const int Padding = 2;
-        int nameWidth = lines.Max(l => l.Name.Length + l.Label.Length + 1) + 2;
-        int[] widths = [.. headers.Select(h => Math.Max(FigureWidth, h.Length))];
-        if (nameWidth + Padding + widths.Sum(w => w + Padding) > console.Profile.Width)
-        {
-            foreach (TableLine line in lines)
-            {
-                console.MarkupLine($"  [grey]{Markup.Escape($"{line.Name} {line.Label}".TrimEnd())}[/]");
-                WritePairs(console, "", 4, headers.Zip(line.Cells, (header, cell) => (header + " ", cell)));
-            }
-
-            return;
-        }
-
-        var table = new Table().Border(TableBorder.None);
-        table.AddColumn(new TableColumn("").Width(nameWidth));
-        foreach ((string header, int width) in headers.Zip(widths))
-        {
-            table.AddColumn(new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap());
-        }
-
-        foreach (TableLine line in lines)
-        {
-            table.AddRow([
-                $"  {Markup.Escape(line.Name)} [grey]{Markup.Escape(line.Label)}[/]",
-                .. line.Cells.Select(Markup.Escape)]);
-        }
-
-        console.Write(table);
-    }
-
-    private static void WriteHint(IAnsiConsole console, RunResult result)
+    /// <summary>What limited the result or the speed, one paragraph of markup each.</summary>
+    /// <param name="result">The run's result.</param>
+    /// <param name="isSlow">Whether the speed of the simulation is of interest.</param>
+    private static IEnumerable<string> Hints(RunResult result, bool isSlow)
     {
         string[] advice = [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)];
         foreach (string paragraph in advice)
         {
-            console.MarkupLine(Markup.Escape(paragraph));
+            yield return Markup.Escape(paragraph);
         }
 
         double each = EventsPerWindow(result);
 
         // Where the result is limited already, a longer latency would limit it more.
-        if (advice.Length == 0 && each < NearlyEmpty && result.Windows > ManyWindows)
+        if (isSlow && advice.Length == 0 && each < NearlyEmpty && result.Windows > ManyWindows)
         {
-            console.MarkupLine(
-                $"[yellow]Windows are nearly empty[/]: {Readable.Digits(each)} events each. The smallest link latency, "
-                + $"{Readable.Time(result.Simulation.Network.Lookahead.Seconds)}, is how far all agents may go at "
-                + "once; a longer one would run faster, and more workers will not.");
+            yield return $"[yellow]Windows are nearly empty[/]: {Readable.Digits(each)} events each. A window spans "
+                + $"{Readable.Time(result.Simulation.Network.Lookahead.Seconds)} of simulated time, the scenario's "
+                + "smallest link latency. A longer latency would take less real time to simulate, but changes the "
+                + "results; more workers will not help.";
         }
 
         if (result.Metrics.Find("cbba.rising.gains") is double rising and > 0)
         {
-            console.MarkupLine(
-                $"[yellow]Gains rose {Readable.Of((long)rising, "time")}[/]: tasks were worth more behind others than "
-                + "alone. Agents agree all the same, but the promise of half of the optimum does not hold.");
+            yield return $"[yellow]Gains rose {Readable.Of((long)rising, "time")}[/]: tasks were worth more behind "
+                + "others than alone. Agents agree all the same, but the promise of half of the optimum does not hold.";
         }
     }
-
-    /// <summary>A line of a table: a name with a label in grey, and a cell for each column.</summary>
-    private sealed record TableLine(string Name, string Label, IReadOnlyList<string> Cells);
 }

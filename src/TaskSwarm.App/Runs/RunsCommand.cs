@@ -16,6 +16,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly StoreOption _store = new(terminal, catalog);
     private readonly Option<string?> _format = Options.Format("a table");
+    private readonly Option<bool> _all = Options.AllMetrics();
     private readonly Option<string?> _scenario = Options.Text("--scenario", "NAME", "Runs of this scenario only.");
     private readonly Option<string?> _kind = Options.Text("--kind", "KIND", "Runs of this kind of scenario only.");
 
@@ -42,8 +43,10 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
             _scenario, _kind, _since, _until, _format, _store,
         }.Does(parsed => _store.Use(
             parsed, archive => List(archive, parsed), missing: () => Write(new RunListing([], []), parsed))),
-        new DocumentedCommand("show", "Tell all that is known of a run, and its summary.") { _run, _format, _store }
-            .Does(parsed => _store.Use(parsed, _run, (_, run) => Show(run, parsed))),
+        new DocumentedCommand("show", "Tell all that is known of a run, and its summary.")
+        {
+            _run, _format, _all, _store,
+        }.Does(parsed => _store.Use(parsed, _run, (_, run) => Show(run, parsed))),
         new ExportCommand(terminal, catalog).Build(),
         new DocumentedCommand("delete", "Delete runs and give their space back.") { _runs, _store }
             .Does(parsed => _store.Use(parsed, archive => Delete(archive.Store, parsed.GetRequiredValue(_runs)))),
@@ -75,7 +78,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 
         terminal.DrawOut(console => console.Write(RunListText.Details(run)));
         terminal.Out.WriteLine();
-        new RunOutput(terminal, json: false, parsed.GetValue(_store)).Show(run);
+        new RunOutput(terminal, json: false, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run);
         return ExitCode.Done;
     }
 
@@ -160,7 +163,7 @@ internal static class RunListText
         foreach (ScenarioSegment segment in run.Description.Scenarios.Skip(1))
         {
             string changes = segment.Changes.Count == 0 ? "nothing" : string.Join(", ", segment.Changes);
-            Add($"changed at {segment.From}", changes);
+            Add($"changed at {Readable.Time(segment.From.Seconds)}", changes);
         }
 
         return grid;

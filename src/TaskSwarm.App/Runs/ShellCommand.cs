@@ -1,10 +1,13 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.App.Output;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
 /// <summary>Command lines for messages, quoted for a shell.</summary>
-internal static class ShellCommand
+internal static partial class ShellCommand
 {
     /// <summary>The command that repeats a run on the sequential host.</summary>
     /// <param name="file">The scenario.</param>
@@ -13,8 +16,7 @@ internal static class ShellCommand
     public static string Run(string file, ScenarioOverrides overrides, ulong seed) => Of(
     [
         "run", IsPipe(file) ? "FILE" : file,
-        .. overrides.Set.SelectMany(s => (string[])["--set", s]),
-        .. overrides.Duration is string duration ? (string[])["--duration", duration] : [],
+        .. Changes(overrides),
         .. overrides.Strategy is string strategy ? (string[])["--strategy", strategy] : [],
         "--seed", seed.ToString(CultureInfo.InvariantCulture), "--host", "sequential",
     ]);
@@ -25,18 +27,38 @@ internal static class ShellCommand
     public static string Verify(string run, string? store) => Of(["replay", run, "--verify", .. Store(store)]);
 
     /// <summary>How to resume a stored run, in lines.</summary>
+    /// <param name="terminal">Knows how the program was started.</param>
     /// <param name="run">Its id.</param>
     /// <param name="store">The store option; null for the user's default store.</param>
-    public static IReadOnlyList<string> ResumeHint(string run, string? store) =>
-        ["Go on with it:", "  " + Of(["resume", run, .. Store(store)])];
+    public static IReadOnlyList<string> ResumeHint(Terminal terminal, string run, string? store) =>
+        ["Go on with it:", "  " + AsStarted(terminal, Of(["resume", run, .. Store(store)]))];
 
-    private static string Of(IEnumerable<string> words) =>
+    /// <summary>A command of this program as the user would type it here. Stored commands and those in JSON begin with
+    /// the program's name instead, since they outlive the way in which it was started.</summary>
+    public static string AsStarted(Terminal terminal, string command) =>
+        command.StartsWith(CommandLine.Program + " ", StringComparison.Ordinal)
+            ? string.Join(' ', terminal.Program().Select(Quote)) + command[CommandLine.Program.Length..]
+            : command;
+
+    /// <summary>A command of this program.</summary>
+    public static string Of(IEnumerable<string> words) =>
         string.Join(' ', words.Select(Quote).Prepend(CommandLine.Program));
+
+    /// <summary>The options that change a scenario, except for its strategy and seed.</summary>
+    public static string[] Changes(ScenarioOverrides overrides) =>
+    [
+        .. overrides.Set.SelectMany(s => (string[])["--set", s]),
+        .. overrides.Duration is string duration ? (string[])["--duration", duration] : [],
+    ];
+
+    /// <summary>The option for a store, without a password that its address may contain.</summary>
+    public static string[] StoreWithoutPassword(string? store) =>
+        Store(store is not null && Password().IsMatch(store) ? StoreAddress.Parse(store).ToString() : store);
 
     private static string[] Store(string? store) => store is null ? [] : ["--store", store];
 
-    // A pipe can be read only once: the user has to replace it by a file.
-    private static bool IsPipe(string file) => file.StartsWith("/dev/", StringComparison.Ordinal)
+    /// <summary>Whether a file can be read only once, so that the user has to replace it in a command.</summary>
+    public static bool IsPipe(string file) => file.StartsWith("/dev/", StringComparison.Ordinal)
         || file.StartsWith("/proc/self/fd/", StringComparison.Ordinal);
 
     private static string Quote(string word) =>
@@ -44,4 +66,7 @@ internal static class ShellCommand
         && word.All(c => char.IsAsciiLetterOrDigit(c) || "-_./=:,+@%".Contains(c, StringComparison.Ordinal))
             ? word
             : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    [GeneratedRegex(@"://[^/]*:.*@|\b(?:password|pwd|psw)\s*=|sslpassword", RegexOptions.IgnoreCase)]
+    private static partial Regex Password();
 }

@@ -64,6 +64,17 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
         .. names.Where(n => Find(n) is { IsShown: true })
             .OrderBy(n => Array.IndexOf(_goals, Find(n))).ThenBy(n => n, StringComparer.Ordinal),
     ];
+
+    /// <summary>The metrics that tell how a run went: the kind's default selection, its other goals, then the common
+    /// selection.</summary>
+    public IEnumerable<string> Rank(IEnumerable<string> names) =>
+        from name in names
+        let goal = Find(name)
+        where goal is { Direction: not MetricDirection.Unknown }
+        let isCommon = OfAllKinds.Contains(goal)
+        where goal.IsShown || !isCommon
+        orderby isCommon, !goal.IsShown, Array.IndexOf(_goals, goal)
+        select name;
 }
 
 /// <summary>Units of metrics, derived from the last words of their names.</summary>

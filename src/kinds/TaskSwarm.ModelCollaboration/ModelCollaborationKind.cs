@@ -33,6 +33,14 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
         new("delivery.latency.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
         new("delivery.hit.ratio", MetricDirection.Higher),
         new("delivery.origin.bytes", MetricDirection.Lower),
+        new("model.accuracy", MetricDirection.Higher, IsShown: false),
+        new("model.accuracy.mean", MetricDirection.Higher, IsShown: false),
+        new("serving.accuracy", MetricDirection.Higher, IsShown: false),
+        new("member.accuracy.best", MetricDirection.Higher, IsShown: false),
+        new("model.loss", MetricDirection.Lower, IsShown: false),
+        new("serving.latency.seconds.mean", MetricDirection.Lower, IsShown: false),
+        new("*.disagreement", MetricDirection.Lower, IsShown: false),
+        new("sharing.missing", MetricDirection.Lower, IsShown: false),
     ];
 
     /// <inheritdoc/>

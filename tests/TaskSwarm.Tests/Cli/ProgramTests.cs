@@ -71,7 +71,7 @@ public sealed class ProgramTests : CommandLineTest
 
         string said = _error.ToString();
         said.ShouldContain("agent    recruit");
-        said.ShouldContain("at       3s of simulated time");
+        said.ShouldContain("at       3 s of simulated time");
         said.ShouldContain("Whistle");
         said.ShouldContain("the recruit [1] fell over");
         said.ShouldContain("seed     7");

@@ -42,7 +42,7 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
                 continue;
             }
 
-            Run("replay", run).ShouldBe(ExitCode.Done, _error.ToString());
+            Run("replay", run, "--all").ShouldBe(ExitCode.Done, _error.ToString());
             using var lines = new StreamReader(new GZipStream(
                 File.OpenRead(Path.Combine(expected, run + ".replay.txt.gz")), CompressionMode.Decompress));
             Missing(lines.ReadToEnd(), _out.ToString()).ShouldBeEmpty($"replay {run}");
@@ -101,7 +101,7 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
     private static IEnumerable<string> Missing(string then, string now)
     {
         var found = new Queue<string>(now.Split('\n'));
-        foreach (string line in then.Split('\n').Where(l => !WrongHead().IsMatch(l)))
+        foreach (string line in Reworded().Replace(then, "").Split('\n').Where(l => !WrongHead().IsMatch(l)))
         {
             bool isEvent = EventLine().IsMatch(line);
             while (found.Count > 0 && found.Peek() != line && !isEvent && !EventLine().IsMatch(found.Peek()))
@@ -124,6 +124,10 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
 
     [GeneratedRegex(@"^ +\d+\.\d{6}  ")]
     private static partial Regex EventLine();
+
+    /// <summary>Advice that has other words now.</summary>
+    [GeneratedRegex(@"(?m)^Windows are nearly empty.*\n.*\n.*\n")]
+    private static partial Regex Reworded();
 
     /// <summary>The head of the one released summary with open tasks.</summary>
     [GeneratedRegex("^my-city completed: end of the simulated time$")]

@@ -51,7 +51,7 @@ public class ScreenTests
 
         string line = meter.Of(new RunProgress(), TimeSpan.FromSeconds(1), 80);
 
-        line.ShouldBe("monday ░░░░░░░░░░ 0:00/1:40  0x  0 events/s  0/0 tasks");
+        line.ShouldBe("monday ░░░░░░░░░░ 0 s of 100 s  0x  0 events/s  0/0 tasks");
     }
 
     [Theory]
@@ -70,7 +70,7 @@ public class ScreenTests
         string line = new RunProgressLine("monday", SimTime.FromSeconds(100))
             .Of(progress, TimeSpan.FromSeconds(1), 120);
 
-        line.ShouldStartWith("monday █████░░░░░ 0:50/1:40  50x  ");
+        line.ShouldStartWith("monday █████░░░░░ 50 s of 100 s  50x  ");
         line.ShouldContain(rate);
         line.ShouldEndWith("  3/12 tasks  1 failure");
     }

@@ -33,7 +33,8 @@ public class WidthTests
 
         foreach (int width in Widths)
         {
-            string text = Drawn(width, console => RunSummary.Write(console, report));
+            string text = Drawn(width, console => RunSummary.WriteAll(console, report));
+            Drawn(width, console => RunSummary.Write(console, report)).ShouldContain("served 3");
 
             foreach (string name in (string[])["tasks response", "tasks waiting", "median", "95 %", "digest"])
             {
@@ -109,7 +110,7 @@ public class WidthTests
 
             one.Length.ShouldBeLessThan(width);
             many.Length.ShouldBeLessThan(width);
-            if (one.Length > "monday 0:50/1:40".Length)
+            if (one.Length > "monday 50 s of 100 s".Length)
             {
                 (one.EndsWith('x') || one.EndsWith("events/s", StringComparison.Ordinal)
                     || one.EndsWith(" 567/1,234 tasks", StringComparison.Ordinal)).ShouldBeTrue(one);

@@ -1,0 +1,80 @@
+using TaskSwarm.App.Output;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Scenarios;
+
+namespace TaskSwarm.App.Runs;
+
+/// <summary>A command that a summary suggests.</summary>
+/// <param name="Purpose">What it is good for, in a word or two.</param>
+/// <param name="Words">Its arguments.</param>
+internal sealed record NextStep(string Purpose, IReadOnlyList<string> Words);
+
+/// <summary>What to do after a run: commands that work for it as they stand.</summary>
+internal static class NextSteps
+{
+    /// <summary>The steps that a stored run allows.</summary>
+    /// <param name="report">The run.</param>
+    /// <param name="store">The store option; null for the user's default store.</param>
+    /// <param name="further">Steps that only the command which made the run knows.</param>
+    public static IEnumerable<NextStep> Of(RunReport report, string? store, IReadOnlyList<NextStep> further)
+    {
+        if (!report.IsStored || report.Trouble is not null)
+        {
+            return further;
+        }
+
+        string[] where = ShellCommand.StoreWithoutPassword(store);
+        NextStep[] watch = report.HasEvents ? [new("watch", ["view", report.Run, .. where])] : [];
+        NextStep[] explain = Subject(report) is { Length: > 0 } subject
+            ? [new("ask why", ["explain", report.Run, .. subject, .. where])]
+            : [];
+        return [.. watch, .. explain, .. further, new("see all", ["runs", "show", report.Run, "--all", .. where])];
+    }
+
+    /// <summary>The comparison of a run's strategy with another one of its kind; empty if there is none.</summary>
+    public static NextStep[] Compare(ScenarioCatalog catalog, RunOptions options, Simulation simulation)
+    {
+        // "learned" needs a policy, and "static" may need a table.
+        string? other = catalog.Kinds.FirstOrDefault(k => k.Name == simulation.Kind)?.StrategiesFrom(catalog.Strategies)
+            .Select(s => s.Name).Except([simulation.Strategy, "learned", "static"]).FirstOrDefault();
+        return other is null ? [] : [new("compare",
+        [
+            "compare", options.File, .. ShellCommand.Changes(options.Overrides),
+            "--strategies", $"{simulation.Strategy},{other}",
+        ])];
+    }
+
+    /// <summary>Writes the steps, never wrapped, so that they can be copied.</summary>
+    public static void Write(Terminal terminal, IReadOnlyList<NextStep> steps)
+    {
+        if (steps.Count > 0)
+        {
+            terminal.Out.WriteLine();
+            terminal.Out.WriteLine("Next:");
+        }
+
+        foreach (NextStep step in steps)
+        {
+            terminal.Out.WriteLine(
+                $"  {step.Purpose,-8}  {ShellCommand.AsStarted(terminal, ShellCommand.Of(step.Words))}");
+        }
+    }
+
+    /// <summary>What is most worth explaining: the agent that threw, a task that is not done, a late one, or the one
+    /// that took longest; without tasks, an agent.</summary>
+    private static string[] Subject(RunReport report)
+    {
+        RunResult result = report.Result;
+        if (result.Failure is RunFailure failure && result.AgentNames.Contains(failure.Agent))
+        {
+            return ["--agent", failure.Agent];
+        }
+
+        TaskRecord? task = report.Shortfall.Undone is [var undone, ..]
+            ? undone.Tasks[0]
+            : result.Ledger.Tasks.Where(t => t.State == TaskState.Done)
+                .MaxBy(t => (t.EndedAt > t.Due, t.EndedAt - t.Release));
+        return task is not null ? [task.Name] : result.AgentNames is [string first, ..] ? ["--agent", first] : [];
+    }
+}
