@@ -9,7 +9,7 @@ Resource chargers = swarm.AddResource("chargers", places: 2);
 swarm.Add("shop", () => new Shop(orders));
 swarm.Add("robot", 10, _ => new Robot(orders, pickers, chargers));
 swarm.Sample<Robot>("busy", 2.Minutes(), robots => robots.Count(r => r.HasOrder), chart: "robots");
-swarm.Sample<Robot>("charging", 2.Minutes(), robots => robots.Count(r => r.Battery < 0.2), chart: "robots");
+swarm.Sample<Robot>("battery low", 2.Minutes(), robots => robots.Count(r => r.Battery < 0.2), chart: "robots");
 return await TaskSwarmApp.RunAsync(args, swarm, until: 4.Hours());
 
 record Order(SimTime At) : IMessage;
