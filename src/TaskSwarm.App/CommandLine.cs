@@ -84,15 +84,17 @@ internal static class CommandLine
             "Simulates swarms of agents that bid for tasks, fail and recover. The same scenario with the same seed is "
             + "the same run, on any number of threads.")
         {
-            new RunCommand(terminal, catalog).Build(), new RunCommand(terminal, catalog).BuildTraining(),
+            ShippedScenarios.ByName(new RunCommand(terminal, catalog).Build()),
+            ShippedScenarios.ByName(new RunCommand(terminal, catalog).BuildTraining()),
             new PolicyCommand(terminal, catalog).Build(), new ViewCommand(terminal, catalog).Build(),
             new ReportCommand(terminal, catalog).Build(), new RunsCommand(terminal, catalog).Build(),
             new ReplayCommand(terminal, catalog).Build(), new ResumeCommand(terminal, catalog).Build(),
             new ForkCommand(terminal, catalog).Build(), new ExplainCommand(terminal, catalog).Build(),
             new DiffCommand(terminal, catalog).Build(), new ExportCommand(terminal, catalog).Build(),
-            new CompareCommand(terminal, catalog).Build(), new SweepCommand(terminal, catalog).Build(),
+            ShippedScenarios.ByName(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
+            ShippedScenarios.ByName(new SweepCommand(terminal, catalog).Build()),
             new NodeCommand(terminal, catalog).Build(),
-            new ClusterCommand(terminal).Build(), ScenarioCommands.Validate(terminal, catalog),
+            new ClusterCommand(terminal).Build(), ShippedScenarios.ByName(ScenarioCommands.Validate(terminal, catalog)),
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),
             ScenarioCommands.Kinds(terminal, catalog), ScenarioCommands.Schema(terminal, catalog),
             new DataCommand(terminal).Build(), new ModelCommand(terminal).Build(),
@@ -209,7 +211,9 @@ internal sealed class DocumentedCommand(string name, string description, params 
 /// <param name="help">Writes the standard help.</param>
 internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLineAction
 {
-    private static readonly string[] OfProgram = ["run scenarios/formation-flight/v-formation.yaml", "run --help"];
+    private static readonly string[] OfProgram = ShippedScenarios.Exist
+        ? ["new logistics my.yaml", "run my.yaml", "run city-couriers --view", "kinds", "run --help"]
+        : ["new logistics my.yaml", "run my.yaml", "run --help"];
 
     public override bool Terminating => true;
 

@@ -22,7 +22,7 @@ internal static class ScenarioCommands
         Option<string[]> set = Options.Set("Check with a value changed, as run does. May be given several times.");
         return new DocumentedCommand(
             "validate", "Check scenarios: every error with its line and column, nothing started.",
-            "validate scenarios/*/*.yaml") { files, set }.Does(parsed =>
+            "validate my.yaml") { files, set }.Does(parsed =>
         {
             int code = ExitCode.Done;
             ScenarioLoader loader = catalog.Loader;
@@ -34,7 +34,8 @@ internal static class ScenarioCommands
                 {
                     terminal.Error.WriteLines(loaded.Notes);
                     terminal.Out.WriteLine(
-                        $"{file}: good ({simulation.Kind}, {Readable.Of(simulation.Agents.Count, "agent")}, "
+                        $"{ShippedScenarios.AsTyped(file)}: good ({simulation.Kind}, "
+                        + $"{Readable.Of(simulation.Agents.Count, "agent")}, "
                         + $"{Readable.Time(simulation.End.Seconds)})");
                 }
                 else
@@ -165,15 +166,19 @@ internal static class ScenarioCommands
     public static string[] Problems(ScenarioResult loaded, ImportResult made) =>
         [.. Problems(loaded with { Problems = [.. loaded.Problems.Select(made.AtItsRow)] })];
 
-    /// <summary><c>kinds</c>: lists the kinds of scenarios and their strategies.</summary>
+    /// <summary><c>kinds</c>: lists the kinds of scenarios, their strategies and shipped scenarios.</summary>
     public static Command Kinds(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(
-        "kinds", "List the kinds of scenarios and their strategies.", "kinds").Does(_ =>
+        "kinds", "List the kinds of scenarios, their strategies and shipped scenarios.", "kinds").Does(_ =>
     {
         foreach (IScenarioKind kind in catalog.Kinds)
         {
             terminal.Out.WriteLine($"{kind.Name}: {kind.Description}");
             IEnumerable<string> strategies = kind.StrategiesFrom(catalog.Strategies).Select(s => s.Name);
             terminal.Out.WriteLine($"  strategies: {string.Join(", ", strategies)}");
+            if (ShippedScenarios.NamesOf(kind.Name) is [_, ..] names)
+            {
+                terminal.Out.WriteLine($"  scenarios: {string.Join(", ", names)}");
+            }
         }
 
         return ExitCode.Done;

@@ -176,7 +176,7 @@ public sealed class ProgramTests : CommandLineTest
     {
         Run().ShouldBe(ExitCode.Usage);
 
-        _out.ToString().ShouldContain("taskswarm run scenarios/formation-flight/v-formation.yaml");
+        _out.ToString().ShouldContain("  taskswarm new logistics my.yaml\n  taskswarm run my.yaml\n");
     }
 
     [Fact]

@@ -1,0 +1,79 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.App.Scenarios;
+
+/// <summary>The scenarios beside the program, in <c>scenarios/KIND/NAME.yaml</c>, which commands find by name.
+/// </summary>
+internal static class ShippedScenarios
+{
+    private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "scenarios");
+
+    /// <summary>Whether the program carries scenarios: <c>taskswarm</c> does, a user's program usually not.</summary>
+    public static bool Exist { get; } = Directory.Exists(Folder);
+
+    /// <summary>The names of a kind's scenarios, sorted.</summary>
+    public static string[] NamesOf(string kind) =>
+        [.. Files().Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == kind).Select(NameOf)];
+
+    /// <summary>A file as the user types it: the name of a shipped scenario, or else its path.</summary>
+    public static string AsTyped(string file) =>
+        Path.GetDirectoryName(Path.GetDirectoryName(file)) == Folder ? NameOf(file) : file;
+
+    /// <summary>Lets a command's only argument be a scenario's name in place of a file.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="severalAreRuns">Whether several values are ids of runs, which may look like names.</param>
+    public static Command ByName(Command command, bool severalAreRuns = false)
+    {
+        if (!Exist)
+        {
+            return command;
+        }
+
+        Argument argument = command.Arguments.Single();
+        argument.Description += " A shipped scenario needs only its name, such as city-couriers (see "
+            + $"'{CommandLine.Program} kinds').";
+        if (argument is Argument<string[]> files)
+        {
+            files.CustomParser = result =>
+            [
+                .. result.Tokens.Select(t => severalAreRuns && result.Tokens.Count > 1 ? t.Value : Find(t, result)),
+            ];
+        }
+        else
+        {
+            ((Argument<string>)argument).CustomParser = result => Find(result.Tokens[0], result);
+        }
+
+        return command;
+    }
+
+    /// <summary>The file that a word stands for. A file of the user's has precedence over a shipped scenario.</summary>
+    private static string Find(Token token, ArgumentResult result)
+    {
+        string word = token.Value;
+        bool isName = word is [not '-', ..] && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-');
+        if (!isName || File.Exists(word))
+        {
+            return word;
+        }
+
+        string[] files = Files();
+        string? found = files.FirstOrDefault(file => NameOf(file) == word);
+        if (found is null && !Directory.Exists(word))
+        {
+            result.AddError($"{word}: found no such file or shipped scenario; "
+                + (Suggestion.DidYouMean(word, files.Select(NameOf)) ?? $"'{CommandLine.Program} kinds' lists them"));
+        }
+
+        return found ?? word;
+    }
+
+    private static string[] Files() => !Exist
+        ? []
+        : [.. Directory.GetDirectories(Folder).SelectMany(kind => Directory.GetFiles(kind, "*.yaml"))
+            .OrderBy(NameOf, StringComparer.Ordinal)];
+
+    private static string NameOf(string file) => Path.GetFileNameWithoutExtension(file);
+}
