@@ -1,4 +1,5 @@
 using TaskSwarm.App.Output;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios;
@@ -40,7 +41,7 @@ internal static class NextSteps
             .Select(s => s.Name).Except([simulation.Strategy, "learned", "static"]).FirstOrDefault();
         return other is null ? [] : [new("compare",
         [
-            "compare", options.File, .. ShellCommand.Changes(options.Overrides),
+            "compare", ShippedScenarios.AsTyped(options.File), .. ShellCommand.Changes(options.Overrides),
             "--strategies", $"{simulation.Strategy},{other}",
         ])];
     }
