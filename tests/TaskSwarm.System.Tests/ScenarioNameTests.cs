@@ -47,7 +47,7 @@ public sealed class ScenarioNameTests : IDisposable
     [InlineData("three-tasks (workflow)", "sweep", "three-tasks", "--set", "network.loss=0%,1%", "--seeds", "1")]
     [InlineData("whose agents do not learn", "train", "three-tasks", "--out", "policy.onnx")]
     [InlineData("no such file or shipped scenario; did you mean \"city-couriers\"?", "run", "city-courier")]
-    [InlineData("no such file or shipped scenario; 'taskswarm kinds' lists them", "run", "nothing-like-it")]
+    [InlineData("nothing-like-it: found no such file; expected the path", "run", "nothing-like-it")]
     [InlineData("montage.yaml: found no such file; expected the path", "run", "montage.yaml")]
     public void Commands_that_take_a_scenario_take_a_name(string answer, params string[] args)
     {

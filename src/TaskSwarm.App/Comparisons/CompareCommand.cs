@@ -30,7 +30,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 
     public Command Build() => new DocumentedCommand(
         "compare", "Run a scenario under several strategies, or take stored runs, and tell which serves best.",
-        "compare scenarios/logistics/city-couriers.yaml --strategies contract-net,iterated-contract-net",
+        "compare city-couriers --strategies contract-net,iterated-contract-net",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
         "compare k7f2 p3ab")
     {

@@ -81,8 +81,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly LogOptions _log = new(hasDebug: true);
 
     public Command Build() => new DocumentedCommand(
-        "run", "Run a scenario and tell what happened.", "run scenarios/formation-flight/v-formation.yaml",
-        "run scenarios/logistics/city-couriers.yaml --seed 7 --plot couriers.png",
+        "run", "Run a scenario and tell what happened.", "run v-formation",
+        "run city-couriers --seed 7 --plot couriers.png",
         "run orders.csv --vehicles vehicles.csv",
         "run scenario.yaml --set network.loss=1% --set 'faults[0].at=20s'",
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
@@ -95,8 +95,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     /// <summary><c>train</c>: the same with agents that learn.</summary>
     public Command BuildTraining() => new DocumentedCommand(
         "train", "Let the agents of a scenario learn what to do, and write their policy as an ONNX file.",
-        "train scenarios/foraging/two-players.yaml --episodes 60000 --out policy.onnx",
-        "run scenarios/foraging/two-players.yaml --policy policy.onnx",
+        "train two-players --episodes 60000 --out policy.onnx",
+        "run two-players --policy policy.onnx",
         "train signals.yaml --out 'signals/{agent}.onnx' --plot curve.png")
     {
         _file, _training.Out, _training.Episodes, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All,

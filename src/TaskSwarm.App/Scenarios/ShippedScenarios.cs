@@ -61,10 +61,11 @@ internal static class ShippedScenarios
 
         string[] files = Files();
         string? found = files.FirstOrDefault(file => NameOf(file) == word);
-        if (found is null && !Directory.Exists(word))
+
+        // Any other word is a missing file, which the command reports as it does for a path.
+        if (found is null && !Directory.Exists(word) && Suggestion.DidYouMean(word, files.Select(NameOf)) is { } meant)
         {
-            result.AddError($"{word}: found no such file or shipped scenario; "
-                + (Suggestion.DidYouMean(word, files.Select(NameOf)) ?? $"'{CommandLine.Program} kinds' lists them"));
+            result.AddError($"{word}: found no such file or shipped scenario; {meant}");
         }
 
         return found ?? word;
