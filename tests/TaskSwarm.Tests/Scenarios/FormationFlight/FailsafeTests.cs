@@ -104,7 +104,10 @@ public sealed class FailsafeTests
     {
         DroneModel model = Defaults.Of<DroneModel>() with
         {
-            Mass = kilograms, RotorArea = 0.179, Efficiency = 0.4, Drag = 0.015,
+            Mass = kilograms,
+            RotorArea = 0.179,
+            Efficiency = 0.4,
+            Drag = 0.015,
         };
 
         (wattHours * 60 / PowerModel.CruiseWatts(model, new Vec3(speed, 0, 0), Vec3.Zero))
