@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
+using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 
 namespace TaskSwarm.App.Clusters;
@@ -173,9 +174,7 @@ internal sealed class LocalNodes : IDisposable
     {
         // Nodes run this same program, so that they have the same kinds and strategies.
         string program = Environment.ProcessPath!;
-        string[] head = Path.GetFileNameWithoutExtension(program) == "dotnet"
-            ? [Assembly.GetEntryAssembly()!.Location]
-            : [];
+        string[] head = Invocation.IsDotnet(program) ? [Assembly.GetEntryAssembly()!.Location] : [];
         var node = new Process
         {
             StartInfo = new ProcessStartInfo(program, [.. head, .. _arguments])

@@ -30,7 +30,8 @@ internal static class Invocation
     private static string[] Assemblies(string executable) =>
         IsDotnet(executable) ? [Near(Assembly.GetEntryAssembly()!.Location)] : [];
 
-    private static bool IsDotnet(string file) => Path.GetFileNameWithoutExtension(file) == "dotnet";
+    /// <summary>Whether an executable is the .NET host, which takes the program as its first argument.</summary>
+    public static bool IsDotnet(string file) => Path.GetFileNameWithoutExtension(file) == "dotnet";
 
     /// <summary>The name of an executable if the shell finds it by that, else its path.</summary>
     private static string Shortest(string executable)
