@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using BenchmarkDotNet.Running;
 using TaskSwarm.Benchmarks;
+using TaskSwarm.Benchmarks.Growth;
 using TaskSwarm.Benchmarks.Quality;
 using TaskSwarm.Benchmarks.Scaling;
 using TaskSwarm.Benchmarks.Workloads;
@@ -86,7 +87,12 @@ if (name == LearningWorkload.Name)
 
 if (name == GrowthWorkload.Name)
 {
-    return GrowthWorkload.Run(args);
+    return GrowthWorkload.Run(Option);
+}
+
+if (name == StrategyGrowthWorkload.Name)
+{
+    return StrategyGrowthWorkload.Run(args);
 }
 
 if (QualityWorkload.Names.Contains(name))

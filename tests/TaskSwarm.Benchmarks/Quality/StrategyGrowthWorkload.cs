@@ -10,10 +10,10 @@ namespace TaskSwarm.Benchmarks.Quality;
 /// <c>--most PAIRS</c> to limit tasks x agents, <c>--pictures DIR</c> for one plot per shape (SVG and PNG). Reasons for
 /// refused sizes stand below the tables.
 /// </summary>
-public static class GrowthWorkload
+public static class StrategyGrowthWorkload
 {
     /// <summary>The name on the command line.</summary>
-    public const string Name = "growth";
+    public const string Name = "strategy-growth";
 
     private static readonly (int Tasks, int Agents)[] Sizes =
     [
