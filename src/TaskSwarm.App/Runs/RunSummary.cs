@@ -40,7 +40,9 @@ internal static class RunSummary
         RunResult result = report.Result;
         WriteHead(console, report);
         console.WriteLine();
-        WriteFacts(console, [Kind(result), .. Work(result), Time(report, withSpeed: false), .. Ended(result)]);
+        WriteFacts(
+            console,
+            [Kind(result), .. Work(result), .. Asked(result), Time(report, withSpeed: false), .. Ended(result)]);
         MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
         WriteFacts(console, Identity(report));
         WriteViolations(console, result);
@@ -169,7 +171,7 @@ internal static class RunSummary
         return
         [
             Kind(result), .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
-            ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)),
+            ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Asked(result),
             Time(report, withSpeed: true), .. Ended(result),
             ("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
                 + Readable.Of(result.Messages, "message")),
@@ -185,6 +187,22 @@ internal static class RunSummary
     /// <summary>Tasks and failures, if the run had any.</summary>
     private static IEnumerable<Fact> Work(RunResult result) =>
         ((Fact[])[("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics))]).Where(f => f.Value != None);
+
+    /// <summary>Whom calls for proposals went to, if not to all who could do the task.</summary>
+    private static Fact[] Asked(RunResult result)
+    {
+        if (result.Metrics.Find("negotiation.directory.first") is null)
+        {
+            return [];
+        }
+
+        double each = (double)Whole(result.Metrics, "negotiation.called") / Whole(result.Metrics, "negotiation.rounds");
+        return
+        [
+            ("asked", $"{Readable.Digits(each)} agents a call, chosen by a directory "
+                + "[grey](all: --set allocation.directory=none)[/]"),
+        ];
+    }
 
     private static Fact Time(RunReport report, bool withSpeed)
     {

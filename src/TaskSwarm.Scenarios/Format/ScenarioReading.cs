@@ -81,7 +81,23 @@ public abstract class ScenarioReading
     public MapProjection? Map => context.Setting.Map;
 
     /// <summary>The allocation settings.</summary>
-    public AllocationSettings Allocation { get; }
+    public AllocationSettings Allocation { get; private set; }
+
+    /// <summary>Gives a contract net of many agents a directory, unless the scenario has chosen. Kinds call this where
+    /// a directory costs less than 1% of quality, before they read <see cref="Allocation"/>.</summary>
+    /// <param name="agents">How many agents could be called.</param>
+    /// <param name="directoryAbove">The largest fleet in which all are called.</param>
+    /// <param name="first">How many agents are called first; null for the usual number.</param>
+    /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
+    public AllocationSettings ForFleet(int agents, int directoryAbove, int? first = null)
+    {
+        if (allocation.Directory.IsAutomatic && IsByAwardRule && agents > directoryAbove)
+        {
+            var directory = first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
+            Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Directory = directory } };
+        }
+        return Allocation;
+    }
 
     /// <summary>The award rule of the strategy. Stateless: agents may share it.</summary>
     public IAwardRule AwardRule => Strategies.CreateAwardRule(Allocation.Strategy.Name, Allocation.Options);
@@ -201,7 +217,9 @@ public abstract class ScenarioReading
             Squads = squads.Specs,
             Faults = plan.Faults,
             OnError = common.OnError,
-            CreateMonitors = StandardMonitors.Create,
+            CreateMonitors = Allocation.ContractNet.Directory is { } directory
+                ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
+                : StandardMonitors.Create,
         };
     }
 

@@ -18,8 +18,9 @@ internal sealed record AllocationSection(
         Max = 1_000_000)]
     int? MaxReannouncements,
     [Field(
-        "contract nets call the agents that a directory recommends for the task; left out: they call all agents")]
-    DirectorySection? Directory,
+        "contract nets call the agents that a directory recommends for the task; none: they call all agents; auto: "
+        + "large fleets use a directory where it costs little", Default = "auto")]
+    DirectoryChoice Directory,
     [Field("simulated time that a central strategy takes to try one placement", Max = "1h", Default = "1us")]
     SimDuration Thinking,
     [Field("what strategies minimise, instead of what the kind takes")] ObjectiveSection? Objective,
@@ -92,7 +93,7 @@ internal sealed record AllocationSection(
             KeepsPossibleTasks = MaxReannouncements is null,
 
             // Other strategies need the bids, loads or heartbeats of all agents.
-            Directory = strategy.Family == StrategyFamily.ContractNet ? Directory?.ToOptions() : null,
+            Directory = strategy.Family == StrategyFamily.ContractNet ? Directory.Options : null,
         })
     {
         Thinking = Thinking,
@@ -127,6 +128,18 @@ internal sealed record AllocationSection(
                     : $"{rule.Value} is a variant of another strategy"));
         }
     }
+}
+
+/// <summary>The value of <c>allocation.directory</c>.</summary>
+/// <param name="Options">The directory that the scenario asks for; null for none.</param>
+/// <param name="IsAutomatic">Whether the scenario leaves the choice to its kind.</param>
+internal sealed record DirectoryChoice(DirectoryOptions? Options, bool IsAutomatic = false) : IShaped<DirectoryChoice>
+{
+    public static Shape<DirectoryChoice> Shaped { get; } = Shape.Form(
+        scalar: Shape.Choice(
+            ("auto", new DirectoryChoice(null, IsAutomatic: true)),
+            ("none", new DirectoryChoice(Options: null))),
+        map: Shape.Of<DirectorySection>().Select(section => new DirectoryChoice(section.ToOptions())));
 }
 
 /// <summary>The section <c>allocation.directory</c>: whom initiators call.</summary>
