@@ -46,6 +46,7 @@ public static class CrewAgents
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(plan);
+        plan = plan.ForItsSize(scenario);
         if (Objection(plan) is string reason)
         {
             scenario.RefuseStrategy(reason);

@@ -15,17 +15,16 @@ internal readonly record struct IdleGap(int Agent, SimTime From, int Place, int 
 internal sealed class CrewForecast
 {
     private readonly CrewState _crew;
-    private readonly AgentForecast[] _agents;
+    private readonly SimTime _now;
+    private readonly Dictionary<int, AgentForecast> _agents = [];
     private readonly List<IdleGap> _gaps = [];
 
-    private CrewForecast(CrewState crew, SimTime now)
+    private CrewForecast(CrewState crew, SimTime now, IEnumerable<int> agents)
     {
-        _crew = crew;
-        _agents = [.. Enumerable.Range(0, crew.Agents).Select(
-            a => new AgentForecast(crew.Tasks, a, now, crew.SpeedFactorOf(a), crew.PlaceOf(a)))];
-        for (int task = 0; task < crew.Tasks.Count; task++)
+        (_crew, _now) = (crew, now);
+        foreach (int a in agents)
         {
-            AddBegun(task, now);
+            _agents[a] = new AgentForecast(crew.Tasks, a, now, crew.SpeedFactorOf(a), crew.PlaceOf(a));
         }
     }
 
@@ -43,24 +42,41 @@ internal sealed class CrewForecast
     /// <param name="counts">Selects the held tasks to include; all if null.</param>
     public static CrewForecast Schedule(CrewState crew, SimTime now, Func<int, bool>? counts = null)
     {
-        var forecast = new CrewForecast(crew, now);
-        foreach (int task in crew.In(TaskPhase.Held).Where(t => counts?.Invoke(t) ?? true)
-            .OrderBy(t => crew[t].Order).ThenBy(t => t).ToArray())
+        var forecast = new CrewForecast(crew, now, Enumerable.Range(0, crew.Agents));
+        for (int task = 0; task < crew.Tasks.Count; task++)
         {
-            forecast.Append(task, crew[task].Team);
+            forecast.AddBegun(task);
         }
 
-        return forecast;
+        return forecast.AppendHeld(crew.In(TaskPhase.Held).Where(t => counts?.Invoke(t) ?? true));
+    }
+
+    /// <summary>
+    /// Schedules the queues of some agents, in a time that does not grow with the crew. Inputs and coalition members in
+    /// other queues are expected when they were last. The forecast has times only, no budgets.
+    /// </summary>
+    /// <param name="crew">The dispatcher's state; the tasks in these queues get the expected times.</param>
+    /// <param name="now">The current time, or the opening if that is later.</param>
+    /// <param name="agents">The agents, in any order and any number of times.</param>
+    public static CrewForecast ScheduleQueues(CrewState crew, SimTime now, IEnumerable<int> agents)
+    {
+        int[] covered = [.. agents.Distinct()];
+        var forecast = new CrewForecast(crew, now, covered);
+        int[] tasks = [.. covered.SelectMany(agent => crew.PendingOf(agent, now)).Distinct().Order()];
+        Array.ForEach(tasks, forecast.AddBegun);
+        return forecast.AppendHeld(tasks.Where(t => crew[t].Phase == TaskPhase.Held));
     }
 
     /// <summary>Appends a task to the queues of its team, and sets its expected times.</summary>
     public void Append(int task, IReadOnlyList<int> team)
     {
         int parts = _crew.PartCountOf(task);
-        SimTime start = team.Max(a => _agents[a].Peek(task, parts, _crew.InputsAt(task, a)).Start);
+        SimTime start = team.Max(a => _agents.TryGetValue(a, out AgentForecast? queue)
+            ? queue.Peek(task, parts, _crew.InputsAt(task, a)).Start
+            : _crew[task].Start);
         SimTime end = start + new SimDuration(team.Max(a => _crew.ExpectedMicros(a, task)));
         (_crew[task].Start, _crew[task].End) = (start, end);
-        foreach (int agent in team)
+        foreach (int agent in team.Where(_agents.ContainsKey))
         {
             AgentForecast queue = _agents[agent];
             if (queue.FreeFrom < start)
@@ -72,24 +88,35 @@ internal sealed class CrewForecast
         }
     }
 
-    private void AddBegun(int task, SimTime now)
+    private CrewForecast AppendHeld(IEnumerable<int> tasks)
+    {
+        foreach (int task in tasks.OrderBy(t => _crew[t].Order).ThenBy(t => t).ToArray())
+        {
+            Append(task, _crew[task].Team);
+        }
+
+        return this;
+    }
+
+    private void AddBegun(int task)
     {
         TaskProgress progress = _crew[task];
         int parts = _crew.PartCountOf(task);
-        foreach (int agent in progress.Redundant.SelectMany(r => progress.TeamOf(r.Attempt, r.Agent)))
+        foreach ((int attempt, int leader) in progress.Redundant)
         {
-            _agents[agent].AddDone(1, _crew.Tasks.NeedOf(agent, task, parts));
+            foreach (int agent in progress.TeamOf(attempt, leader))
+            {
+                _agents.GetValueOrDefault(agent)?.AddDone(1, _crew.Tasks.NeedOf(agent, task, parts));
+            }
         }
 
-        if (progress.Phase is TaskPhase.Running or TaskPhase.Done)
+        for (int i = 0; progress.Phase is TaskPhase.Running or TaskPhase.Done && i < progress.Team.Count; i++)
         {
-            foreach (int agent in progress.Team)
+            AgentForecast? queue = _agents.GetValueOrDefault(progress.Team[i]);
+            queue?.AddDone(1, _crew.Tasks.NeedOf(progress.Team[i], task, parts));
+            if (progress.Phase == TaskPhase.Running || progress.End > _now)
             {
-                _agents[agent].AddDone(1, _crew.Tasks.NeedOf(agent, task, parts));
-                if (progress.Phase == TaskPhase.Running || progress.End > now)
-                {
-                    _agents[agent].Occupy(task, SimTime.Max(now, progress.End));
-                }
+                queue?.Occupy(task, SimTime.Max(_now, progress.End));
             }
         }
     }

@@ -7,6 +7,9 @@ namespace TaskSwarm.Crews;
 /// </summary>
 public sealed record CrewPlan
 {
+    /// <summary>The largest crew in which a contract net calls all agents unless the scenario says otherwise.</summary>
+    private const int MostAsked = 100;
+
     /// <summary>
     /// All agents and tasks of the scenario, as one allocation problem. Agent i has id i + 1 in the run, since the
     /// dispatcher is agent 0; task i has id i unless it was <see cref="Added"/>. All times are absolute; Now
@@ -19,6 +22,16 @@ public sealed record CrewPlan
     /// thereby keep theirs.
     /// </summary>
     public int Added { get; init; }
+
+    /// <summary>
+    /// A number for each agent: agents with the same number have the same durations and needs for all tasks, so a large
+    /// crew need not look at each of them for each task. Empty if durations differ from pair to pair; such a crew
+    /// gets no directory unless the scenario asks for one.
+    /// </summary>
+    public IReadOnlyList<int> AgentTypes { get; init; } = [];
+
+    /// <summary>Whether the crew is too large for a dispatcher to consider all of it for each task.</summary>
+    internal bool IsLarge => Whole.Agents.Count > MostAsked;
 
     /// <summary>The earliest start of work. The time before it is for planning.</summary>
     public SimTime Opening { get; init; }
@@ -106,6 +119,24 @@ public sealed record CrewPlan
         .. Enumerable.Range(0, 64).Where(b => (bits >> b & 1) != 0)
             .Select(b => b < SkillNames.Count ? SkillNames[b] : FormattableString.Invariant($"number {b}")),
     ];
+
+    /// <summary>Whether the dispatcher learns of tasks after the opening, other than those that forks have added.
+    /// </summary>
+    internal bool HasArrivals => KnownFrom.SkipLast(Added).Any(known => known > Opening);
+
+    /// <summary>
+    /// The plan with a directory if the crew is large and loses little by it. A directory knows neither costs nor
+    /// durations of single pairs, and rules out the re-auction, which pays most before the opening.
+    /// </summary>
+    internal CrewPlan ForItsSize(ScenarioReading scenario)
+    {
+        bool isReauctioned = !HasArrivals && Options.Rule != StrategyOptions.PlainRule
+            && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
+        return isReauctioned || AgentTypes.Count == 0 || Whole.Objective is not { IsTimed: true, Cost: 0 }
+            || scenario.ForFleet(Whole.Agents.Count, MostAsked).ContractNet.Directory is not { } directory
+            ? this
+            : this with { ContractNet = ContractNet with { Directory = directory } };
+    }
 
     /// <summary>Creates the plan of a scenario from its common sections.</summary>
     /// <param name="scenario">The scenario.</param>

@@ -167,6 +167,6 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
         bool same = agents.Length == crew.Agents && tasks.Length == crew.Tasks.Count
             && crew.Tasks.Plan.Divisible.Count == 0
             && agents.All(a => crew.SpeedFactorOf(a) == 1);
-        return same ? whole : PairTable.Of(agents.Length, tasks.Length, (a, i) => value(agents[a], tasks[i]));
+        return same ? whole : PairTable.Computed(agents.Length, tasks.Length, (a, i) => value(agents[a], tasks[i]));
     }
 }

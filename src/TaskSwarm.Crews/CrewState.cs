@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Crews;
 
 /// <summary>The state of a task, as known to the dispatcher.</summary>
@@ -22,7 +24,8 @@ internal enum TaskPhase
     Failed,
 }
 
-/// <summary>The dispatcher's record of one task.</summary>
+/// <summary>The dispatcher's record of one task. Only <see cref="CrewState.Move"/> changes phase and team.
+/// </summary>
 internal sealed class TaskProgress
 {
     public TaskPhase Phase { get; set; }
@@ -75,6 +78,10 @@ internal sealed class CrewState
     private readonly bool[] _up;
     private readonly double[] _speedFactor;
     private readonly int[] _place;
+    [Transient]
+    private CrewIndex? _index;
+    [Transient]
+    private Action<int>? _onMoved;
 
     public CrewState(CrewTasks tasks)
     {
@@ -90,6 +97,8 @@ internal sealed class CrewState
 
     public int Agents => _up.Length;
 
+    private CrewIndex Index => _index ??= NewIndex();
+
     public TaskProgress this[int task]
     {
         get
@@ -102,6 +111,19 @@ internal sealed class CrewState
             return _progress[task];
         }
     }
+
+    /// <summary>Changes the phase of a task, and its team if one is given.</summary>
+    public void Move(int task, TaskPhase phase, IReadOnlyList<int>? team = null)
+    {
+        TaskProgress progress = this[task];
+        Index.Remove(task, progress);
+        (progress.Phase, progress.Team) = (phase, team ?? progress.Team);
+        Index.Add(task, progress);
+        _onMoved?.Invoke(task);
+    }
+
+    /// <summary>Tells another index of each task that <see cref="Move"/> changes from now on.</summary>
+    public void Follow(Action<int> onMoved) => _onMoved += onMoved;
 
     /// <summary>The number of parts into which a task, or the task of a part, was split; at least 1.</summary>
     public int PartCountOf(int task) => Math.Max(1, KnownParts(Tasks.WholeOf(task)));
@@ -131,32 +153,32 @@ internal sealed class CrewState
 
     public void SetPlace(int agent, int task) => _place[agent] = task;
 
-    /// <summary>All tasks in a phase, ascending.</summary>
-    public IEnumerable<int> In(TaskPhase phase) =>
-        Enumerable.Range(0, _progress.Count).Where(t => _progress[t].Phase == phase);
+    /// <summary>All tasks that are open, held or running, ascending; not to be read while tasks move.</summary>
+    public IReadOnlyCollection<int> In(TaskPhase phase) => Index.In(phase);
+
+    /// <summary>The tasks that an agent holds or works on, ascending.</summary>
+    public IReadOnlyList<int> CurrentOf(int agent) => Index.CurrentOf(agent);
+
+    /// <summary>The tasks that an agent holds, works on or has done, ascending.</summary>
+    public IEnumerable<int> AllOf(int agent) => Index.CurrentOf(agent).Concat(Index.DoneBy(agent)).Order();
+
+    /// <summary>The tasks that keep an agent busy after an instant, which is no earlier than that of the call before.
+    /// A report may arrive before the end of its work.</summary>
+    public IEnumerable<int> PendingOf(int agent, SimTime now) =>
+        CurrentOf(agent).Concat(Index.EndingOf(agent, task => _progress[task].End <= now));
 
     /// <summary>Whether an agent has no tasks.</summary>
-    public bool IsIdle(int agent) => _up[agent]
-        && !_progress.Exists(f => f.Phase is TaskPhase.Held or TaskPhase.Running && f.Team.Contains(agent));
+    public bool IsIdle(int agent) => _up[agent] && CurrentOf(agent).Count == 0;
 
     /// <summary>Whether a task fits into an agent's budget and task limit beside all that it has done or
     /// holds.</summary>
     public bool HasRoomFor(int agent, int task)
     {
-        double need = Tasks.NeedOf(agent, task, PartCountOf(task));
-        int count = 0;
-        for (int other = 0; other < _progress.Count; other++)
-        {
-            TaskProgress known = _progress[other];
-            if (known.Phase is TaskPhase.Held or TaskPhase.Running or TaskPhase.Done && known.Team.Contains(agent))
-            {
-                need += Tasks.NeedOf(agent, other, PartCountOf(other));
-                count++;
-            }
-        }
-
         AllocationAgent limits = Tasks.Plan.Whole.Agents[agent];
-        return need <= limits.Limit && count < limits.MaxTasks;
+        double NeedOf(int one) => Tasks.NeedOf(agent, one, PartCountOf(one));
+        return CurrentOf(agent).Count + Index.DoneBy(agent).Count < limits.MaxTasks
+            && (double.IsPositiveInfinity(limits.Budget)
+                || AllOf(agent).Aggregate(NeedOf(task), (need, other) => need + NeedOf(other)) <= limits.Limit);
     }
 
     /// <summary>The parts of a task of the plan; itself if it was not split; empty before it is known.</summary>
@@ -230,6 +252,17 @@ internal sealed class CrewState
         }
 
         return ready;
+    }
+
+    private CrewIndex NewIndex()
+    {
+        var index = new CrewIndex(Agents);
+        for (int task = 0; task < _progress.Count; task++)
+        {
+            index.Add(task, _progress[task]);
+        }
+
+        return index;
     }
 
     /// <summary>The number of parts of a task of the plan; 0 before it is known.</summary>

@@ -14,7 +14,6 @@ internal sealed class CrewTasks
     private readonly int[] _numberOf;
     private readonly int[] _firstPart;
     private readonly int[] _rank;
-    private readonly double[] _work;
     private readonly DivisibleTask?[] _divisible;
     private readonly ILookup<int, int> _successors;
     private readonly ILookup<int, PlannedAbsence> _absences;
@@ -52,11 +51,27 @@ internal sealed class CrewTasks
             .ToLookup(edge => edge.Input, edge => edge.Successor);
         _absences = plan.Absences.ToLookup(a => a.Agent);
         _rank = TopologicalRanks();
-        _work = MeanDurations();
+        Abilities = new CrewAbilities(plan);
         HasWindows = Enumerable.Range(0, Count).Any(HasWindow);
+        AreIndependent = !HasWindows && !_whole.HasPrecedence && plan.Divisible.Count == 0
+            && !_whole.Tasks.Any(t => t.IsCoalition);
+        AreCalledLate = plan.IsLarge && plan.ContractNet.Directory is not null && plan.HasArrivals && !HasWindows
+            && _whole.Objective.Makespan == 0;
     }
 
     public CrewPlan Plan { get; }
+
+    public CrewAbilities Abilities { get; }
+
+    /// <summary>Whether the times of each task depend on the queue of one agent only.</summary>
+    public bool AreIndependent { get; }
+
+    /// <summary>
+    /// Whether a task is called for only once its inputs have begun. One that is awarded earlier blocks its agent while
+    /// it waits for them, and with a directory no re-auction undoes that. Critical paths and windows need the early
+    /// award.
+    /// </summary>
+    public bool AreCalledLate { get; }
 
     /// <summary>Whether any task has a deadline or a latest start.</summary>
     public bool HasWindows { get; }
@@ -114,9 +129,8 @@ internal sealed class CrewTasks
     }
 
     /// <summary>Duration on the fastest agent at full speed, in seconds; 0 if no agent can do the task.</summary>
-    public double FastestSeconds(int task, int parts) => Enumerable.Range(0, _whole.Agents.Count)
-        .Where(a => _whole.CanDo(a, _wholeOf[task])).Select(a => DurationOf(a, task, parts)).DefaultIfEmpty(0).Min()
-        / 1e6;
+    public double FastestSeconds(int task, int parts) =>
+        Abilities.ExamplesFor(_wholeOf[task]).Select(a => DurationOf(a, task, parts)).DefaultIfEmpty(0).Min() / 1e6;
 
     /// <summary>The budget that a task, or one of its parts, uses on an agent.</summary>
     public double NeedOf(int agent, int task, int parts) => _whole.Need[agent, _wholeOf[task]] / parts;
@@ -155,7 +169,7 @@ internal sealed class CrewTasks
         {
             Skills = Plan.SkillsOf(declared.Skills),
             IsTeamwork = declared.IsCoalition,
-            Work = _work[_wholeOf[task]],
+            Work = Plan.ContractNet.Directory is null ? 0 : Abilities.MeanSeconds(_wholeOf[task]),
             Release = declared.Release,
             Due = declared.Due,
             Deadline = declared.Deadline,
@@ -166,34 +180,6 @@ internal sealed class CrewTasks
             After = [.. declared.Inputs.Select(i => new TaskId(_numberOf[i.Task]))],
         };
     }
-
-    /// <summary>How fast an agent works compared with all that can do its tasks; 1 is the mean. Only with a
-    /// directory.</summary>
-    public double WorkRateOf(int agent)
-    {
-        if (Plan.ContractNet.Directory is null)
-        {
-            return 1;
-        }
-
-        double[] rates =
-        [
-            .. Enumerable.Range(0, _whole.Tasks.Count)
-                .Where(t => _whole.CanDo(agent, t) && _whole.Duration[agent, t] > 0)
-                .Select(t => _work[t] * 1e6 / _whole.Duration[agent, t]),
-        ];
-        return rates.Length > 0 ? rates.Average() : 1;
-    }
-
-    /// <summary>The mean duration of each task in seconds, over the agents that can do it; 0 without a directory, which
-    /// alone needs it.</summary>
-    private double[] MeanDurations() =>
-    [
-        .. Enumerable.Range(0, _whole.Tasks.Count).Select(t => Plan.ContractNet.Directory is null
-            ? 0
-            : Enumerable.Range(0, _whole.Agents.Count).Where(a => _whole.CanDo(a, t))
-                .Select(a => _whole.Duration[a, t] / 1e6).DefaultIfEmpty(0).Average()),
-    ];
 
     /// <summary>Topological sort (Kahn 1962), lowest task numbers first.</summary>
     private int[] TopologicalRanks()

@@ -68,23 +68,10 @@ internal sealed class TaskSplitter(CrewState crew)
     }
 
     /// <summary>The number of parts of a task that can run at once, given the slots of each agent.</summary>
-    private int Places(int whole, Func<int, int> slotsOf) => Enumerable.Range(0, crew.Agents)
-        .Where(a => crew.IsUp(a) && crew.Tasks.Plan.Whole.CanDo(a, whole))
+    private int Places(int whole, Func<int, int> slotsOf) => crew.Tasks.Abilities.AbleFor(whole).Where(crew.IsUp)
         .Sum(a => slotsOf(a) / crew.Tasks.Plan.Whole.Tasks[whole].Slots);
 
-    private int SlotsInUse(int agent)
-    {
-        int used = 0;
-        for (int task = 0; task < crew.Tasks.Count; task++)
-        {
-            TaskProgress progress = crew[task];
-            used += progress.Phase is TaskPhase.Held or TaskPhase.Running && progress.Team.Contains(agent)
-                ? crew.Tasks[task].Slots
-                : 0;
-        }
-
-        return used;
-    }
+    private int SlotsInUse(int agent) => crew.CurrentOf(agent).Sum(task => crew.Tasks[task].Slots);
 
     /// <summary>
     /// Slots times microseconds in use between two instants, on agents that can do parts of a task. All their work

@@ -61,11 +61,27 @@ internal sealed partial class DispatcherAgent
     public bool CallsAtOnce(AgentContext context, TaskSpec spec) => false;
 
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec spec) =>
-    [
-        .. Enumerable.Range(0, Crew.Agents)
-            .Where(a => Crew.IsUp(a) && Plan.Whole.CanDo(a, Tasks.WholeOf(spec.Id.Number)))
-            .Select(AgentOf),
-    ];
+        [.. Tasks.Abilities.AbleFor(Tasks.WholeOf(spec.Id.Number)).Where(Crew.IsUp).Select(AgentOf)];
+
+    /// <summary>In a large crew the agents that have the task's inputs are called too: they save a transfer.</summary>
+    public DirectoryQuery QueryFor(AgentContext context, TaskSpec spec)
+    {
+        if (!Plan.IsLarge)
+        {
+            return new DirectoryQuery();
+        }
+
+        int task = spec.Id.Number;
+        UpdateInputs(context, task);
+        (int Agent, SimTime Expected)[] sources = [.. Crew.InputsOf(task).Select(input => Crew.SourceOf(input.Task))];
+        return new DirectoryQuery
+        {
+            Skill = Tasks.Abilities.PoolOf(Tasks.WholeOf(task)),
+            From = sources.Select(source => source.Expected).Append(Tasks.EarliestOf(task)).Max(),
+            Favoured = sources.Where(source => source.Agent >= 0).OrderByDescending(source => source.Expected)
+                .Select(source => AgentOf(source.Agent)),
+        };
+    }
 
     protected override bool MayCall(AgentContext context, TaskSpec spec, AgentId agent) =>
         Plan.Whole.CanDo(PlaceOf(agent), Tasks.WholeOf(spec.Id.Number));
@@ -84,8 +100,8 @@ internal sealed partial class DispatcherAgent
         int task = spec.Id.Number;
         int[] able =
         [
-            .. Enumerable.Range(0, Crew.Agents).Where(a => Plan.Whole.CanDo(a, Tasks.WholeOf(task))
-                && !context.World.HasLeft(AgentOf(a)) && Crew.HasRoomFor(a, task)),
+            .. Tasks.Abilities.AbleFor(Tasks.WholeOf(task))
+                .Where(a => !context.World.HasLeft(AgentOf(a)) && Crew.HasRoomFor(a, task)),
         ];
         ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
         return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
@@ -104,8 +120,8 @@ internal sealed partial class DispatcherAgent
         if (winner == AgentId.None)
         {
             // A call states when inputs are expected, so the expected times are updated first.
-            Crew[task].Team = [];
-            Forecast(context);
+            Crew.Move(task, Crew[task].Phase, team: []);
+            UpdateInputs(context, task);
         }
         else if (Crew[task].Phase == TaskPhase.Open)
         {
@@ -162,7 +178,7 @@ internal sealed partial class DispatcherAgent
     /// assumed.</summary>
     private void HoldByBids(AgentContext context, int task, IReadOnlyList<int> team)
     {
-        Forecast(context).Append(task, team);
+        ForecastOf(context, team).Append(task, team);
         TaskProgress progress = Crew[task];
         var order = new QueuePosition(progress.Start, progress.End, Tasks.RankOf(task));
         Hold(new PlannedAward(new TaskId(task), team, order));
@@ -175,13 +191,28 @@ internal sealed partial class DispatcherAgent
 
     private void Hold(PlannedAward award)
     {
-        TaskProgress progress = Crew[award.Task.Number];
-        (progress.Phase, progress.Team) = (TaskPhase.Held, award.Team);
-        progress.Schedule(BehindInputs(award.Task.Number, award.Order));
+        Crew.Move(award.Task.Number, TaskPhase.Held, award.Team);
+        Crew[award.Task.Number].Schedule(BehindInputs(award.Task.Number, award.Order));
     }
 
     private CrewForecast Forecast(AgentContext context) =>
         _forecast ??= CrewForecast.Schedule(Crew, SimTime.Max(context.Now, Plan.Opening));
+
+    /// <summary>A forecast that covers some agents. The whole crew's takes time for every task that is held, so it is
+    /// made only where queues depend on each other and the crew is small.</summary>
+    private CrewForecast ForecastOf(AgentContext context, IEnumerable<int> agents) =>
+        _forecast is null && (Plan.IsLarge || Tasks.AreIndependent)
+            ? CrewForecast.ScheduleQueues(Crew, SimTime.Max(context.Now, Plan.Opening), agents)
+            : Forecast(context);
+
+    /// <summary>Updates when the inputs of a task are expected.</summary>
+    private void UpdateInputs(AgentContext context, int task) => ForecastOf(
+        context,
+        Crew.InputsOf(task).Select(input => Crew[input.Task]).Where(maker => maker.Phase == TaskPhase.Held)
+            .SelectMany(maker => maker.Team));
+
+    private IEnumerable<int> TasksOf(IReadOnlyList<int> team, TaskPhase phase) =>
+        team.SelectMany(Crew.CurrentOf).Where(task => Crew[task].Phase == phase);
 
     private void TellConsumers(AgentContext context, int task)
     {
@@ -238,6 +269,11 @@ internal sealed partial class DispatcherAgent
 
     private void TellOrders(AgentContext context)
     {
+        if (_reordered.Count == 0)
+        {
+            return;
+        }
+
         foreach (IGrouping<int, int> agent in _reordered.Where(t => Crew[t].Phase == TaskPhase.Held)
             .SelectMany(t => Crew[t].Team, (task, member) => (Task: task, Member: member))
             .GroupBy(t => t.Member, t => t.Task).OrderBy(a => a.Key))
@@ -265,9 +301,9 @@ internal sealed partial class DispatcherAgent
     {
         if (wasHeld && next is PlannedAward award && award.Team.All(Crew.IsUp))
         {
-            Crew[spec.Id.Number].Phase = TaskPhase.Open;
+            Crew.Move(spec.Id.Number, TaskPhase.Open);
             Enqueue(next);
-            foreach (int running in Crew.In(TaskPhase.Running))
+            foreach (int running in TasksOf(award.Team, TaskPhase.Running))
             {
                 NoteOvertaking(running, spec.Id.Number, award.Team, award.Order);
             }

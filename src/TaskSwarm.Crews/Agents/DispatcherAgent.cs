@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Codec;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -15,6 +16,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     private int _planned;
     private string _strategy;
     private SimTime _awaited = SimTime.Never;
+    [Transient]
+    private TaskArrivals? _arrivals;
 
     public DispatcherAgent(CrewTasks tasks)
         : base(
@@ -64,6 +67,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     public override void OnScenarioChanged(AgentContext context)
     {
         (_planned, _strategy) = (Plan.Whole.Tasks.Count, Plan.Strategy.Name);
+        _arrivals = null;
         _unknown.Clear();
         _unknown.UnionWith(Enumerable.Range(0, _planned).Where(t => Crew.PartsOf(t).Count == 0));
         AwaitTasks(context);
@@ -130,20 +134,13 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     /// <summary>Announces all tasks that become known at the same time, so that they are planned together.</summary>
     private void AwaitTasks(AgentContext context)
     {
-        SimTime next = SimTime.Never;
-        foreach (int task in _unknown.ToArray())
+        _arrivals ??= new TaskArrivals(Tasks);
+        foreach (int task in _arrivals.TakeUntil(context.Now))
         {
-            SimTime from = Tasks.KnownFrom(task);
-            if (from > context.Now)
-            {
-                next = SimTime.Min(next, from);
-            }
-            else
-            {
-                Reveal(context, task);
-            }
+            Reveal(context, task);
         }
 
+        SimTime next = _arrivals.Next(_unknown.Contains);
         _awaited = next;
         if (next < SimTime.Never)
         {
@@ -186,7 +183,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         Crew.Split(whole, parts);
         foreach (int task in Crew.PartsOf(whole))
         {
-            Crew[task].Phase = TaskPhase.Open;
+            Crew.Move(task, TaskPhase.Open);
             ContractNet.Announce(context, Tasks.SpecOf(task));
         }
     }
@@ -237,7 +234,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         int task = spec.Id.Number;
         TaskProgress progress = Crew[task];
         DisbandTeam(context, task);
-        (progress.Phase, progress.Team) = (TaskPhase.Open, []);
+        Crew.Move(task, TaskPhase.Open, team: []);
         (progress.Start, progress.End) = (SimTime.Never, SimTime.Never);
         progress.Repeat += reason.Code == ReasonCode.Overrun ? 1 : 0;
         if (reason.Code == ReasonCode.Scrapped)
@@ -254,7 +251,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
     {
         TaskProgress progress = Crew[spec.Id.Number];
-        progress.Team = progress.TeamOf(report.Attempt, PlaceOf(by));
+        Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
         (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
     }
 
@@ -266,7 +263,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         if (final != TaskState.Done)
         {
             DisbandTeam(context, task);
-            progress.Phase = TaskPhase.Failed;
+            Crew.Move(task, TaskPhase.Failed);
             foreach (int successor in Tasks.SuccessorsOf(Tasks.WholeOf(task)))
             {
                 Doom(context, successor, new Reason(ReasonCode.InputNotDone, spec.Name));
@@ -276,13 +273,14 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
             return;
         }
 
-        progress.Phase = TaskPhase.Done;
+        Crew.Move(task, TaskPhase.Done);
         RecordPlaces(task);
         TellConsumers(context, task);
         _splitter.Learn(context, task);
         _protocol.OnDone(task);
         RevealSuccessors(context, task);
         Note(progress.Team.Any(Crew.IsIdle) ? AllocationChange.Idle : AllocationChange.None);
+        NoteProgress();
     }
 
     public void OnFailureDetected(AgentContext context, AgentId failed)
@@ -291,11 +289,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         Crew.SetUp(lost, false);
         _forecast = null;
         Note(AllocationChange.Lost);
-        for (int task = 0; task < Tasks.Count; task++)
+        foreach (int task in Crew.AllOf(lost))
         {
             TaskProgress progress = Crew[task];
-            if (progress.Phase is TaskPhase.Held or TaskPhase.Running && progress.Team.Count > 1
-                && progress.Team[0] != lost && progress.Team.Contains(lost))
+            if (progress.Phase is TaskPhase.Held or TaskPhase.Running && progress.Team[0] != lost)
             {
                 Enqueue(new Decision.Reannounce(new TaskId(task), ReasonCode.TeamMemberLost));
             }
@@ -358,15 +355,19 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         }
 
         _forecast = null;
-        (progress.Phase, progress.Start) = (TaskPhase.Running, started.Start);
+        Crew.Move(started.Task, TaskPhase.Running);
+        progress.Start = started.Start;
+        NoteProgress();
         progress.End = started.Start + new SimDuration(progress.Team.Max(a => Crew.ExpectedMicros(a, started.Task)));
         RecordPlaces(started.Task);
         WatchFor(context, started.Task);
-        foreach (int held in Tasks.HasWindows ? Crew.In(TaskPhase.Held) : [])
+        foreach (int held in Tasks.HasWindows ? TasksOf(progress.Team, TaskPhase.Held) : [])
         {
             NoteOvertaking(started.Task, held, Crew[held].Team, Crew[held].Order);
         }
     }
+
+    private void NoteProgress() => Note(Tasks.AreCalledLate ? AllocationChange.Again : AllocationChange.None);
 
     // ---- stragglers -----------------------------------------------------------------------------------------------
 

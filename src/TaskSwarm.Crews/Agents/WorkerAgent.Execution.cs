@@ -81,11 +81,12 @@ internal sealed partial class WorkerAgent
     }
 
     /// <summary>Jobs that have not started, those with a fixed start first.</summary>
-    private Job[] Upcoming() =>
-    [
-        .. _jobs.Where(IsStarting).OrderBy(j => j.Start).ThenBy(j => j.Task),
-        .. _jobs.Where(static j => !j.Running && !IsStarting(j)),
-    ];
+    private List<Job> Upcoming() => !_jobs.Exists(IsStarting)
+        ? _jobs.FindAll(static j => !j.Running)
+        : [
+            .. _jobs.Where(IsStarting).OrderBy(j => j.Start).ThenBy(j => j.Task),
+            .. _jobs.Where(static j => !j.Running && !IsStarting(j)),
+        ];
 
     private int SlotsInUse(SimTime now)
     {

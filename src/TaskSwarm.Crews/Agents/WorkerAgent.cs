@@ -12,7 +12,6 @@ internal sealed partial class WorkerAgent : Agent, IParticipantHost
     private readonly CrewPlan _plan;
     private readonly AllocationAgent _self;
     private readonly IReadOnlyList<string> _skills;
-    private readonly double _workRate;
     private readonly ContractNetParticipant _participant;
     private readonly AllocationParticipant? _protocol;
     private readonly List<Job> _jobs = [];
@@ -27,7 +26,7 @@ internal sealed partial class WorkerAgent : Agent, IParticipantHost
     {
         (_tasks, _plan, Index) = (tasks, tasks.Plan, index);
         _self = _plan.Whole.Agents[index];
-        (_skills, _workRate) = (_plan.SkillsOf(_self.Skills), tasks.WorkRateOf(index));
+        _skills = _plan.SkillsOf(_self.Skills);
         _condition = _plan.Conditions.Count == 0 ? null : _plan.Conditions[index];
         _participant = new ContractNetParticipant(_plan.ContractNet, this);
         _protocol = AllocationParticipant.For(this);
@@ -203,10 +202,10 @@ internal sealed partial class WorkerAgent : Agent, IParticipantHost
         AllocationAgent next = Forecast(context).ToAgent();
         return new AgentDescription
         {
-            Skills = _skills,
+            Skills = _plan.IsLarge ? [.. _skills, .. _tasks.Abilities.PoolsOf(Index)] : _skills,
             Place = double.IsFinite(next.Speed) ? next.Place : null,
             Speed = next.Speed,
-            WorkRate = _workRate * context.SpeedFactor,
+            WorkRate = _tasks.Abilities.WorkRateOf(Index) * context.SpeedFactor,
             FreeFrom = next.FreeFrom[0],
         };
     }

@@ -36,7 +36,7 @@ internal sealed record CostAnswer(int Round, IReadOnlyList<TaskCost> Costs)
 internal sealed class Reauction(CrewState crew)
 {
     /// <summary>Limit on placements tried before the opening, at effort 1.</summary>
-    private const long Tries = 1_000_000;
+    public const long Tries = 1_000_000;
 
     /// <summary>The same limit during execution, when the result is needed soon.</summary>
     private const long HurriedTries = 20_000;
@@ -60,7 +60,8 @@ internal sealed class Reauction(CrewState crew)
 
         CrewForecast.UpdateExpectedTimes(crew, SimTime.Max(context.Now, Plan.Opening));
         int[] agents = [.. Enumerable.Range(0, crew.Agents).Where(crew.IsUp)];
-        int[] tasks = [.. Enumerable.Range(0, crew.Tasks.Count).Where(t => IsFree(context, t))];
+        int[] tasks =
+            [.. crew.In(TaskPhase.Open).Concat(crew.In(TaskPhase.Held)).Where(t => IsFree(context, t)).Order()];
         if (agents.Length < 2 || tasks.Length == 0 || TriesFor(context) < (long)agents.Length * tasks.Length)
         {
             return;

@@ -48,6 +48,11 @@ public sealed class CrewLog : IRunReader, IPlotSource
     /// <summary>The number of parts of each split task.</summary>
     public IReadOnlyDictionary<int, int> Parts => _parts;
 
+    /// <summary>Executions by the index of each of their agents, in the given order.</summary>
+    public static ILookup<int, CrewExecution> ByAgent(IEnumerable<CrewExecution> executions) => executions
+        .SelectMany(execution => execution.Agents.Distinct(), (execution, agent) => (execution, agent))
+        .ToLookup(share => share.agent, share => share.execution);
+
     /// <summary>The index of a task in the plan, and the number of the part; 0 if it is no part.</summary>
     public (int Task, int Part) PlaceOf(TaskId task) =>
         (_tasks.WholeOf(task.Number), _tasks.PartNumberOf(task.Number));
@@ -188,12 +193,12 @@ public sealed class CrewLog : IRunReader, IPlotSource
     private SimTime Last()
     {
         SimTime last = _done.Select(d => d.End).Append(Plan.Opening).Max();
-        for (int a = 0; Plan.Whole.HasTravel && a < Plan.Whole.Agents.Count; a++)
+        foreach (IGrouping<int, CrewExecution> own in ByAgent(Plan.Whole.HasTravel ? _done : []))
         {
-            if (_done.Where(d => d.Agents.Contains(a)).MaxBy(d => d.End) is CrewExecution end
-                && (Plan.Whole.Agents[a].Home is not null || Plan.Whole.Travel is not null))
+            if (Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null)
             {
-                last = SimTime.Max(last, end.End + new SimDuration(Plan.Whole.TravelMicros(a, end.Task, -1)));
+                CrewExecution end = own.MaxBy(d => d.End)!;
+                last = SimTime.Max(last, end.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, end.Task, -1)));
             }
         }
 

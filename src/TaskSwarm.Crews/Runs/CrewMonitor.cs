@@ -44,10 +44,11 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         }
 
         CheckInputs(plan, worked, parts);
+        ILookup<int, DivisibleTask> divisible = plan.Divisible.ToLookup(d => d.Task);
         foreach (CrewExecution execution in worked)
         {
             CheckTeam(plan.Whole, execution);
-            CheckLength(plan, execution, parts);
+            CheckLength(plan, execution, parts, divisible[execution.Task].FirstOrDefault());
         }
 
         foreach (CrewExecution execution in done)
@@ -55,16 +56,13 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
             CheckWindow(plan, execution);
         }
 
+        ILookup<int, CrewExecution> workedBy = CrewLog.ByAgent(worked), doneBy = CrewLog.ByAgent(done);
         for (int agent = 0; agent < plan.Whole.Agents.Count; agent++)
         {
-            CrewExecution[] own =
-            [
-                .. worked.Where(w => w.Agents.Contains(agent)).OrderBy(w => w.Start).ThenBy(w => w.End)
-                    .ThenBy(w => w.Task),
-            ];
+            CrewExecution[] own = [.. workedBy[agent].OrderBy(w => w.Start).ThenBy(w => w.End).ThenBy(w => w.Task)];
             CheckSlots(plan.Whole, agent, own);
             CheckWays(plan, agent, own);
-            CheckBounds(plan.Whole, agent, done, parts);
+            CheckBounds(plan.Whole, agent, doneBy[agent], parts);
         }
     }
 
@@ -153,10 +151,10 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
             && problem.Agents[agent].Slots >= t.Slots && double.IsFinite(problem.Duration[agent, task]);
     }
 
-    private void CheckLength(CrewPlan plan, CrewExecution execution, IReadOnlyDictionary<int, int> split)
+    private void CheckLength(
+        CrewPlan plan, CrewExecution execution, IReadOnlyDictionary<int, int> split, DivisibleTask? divisible)
     {
         int parts = execution.Part == 0 ? 1 : split.GetValueOrDefault(execution.Task, 1);
-        DivisibleTask? divisible = plan.Divisible.FirstOrDefault(d => d.Task == execution.Task);
         foreach (int agent in execution.Agents.Where(a => double.IsFinite(plan.Whole.Duration[a, execution.Task])))
         {
             double whole = plan.Whole.Duration[agent, execution.Task] / parts;
@@ -245,12 +243,12 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     }
 
     private void CheckBounds(
-        AllocationProblem problem, int agent, IReadOnlyList<CrewExecution> done, IReadOnlyDictionary<int, int> parts)
+        AllocationProblem problem, int agent, IEnumerable<CrewExecution> done, IReadOnlyDictionary<int, int> parts)
     {
         AllocationAgent a = problem.Agents[agent];
         double used = 0;
         int count = 0;
-        foreach (CrewExecution execution in done.Where(d => d.Agents.Contains(agent)))
+        foreach (CrewExecution execution in done)
         {
             used += problem.Need[agent, execution.Task] / (execution.Part == 0 ? 1 : parts[execution.Task]);
             count++;

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -249,51 +248,6 @@ public sealed record AllocationObjective
 
     /// <summary>Whether the objective depends on start and end times, not only on the assignment.</summary>
     public bool IsTimed => Makespan > 0 || Tardiness > 0 || Response > 0 || Worth > 0;
-}
-
-/// <summary>
-/// A value for each (agent, task) pair. Values that are equal for all agents, all tasks or all pairs are stored once,
-/// which saves 80 MB for 1,000 agents and 10,000 tasks.
-/// </summary>
-[Immutable]
-public sealed class PairTable
-{
-    private readonly double[] _values;
-    private readonly int _agentStride;
-    private readonly int _taskStride;
-
-    private PairTable(double[] values, int agentStride, int taskStride) =>
-        (_values, _agentStride, _taskStride) = (values, agentStride, taskStride);
-
-    /// <summary>The value of a pair, by indices from 0.</summary>
-    public double this[int agent, int task] => _values[(agent * _agentStride) + (task * _taskStride)];
-
-    /// <summary>One value for all pairs.</summary>
-    public static PairTable Same(double value) => new([value], 0, 0);
-
-    /// <summary>A value for each task, the same for all agents.</summary>
-    public static PairTable PerTask(IReadOnlyList<double> values) => new([.. values], 0, 1);
-
-    /// <summary>A value for each agent, the same for all tasks.</summary>
-    public static PairTable PerAgent(IReadOnlyList<double> values) => new([.. values], 1, 0);
-
-    /// <summary>A value for each pair.</summary>
-    /// <param name="agents">Number of agents.</param>
-    /// <param name="tasks">Number of tasks.</param>
-    /// <param name="value">Called once for each (agent, task).</param>
-    public static PairTable Of(int agents, int tasks, Func<int, int, double> value)
-    {
-        double[] values = new double[checked(agents * tasks)];
-        for (int a = 0; a < agents; a++)
-        {
-            for (int t = 0; t < tasks; t++)
-            {
-                values[(a * tasks) + t] = value(a, t);
-            }
-        }
-
-        return new PairTable(values, tasks, 1);
-    }
 }
 
 /// <summary>

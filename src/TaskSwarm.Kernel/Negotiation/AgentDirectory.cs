@@ -18,6 +18,20 @@ public sealed record DirectoryOptions
     public SimDuration Renew { get; init; } = SimDuration.FromSeconds(300);
 }
 
+/// <summary>Narrows the search of a directory for the agents of one task.</summary>
+public readonly record struct DirectoryQuery
+{
+    /// <summary>A skill that agents must have registered besides those of the task; null for none.</summary>
+    public string? Skill { get; init; }
+
+    /// <summary>The task's earliest start, if it is in the future: to be free sooner is no advantage.</summary>
+    public SimTime From { get; init; }
+
+    /// <summary>Agents to call with the first group whatever their rank, such as those that have the task's inputs;
+    /// null for none.</summary>
+    public IEnumerable<AgentId>? Favoured { get; init; }
+}
+
 /// <summary>What an agent registers with a directory (FIPA00023: <c>df-agent-description</c>).</summary>
 public sealed record AgentDescription
 {
@@ -163,13 +177,15 @@ internal sealed class AgentDirectory : IStrategyPart
     /// <param name="now">The current time.</param>
     /// <param name="count">Maximum number of agents.</param>
     /// <param name="isWanted">Whether an agent may be among them.</param>
-    public List<AgentId> Find(TaskSpec task, SimTime now, int count, Predicate<AgentId> isWanted)
+    /// <param name="extra">A skill that they need besides those of the task.</param>
+    public List<AgentId> Find(TaskSpec task, SimTime now, int count, Predicate<AgentId> isWanted, string? extra = null)
     {
         _index ??= NewIndex();
         var found = new List<AgentId>();
         if (!task.IsTeamwork || task.Skills.Count == 0)
         {
-            found.AddRange(Search(task.Skills).Where(agent => isWanted(agent)).Take(count));
+            found.AddRange(Search(extra is null ? task.Skills : [.. task.Skills, extra])
+                .Where(agent => isWanted(agent)).Take(count));
             return found;
         }
 

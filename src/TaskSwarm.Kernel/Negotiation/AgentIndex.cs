@@ -16,7 +16,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// </remarks>
 internal sealed class AgentIndex
 {
-    private readonly List<string> _skills = [];
+    private readonly Dictionary<string, int> _skills = new(StringComparer.Ordinal);
     private readonly Dictionary<int, int> _leafOf = [];
 
     /// <summary>Node i is the parent of nodes 2i and 2i + 1; the root is node 1, the second half are leaves.</summary>
@@ -91,14 +91,8 @@ internal sealed class AgentIndex
         ulong bits = 0;
         foreach (string skill in skills)
         {
-            int number = _skills.IndexOf(skill);
-            if (number < 0)
-            {
-                number = _skills.Count;
-                _skills.Add(skill);
-            }
-
-            bits |= 1UL << (number % 64);
+            _skills.TryAdd(skill, _skills.Count);
+            bits |= 1UL << (_skills[skill] % 64);
         }
 
         return bits;

@@ -38,15 +38,22 @@ public sealed partial class ContractNetInitiator
     {
         long size = (long)_options.Directory!.First << Math.Min(open.Groups, MostDoublings);
         int count = (int)Math.Min(size, int.MaxValue);
+        bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && _host.MayCall(context, open.Task, agent);
+        DirectoryQuery query = _host.QueryFor(context, open.Task);
         List<AgentId> group = _directory.Find(
-            open.Task, context.Now, count,
-            agent => !open.Asked.Contains(agent) && _host.MayCall(context, open.Task, agent));
+            open.Task, SimTime.Max(context.Now, query.From), count, IsWanted, query.Skill);
         open.Asked.UnionWith(group);
         if (group.Count < count)
         {
             group.AddRange(_host.ParticipantsFor(context, open.Task)
                 .Where(agent => !open.Asked.Contains(agent) && _directory.MayDo(agent, open.Task))
                 .Take(count - group.Count));
+            open.Asked.UnionWith(group);
+        }
+
+        if (open.Groups == 0 && query.Favoured is not null)
+        {
+            group.AddRange(query.Favoured.Distinct().Where(agent => IsWanted(agent) && !IsFailed(agent)).Take(count));
             open.Asked.UnionWith(group);
         }
 

@@ -18,6 +18,11 @@ public interface IInitiatorHost
     /// <param name="agent">The agent, which has the skills and the capacity for the task.</param>
     bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => ParticipantsFor(context, task).Contains(agent);
 
+    /// <summary>What the host knows about a task beyond its specification, for the search in a directory.</summary>
+    /// <param name="context">The initiator's context.</param>
+    /// <param name="task">The task.</param>
+    DirectoryQuery QueryFor(AgentContext context, TaskSpec task) => new();
+
     /// <summary>
     /// Whether to call for proposals whenever a task is announced. If not, the task waits until the host calls
     /// (<see cref="ContractNetInitiator.CallFor"/>) or awards it directly (<see cref="ContractNetInitiator.Award"/>),

@@ -29,11 +29,12 @@ public sealed class Topology : IShaped<Topology>
     /// <param name="names">The agents' names by index.</param>
     public IReadOnlyList<(int From, int To)>? LinksOf(ScenarioReading scenario, IReadOnlyList<string> names)
     {
+        var places = names.Index().ToLookup(name => name.Item, name => name.Index, StringComparer.Ordinal);
         return shape is null ? null : [.. shape(names.Count), .. pairs.Select(p => (Find(p[0]), Find(p[1])))];
 
         int Find(Located<string> name)
         {
-            var place = names.ToList().IndexOf(name.Value);
+            var place = places[name.Value].FirstOrDefault(-1);
             if (place < 0)
             {
                 scenario.Problem(name.Problem(

@@ -62,10 +62,11 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     private string Schedules()
     {
         var text = new StringBuilder("{\"robot_schedules\": {");
+        var doneBy = CrewLog.ByAgent(log.Done);
         for (var a = 0; a < plan.Whole.Agents.Count; a++)
         {
             text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
-            var own = log.Done.Where(d => d.Agents.Contains(a)).OrderBy(d => d.Start).ThenBy(d => d.Task);
+            var own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
             text.AppendJoin(", ", own.Select(d => string.Create(
                 CultureInfo.InvariantCulture,
                 $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - plan.Opening).Seconds}, "

@@ -29,19 +29,21 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             return null;
         }
 
+        var names = agents.Select(a => a.Name.Value).ToHashSet(StringComparer.Ordinal);
         foreach (var task in tasks)
         {
-            Check(task);
+            Check(task, names);
         }
 
         Written = TableOf((a, t) => t.Cost is { } cost ? At(cost.Value, a) : 0);
+        HashSet<string>?[] only = [.. tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
         var whole = new AllocationProblem
         {
             Now = opening,
             Agents = [.. agents.Select(AgentOf)],
             Tasks = [.. tasks.Select((task, t) => TaskOf(task, t, inputs[t]))],
-            Duration = TableOf((a, t) => t.Only is null || t.Only.Any(o => o.Value == agents[a].Name.Value)
-                ? At(t.Duration.Value, a).Micros
+            Duration = PairTable.Computed(agents.Count, tasks.Count, (a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
+                ? At(tasks[t].Duration.Value, a).Micros
                 : double.PositiveInfinity),
             Need = TableOf((a, t) => At(t.Need.Value, a)),
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
@@ -54,6 +56,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Options = plan.Options.Arms.Count > 0 || whole.Objective.IsTimed
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
+            AgentTypes = AgentTypes(),
             SkillNames = skills.Names,
         };
     }
@@ -85,14 +88,22 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         };
 
     private PairTable TableOf(Func<int, TaskDeclaration, double> value) =>
-        PairTable.Of(agents.Count, tasks.Count, (a, t) => value(a, tasks[t]));
+        PairTable.Computed(agents.Count, tasks.Count, (a, t) => value(a, tasks[t]));
+
+    /// <summary>Agents that no task names are alike, unless tasks have values for each agent.</summary>
+    private int[] AgentTypes()
+    {
+        var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
+        return tasks.Any(t => t.Duration.Value.Count > 1 || t.Need.Value.Count > 1)
+            ? []
+            : [.. agents.Select((agent, a) => named.Contains(agent.Name.Value) ? a : -1)];
+    }
 
     /// <summary>Strategies minimise, so a profit becomes its difference to the largest profit.</summary>
     private PairTable LossesAgainstBest()
     {
-        var greatest = Enumerable.Range(0, agents.Count)
-            .Max(a => Enumerable.Range(0, tasks.Count).Max(t => Written[a, t]));
-        return PairTable.Of(agents.Count, tasks.Count, (a, t) => greatest - Written[a, t]);
+        var greatest = tasks.Max(task => task.Cost?.Value.Max() ?? 0);
+        return PairTable.Computed(agents.Count, tasks.Count, (a, t) => greatest - Written[a, t]);
     }
 
     private AllocationObjective DefaultObjective() =>
@@ -103,7 +114,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     // A list of the wrong length has been reported; the plan built with this substitute never runs.
     private static T At<T>(IReadOnlyList<T> values, int agent) => values[Math.Min(agent, values.Count - 1)];
 
-    private void Check(TaskDeclaration task)
+    private void Check(TaskDeclaration task, HashSet<string> names)
     {
         CheckLength(task.Duration);
         CheckLength(task.Need);
@@ -114,7 +125,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
 
         foreach (var name in task.Only ?? [])
         {
-            if (!agents.Any(a => a.Name.Value == name.Value))
+            if (!names.Contains(name.Value))
             {
                 scenario.Problem(name.Problem(
                     $"no agent \"{name.Value}\"", "the name of an agent",

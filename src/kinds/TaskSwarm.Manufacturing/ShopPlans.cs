@@ -11,8 +11,6 @@ namespace TaskSwarm.Manufacturing;
 /// </summary>
 internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
 {
-    // Tables of durations take 8 bytes for each pair.
-    private const long MostPairs = 20_000_000;
     private const int MostOperations = 100_000;
     private const int MostBreakdowns = 10_000;
     private const double TransportRate = 1e6;
@@ -50,13 +48,15 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         }
 
         var tasks = new List<AllocationTask>();
-        var durations = new List<double[]>();
+        var operations = new List<OperationDeclaration>();
         for (int j = 0; j < _jobs.Count; j++)
         {
             _jobs[j] = _jobs[j] with { First = tasks.Count };
-            AddOperations(_jobs[j], tasks, durations);
+            AddOperations(_jobs[j], tasks);
+            operations.AddRange(_jobs[j].Routing.Operations);
         }
 
+        var times = new OperationTimes(operations, _speeds, pattern => Find([pattern]));
         var setups = new SetupTimes(scenario, _declared.Setups, _names.Length, _jobs, Find);
         Breakdowns = DrawBreakdowns();
         var whole = new AllocationProblem
@@ -70,7 +70,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                 }),
             ],
             Tasks = tasks,
-            Duration = PairTable.Of(_names.Length, tasks.Count, (m, t) => durations[t][m]),
+            Duration = PairTable.Computed(_names.Length, tasks.Count, times.Micros),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
             Travel = _declared.Setups.Count > 0 ? setups.Micros : null,
         };
@@ -87,6 +87,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                     Math.Max(plan.ContractNet.RetryAfter.Micros, plan.ContractNet.Heartbeat.Micros / 4)),
             },
             KnownFrom = [.. _jobs.SelectMany(job => Enumerable.Repeat(job.Known, job.Operations))],
+            AgentTypes = times.MachineTypes,
             Shifts = _declared.Shifts,
             ReworkShare = _declared.Rework,
             ScrapShare = _declared.Scrap,
@@ -160,16 +161,15 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         // Jobs that forks have added come last, so that all others keep their numbers.
         int first = scenario.CountAtStart(nameof(ManufacturingSections.Jobs), declared.Length);
         _jobs.AddRange(declared.Take(first));
-        _jobs.AddRange(_declared.Products.SelectMany(OrdersOf).OrderBy(order => order.Release));
+        _jobs.AddRange(_declared.Products.SelectMany(OrdersOf).Take(MostOperations + 1).OrderBy(o => o.Release));
         _jobs.AddRange(declared.Skip(first));
         long operations = _jobs.Sum(j => (long)j.Operations);
         return Require(
             operations > 0, nameof(ManufacturingSections.Jobs), "no job, and no order in the time of the run",
             "at least one of either")
             && Require(
-                operations <= MostOperations && operations * _names.Length <= MostPairs,
-                nameof(ManufacturingSections.Jobs), $"{operations} operations for {_names.Length} machines",
-                $"at most {MostOperations} operations, and {MostPairs} pairs of operation and machine");
+                operations <= MostOperations, nameof(ManufacturingSections.Jobs),
+                $"more than {MostOperations} operations", $"at most {MostOperations}");
     }
 
     /// <summary>Orders at random are drawn for the whole time and count if they fall into a shift, so that within
@@ -197,12 +197,11 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             product.Due is SimDuration due ? at + due : SimTime.Never));
     }
 
-    private void AddOperations(PlannedJob job, List<AllocationTask> tasks, List<double[]> durations)
+    private void AddOperations(PlannedJob job, List<AllocationTask> tasks)
     {
         for (int o = 0; o < job.Operations; o++)
         {
             int task = tasks.Count;
-            durations.Add(DurationsOf(job.Routing.Operations[o]));
             tasks.Add(new AllocationTask(new TaskId(task), Invariant($"{job.Name}/{o + 1}"))
             {
                 Release = job.Release,
@@ -211,22 +210,6 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                 Inputs = o == 0 ? [] : [new TaskInput(task - 1, _declared.Transport.Micros)],
             });
         }
-    }
-
-    private double[] DurationsOf(OperationDeclaration operation)
-    {
-        double[] micros = new double[_names.Length];
-        Array.Fill(micros, double.PositiveInfinity);
-        for (int i = operation.On.Count - 1; i >= 0; i--)
-        {
-            SimDuration takes = operation.Takes[Math.Min(i, operation.Takes.Count - 1)];
-            foreach (int machine in Find([operation.On[i]]))
-            {
-                micros[machine] = AllocationProblem.PlannedMicros(takes.Micros / _speeds[machine]);
-            }
-        }
-
-        return micros;
     }
 
     /// <summary>How each machine degrades; the first entry that names it counts.</summary>

@@ -5,9 +5,6 @@ namespace TaskSwarm.Workflow;
 /// <summary>Builds the crew's plan from the sections of a scenario.</summary>
 internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
 {
-    // Tables of durations and costs take 8 bytes for each pair.
-    private const long MostPairs = 20_000_000;
-
     private readonly UnitPool _units = new(scenario);
     private readonly SkillCatalog _skills = new(scenario);
     private readonly SimTime _opening = SimTime.Zero + scenario.Sections.Planning;
@@ -27,7 +24,7 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     public CrewPlan? Make()
     {
         bool isSound = IsInTime() & _units.Fill() & AddTasks();
-        if (!isSound || !HasRightSize())
+        if (!isSound || !HasTasks())
         {
             return null;
         }
@@ -38,15 +35,17 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
             Now = _opening,
             Agents = [.. units.Select((unit, u) => AgentOf(unit.Name, unit.Group, u))],
             Tasks = [.. _tasks.Select(TaskOf)],
-            Duration = PairTable.Of(units.Count, _tasks.Count, DurationOf),
+            Duration = PairTable.Computed(units.Count, _tasks.Count, DurationOf),
             Cost = units.All(u => u.Group.Price == 0)
                 ? PairTable.Same(0)
-                : PairTable.Of(units.Count, _tasks.Count, CostOf),
+                : PairTable.Computed(units.Count, _tasks.Count, CostOf),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
-        return CanAllBeDone(whole)
+        int[] types = _units.TypesFor(_tasks.Select(t => t.Declared));
+        return CanAllBeDone(whole, [.. Enumerable.Range(0, units.Count).DistinctBy(u => types[u])])
             ? CrewPlan.Of(scenario, whole) with
             {
+                AgentTypes = types,
                 Added = scenario.Sections.Tasks.Count - _first,
                 KnownFrom = [.. _tasks.Select(t => t.Known)],
                 Stragglers = scenario.Sections.Stragglers,
@@ -113,23 +112,18 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
         return jobs is not null;
     }
 
-    private bool HasRightSize() =>
-        Require(
-            _tasks.Count > 0, nameof(WorkflowSections.Tasks), "no task, and no job that arrives",
-            "at least one of either")
-        && Require(
-            (long)_units.All.Count * _tasks.Count <= MostPairs, nameof(WorkflowSections.Tasks),
-            $"{_tasks.Count} tasks for {_units.All.Count} units", $"at most {MostPairs} pairs of unit and task");
+    private bool HasTasks() => Require(
+        _tasks.Count > 0, nameof(WorkflowSections.Tasks), "no task, and no job that arrives", "at least one of either");
 
     /// <summary>Reports tasks that no unit can execute as errors of the scenario.</summary>
-    private bool CanAllBeDone(AllocationProblem whole)
+    private bool CanAllBeDone(AllocationProblem whole, int[] examples)
     {
         var seen = new HashSet<WorkDeclaration>(ReferenceEqualityComparer.Instance);
         bool isSound = true;
         for (int t = 0; t < _tasks.Count; t++)
         {
             Located<string> name = _tasks[t].Declared.Name;
-            if (seen.Add(_tasks[t].Declared) && !Enumerable.Range(0, whole.Agents.Count).Any(a => whole.CanDo(a, t)))
+            if (seen.Add(_tasks[t].Declared) && !examples.Any(unit => whole.CanDo(unit, t)))
             {
                 scenario.Problem(name.Problem(
                     $"\"{name.Value}\", which no unit can do",
@@ -241,6 +235,25 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
         }
 
         return isSound;
+    }
+
+    /// <summary>A number for each unit, which is the same for units that differ in nothing that matters to the time of
+    /// a task: not in speed, storage, cores or skills, nor in being named by one.</summary>
+    public int[] TypesFor(IEnumerable<WorkDeclaration> tasks)
+    {
+        var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
+        var numbers = new Dictionary<(double, long?, int, string, string?), int>();
+        return
+        [
+            .. _units.Select(unit =>
+            {
+                (string name, UnitGroup group) = unit;
+                var type = (group.Speed, group.Storage, group.Cores, string.Join('|', group.Skills.Value),
+                    named.Contains(name) ? name : null);
+                numbers.TryAdd(type, numbers.Count);
+                return numbers[type];
+            }),
+        ];
     }
 
     /// <summary>Whether all units named by some tasks exist; reports the others.</summary>
