@@ -7,9 +7,6 @@ namespace TaskSwarm.Crews;
 /// </summary>
 public sealed record CrewPlan
 {
-    /// <summary>The largest crew in which a contract net calls all agents unless the scenario says otherwise.</summary>
-    private const int MostAsked = 100;
-
     /// <summary>
     /// All agents and tasks of the scenario, as one allocation problem. Agent i has id i + 1 in the run, since the
     /// dispatcher is agent 0; task i has id i unless it was <see cref="Added"/>. All times are absolute; Now
@@ -29,6 +26,10 @@ public sealed record CrewPlan
     /// gets no directory unless the scenario asks for one.
     /// </summary>
     public IReadOnlyList<int> AgentTypes { get; init; } = [];
+
+    /// <summary>The largest crew in which a contract net always calls all agents unless the scenario says otherwise.
+    /// </summary>
+    internal int MostAsked { get; init; } = 100;
 
     /// <summary>Whether the crew is too large for a dispatcher to consider all of it for each task.</summary>
     internal bool IsLarge => Whole.Agents.Count > MostAsked;
@@ -132,10 +133,13 @@ public sealed record CrewPlan
     {
         bool isReauctioned = !HasArrivals && Options.Rule != StrategyOptions.PlainRule
             && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
-        return isReauctioned || AgentTypes.Count == 0 || Whole.Objective is not { IsTimed: true, Cost: 0 }
-            || scenario.ForFleet(Whole.Agents.Count, MostAsked).ContractNet.Directory is not { } directory
-            ? this
-            : this with { ContractNet = ContractNet with { Directory = directory } };
+        DirectoryOptions? directory =
+            isReauctioned || AgentTypes.Count == 0 || Whole.Objective is not { IsTimed: true, Cost: 0 }
+                ? ContractNet.Directory
+                : ContractNet.Directory ?? scenario.ForFleet(Whole.Agents.Count, MostAsked).ContractNet.Directory;
+        return IsLarge && directory is not null
+            ? this with { ContractNet = ContractNet with { Directory = directory with { ForgivesLateness = true } } }
+            : this;
     }
 
     /// <summary>Creates the plan of a scenario from its common sections.</summary>

@@ -16,6 +16,10 @@ public sealed record DirectoryOptions
     /// <summary>After which an agent without awards registers again, then after twice as long, and so on; those with
     /// awards do so with each heartbeat.</summary>
     public SimDuration Renew { get; init; } = SimDuration.FromSeconds(300);
+
+    /// <summary>Whether an agent keeps its rank if it refuses a task for lack of time. Otherwise a task that nobody can
+    /// reach in time makes the directory postpone all agents.</summary>
+    public bool ForgivesLateness { get; init; }
 }
 
 /// <summary>Narrows the search of a directory for the agents of one task.</summary>

@@ -86,12 +86,15 @@ public sealed partial class ContractNetInitiator
         }
     }
 
-    private void HearRefusal(AgentContext context, AgentId bidder)
+    private void HearRefusal(AgentContext context, AgentId bidder, Refuse refuse)
     {
         if (IsAskingDirectory)
         {
             HearAnswer(context, bidder);
-            _directory.Postpone(bidder, context.Now, _options.RetryAfter);
+            if (!_options.Directory!.ForgivesLateness || refuse.UnmetConstraint?.Obstacle != Obstacle.Time)
+            {
+                _directory.Postpone(bidder, context.Now, _options.RetryAfter);
+            }
         }
     }
 

@@ -97,7 +97,7 @@ public sealed partial class ContractNetInitiator
             return;
         }
 
-        HearRefusal(context, bidder);
+        HearRefusal(context, bidder, refuse);
         open.RefusalsOfRound++;
         open.Refusals[refuse.Reason] = open.Refusals.GetValueOrDefault(refuse.Reason) + 1;
         DecideIfComplete(context, open);

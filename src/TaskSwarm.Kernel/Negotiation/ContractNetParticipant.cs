@@ -247,12 +247,15 @@ public sealed class ContractNetParticipant
 
     private void Prolong(AgentId initiator, HeartbeatHeard heard)
     {
+        // Looking up each award of a long queue in the list would take quadratic time.
+        IEnumerable<(ConversationId, int)> confirmed =
+            heard.Confirmed.Count > 16 ? heard.Confirmed.ToHashSet() : heard.Confirmed;
         for (int i = 0; i < _held.Count; i++)
         {
             // Answers may arrive out of order.
             HeldTask held = _held[i];
             if (held.Conversation.Initiator == initiator && held.LeasedFrom < heard.SentAt
-                && heard.Confirmed.Contains((held.Conversation, held.Attempt)))
+                && confirmed.Contains((held.Conversation, held.Attempt)))
             {
                 _held[i] = held with { LeasedFrom = heard.SentAt };
             }

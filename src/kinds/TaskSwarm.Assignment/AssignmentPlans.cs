@@ -36,13 +36,15 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         }
 
         Written = TableOf((a, t) => t.Cost is { } cost ? At(cost.Value, a) : 0);
-        HashSet<string>?[] only = [.. tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
+        HashSet<string>?[] only =
+            [.. tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
         var whole = new AllocationProblem
         {
             Now = opening,
             Agents = [.. agents.Select(AgentOf)],
             Tasks = [.. tasks.Select((task, t) => TaskOf(task, t, inputs[t]))],
-            Duration = PairTable.Computed(agents.Count, tasks.Count, (a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
+            Duration =
+                PairTable.Computed(agents.Count, tasks.Count, (a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
                 ? At(tasks[t].Duration.Value, a).Micros
                 : double.PositiveInfinity),
             Need = TableOf((a, t) => At(t.Need.Value, a)),

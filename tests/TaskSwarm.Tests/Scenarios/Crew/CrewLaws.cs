@@ -36,7 +36,15 @@ public sealed class CrewLaws
     public Property A_crew_captured_in_any_window_is_restored_whole() => Prop.ForAll(
         Seeds(),
         Gen.Choose(1, 150).ToArbitrary(),
-        (seed, every) => CaptureCheck.Run(RandomCrews.Of((ulong)seed), n => n % every == 0).ShouldBeEmpty());
+        (seed, every) => CaptureCheck.Run(RandomCrews.Of((ulong)seed), n => n % every == 0, SomeCrews.IsIndex)
+            .ShouldBeEmpty());
+
+    [Fact]
+    public void Indexes_that_are_built_anew_for_each_reaction_make_the_same_run() => LawCases.ForSeeds(8, seed =>
+    {
+        Simulation simulation = RandomCrews.Of((ulong)seed, seed % 2 == 0 ? "contract-net" : "priority");
+        SequentialHost.Run(Forgetful.Of(simulation)).Digest.ShouldBe(SequentialHost.Run(simulation).Digest);
+    });
 
     /// <summary>Runs the crew of a seed and checks all invariants.</summary>
     internal static RunResult Check(ulong seed, string? strategy = null) =>

@@ -18,7 +18,9 @@ public sealed class NegotiationCaptureTests
         CrewPlan plan = SomeCrews.RandomGraph(strategy, 5, 5, 25) with { Links = SomeCrews.RandomLinks(5, 5) };
 
         // _theirs is a scratch buffer: the stamps of the message being processed.
-        CaptureCheck.Run(SomeCrews.Run(plan, loss: 0.05), n => n % everyWindow == 0, f => f.Name == "_theirs")
+        CaptureCheck.Run(
+                SomeCrews.Run(plan, loss: 0.05), n => n % everyWindow == 0,
+                f => f.Name == "_theirs" || SomeCrews.IsIndex(f))
             .ShouldBeEmpty();
     }
 }

@@ -50,12 +50,15 @@ internal sealed class RandomCrews
     }
 
     /// <summary>The simulation of a seed with a contract net whose dispatcher asks a directory.</summary>
-    public static Simulation WithDirectory(ulong seed)
+    /// <param name="seed">The seed.</param>
+    /// <param name="asLarge">Whether the few agents are dispatched as a large crew is.</param>
+    public static Simulation WithDirectory(ulong seed, bool asLarge = false)
     {
         var made = new RandomCrews(seed);
         CrewPlan plan = made.Plan(seed, made.Problem(), seed % 2 == 0 ? "contract-net" : "iterated-contract-net");
         return made.Simulation(plan with
         {
+            MostAsked = asLarge ? 0 : plan.MostAsked,
             ContractNet = plan.ContractNet with
             {
                 Directory = new DirectoryOptions

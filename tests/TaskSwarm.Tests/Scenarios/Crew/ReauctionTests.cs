@@ -23,7 +23,9 @@ public sealed class ReauctionTests
 
     [Fact]
     public void A_crew_captured_in_any_window_is_restored_whole() => LawCases.ForSeeds(30, seed =>
-        CaptureCheck.Run(RandomCrews.Of((ulong)seed, Nets[seed % 2]), n => n % (1 + (seed % 50)) == 0).ShouldBeEmpty());
+        CaptureCheck.Run(
+                RandomCrews.Of((ulong)seed, Nets[seed % 2]), n => n % (1 + (seed % 50)) == 0,
+                SomeCrews.IsIndex).ShouldBeEmpty());
 
     [Fact]
     public void The_digest_does_not_depend_on_the_partition() => LawCases.ForSeeds(30, seed =>

@@ -1,7 +1,9 @@
+using System.Reflection;
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Random;
@@ -191,6 +193,10 @@ internal static class SomeCrews
             },
             CreateMonitors = StandardMonitors.Create,
         };
+
+    /// <summary>Whether a field is one of the dispatcher's indexes, which are built at their first use.</summary>
+    public static bool IsIndex(FieldInfo field) =>
+        ObjectLayout.IsTransient(field) && field.Name is "_index" or "_onMoved" or "_order" or "_arrivals";
 
     public static CrewLog LogOf(RunResult result) => result.Readers.OfType<CrewLog>().Single();
 
