@@ -21,9 +21,9 @@ public sealed record CrewPlan
     public int Added { get; init; }
 
     /// <summary>
-    /// A number for each agent: agents with the same number have the same durations and needs for all tasks, so a large
-    /// crew need not look at each of them for each task. Empty if durations differ from pair to pair; such a crew
-    /// gets no directory unless the scenario asks for one.
+    /// A number for each agent, -1 or more: agents with one number have the same durations, costs and needs for all
+    /// tasks, so a large crew need not look at each of them for each task. Empty if these differ from pair to pair;
+    /// such a crew gets no directory unless the scenario asks for one.
     /// </summary>
     public IReadOnlyList<int> AgentTypes { get; init; } = [];
 

@@ -167,6 +167,14 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
         bool same = agents.Length == crew.Agents && tasks.Length == crew.Tasks.Count
             && crew.Tasks.Plan.Divisible.Count == 0
             && agents.All(a => crew.SpeedFactorOf(a) == 1);
-        return same ? whole : PairTable.Computed(agents.Length, tasks.Length, (a, i) => value(agents[a], tasks[i]));
+        IReadOnlyList<int> types = crew.Tasks.Plan.AgentTypes;
+
+        // An agent that is faster or slower than planned is a type of its own.
+        int TypeOf(int agent) =>
+            types.Count > 0 && crew.SpeedFactorOf(agent) == 1 ? types[agent] : int.MinValue + agent;
+        return same
+            ? whole
+            : PairTable.Computed(
+                agents.Length, tasks.Length, (a, i) => value(agents[a], tasks[i]), a => TypeOf(agents[a]));
     }
 }

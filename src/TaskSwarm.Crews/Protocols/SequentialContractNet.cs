@@ -3,9 +3,9 @@ using TaskSwarm.Kernel.Codec;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// Sequential contract net: calls for proposals one task at a time (<see cref="CallOrder"/>), so that every bid reflects
-/// the current queues. When no calls are left, held tasks are auctioned again (<see cref="Reauction"/>); new calls take
-/// precedence.
+/// Sequential contract net: calls for proposals one task at a time (<see cref="CallOrder"/>), so that every bid
+/// reflects the current queues. When no calls are left, held tasks are auctioned again (<see cref="Reauction"/>); new
+/// calls take precedence.
 /// </summary>
 internal sealed class SequentialContractNet(CrewState crew, ContractNetInitiator contractNet)
     : AllocationInitiator(crew, contractNet)

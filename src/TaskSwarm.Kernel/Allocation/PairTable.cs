@@ -12,6 +12,8 @@ public sealed class PairTable
     /// <summary>Solvers read a value many times, and none of them takes more pairs.</summary>
     private const long MostStored = 2_000_000;
 
+    private const long MostStoredByType = 10_000_000;
+
     private readonly double[] _values;
     private readonly Func<int, int, double>? _compute;
     private readonly int _agentStride;
@@ -34,13 +36,38 @@ public sealed class PairTable
     /// <summary>A value for each agent, the same for all tasks.</summary>
     public static PairTable PerAgent(IReadOnlyList<double> values) => new([.. values], 1, 0);
 
-    /// <summary>A value for each pair, stored for up to two million pairs and otherwise computed when it is read.
+    /// <summary>
+    /// A value for each pair, in bounded memory: stored for each pair up to two million of them, then for each type of
+    /// agent and task, and beyond ten million of those computed when it is read.
     /// </summary>
     /// <param name="agents">Number of agents.</param>
     /// <param name="tasks">Number of tasks.</param>
     /// <param name="value">Gives the same value for a pair as long as the table is used, on any thread.</param>
-    public static PairTable Computed(int agents, int tasks, Func<int, int, double> value) =>
-        (long)agents * tasks <= MostStored ? Of(agents, tasks, value) : new PairTable([], 0, 0, value);
+    /// <param name="typeOf">A number for each agent, the same only for agents with the same values; null if all may
+    /// differ.</param>
+    public static PairTable Computed(int agents, int tasks, Func<int, int, double> value, Func<int, int>? typeOf = null)
+    {
+        if ((long)agents * tasks <= MostStored)
+        {
+            return Of(agents, tasks, value);
+        }
+
+        IGrouping<int, int>[] types = [.. Enumerable.Range(0, agents).GroupBy(typeOf ?? (agent => agent))];
+        if ((long)types.Length * tasks > MostStoredByType)
+        {
+            return new PairTable([], 0, 0, value);
+        }
+
+        int[] rows = new int[agents];
+        foreach ((int row, IGrouping<int, int> type) in types.Index())
+        {
+            type.ToList().ForEach(agent => rows[agent] = row * tasks);
+        }
+
+        int[] examples = [.. types.Select(type => type.First())];
+        double[] values = Of(types.Length, tasks, (type, task) => value(examples[type], task))._values;
+        return new PairTable([], 0, 0, (agent, task) => values[rows[agent] + task]);
+    }
 
     /// <summary>A value for each pair.</summary>
     /// <param name="agents">Number of agents.</param>

@@ -15,6 +15,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     private readonly IReadOnlyList<TaskDeclaration> tasks = scenario.Sections.Tasks;
     private readonly SkillCatalog skills = new(scenario);
     private readonly SimTime opening = SimTime.Zero + scenario.Sections.Planning;
+    private int[] types = [];
 
     /// <summary>Costs or profits as declared in the scenario.</summary>
     public PairTable Written { get; private set; } = PairTable.Same(0);
@@ -35,7 +36,8 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Check(task, names);
         }
 
-        Written = TableOf((a, t) => t.Cost is { } cost ? At(cost.Value, a) : 0);
+        types = AgentTypes();
+        Written = TableOf((a, t) => tasks[t].Cost is { } cost ? At(cost.Value, a) : 0);
         HashSet<string>?[] only =
             [.. tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
         var whole = new AllocationProblem
@@ -43,11 +45,10 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Now = opening,
             Agents = [.. agents.Select(AgentOf)],
             Tasks = [.. tasks.Select((task, t) => TaskOf(task, t, inputs[t]))],
-            Duration =
-                PairTable.Computed(agents.Count, tasks.Count, (a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
+            Duration = TableOf((a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
                 ? At(tasks[t].Duration.Value, a).Micros
                 : double.PositiveInfinity),
-            Need = TableOf((a, t) => At(t.Need.Value, a)),
+            Need = TableOf((a, t) => At(tasks[t].Need.Value, a)),
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
@@ -58,7 +59,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Options = plan.Options.Arms.Count > 0 || whole.Objective.IsTimed
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
-            AgentTypes = AgentTypes(),
+            AgentTypes = types,
             SkillNames = skills.Names,
         };
     }
@@ -89,14 +90,14 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Inputs = inputs,
         };
 
-    private PairTable TableOf(Func<int, TaskDeclaration, double> value) =>
-        PairTable.Computed(agents.Count, tasks.Count, (a, t) => value(a, tasks[t]));
+    private PairTable TableOf(Func<int, int, double> value) =>
+        PairTable.Computed(agents.Count, tasks.Count, value, types.Length > 0 ? a => types[a] : null);
 
     /// <summary>Agents that no task names are alike, unless tasks have values for each agent.</summary>
     private int[] AgentTypes()
     {
         var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
-        return tasks.Any(t => t.Duration.Value.Count > 1 || t.Need.Value.Count > 1)
+        return tasks.Any(t => t.Duration.Value.Count > 1 || t.Need.Value.Count > 1 || t.Cost?.Value.Count > 1)
             ? []
             : [.. agents.Select((agent, a) => named.Contains(agent.Name.Value) ? a : -1)];
     }
@@ -105,7 +106,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     private PairTable LossesAgainstBest()
     {
         var greatest = tasks.Max(task => task.Cost?.Value.Max() ?? 0);
-        return PairTable.Computed(agents.Count, tasks.Count, (a, t) => greatest - Written[a, t]);
+        return TableOf((a, t) => greatest - Written[a, t]);
     }
 
     private AllocationObjective DefaultObjective() =>

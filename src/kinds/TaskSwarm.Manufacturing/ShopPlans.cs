@@ -70,7 +70,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                 }),
             ],
             Tasks = tasks,
-            Duration = PairTable.Computed(_names.Length, tasks.Count, times.Micros),
+            Duration = PairTable.Computed(_names.Length, tasks.Count, times.Micros, m => times.MachineTypes[m]),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
             Travel = _declared.Setups.Count > 0 ? setups.Micros : null,
         };

@@ -30,18 +30,18 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
         }
 
         IReadOnlyList<(string Name, UnitGroup Group)> units = _units.All;
+        int[] types = _units.TypesFor(_tasks.Select(t => t.Declared));
         var whole = new AllocationProblem
         {
             Now = _opening,
             Agents = [.. units.Select((unit, u) => AgentOf(unit.Name, unit.Group, u))],
             Tasks = [.. _tasks.Select(TaskOf)],
-            Duration = PairTable.Computed(units.Count, _tasks.Count, DurationOf),
+            Duration = PairTable.Computed(units.Count, _tasks.Count, DurationOf, u => types[u]),
             Cost = units.All(u => u.Group.Price == 0)
                 ? PairTable.Same(0)
-                : PairTable.Computed(units.Count, _tasks.Count, CostOf),
+                : PairTable.Computed(units.Count, _tasks.Count, CostOf, u => types[u]),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
-        int[] types = _units.TypesFor(_tasks.Select(t => t.Declared));
         return CanAllBeDone(whole, [.. Enumerable.Range(0, units.Count).DistinctBy(u => types[u])])
             ? CrewPlan.Of(scenario, whole) with
             {
@@ -237,18 +237,18 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
         return isSound;
     }
 
-    /// <summary>A number for each unit, which is the same for units that differ in nothing that matters to the time of
-    /// a task: not in speed, storage, cores or skills, nor in being named by one.</summary>
+    /// <summary>A number for each unit, which is the same for units that differ in nothing that matters to a task:
+    /// not in speed, price, storage, cores or skills, nor in being named by one.</summary>
     public int[] TypesFor(IEnumerable<WorkDeclaration> tasks)
     {
         var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
-        var numbers = new Dictionary<(double, long?, int, string, string?), int>();
+        var numbers = new Dictionary<(double, double, long?, int, string, string?), int>();
         return
         [
             .. _units.Select(unit =>
             {
                 (string name, UnitGroup group) = unit;
-                var type = (group.Speed, group.Storage, group.Cores, string.Join('|', group.Skills.Value),
+                var type = (group.Speed, group.Price, group.Storage, group.Cores, string.Join('|', group.Skills.Value),
                     named.Contains(name) ? name : null);
                 numbers.TryAdd(type, numbers.Count);
                 return numbers[type];

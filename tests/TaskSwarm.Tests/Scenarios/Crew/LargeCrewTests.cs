@@ -129,6 +129,21 @@ public sealed class LargeCrewTests
     public void A_table_of_a_billion_pairs_is_not_stored() =>
         PairTable.Computed(10_000, 100_000, (agent, task) => agent - task)[9_999, 99_999].ShouldBe(-90_000);
 
+    [Fact]
+    public void A_large_table_is_computed_once_for_each_type_of_agent()
+    {
+        int calls = 0;
+        double Value(int agent, int task)
+        {
+            calls++;
+            return (agent % 3) + (10 * task);
+        }
+
+        PairTable table = PairTable.Computed(10_000, 1000, Value, agent => agent % 3);
+
+        (table[9_998, 999], table[9_999, 7], calls).ShouldBe((9_992, 70, 3000));
+    }
+
     private static RunResult Run(string text, params string[] settings) => CrewLaws.Check(
         Shipped.Loader.LoadText("crew.yaml", text, ScenarioOverrides.None with { Set = settings }).Simulation!);
 }
