@@ -179,6 +179,7 @@ public sealed partial class ContractNetInitiator
     {
         EndAward(context, open);
         open.State = TaskState.Awarded;
+        _unawarded?.Remove(open.Task.Id.Number);
         open.Holder = winner.Bidder;
         open.AskedBack = null;
         open.IsPutOff = false;
@@ -268,6 +269,7 @@ public sealed partial class ContractNetInitiator
         AgentId holder = open.Holder;
         EndAward(context, open);
         open.State = TaskState.Announced;
+        _unawarded?.Add(open.Task.Id.Number);
         open.AskedBack = null;
         context.Emit(new TaskReannounced(open.Task.Id, reason));
         open.Task = _host.Revise(context, open.Task, holder, reason);
@@ -307,6 +309,7 @@ public sealed partial class ContractNetInitiator
         SetCalling(open, false);
         EndAward(context, open);
         _open.Remove(open.Task.Id.Number);
+        _unawarded?.Remove(open.Task.Id.Number);
         _closed.Add(open.Task.Id.Number);
         Recover(context, open);
         _host.OnClosed(context, open.Task, final);

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
@@ -29,6 +30,10 @@ public sealed partial class ContractNetInitiator
     private readonly SortedDictionary<int, int> _doneBy = [];
     private bool _watching;
 
+    /// <summary>The open tasks without a holder; null until a host asks for those that wait.</summary>
+    [Transient]
+    private SortedSet<int>? _unawarded;
+
     /// <summary>An initiator without tasks.</summary>
     public ContractNetInitiator(ContractNetOptions options, IAwardRule rule, IInitiatorHost host)
     {
@@ -55,8 +60,9 @@ public sealed partial class ContractNetInitiator
     public IEnumerable<TaskSpec> OpenTasks => _open.Values.Select(static o => o.Task);
 
     /// <summary>The tasks that wait for a call or an award, by number; without those that were put off.</summary>
-    public IEnumerable<TaskSpec> WaitingTasks => _open.Values
-        .Where(static o => o.State == TaskState.Announced && !o.Calling && !o.IsPutOff).Select(static o => o.Task);
+    public IEnumerable<TaskSpec> WaitingTasks =>
+        (_unawarded ??= [.. _open.Where(static o => o.Value.State == TaskState.Announced).Select(static o => o.Key)])
+        .Select(task => _open[task]).Where(static o => !o.Calling && !o.IsPutOff).Select(static o => o.Task);
 
     /// <summary>An open task as it was announced last; null if it is closed or unknown.</summary>
     public TaskSpec? Find(TaskId task) => _open.TryGetValue(task.Number, out OpenTask? open) ? open.Task : null;
@@ -80,6 +86,7 @@ public sealed partial class ContractNetInitiator
             throw new InvalidOperationException($"{context.Name} announces {task.Name} a second time.");
         }
 
+        _unawarded?.Add(task.Id.Number);
         context.Emit(new TaskAnnounced(task.Id, task.Name, task.Release, task.Due));
         if (task.Deadline < SimTime.Never)
         {
