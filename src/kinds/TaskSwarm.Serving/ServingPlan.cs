@@ -9,8 +9,44 @@ namespace TaskSwarm.Serving;
 [Immutable]
 internal sealed record ServingPlan
 {
+    /// <summary>The largest fleet in which a router considers all instances for each request.</summary>
+    public const int SmallFleet = 32;
+
     /// <summary>The instances; they have the lowest agent numbers.</summary>
-    public required IReadOnlyList<InstancePlan> Instances { get; init; }
+    public required IReadOnlyList<InstancePlan> Instances
+    {
+        get;
+        init
+        {
+            field = value;
+            Members = [.. Enumerable.Range(0, value.Count).Select(i => new AgentId(i))];
+            CacheTokens = value.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
+            var numbers = new Dictionary<(int, StepConstants, EngineLimits), int>();
+            var sorts = new List<InstancePlan>();
+            var sortOf = new int[value.Count];
+            for (int i = 0; i < sortOf.Length; i++)
+            {
+                (int, StepConstants, EngineLimits) key = (value[i].Model, value[i].Constants, value[i].Limits);
+                if (numbers.TryAdd(key, sorts.Count))
+                {
+                    sorts.Add(value[i]);
+                }
+
+                sortOf[i] = numbers[key];
+            }
+
+            (Sorts, SortOf) = (sorts, sortOf);
+        }
+    }
+
+    /// <summary>The first instance of each sort. Instances of a sort serve requests alike.</summary>
+    public IReadOnlyList<InstancePlan> Sorts { get; private init; } = [];
+
+    /// <summary>For each instance, its index in <see cref="Sorts"/>.</summary>
+    public IReadOnlyList<int> SortOf { get; private init; } = [];
+
+    /// <summary>Tokens that the caches of all instances hold together.</summary>
+    public long CacheTokens { get; private init; }
 
     public required IReadOnlyList<ModelSection> Models { get; init; }
 
@@ -25,6 +61,9 @@ internal sealed record ServingPlan
 
     public required AllocationSettings Allocation { get; init; }
 
+    /// <summary>How many instances are first called for a request; null: all.</summary>
+    public int? FirstCalled { get; init; }
+
     /// <summary>How instances learn what to bid, or what they have learnt; null with other strategies.</summary>
     public LearningPlan? Learning { get; init; }
 
@@ -38,10 +77,10 @@ internal sealed record ServingPlan
     public required SimDuration TalkTime { get; init; }
 
     /// <summary>The longest context that an instance can hold, tokens.</summary>
-    public int LongestContext => Instances.Max(i => i.Context);
+    public int LongestContext => Sorts.Max(i => i.Context);
 
     /// <summary>The agents of the instances.</summary>
-    public IReadOnlyList<AgentId> Members => [.. Enumerable.Range(0, Instances.Count).Select(i => new AgentId(i))];
+    public IReadOnlyList<AgentId> Members { get; private init; } = [];
 
     /// <summary>The routers, which come after the instances.</summary>
     public IReadOnlyList<AgentId> Routers =>
@@ -53,8 +92,11 @@ internal sealed record ServingPlan
     /// <summary>Whether a strategy plans batches of requests, not each by itself.</summary>
     public bool PlansBatches => !IsByBids && !RoutingRule.All.Contains(Allocation.Strategy);
 
+    /// <summary>Whether routers consider only a few instances for each request.</summary>
+    public bool UsesIndex => IsByBids ? FirstCalled is not null : Instances.Count > SmallFleet && !PlansBatches;
+
     /// <summary>Whether routers hear of loads.</summary>
-    public bool NeedsReports => !IsByBids || Scaling is not null;
+    public bool NeedsReports => !IsByBids || UsesIndex || Scaling is not null;
 
     private bool IsCascade => Allocation.Strategy.Name == RoutingRule.Cascade;
 
@@ -81,7 +123,7 @@ internal sealed record ServingPlan
 
     /// <summary>Whether a dearer model could answer a request again: only in a cascade.</summary>
     public bool CanEscalate(int model) =>
-        IsCascade && Instances.Any(i => Models[i.Model].Price.Level > Models[model].Price.Level);
+        IsCascade && Sorts.Any(i => Models[i.Model].Price.Level > Models[model].Price.Level);
 
     /// <summary>Whether the judge of a cascade accepts an answer; it errs independently for each model.</summary>
     public bool IsAccepted(int model, Request request) =>

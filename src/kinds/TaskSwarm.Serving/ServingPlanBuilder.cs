@@ -12,6 +12,15 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// <summary>Accelerators from which on vLLM takes larger defaults, GiB.</summary>
     private const double LargeMemory = 70;
 
+    /// <summary>Instances of a large fleet that are first called for a request.</summary>
+    private const int FirstCalled = 4;
+
+    /// <summary>Pairs of a router and an instance: each router watches all instances.</summary>
+    private const int MostWatched = 10_000_000;
+
+    /// <summary>Turns in all prompts of conversations, of which each repeats those before it.</summary>
+    private const int MostSegments = 50_000_000;
+
     private readonly ServingSections _sections = scenario.Sections;
 
     /// <summary>The plan; null if problems were reported.</summary>
@@ -21,6 +30,15 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         if (count > ScenarioLimits.Agents)
         {
             scenario.Problem(nameof(_sections.Instances), $"{count} agents", $"at most {ScenarioLimits.Agents}");
+            return null;
+        }
+
+        long watched = (count - _sections.Routing.Routers) * _sections.Routing.Routers;
+        if (watched > MostWatched)
+        {
+            scenario.Problem(
+                nameof(_sections.Routing), $"{watched} pairs of a router and an instance", $"at most {MostWatched}",
+                "each router watches all instances");
             return null;
         }
 
@@ -63,6 +81,10 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             return null;
         }
 
+        // What instances have learnt to bid cannot be told from their reports.
+        AllocationSettings allocation = isLearned
+            ? scenario.Allocation
+            : scenario.ForFleet(instances.Length, ServingPlan.SmallFleet, FirstCalled);
         return new ServingPlan
         {
             Instances = instances,
@@ -71,7 +93,10 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             Requests = requests,
             Routing = _sections.Routing,
             Scaling = _sections.Scaling,
-            Allocation = scenario.Allocation,
+
+            // The kernel's directory knows neither loads nor caches, so routers choose whom to call.
+            Allocation = allocation with { ContractNet = allocation.ContractNet with { Directory = null } },
+            FirstCalled = allocation.ContractNet.Directory?.First,
             Learning = learning,
             Episodes = episodes > 0 ? ends : [],
             TalkTime = scenario.TalkTime,
@@ -197,6 +222,12 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// <param name="longest">The longest context that an instance can hold, tokens.</param>
     private List<Request>? DrawRequests(int draw, int longest)
     {
+        if (Excess(draw, longest) is var (found, expected))
+        {
+            scenario.Problem(nameof(_sections.Requests), found, expected);
+            return null;
+        }
+
         var drawn = new List<Request>();
         for (int stream = 0; stream < _sections.Requests.Count; stream++)
         {
@@ -210,11 +241,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
                 return null;
             }
 
-            string purpose = section.Name + (draw == 0 ? "" : Invariant($".{draw}"));
             IEnumerable<Request>? requests = section.Trace is { } trace
                 ? new RequestReader(scenario, trace, longest).Read(stream)
-                : ArrivalGenerator.Draw(
-                    section.Arrivals!, stream, longest, new RandomStream(scenario.Seed, "requests", purpose));
+                : ArrivalGenerator.Draw(section.Arrivals!, stream, longest, RandomOf(section, draw));
             if (requests is null)
             {
                 return null;
@@ -225,4 +254,27 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
         return drawn;
     }
+
+    /// <summary>What is too much in the streams that are drawn, found before they take memory; null if nothing.
+    /// </summary>
+    private (string Found, string Expected)? Excess(int draw, int longest)
+    {
+        StreamSection[] streams = [.. _sections.Requests.Where(s => s.Arrivals is not null)];
+        (long requests, long segments) = (streams.Sum(s => (long)s.Arrivals!.Count), 0);
+        using IEnumerator<int> lengths = streams.Where(s => s.Arrivals!.Turns > 1)
+            .SelectMany(s => ArrivalGenerator.Lengths(s.Arrivals!, longest, RandomOf(s, draw))).GetEnumerator();
+        while (requests <= RequestReader.Most && segments <= MostSegments && lengths.MoveNext())
+        {
+            requests += lengths.Current - 1;
+            segments += (long)lengths.Current * (lengths.Current + 1) / 2;
+        }
+
+        return requests > RequestReader.Most ? ("more requests", Invariant($"1 to {RequestReader.Most} in all"))
+            : segments > MostSegments
+                ? ("longer conversations", Invariant($"at most {MostSegments} turns in all prompts together"))
+                : null;
+    }
+
+    private RandomStream RandomOf(StreamSection stream, int draw) =>
+        new(scenario.Seed, "requests", stream.Name + (draw == 0 ? "" : Invariant($".{draw}")));
 }

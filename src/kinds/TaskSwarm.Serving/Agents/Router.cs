@@ -15,6 +15,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     private readonly int _longest;
     private readonly FleetView _fleet;
     private readonly CentralRouting _routing;
+    private readonly Shortlist _shortlist;
     private readonly SortedSet<(long At, int Request)> _coming = [];
     private readonly SortedSet<int> _othersDone = [];
     private readonly List<(long Tokens, long Count)> _outputs;
@@ -26,6 +27,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     {
         (_plan, _place, _longest) = (plan, place, plan.LongestContext);
         _fleet = new FleetView(plan);
+        _shortlist = new Shortlist(plan, _fleet);
         _outputs = [.. plan.Streams.Select(_ => ((long)plan.Routing.ExpectedOutput, 1L))];
         _routing = new CentralRouting(plan, allocator, _fleet, ContractNet, _outputs);
         (_planned, _strategy) = (plan.Requests.Count, plan.Allocation.Strategy.Name);
@@ -93,6 +95,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         {
             case LoadReport report:
                 _fleet.OnReport(sender, report);
+                ExcludeIfFailed(sender);
                 break;
             case RouterIsDone:
                 _othersDone.Add(sender.Index);
@@ -131,6 +134,28 @@ internal sealed class Router : Dispatcher, IInitiatorHost
 
         base.CarryOut(context, decision);
     }
+
+    /// <summary>With a shortlist, twice as many as in the call before; all, if it knows of none that is able.</summary>
+    protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
+    {
+        Request request = _plan.Requests[task.Id.Number];
+        return _plan.FirstCalled is int first && _shortlist.For(
+            context, request, _routing.ExpectedOutput(request),
+            Math.Max(first, 2 * ContractNet.CalledFor(task.Id).Count)) is { Count: > 0 } chosen
+            ? [.. chosen.Select(static i => new AgentId(i)).Where(instance => !ContractNet.IsFailed(instance))]
+            : base.ParticipantsFor(context, task);
+    }
+
+    protected override void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
+    {
+        if (_plan.FirstCalled is not null)
+        {
+            _fleet.NoteAward(context.Now, winner.Bidder, _plan.Requests[task.Id.Number]);
+            _shortlist.NoteAward(winner.Bidder.Index, _plan.Requests[task.Id.Number]);
+        }
+    }
+
+    void IInitiatorHost.OnFailureDetected(AgentContext context, AgentId failed) => ExcludeIfFailed(failed);
 
     bool IInitiatorHost.CallsAtOnce(AgentContext context, TaskSpec task) =>
         !_routing.IsUsed && !IsTooLong(_plan.Requests[task.Id.Number]);
@@ -219,6 +244,15 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         {
             Note(AllocationChange.NewTasks);
             WaitForRequest(context);
+        }
+    }
+
+    /// <summary>A failed instance gets no requests, so it would stay the least loaded one of its sort.</summary>
+    private void ExcludeIfFailed(AgentId instance)
+    {
+        if (_plan.UsesIndex && ContractNet.IsFailed(instance))
+        {
+            _fleet.NoteFailure(instance);
         }
     }
 

@@ -15,6 +15,29 @@ internal static class ArrivalGenerator
     /// <param name="random">The stream's random numbers.</param>
     public static IEnumerable<Request> Draw(ArrivalsSection arrivals, int stream, int longest, RandomStream random)
     {
+        foreach ((SimTime at, List<Request> turns) in Conversations(arrivals, longest, random))
+        {
+            ImmutableArray<PrefixSegment> before = [];
+            foreach (Request turn in turns)
+            {
+                // Each prompt repeats all turns before it, with their answers.
+                yield return turn with { Stream = stream, Arrival = at, Prefix = before.AddRange(turn.Prefix) };
+                if (turn is { Turns: > 0, Prefix: [PrefixSegment asked] })
+                {
+                    before = before.Add(asked with { Tokens = asked.Tokens + turn.Output });
+                }
+            }
+        }
+    }
+
+    /// <summary>The number of turns of each conversation that <see cref="Draw"/> gives with the same arguments.
+    /// </summary>
+    public static IEnumerable<int> Lengths(ArrivalsSection arrivals, int longest, RandomStream random) =>
+        Conversations(arrivals, longest, random).Select(conversation => conversation.Turns.Count);
+
+    private static IEnumerable<(SimTime At, List<Request> Turns)> Conversations(
+        ArrivalsSection arrivals, int longest, RandomStream random)
+    {
         SimTime at = SimTime.Zero + arrivals.From;
         for (int i = 0; i < arrivals.Count; i++)
         {
@@ -25,19 +48,15 @@ internal static class ArrivalGenerator
                 turns++;
             }
 
-            foreach (Request turn in Conversation(arrivals, turns, longest, random))
-            {
-                yield return turn with { Stream = stream, Arrival = at };
-            }
+            yield return (at, Conversation(arrivals, turns, longest, random));
         }
     }
 
-    /// <summary>The turns of a conversation: each prompt repeats all before it. A conversation ends early when its
+    /// <summary>The turns of a conversation, each with its own segment only. A conversation ends early when its
     /// context is full. A first turn that is too long by itself is kept: it fails in the run.</summary>
     private static List<Request> Conversation(ArrivalsSection arrivals, int most, int longest, RandomStream random)
     {
         var turns = new List<Request>();
-        ImmutableArray<PrefixSegment> before = [];
         int context = 0;
         while (turns.Count < most)
         {
@@ -53,12 +72,11 @@ internal static class ArrivalGenerator
             long id = (long)(random.NextUInt64() >> 1);
             turns.Add(new Request(0, 0, SimTime.Zero, context + asked, output)
             {
-                Prefix = most == 1 ? [] : [.. before, new PrefixSegment(id, asked)],
+                Prefix = most == 1 ? [] : [new PrefixSegment(id, asked)],
                 KeepsOutput = most > 1,
                 Pause = pause,
                 AnswerSeed = random.NextUInt64(),
             });
-            before = [.. before, new PrefixSegment(id, asked + output)];
             context += asked + output;
         }
 

@@ -60,28 +60,44 @@ internal sealed class CentralRouting(
             return [];
         }
 
-        AllocationProblem problem = fleet.ProblemOf(
-            context.Now, waiting, ExpectedOutput, m => !contractNet.IsFailed(m));
-        Assignment answer = allocator!.Allocate(problem, context.Stream(StreamPurposes.Allocation));
+        RandomStream random = context.Stream(StreamPurposes.Allocation);
         var awards = new List<Decision.Award>();
         var putOff = new List<Decision>();
-        for (int t = 0; t < problem.Tasks.Count; t++)
+        long effort = 0;
+        foreach (AllocationProblem problem in ProblemsOf(context.Now, waiting, random))
         {
-            if (answer.Placements[t].IsPlaced)
+            Assignment answer = allocator!.Allocate(problem, random);
+            effort += answer.Effort;
+            for (int t = 0; t < problem.Tasks.Count; t++)
             {
-                int chosen = answer.Placements[t].Agents[0];
-                awards.Add(new Decision.Award(
-                    problem.Tasks[t].Id, new Bid(problem.Agents[chosen].Id, problem.Cost[chosen, t])));
-            }
-            else if (problem.Agents.Count == 0 || !plan.PlansBatches)
-            {
-                putOff.Add(new Decision.PutOff(problem.Tasks[t].Id, ReasonCode.NobodyUp));
+                if (answer.Placements[t].IsPlaced)
+                {
+                    int chosen = answer.Placements[t].Agents[0];
+                    awards.Add(new Decision.Award(
+                        problem.Tasks[t].Id, new Bid(problem.Agents[chosen].Id, problem.Cost[chosen, t])));
+                }
+                else if (problem.Agents.Count == 0 || !plan.PlansBatches)
+                {
+                    putOff.Add(new Decision.PutOff(problem.Tasks[t].Id, ReasonCode.NobodyUp));
+                }
             }
         }
 
-        SimDuration thinking = plan.Allocation.Thinking * answer.Effort;
+        SimDuration thinking = plan.Allocation.Thinking * effort;
         context.Schedule(new(Math.Max(1, thinking.Micros)), new DecidedTag(awards));
         return putOff;
+    }
+
+    /// <summary>One problem with all instances; for a rule in a large fleet, one for each request with the rule's
+    /// candidates, which may depend on its choice for the request before.</summary>
+    private IEnumerable<AllocationProblem> ProblemsOf(SimTime now, Request[] waiting, RandomStream random)
+    {
+        AllocationProblem Of(Request[] requests, IEnumerable<int> candidates) => fleet.ProblemOf(
+            now, requests, ExpectedOutput, candidates.Where(i => !contractNet.IsFailed(new AgentId(i))));
+
+        return plan.UsesIndex && allocator is RoutingRule rule
+            ? waiting.Select(r => Of([r], rule.Candidates(fleet.SortsFor(r, ExpectedOutput(r)), random).Order()))
+            : [Of(waiting, Enumerable.Range(0, plan.Instances.Count))];
     }
 
     private sealed record BatchTag : IMessage, IStrategyPart;

@@ -19,21 +19,32 @@ internal sealed class FleetView(ServingPlan plan)
 
     private readonly SortedDictionary<int, double> _dearerThan = [];
 
+    [Transient]
+    private ReadyInstances[]? _ready;
+
     /// <summary>Takes note of a report.</summary>
     public void OnReport(AgentId instance, LoadReport report)
     {
         KnownInstance known = _known[instance.Index];
         (known.Model, known.Load, known.SentAt) = (report.Model, report.Load, report.SentAt);
         known.Since.RemoveAll(award => award.At + plan.TalkTime <= report.SentAt);
+        Update(instance.Index);
     }
 
     /// <summary>Takes note of an award, which the next report may not show yet.</summary>
-    public void NoteAward(SimTime now, AgentId instance, Request request) =>
+    public void NoteAward(SimTime now, AgentId instance, Request request)
+    {
         _known[instance.Index].Since.Add((now, request.Prompt));
+        Update(instance.Index);
+    }
 
     /// <summary>Takes note of an instance that has returned or lost a request: it has no model, until it reports one.
     /// </summary>
-    public void NoteFailure(AgentId instance) => _known[instance.Index].Model = ModelState.Unloaded;
+    public void NoteFailure(AgentId instance)
+    {
+        _known[instance.Index].Model = ModelState.Unloaded;
+        Update(instance.Index);
+    }
 
     /// <summary>Excludes models that are not dearer than the one whose answer was doubtful.</summary>
     public void Escalate(int request, AgentId holder) => _dearerThan[request] = LevelOf(holder.Index);
@@ -41,20 +52,39 @@ internal sealed class FleetView(ServingPlan plan)
     /// <summary>Forgets a request that is closed.</summary>
     public void Forget(int request) => _dearerThan.Remove(request);
 
+    /// <summary>The ready instances that may answer a request, by sort; no sort is empty.</summary>
+    public List<ReadyInstances> SortsFor(Request request, double expectedOutput)
+    {
+        if (_ready is null)
+        {
+            _ready = [.. plan.Sorts.Select(_ => new ReadyInstances())];
+            for (int instance = 0; instance < _known.Count; instance++)
+            {
+                Update(instance);
+            }
+        }
+
+        return [.. _ready.Where(sort => sort.Count > 0 && IsAllowed(sort[0], request, expectedOutput))];
+    }
+
+    /// <summary>What an instance is expected to bid for a request of which it has nothing in its cache.</summary>
+    public double CostOf(SimTime now, int instance, Request request, double expectedOutput) =>
+        Expect(instance, LoadOf(instance, now), request, expectedOutput).Cost;
+
     /// <summary>
-    /// The allocation problem of some requests: the agents are the instances that are up and have a model. For batches,
+    /// The allocation problem of some requests: the agents are the candidates that have a model. For batches,
     /// the budget of an instance is the time for computing prompts that its service level leaves it, so that requests
     /// wait at the router, where they can still go elsewhere.
     /// </summary>
     /// <param name="now">The time.</param>
     /// <param name="requests">The requests.</param>
     /// <param name="expectedOutput">Expected tokens of output of a request.</param>
-    /// <param name="isUp">Whether an instance is believed to be up.</param>
+    /// <param name="candidates">Instances that are believed to be up, in ascending order.</param>
     public AllocationProblem ProblemOf(
-        SimTime now, IReadOnlyList<Request> requests, Func<Request, double> expectedOutput, Func<AgentId, bool> isUp)
+        SimTime now, IReadOnlyList<Request> requests, Func<Request, double> expectedOutput, IEnumerable<int> candidates)
     {
-        int[] able = [.. Enumerable.Range(0, _known.Count).Where(i => IsReady(i) && isUp(new AgentId(i)))];
-        EngineLoad[] loads = [.. able.Select(i => _known[i].LoadAt(now, plan.Instances[i].Constants.Compute))];
+        int[] able = [.. candidates.Where(IsReady)];
+        EngineLoad[] loads = [.. able.Select(i => LoadOf(i, now))];
         bool isBatch = plan.PlansBatches;
         var costs = new double[able.Length * requests.Count];
         var durations = new double[costs.Length];
@@ -117,6 +147,7 @@ internal sealed class FleetView(ServingPlan plan)
             foreach (int instance in instances.Take(1))
             {
                 _known[instance].Model = state;
+                Update(instance);
                 context.Send(new AgentId(instance), new ScaleOrder(Loads: state == ModelState.Loading));
             }
         }
@@ -125,9 +156,36 @@ internal sealed class FleetView(ServingPlan plan)
     /// <summary>Whether an instance may answer a request as soon as it is up and has its model.</summary>
     public bool MayAnswer(int instance, Request request, double expectedOutput) =>
         (!plan.Instances[instance].IsStandby || plan.Scaling is not null)
-        && double.IsFinite(Expect(instance, _known[instance].Load, request, expectedOutput).Micros);
+        && IsAllowed(instance, request, expectedOutput);
 
     private bool IsReady(int instance) => _known[instance].Model == ModelState.Ready;
+
+    private EngineLoad LoadOf(int instance, SimTime now) =>
+        _known[instance].LoadAt(now, plan.Instances[instance].Constants.Compute);
+
+    /// <summary>Keeps the index up to date, once there is one.</summary>
+    private void Update(int instance)
+    {
+        ReadyInstances? sort = _ready?[plan.SortOf[instance]];
+        if (IsReady(instance))
+        {
+            sort?.Set(instance, _known[instance].Load.Outstanding + _known[instance].Since.Count);
+        }
+        else
+        {
+            sort?.Remove(instance);
+        }
+    }
+
+    /// <summary>Whether the strategy allows a request on an instance; the same for all instances of a sort.</summary>
+    private bool IsAllowed(int instance, Request request, double output)
+    {
+        InstancePlan its = plan.Instances[instance];
+        double price = plan.Models[its.Model].Price.OfThousand(request.Prompt, 0, output);
+        return its.CanHold(request) && !(price > plan.StreamOf(request).Budget)
+            && (plan.Allocation.Strategy.Name != RoutingRule.Cheapest || plan.IsGoodEnough(its.Model, request))
+            && LevelOf(instance) > _dearerThan.GetValueOrDefault(request.Number, -1);
+    }
 
     /// <summary>The cost of a request on an instance, and its expected latency in microseconds: infinite if the
     /// strategy does not allow the pair.</summary>
@@ -137,12 +195,9 @@ internal sealed class FleetView(ServingPlan plan)
         double price = plan.Models[its.Model].Price.OfThousand(request.Prompt, 0, output);
         LatencyEstimate expected = its.Expect(load, request.Prompt, 0, output);
         bool isPriceOnly = plan.Allocation.Strategy.Name is RoutingRule.Cheapest or RoutingRule.Cascade;
-        bool isAllowed = its.CanHold(request) && !(price > plan.StreamOf(request).Budget)
-            && (plan.Allocation.Strategy.Name != RoutingRule.Cheapest || plan.IsGoodEnough(its.Model, request))
-            && LevelOf(instance) > _dearerThan.GetValueOrDefault(request.Number, -1);
         return (
             isPriceOnly ? price : plan.CostOf(its, request, expected, 0, output),
-            isAllowed
+            IsAllowed(instance, request, output)
                 ? Math.Round((expected.FirstToken + (expected.PerToken * output)) * 1e6)
                 : double.PositiveInfinity);
     }

@@ -47,6 +47,12 @@ internal abstract class RoutingRule(string name) : IAllocator
         return new Assignment(placements, cost) { Effort = (long)placements.Length * problem.Agents.Count };
     }
 
+    /// <summary>A few instances of a large fleet, among which is the one that the rule would choose from all.</summary>
+    /// <param name="sorts">The instances that can take a request; no sort is empty.</param>
+    /// <param name="random">The strategy's random numbers.</param>
+    public virtual IEnumerable<int> Candidates(IReadOnlyList<ReadyInstances> sorts, RandomStream random) =>
+        sorts.Select(static sort => sort.LeastLoaded);
+
     /// <summary>Chooses an agent for a task.</summary>
     /// <param name="problem">The problem.</param>
     /// <param name="task">The task.</param>
@@ -60,6 +66,9 @@ internal abstract class RoutingRule(string name) : IAllocator
     private sealed class RoundRobin(string name) : RoutingRule(name)
     {
         private int _last = -1;
+
+        public override IEnumerable<int> Candidates(IReadOnlyList<ReadyInstances> sorts, RandomStream random) =>
+            sorts.Select(sort => sort.After(_last));
 
         /// <summary>The next agent by number after the last one, whoever is able.</summary>
         protected override int Choose(AllocationProblem problem, int task, int[] able, RandomStream random)
@@ -79,13 +88,41 @@ internal abstract class RoutingRule(string name) : IAllocator
     /// <summary>Mitzenmacher, The power of two choices in randomized load balancing, IEEE TPDS 12(10), 2001.</summary>
     private sealed class TwoChoices(string name) : RoutingRule(name)
     {
+        public override IEnumerable<int> Candidates(IReadOnlyList<ReadyInstances> sorts, RandomStream random)
+        {
+            if (sorts.Count == 0)
+            {
+                return [];
+            }
+
+            (int one, int other) = Draw(sorts.Sum(static sort => sort.Count), random);
+            return one == other ? [At(one)] : [At(one), At(other)];
+
+            int At(int place)
+            {
+                int sort = 0;
+                while (place >= sorts[sort].Count)
+                {
+                    place -= sorts[sort++].Count;
+                }
+
+                return sorts[sort][place];
+            }
+        }
+
         protected override int Choose(AllocationProblem problem, int task, int[] able, RandomStream random)
         {
-            int one = random.NextInt(able.Length);
-            int other = able.Length == 1 ? one : (one + 1 + random.NextInt(able.Length - 1)) % able.Length;
+            (int one, int other) = Draw(able.Length, random);
             return problem.Agents[able[other]].FreeFrom.Count < problem.Agents[able[one]].FreeFrom.Count
                 ? able[other]
                 : able[one];
+        }
+
+        /// <summary>Two numbers below a count, which differ unless the count is 1.</summary>
+        private static (int One, int Other) Draw(int count, RandomStream random)
+        {
+            int one = random.NextInt(count);
+            return (one, count == 1 ? one : (one + 1 + random.NextInt(count - 1)) % count);
         }
     }
 
