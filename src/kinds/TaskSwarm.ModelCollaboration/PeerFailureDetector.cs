@@ -12,7 +12,8 @@ namespace TaskSwarm.ModelCollaboration;
 /// once. Recovery is immediate.</remarks>
 /// <param name="plan">The members and their graph.</param>
 /// <param name="number">The member.</param>
-/// <param name="timeout">Silence after which <see cref="CheckSilence"/> counts a neighbour as failed.</param>
+/// <param name="timeout">Silence after which <see cref="CheckSilence"/> counts a neighbour as failed; zero if
+/// silence means nothing.</param>
 internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration timeout = default)
 {
     private readonly PeerWatch _watch = new(timeout);
@@ -23,7 +24,7 @@ internal sealed class PeerFailureDetector(PeerPlan plan, int number, SimDuration
     public void Begin(SimTime now)
     {
         Incarnation = now;
-        foreach (int neighbour in plan.Graph.Neighbours(number))
+        foreach (int neighbour in timeout == default ? [] : plan.Graph.Neighbours(number))
         {
             _watch.Watch(plan.Members[neighbour], now);
         }

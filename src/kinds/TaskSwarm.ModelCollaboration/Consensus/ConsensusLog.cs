@@ -59,7 +59,8 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
         // Fitted per step, not per second: the theory predicts the disagreement's decay per step.
         double measured = Math.Exp(-DecayFit.Rate(
             [.. _steps.Select(s => ((double)s.Step, s.Disagreement))], FitFrom, FitTo));
-        double promised = new ConsensusTheory(plan.Graph).StepFactor(step);
+        (double second, double largest) = LaplacianSpectrum.Of(plan.Graph, static (_, _) => 1);
+        double promised = Math.Max(Math.Abs(1 - (step * second)), Math.Abs(1 - (step * largest)));
         metrics.Set("consensus.disagreement", _steps[^1].Disagreement);
         metrics.Set("consensus.factor", measured);
         metrics.Set("consensus.factor.theory", promised);

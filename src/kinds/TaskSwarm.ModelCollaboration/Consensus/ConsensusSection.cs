@@ -34,8 +34,12 @@ internal sealed record ConsensusSection(
             return null;
         }
 
-        double limit = context.Names.Count < 2 ? double.PositiveInfinity : new ConsensusTheory(plan.Graph).StepLimit;
-        if (Step.Value >= limit)
+        double limit = context.Names.Count < 2
+            ? double.PositiveInfinity
+            : 2 / LaplacianSpectrum.Of(plan.Graph, static (_, _) => 1).Largest;
+
+        // A step that is exactly at the limit must not pass by a rounding error.
+        if (Step.Value >= limit * (1 - 1e-9))
         {
             context.Scenario.Problem(Step.Problem(
                 string.Create(CultureInfo.InvariantCulture, $"{Step.Value}"),

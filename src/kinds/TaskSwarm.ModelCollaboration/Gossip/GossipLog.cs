@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -16,8 +15,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     // Below this share, rounding of single-precision parameters contributes to the disagreement.
     private const double LeastShare = 1e-8;
 
-    private readonly GossipTheory _theory = new(plan.Graph);
-    private readonly SortedDictionary<int, double[]> _models = [];
+    private readonly ModelSpread _models = new(plan.Graph);
     private readonly List<(double Seconds, double Exchange, double Distance)> _points = [];
     private readonly List<double> _meanAtFirst = [];
     private readonly PeerEvaluations _evaluations = new();
@@ -37,7 +35,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
         switch (record.Event)
         {
             case ModelStands stands:
-                _models[record.Agent.Index] = [stands.First, stands.Second, stands.Third, stands.Fourth];
+                _models.Set(record.Agent.Index, [stands.First, stands.Second, stands.Third, stands.Fourth]);
                 BeginIfComplete();
                 break;
             case ModelAveraged { HasAsked: false } averaged:
@@ -55,7 +53,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     public void Report(MetricSet metrics)
     {
         _sums.Report(metrics);
-        metrics.Set("gossip.factor.theory", _theory.Factor);
+        metrics.Set("gossip.factor.theory", GossipTheory.FactorOf(plan.Graph));
         _evaluations.Report(metrics);
         if (_measured == 0)
         {
@@ -65,7 +63,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
         metrics.Set("gossip.disagreement", _points[^1].Distance);
         metrics.Set("gossip.factor", _factors / _measured);
         metrics.Set("gossip.factor.expected", _expected / _measured);
-        if (IsComplete)
+        if (_models.IsComplete)
         {
             metrics.Set("gossip.drift", Drift());
         }
@@ -75,6 +73,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     {
         var apart = _points.Where(p => p.Distance > 0).ToArray();
         double[] seconds = [.. apart.Select(p => p.Seconds)];
+        double factor = GossipTheory.FactorOf(plan.Graph);
         return new RunPlot(
             "Gossip of models",
             [
@@ -85,36 +84,31 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
                             "from the mean model", seconds, [.. apart.Select(p => Math.Log10(p.Distance))]),
                         new Series(
                             "bound on its mean square, exchange by exchange", seconds,
-                            [
-                                .. apart.Select(p =>
-                                    (Math.Log10(_first) + (p.Exchange * Math.Log10(_theory.Factor))) / 2),
-                            ]),
+                            [.. apart.Select(p => (Math.Log10(_first) + (p.Exchange * Math.Log10(factor))) / 2)]),
                     ],
                     []),
             ]);
     }
 
-    private bool IsComplete => _models.Count == plan.Members.Count;
-
     private void BeginIfComplete()
     {
-        if (IsComplete && _meanAtFirst.Count == 0)
+        if (_models.IsComplete && _meanAtFirst.Count == 0)
         {
-            _first = Disagreement.Squared(_models.Values);
-            _meanAtFirst.AddRange(Disagreement.Mean(_models.Values));
+            _first = _models.Squared;
+            _meanAtFirst.AddRange(_models.Mean);
         }
     }
 
     private void Add(in EventRecord record, ModelAveraged averaged)
     {
         double[] mean = [averaged.First, averaged.Second, averaged.Third, averaged.Fourth];
-        bool isMeasured = IsComplete && _first > 0;
-        double before = isMeasured ? Disagreement.Squared(_models.Values) : 0;
-        double expected = before > LeastShare * _first ? _theory.Expected([.. _models.Values]) : 0;
-        _models[record.Agent.Index] = mean;
-        if (_models.ContainsKey(averaged.With.Index))
+        bool isMeasured = _models.IsComplete && _first > 0;
+        double before = isMeasured ? _models.Squared : 0;
+        double expected = before > LeastShare * _first ? _models.ExpectedFactor : 0;
+        _models.Set(record.Agent.Index, mean);
+        if (_models.Has(averaged.With.Index))
         {
-            _models[averaged.With.Index] = [.. mean];
+            _models.Set(averaged.With.Index, [.. mean]);
         }
 
         if (!isMeasured)
@@ -122,7 +116,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
             return;
         }
 
-        double after = Disagreement.Squared(_models.Values);
+        double after = _models.Squared;
         _points.Add((record.Time.Seconds, _sums["gossip.exchanges"], Math.Sqrt(after)));
         if (before > LeastShare * _first)
         {
@@ -136,8 +130,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     /// square.</summary>
     private double Drift()
     {
-        double[] mean = Disagreement.Mean(_models.Values);
-        double squared = mean.Zip(_meanAtFirst, (now, then) => (now - then) * (now - then)).Sum();
+        double squared = _models.Mean.Zip(_meanAtFirst, (now, then) => (now - then) * (now - then)).Sum();
         return Math.Sqrt(squared * plan.Members.Count / _first);
     }
 }
@@ -147,58 +140,15 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
 /// its neighbours uniformly, and both move to their mean, so that x becomes W x with W a projection. The mean square
 /// disagreement after an exchange is x' E[W] x, at most the second largest eigenvalue of E[W] times that before.
 /// </summary>
-[Immutable]
-internal sealed class GossipTheory
+internal static class GossipTheory
 {
-    private readonly InteractionGraph _graph;
-
-    /// <summary>Computes the spectrum of E[W].</summary>
-    /// <param name="graph">At least two vertices, each with a neighbour.</param>
-    public GossipTheory(InteractionGraph graph)
-    {
-        _graph = graph;
-        var mean = new double[graph.Count, graph.Count];
-        for (int i = 0; i < graph.Count; i++)
-        {
-            mean[i, i] = 1;
-        }
-
-        foreach ((int a, int b) in graph.Edges)
-        {
-            double half = ChanceOf(a, b) / 2;
-            mean[a, a] -= half;
-            mean[b, b] -= half;
-            mean[a, b] += half;
-            mean[b, a] += half;
-        }
-
-        Factor = SymmetricEigenvalues.Of(mean)[^2];
-    }
-
     /// <summary>The second largest eigenvalue of E[W]: upper bound on the reduction factor of the mean square
     /// disagreement per exchange.</summary>
-    public double Factor { get; }
+    /// <param name="graph">A connected graph of at least two vertices.</param>
+    public static double FactorOf(InteractionGraph graph) =>
+        1 - LaplacianSpectrum.Of(graph, (a, b) => WeightOf(graph, a, b)).Second;
 
-    /// <summary>The expected reduction factor of the next exchange.</summary>
-    /// <param name="models">The projections of every member's model; not all equal.</param>
-    public double Expected(IReadOnlyList<double[]> models)
-    {
-        double loss = 0;
-        foreach ((int a, int b) in _graph.Edges)
-        {
-            double apart = 0;
-            for (int direction = 0; direction < models[a].Length; direction++)
-            {
-                double distance = models[a][direction] - models[b][direction];
-                apart += distance * distance;
-            }
-
-            loss += ChanceOf(a, b) * apart / 2;
-        }
-
-        return 1 - (loss / Disagreement.Squared(models));
-    }
-
-    private double ChanceOf(int a, int b) =>
-        ((1.0 / _graph.Neighbours(a).Count) + (1.0 / _graph.Neighbours(b).Count)) / _graph.Count;
+    /// <summary>The weight of an edge in the Laplacian I - E[W]: half the chance that an exchange uses it.</summary>
+    public static double WeightOf(InteractionGraph graph, int a, int b) =>
+        ((1.0 / graph.Neighbours(a).Count) + (1.0 / graph.Neighbours(b).Count)) / graph.Count / 2;
 }

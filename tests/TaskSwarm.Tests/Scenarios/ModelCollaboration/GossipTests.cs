@@ -2,6 +2,7 @@ using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.ModelCollaboration.Gossip;
@@ -82,7 +83,7 @@ public sealed class GossipTests
     [InlineData(5, 0.75)]
     [InlineData(11, 0.9)]
     public void On_a_complete_graph_the_bound_is_one_less_one_over_the_number_of_others(int members, double factor) =>
-        new GossipTheory(GraphShapes.Complete(members)).Factor.ShouldBe(factor, 1e-12);
+        GossipTheory.FactorOf(GraphShapes.Complete(members)).ShouldBe(factor, 1e-12);
 
     [Fact]
     public void What_is_to_be_expected_of_an_exchange_is_the_mean_over_all_that_may_come()
@@ -102,8 +103,62 @@ public sealed class GossipTests
             }
         }
 
-        new GossipTheory(star).Expected(models).ShouldBe(after / before, 1e-12);
+        SpreadOf(star, models).ExpectedFactor.ShouldBe(after / before, 1e-12);
     }
+
+    [Fact]
+    public void The_disagreement_stays_exact_while_it_falls_by_many_orders()
+    {
+        var random = new RandomStream(1, "gossip", "pairs");
+        InteractionGraph cube = GraphShapes.Hypercube(4);
+        double[][] models =
+            [.. Enumerable.Range(0, 16).Select(_ => new[] { random.NextNormal(), random.NextNormal() })];
+        ModelSpread spread = SpreadOf(cube, models);
+
+        while (Squared(models) > 1e-12)
+        {
+            (int a, int b) = cube.Edges[random.NextInt(cube.Edges.Count)];
+            models[a] = models[b] = [(models[a][0] + models[b][0]) / 2, (models[a][1] + models[b][1]) / 2];
+            spread.Set(a, models[a]);
+            spread.Set(b, models[b]);
+
+            (spread.Squared / Squared(models)).ShouldBe(1, 1e-9);
+            spread.ExpectedFactor.ShouldBe(SpreadOf(cube, models).ExpectedFactor, 1e-9);
+        }
+    }
+
+    /// <summary>A ring has the eigenvalues 2 - 2 cos(2 pi k / n), a path 2 - 2 cos(pi k / n).</summary>
+    [Theory]
+    [InlineData("path", 2, 2, 2, 1e-12)]
+    [InlineData("ring", 6, 1, 4, 1e-12)]
+    [InlineData("ring", 1200, 2.74155051e-5, 4, 1e-12)]
+    [InlineData("path", 4000, 6.169e-7, 4, 1e-5)]
+    [InlineData("star", 500, 1, 500, 1e-9)]
+    [InlineData("complete", 100, 100, 100, 1e-9)]
+    [InlineData("hypercube", 1024, 2, 20, 1e-9)]
+    public void The_spectrum_of_a_named_graph_is_that_of_its_formula(
+        string name, int members, double second, double largest, double tolerance)
+    {
+        var spectrum = LaplacianSpectrum.Of(new GraphSection(name, []).Make(members).Graph!, (_, _) => 1);
+
+        spectrum.Second.ShouldBe(second, tolerance);
+        spectrum.Largest.ShouldBe(largest, tolerance);
+    }
+
+    [Fact]
+    public void The_spectrum_of_a_random_graph_is_that_of_its_matrix() => LawCases.ForSeeds(40, seed =>
+    {
+        var random = new RandomStream((ulong)seed, "graph", "edges");
+        int count = 2 + random.NextInt(30);
+        var graph = new InteractionGraph(count, Enumerable.Range(1, count - 1)
+            .SelectMany(v => Enumerable.Range(0, 1 + (seed % 3)).Select(_ => (v, random.NextInt(v)))));
+        double[] all = SymmetricEigenvalues.Of(graph.Laplacian());
+
+        var spectrum = LaplacianSpectrum.Of(graph, (_, _) => 1);
+
+        spectrum.Second.ShouldBe(all[1], 1e-9);
+        spectrum.Largest.ShouldBe(all[^1], 1e-9);
+    });
 
     [Fact]
     public void Members_that_gossip_know_more_than_alone_although_messages_are_lost_and_one_crashes()
@@ -139,6 +194,17 @@ public sealed class GossipTests
 
         run.Events.Where(e => e.Event is ModelJudged { IsFinal: true }).Select(e => e.Agent).Distinct().Count()
             .ShouldBe(12);
+    }
+
+    private static ModelSpread SpreadOf(InteractionGraph graph, double[][] models)
+    {
+        var spread = new ModelSpread(graph);
+        for (int member = 0; member < models.Length; member++)
+        {
+            spread.Set(member, models[member]);
+        }
+
+        return spread;
     }
 
     private static double Squared(double[][] models) => Enumerable.Range(0, models[0].Length).Sum(direction =>
