@@ -89,15 +89,15 @@ public static class DataSplit
     }
 
     /// <summary>Each part has all images of the classes that it knows; parts may overlap.</summary>
-    /// <returns>For each part the indices of its images, ascending.</returns>
+    /// <returns>For each part the indices of its images, ascending. Parts with the same list of classes share one
+    /// array.</returns>
     public static IReadOnlyList<int[]> OfClasses(LabelledImages images, IReadOnlyList<IReadOnlyList<int>> known)
     {
         byte[] labels = images.Labels.ToArray();
-        return
-        [
-            .. known.Select(classes => Enumerable.Range(0, labels.Length)
-                .Where(i => classes.Contains(labels[i])).ToArray()),
-        ];
+        Dictionary<IReadOnlyList<int>, int[]> parts = known.Distinct().ToDictionary(
+            classes => classes,
+            classes => Enumerable.Range(0, labels.Length).Where(i => classes.Contains(labels[i])).ToArray());
+        return [.. known.Select(classes => parts[classes])];
     }
 
     private static int[] ShuffledOf(LabelledImages images, int ofClass, RandomStream random)

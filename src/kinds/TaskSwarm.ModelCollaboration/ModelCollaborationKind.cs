@@ -263,8 +263,8 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
             return null;
         }
 
-        IReadOnlyList<int>[] known =
-            [.. traits.Select(t => t.Classes ?? [.. Enumerable.Range(0, images.Classes)])];
+        int[] all = [.. Enumerable.Range(0, images.Classes)];
+        IReadOnlyList<int>[] known = [.. traits.Select(t => t.Classes ?? all)];
         if (known.SelectMany(k => k).Where(k => k >= images.Classes).ToArray() is [int unknown, ..])
         {
             scenario.Problem(
