@@ -30,7 +30,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     {
         _plan = plan;
         _self = self;
-        _front = plan.FrontEnds.ToList().IndexOf(plan.Members[self]);
+        _front = plan.FrontEnds.BinarySearch(plan.Members[self]);
         Net = new ContractNetInitiator(plan.Net, rule, this);
     }
 
@@ -51,7 +51,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
             _next++;
         }
 
-        foreach (AgentId member in _plan.Members.Where(m => m.Index != _self))
+        foreach (AgentId member in (_plan.Panels?.Of(_front) ?? _plan.Members).Where(m => m.Index != _self))
         {
             Net.Watch(context, member);
         }
@@ -160,7 +160,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
             context.Send(_plan.FrontEnds[0], new FrontEndDone());
             context.Schedule(_plan.RepeatEvery, new ResendDoneTimer());
         }
-        else if (_done.Count == _plan.FrontEnds.Count - 1)
+        else if (_done.Count == _plan.FrontEnds.Length - 1)
         {
             context.FinishRun("all cases are decided");
         }
@@ -168,8 +168,12 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
 
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
-        OpenRequest open = _open[_plan.RequestOf(task.Id)];
-        return [.. _plan.Members.Where(m => MayAsk(open, m) && !Net.IsFailed(m))];
+        int number = _plan.RequestOf(task.Id);
+        OpenRequest open = _open[number];
+        bool MayCall(AgentId member) => MayAsk(open, member) && !Net.IsFailed(member);
+        IEnumerable<AgentId> members = _plan.Panels?.ToCall(_front, number, Net.CalledFor(task.Id).Count, MayCall)
+            .Append(context.Self).Distinct().Order().AsEnumerable() ?? _plan.Members;
+        return [.. members.Where(MayCall)];
     }
 
     public bool CallsAtOnce(AgentContext context, TaskSpec task) => !_open[_plan.RequestOf(task.Id)].IsFresh;

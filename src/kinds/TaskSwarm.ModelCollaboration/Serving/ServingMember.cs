@@ -29,7 +29,7 @@ internal sealed class ServingMember : Agent
     public override void OnStart(AgentContext context)
     {
         context.Schedule(_plan.LearningTime(_number), new TrainingTimer());
-        foreach (AgentId front in _plan.FrontEnds)
+        foreach (AgentId front in _plan.WatchersOf(_number))
         {
             _worker.Net.Register(context, front);
         }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using TaskSwarm.Kernel.Agents;
@@ -41,6 +42,13 @@ internal sealed record ServingSection(
     double HeldOut,
     [Inline] TrainingSection Training) : ProtocolSection
 {
+    /// <summary>The most members that are all called for each prediction, unless the scenario says otherwise.</summary>
+    private const int SmallEnsemble = 32;
+
+    private const int CalledOfGroup = 3;
+    private const int MostCases = 10_000_000;
+    private const int MostPairs = 10_000_000;
+
     internal override double HeldOutShare => HeldOut;
 
     internal override Simulation? Build(ProtocolContext context)
@@ -53,16 +61,43 @@ internal sealed record ServingSection(
         }
 
         context.RefuseScaling("serving", "what counts is what members say");
-        var plan = new ServingPlan(context.Plan, this, scenario.Allocation.ContractNet, scenario.Link);
-        if (plan.TasksInAll > int.MaxValue)
+        RequestSection[] cases = [.. context.Plan.Traits.Select(t => t.Cases).OfType<RequestSection>()];
+        int[] groups = [.. context.Plan.Traits.CountBy(t => t.Name).Select(group => group.Value)];
+
+        // Further opinions are better the more models there are to choose from.
+        ContractNetOptions net = Opinions > 1
+            ? scenario.Allocation.ContractNet
+            : scenario.ForFleet(context.Names.Count, SmallEnsemble, CalledOfGroup * groups.Length).ContractNet;
+        MemberPanels? panels = net.Directory is { } directory
+            ? new MemberPanels(groups, [.. cases.Select(c => c.Rate)], directory.First)
+            : null;
+        if (!IsWithinLimits(context, cases, panels))
         {
-            context.Refuse($"{plan.TasksInAll} opinions of cases", $"at most {int.MaxValue}");
             return null;
         }
 
+        // The kernel's directory does not know what models are good at, and all would register with all front ends.
+        var plan = new ServingPlan(context.Plan, this, net with { Directory = null }, scenario.Link, panels);
         IAwardRule rule = scenario.AwardRule;
         return context.Assemble(
             number => new ServingMember(plan, rule, number), [], () => [new ServingLog()], () => []);
+    }
+
+    private bool IsWithinLimits(ProtocolContext context, RequestSection[] cases, MemberPanels? panels)
+    {
+        long all = cases.Sum(c => (long)c.Count);
+        long tasks = (long)cases.Max(c => c.Count) * cases.Length * Opinions;
+        long pairs = panels?.Seats ?? (long)cases.Length * context.Names.Count;
+        (string Found, long Most)? excess = all > MostCases ? ($"{all} cases", MostCases)
+            : tasks > int.MaxValue ? ($"{tasks} opinions of cases", int.MaxValue)
+            : pairs > MostPairs ? ($"{pairs} pairs of a member with cases and one that it asks", MostPairs)
+            : null;
+        if (excess is var (found, most))
+        {
+            context.Refuse(found, $"at most {most}");
+        }
+
+        return excess is null;
     }
 }
 
@@ -95,16 +130,23 @@ internal sealed record DistrustSection(
 /// <summary>The static configuration of members that answer requests.</summary>
 internal sealed record ServingPlan : ModelPlan
 {
+    private readonly ILookup<AgentId, AgentId>? _watchers;
+
     [SetsRequiredMembers]
-    public ServingPlan(ModelPlan common, ServingSection options, ContractNetOptions net, LinkSpec link)
+    public ServingPlan(
+        ModelPlan common, ServingSection options, ContractNetOptions net, LinkSpec link, MemberPanels? panels)
         : base(common)
     {
-        (Options, Net) = (options, net);
+        (Options, Net, Panels) = (options, net, panels);
         RepeatEvery = net.Heartbeat.Micros > 0 ? net.Heartbeat : net.ReplyWithin;
         TransferTime = link.BitsPerSecond > 0
             ? new SimDuration(options.CaseBytes * 8_000_000L / link.BitsPerSecond)
             : SimDuration.Zero;
         FrontEnds = [.. Members.Where(m => Traits[m.Index].Cases is not null)];
+        _watchers = panels is null
+            ? null
+            : FrontEnds.SelectMany((front, place) => panels.Of(place).Select(member => (member, front)))
+                .ToLookup(seat => seat.member, seat => seat.front);
 
         // Requests begin after all members have finished training.
         SimTime begin = SimTime.Zero + Members.Select(m => LearningTime(m.Index)).Max() + RepeatEvery;
@@ -114,6 +156,9 @@ internal sealed record ServingPlan : ModelPlan
     public ServingSection Options { get; }
 
     public ContractNetOptions Net { get; }
+
+    /// <summary>Whom each front end watches and calls; null: all members.</summary>
+    public MemberPanels? Panels { get; }
 
     /// <summary>Interval for resending unconfirmed messages.</summary>
     public SimDuration RepeatEvery { get; }
@@ -125,20 +170,20 @@ internal sealed record ServingPlan : ModelPlan
     public double SendingEnergy => Options.RadioEnergy * Options.CaseBytes / 1e6;
 
     /// <summary>The members at which requests arrive.</summary>
-    public IReadOnlyList<AgentId> FrontEnds { get; }
+    public ImmutableArray<AgentId> FrontEnds { get; }
 
     /// <summary>The requests to each front end, by arrival time.</summary>
     public IReadOnlyList<IReadOnlyList<InferenceRequest>> Requests { get; }
 
-    /// <summary>Upper bound (exclusive) on task numbers.</summary>
-    public long TasksInAll => (long)Requests.Max(r => r.Count) * FrontEnds.Count * Options.Opinions;
+    /// <summary>The front ends that expect a member's heartbeats, in ascending order.</summary>
+    public IEnumerable<AgentId> WatchersOf(int member) => _watchers?[Members[member]] ?? FrontEnds;
 
     /// <summary>The task of a prediction for a request at a front end, all numbered from 0.</summary>
     public TaskId TaskOf(int front, int request, int prediction) =>
-        new((((request * FrontEnds.Count) + front) * Options.Opinions) + prediction);
+        new((((request * FrontEnds.Length) + front) * Options.Opinions) + prediction);
 
     /// <summary>The task's request number at its front end.</summary>
-    public int RequestOf(TaskId task) => task.Number / Options.Opinions / FrontEnds.Count;
+    public int RequestOf(TaskId task) => task.Number / Options.Opinions / FrontEnds.Length;
 
     /// <summary>Duration of a member's training and calibration without slowdown.</summary>
     public SimDuration LearningTime(int member) => TimeOf(

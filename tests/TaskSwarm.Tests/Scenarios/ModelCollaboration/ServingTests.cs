@@ -1,5 +1,8 @@
 using Shouldly;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.ModelCollaboration.Serving;
 using Xunit;
@@ -21,6 +24,51 @@ public sealed class ServingTests
 
         run.Metric("serving.cases.decided").ShouldBe(60);
         run.Metric("serving.offloaded.ratio").ShouldBe(offloaded);
+    }
+
+    [Theory]
+    [InlineData("opinions: 1", "", 7)]
+    [InlineData("opinions: 1", "allocation: { directory: none }", 36)]
+    [InlineData("opinions: 2", "", 36)]
+    public void A_large_ensemble_calls_three_of_each_group_and_itself_for_a_single_opinion(
+        string opinions, string more, int most)
+    {
+        const string members = "[{ name: desk, count: 12, hidden: [], images: 10, cases: { count: 3, rate: 5 } },"
+            + " { name: server, count: 24, hidden: [], images: 10 }]";
+
+        CollaborationRun run = CollaborationRun.RunProtocol("serving", members, opinions, more);
+
+        run.Metric("serving.cases.decided").ShouldBe(36);
+        run.Metric("failures.false.alarms").ShouldBe(0);
+        run.Of<RoundDecided>().Max(round => round.Called).ShouldBeInRange(most - 1, most);
+    }
+
+    [Fact]
+    public void Every_member_is_called_by_some_front_end_that_watches_it() => LawCases.ForSeeds(50, seed =>
+    {
+        var random = new RandomStream((ulong)seed, "panels", "sizes");
+        int[] groups = [.. Enumerable.Range(0, 1 + random.NextInt(4)).Select(_ => 1 + random.NextInt(60))];
+        double[] rates = [.. Enumerable.Range(0, 1 + random.NextInt(20)).Select(_ => random.NextUniform(0.1, 9))];
+        var panels = new MemberPanels(groups, rates, 1 + random.NextInt(9));
+
+        var all = new SortedSet<int>();
+        for (int front = 0; front < rates.Length; front++)
+        {
+            AgentId[] called =
+                [.. Enumerable.Range(0, 60).SelectMany(turn => panels.ToCall(front, turn, 0, _ => true))];
+            called.Distinct().ShouldBe(panels.Of(front), ignoreOrder: true);
+            all.UnionWith(called.Select(member => member.Index));
+        }
+
+        all.ShouldBe(Enumerable.Range(0, groups.Sum()));
+    });
+
+    [Fact]
+    public void Members_outside_the_panel_replace_those_that_have_failed()
+    {
+        var panels = new MemberPanels([10], [.. Enumerable.Repeat(1.0, 10)], called: 2);
+
+        panels.ToCall(front: 8, turn: 0, before: 0, member => member.Index < 8).Select(m => m.Index).ShouldBe([0, 1]);
     }
 
     [Fact]

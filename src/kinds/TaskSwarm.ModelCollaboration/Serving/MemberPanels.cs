@@ -1,0 +1,77 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.ModelCollaboration.Serving;
+
+/// <summary>
+/// Divides a large ensemble among its front ends. The panel of a front end has consecutive members of each group, in
+/// proportion to its rate of requests. It watches only these, and calls a few of each group in turn.
+/// </summary>
+[Immutable]
+internal sealed class MemberPanels
+{
+    /// <summary>Panels that a member belongs to at least, so that a front end can use what its neighbour leaves.
+    /// </summary>
+    private const int Overlap = 2;
+
+    private readonly (int First, int Count)[] _groups;
+    private readonly double[] _shares;
+    private readonly int _calledOfGroup;
+
+    /// <summary>Panels that together have all members.</summary>
+    /// <param name="groups">The size of each group, in the order of the members.</param>
+    /// <param name="rates">Requests a second at each front end; above 0.</param>
+    /// <param name="called">Members that are first called for a prediction; rounded up to as many of each
+    /// group.</param>
+    public MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<double> rates, int called)
+    {
+        _groups = new (int, int)[groups.Count];
+        for (int g = 0, first = 0; g < groups.Count; first += groups[g++])
+        {
+            _groups[g] = (first, groups[g]);
+        }
+
+        double total = rates.Sum();
+        _shares = new double[rates.Count + 1];
+        for (int front = 0; front < rates.Count; front++)
+        {
+            _shares[front + 1] = _shares[front] + (rates[front] / total);
+        }
+
+        _calledOfGroup = (called + groups.Count - 1) / groups.Count;
+    }
+
+    /// <summary>The sizes of all panels together.</summary>
+    public long Seats =>
+        _groups.Sum(group => Enumerable.Range(0, _shares.Length - 1).Sum(front => (long)SizeOf(front, group.Count)));
+
+    /// <summary>The panel of a front end.</summary>
+    public IEnumerable<AgentId> Of(int front) =>
+        _groups.SelectMany(group => InOrder(front, group, turn: 0).Take(SizeOf(front, group.Count)));
+
+    /// <summary>The members to call; those outside the panel only if it has too few that may be called.</summary>
+    /// <param name="front">The front end.</param>
+    /// <param name="turn">The number of its request, from 0.</param>
+    /// <param name="before">How many were called for the same prediction before; twice as many follow.</param>
+    /// <param name="mayCall">Whether a member may be called.</param>
+    public IEnumerable<AgentId> ToCall(int front, long turn, int before, Func<AgentId, bool> mayCall)
+    {
+        int ofGroup = Math.Max(_calledOfGroup, ((2 * before) + _groups.Length - 1) / _groups.Length);
+        return _groups.SelectMany(group => InOrder(front, group, turn).Where(mayCall).Take(ofGroup));
+    }
+
+    private int SizeOf(int front, int members) => Math.Min(members, Math.Max(
+        _calledOfGroup, (int)Math.Ceiling(Overlap * (_shares[front + 1] - _shares[front]) * members)));
+
+    /// <summary>All members of a group: first the panel's, from those whose turn it is.</summary>
+    private IEnumerable<AgentId> InOrder(int front, (int First, int Count) group, long turn)
+    {
+        int size = SizeOf(front, group.Count);
+        int begin = (int)Math.Round(_shares[front] * group.Count);
+        for (int i = 0; i < group.Count; i++)
+        {
+            int place = i < size ? (int)(((turn * _calledOfGroup) + i) % size) : i;
+            yield return new AgentId(group.First + ((begin + place) % group.Count));
+        }
+    }
+}
