@@ -78,7 +78,7 @@ internal sealed record TrafficPlan
     public IEnumerable<Incident> IncidentsAt(int crossing) => _incidents[crossing];
 
     /// <summary>Whether nobody can pass a lane.</summary>
-    public bool IsClosed(Road road, int lane, int second) => Incidents.Count > 0 && Incidents.Any(
+    public bool IsClosed(Road road, int lane, int second) => _incidents[road.SectionCrossing.Number].Any(
         i => i is Incident.ClosedLane closed && closed.Road == road && closed.Lane == lane && closed.IsOn(second));
 
     /// <summary>How many times the vehicles a crossing's detectors count.</summary>

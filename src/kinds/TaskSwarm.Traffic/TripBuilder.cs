@@ -13,6 +13,9 @@ internal sealed class TripBuilder(
     private const int MostVehicles = 500_000;
 
     private readonly Dictionary<(int, int), ImmutableArray<int>> _known = [];
+    private readonly Dictionary<int, Dictionary<string, ImmutableArray<int>>> _fromJunctions = [];
+    private readonly ILookup<string, string> _destinations = scenario.Sections.Vehicles.Where(s => s.From is not null)
+        .ToLookup(s => s.From!.Value.Value, s => s.To!.Value.Value);
 
     /// <summary>Finds the quickest ways.</summary>
     public RouteFinder Finder { get; } = new(network);
@@ -104,11 +107,7 @@ internal sealed class TripBuilder(
         if (stream is { From: { } from, To: { } to })
         {
             (int start, int end) = (names.JunctionOf(from), names.JunctionOf(to));
-            return start < 0 || end < 0 ? [] : Checked(
-                from,
-                Finder.Find(
-                    network.Roads.Where(r => r.From.Number == start).Select(r => r.Number),
-                    road => network.Roads[road].To.Number == end, FreeSeconds));
+            return start < 0 || end < 0 ? [] : Checked(from, WaysFrom(start).GetValueOrDefault(to.Value, []));
         }
 
         int[] given = [.. stream.Route.Select(names.RoadOf)];
@@ -138,6 +137,21 @@ internal sealed class TripBuilder(
         }
 
         return route.ToImmutable();
+    }
+
+    /// <summary>The ways from a junction, by the names of all destinations that vehicles from there have.</summary>
+    private Dictionary<string, ImmutableArray<int>> WaysFrom(int start)
+    {
+        if (!_fromJunctions.TryGetValue(start, out Dictionary<string, ImmutableArray<int>>? ways))
+        {
+            ways = Finder.FindAll(
+                network.RoadsAt[start].Where(r => r.From.Number == start).Select(r => r.Number),
+                _destinations[network.Junctions[start].Name].ToHashSet(StringComparer.Ordinal),
+                road => network.Roads[road].To.Name, FreeSeconds);
+            _fromJunctions.Add(start, ways);
+        }
+
+        return ways;
     }
 
     private ImmutableArray<int> Way(int from, int to)

@@ -134,16 +134,14 @@ internal sealed class Navigator(TrafficPlan plan)
     /// </summary>
     private double CrowdOn(TimesTold told, int road, double at)
     {
-        foreach (RoadBookings booked in told.Booked)
+        int place = told.Booked.AsSpan().BinarySearch(new RoadKey(road));
+        if (place < 0)
         {
-            if (booked.Road == road)
-            {
-                double load = booked.At((int)(at / 60)) / (LaneCapacity * plan.Network.Roads[road].Lanes.Count);
-                return 1 + (0.15 * load * load * load * load);
-            }
+            return 1;
         }
 
-        return 1;
+        double load = told.Booked[place].At((int)(at / 60)) / (LaneCapacity * plan.Network.Roads[road].Lanes.Count);
+        return 1 + (0.15 * load * load * load * load);
     }
 
     /// <summary>Replaces the bookings by those of a new way.</summary>
@@ -171,4 +169,9 @@ internal sealed class Navigator(TrafficPlan plan)
 
     private void Send(AgentContext context, in RoadBooked booked) =>
         context.Send(plan.Agents.SignalOf(plan.Network.Roads[booked.Road].To.Number), booked);
+
+    private readonly struct RoadKey(int road) : IComparable<RoadBookings>
+    {
+        public int CompareTo(RoadBookings? other) => road.CompareTo(other!.Road);
+    }
 }

@@ -135,7 +135,7 @@ internal sealed record TimesAsked : IMessage
 
 /// <summary>The traffic information.</summary>
 /// <param name="Seconds">The present travel time of each road, s.</param>
-/// <param name="Booked">The bookings of each road; empty if nobody books.</param>
+/// <param name="Booked">The bookings, in the order of the roads; empty if nobody books.</param>
 internal sealed record TimesTold(ImmutableArray<double> Seconds, ImmutableArray<RoadBookings> Booked) : IMessage;
 
 /// <summary>A driver will come to a road that leads to a crossing, or no longer.</summary>

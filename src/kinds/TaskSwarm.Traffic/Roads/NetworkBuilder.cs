@@ -4,11 +4,15 @@ namespace TaskSwarm.Traffic.Roads;
 /// <param name="scenario">The scenario; receives problems.</param>
 internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 {
+    /// <summary>Unknown names that get a suggestion; each is compared with all names of the city.</summary>
+    private const int MostSuggestions = 10;
+
     private readonly TrafficSections _sections = scenario.Sections;
     private readonly List<Junction> _junctions = [];
     private readonly List<Road> _roads = [];
     private readonly Dictionary<string, int> _junctionNumbers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _roadNumbers = new(StringComparer.Ordinal);
+    private int _unknown;
 
     /// <summary>The network; null if problems were reported.</summary>
     public RoadNetwork? Build()
@@ -19,10 +23,11 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
             return null;
         }
 
+        ILookup<int, Road> roadsAt = RoadNetwork.ByJunction(_roads);
         Crossing?[] crossings =
         [
             .. _junctions.Where(j => !j.IsExit)
-                .Select(j => CrossingAt(j, _sections.Crossings.ElementAtOrDefault(j.Number))),
+                .Select(j => CrossingAt(j, [.. roadsAt[j.Number]], _sections.Crossings.ElementAtOrDefault(j.Number))),
         ];
         return crossings.Contains(null) ? null : new RoadNetwork(_junctions, _roads, crossings!);
     }
@@ -40,8 +45,8 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
             return number;
         }
 
-        scenario.Problem(name.Problem(
-            $"\"{name.Value}\"", $"the name of {what}", Suggestion.DidYouMean(name.Value, known.Keys)));
+        string? hint = _unknown++ < MostSuggestions ? Suggestion.DidYouMean(name.Value, known.Keys) : null;
+        scenario.Problem(name.Problem($"\"{name.Value}\"", $"the name of {what}", hint));
         return -1;
     }
 
@@ -148,9 +153,9 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
         return true;
     }
 
-    private Crossing? CrossingAt(Junction junction, CrossingSection? section)
+    private Crossing? CrossingAt(Junction junction, Road[] roads, CrossingSection? section)
     {
-        IReadOnlyList<Movement> movements = MovementRules.At(junction, _roads);
+        IReadOnlyList<Movement> movements = MovementRules.At(junction, roads);
         if (movements.Count == 0)
         {
             scenario.Problem(

@@ -11,6 +11,14 @@ internal sealed record RoadNetwork(
     /// <summary>The roads onto which a vehicle can drive from each road.</summary>
     public ILookup<int, int> Onwards { get; } = Crossings.SelectMany(c => c.Movements)
         .ToLookup(m => m.From.Number, m => m.To.Number);
+
+    /// <summary>The roads that begin or end at each junction, by number.</summary>
+    public ILookup<int, Road> RoadsAt { get; } = ByJunction(Roads);
+
+    /// <summary>Roads by the numbers of the junctions at their ends, in their order.</summary>
+    public static ILookup<int, Road> ByJunction(IEnumerable<Road> roads) => roads
+        .SelectMany(road => new[] { road.From.Number, road.To.Number }.Distinct(), (road, end) => (road, end))
+        .ToLookup(pair => pair.end, pair => pair.road);
 }
 
 /// <summary>A point where roads meet.</summary>

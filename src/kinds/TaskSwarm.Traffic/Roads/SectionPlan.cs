@@ -18,8 +18,8 @@ internal sealed class SectionPlan
         Junction here = crossing.Junction;
         Road[] roads =
         [
-            .. network.Roads.Where(r => r.To == here),
-            .. network.Roads.Where(r => r.From == here).OrderBy(r => r.To.IsExit ? 0 : 1),
+            .. network.RoadsAt[here.Number].Where(r => r.To == here),
+            .. network.RoadsAt[here.Number].Where(r => r.From == here).OrderBy(r => r.To.IsExit ? 0 : 1),
         ];
         OwnRoads = [.. roads.Where(r => r.To == here || r.To.IsExit)];
         for (int i = 0; i < roads.Length; i++)
