@@ -76,7 +76,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         ArgumentNullException.ThrowIfNull(companions);
         var files = new SortedDictionary<string, string>(companions.ToDictionary(), StringComparer.Ordinal);
         var problems = new Problems();
-        if (YamlReader.Read(new SourceText(file, text), problems) is not { } root)
+
+        // An override may replace a list that is too long.
+        if (YamlReader.Read(new SourceText(file, text), problems, overrides.Set.Count == 0 ? MostItems : null)
+            is not { } root)
         {
             return Failed(problems, "");
         }
@@ -170,6 +173,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             ? TimeText.Parse(time) ?? SimDuration.Zero
             : SimDuration.Zero;
 
+    private int? MostItems(string kind, string key) => kinds.Where(k => k.Name == kind)
+        .SelectMany(k => SectionFields.Of(k.SectionsType).Fields).FirstOrDefault(field => field.Name == key)
+        ?.Schema()["maxItems"]?.GetValue<int>();
+
     private IScenarioKind? KindOf(MapNode map) =>
         kinds.FirstOrDefault(kind => kind.Name == (map.Find("kind")?.Value as ScalarNode)?.Text);
 
@@ -255,7 +262,12 @@ internal static class ScenarioFile
     /// <remarks>Reads to the end, since pipes, compressed files and some devices have no known length.</remarks>
     public static byte[]? ReadBytes(Stream file, int most = ScenarioLimits.FileBytes)
     {
-        using var content = new MemoryStream();
+        long known = file.CanSeek ? file.Length - file.Position : 0;
+        if (known > most)
+        {
+            return null;
+        }
+        using var content = new MemoryStream((int)known);
         var chunk = new byte[65536];
         int read;
         while ((read = file.Read(chunk)) > 0)
@@ -266,7 +278,7 @@ internal static class ScenarioFile
                 return null;
             }
         }
-        return content.ToArray();
+        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
     }
 
     /// <summary>Decodes the text of a file, or returns null and a problem.</summary>

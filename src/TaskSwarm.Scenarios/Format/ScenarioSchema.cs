@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
@@ -48,33 +49,57 @@ internal static class ScenarioSchema
 internal static class ResolvedScenario
 {
     /// <summary>The tree as JSON with sorted keys, without extensions.</summary>
-    public static string ToJson(SourceNode root) => WithoutExtensions(Sort(root.ToJson()));
+    public static string ToJson(SourceNode root) => Write(root, sortsKeys: true);
 
     /// <summary>The tree as JSON with keys in file order, which determines the order of agents.</summary>
-    public static string ToOrderedJson(SourceNode root) => WithoutExtensions(root.ToJson());
-
-    private static string WithoutExtensions(JsonNode? root)
-    {
-        if (root is JsonObject map)
-        {
-            foreach (var name in map.Select(pair => pair.Key).Where(ScenarioSchema.IsExtension).ToList())
-            {
-                map.Remove(name);
-            }
-        }
-        return root?.ToJsonString() ?? "null";
-    }
+    public static string ToOrderedJson(SourceNode root) => Write(root, sortsKeys: false);
 
     /// <summary>The hash of a resolved scenario.</summary>
     public static string Hash(string resolved) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(resolved)));
 
-    private static JsonNode? Sort(JsonNode? node) => node switch
+    private static string Write(SourceNode root, bool sortsKeys)
     {
-        JsonObject map => new JsonObject(map
-            .OrderBy(pair => pair.Key, StringComparer.Ordinal)
-            .Select(pair => KeyValuePair.Create(pair.Key, Sort(pair.Value)))),
-        JsonArray list => new JsonArray([.. list.Select(Sort)]),
-        _ => node?.DeepClone(),
-    };
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes))
+        {
+            Write(json, root is MapNode map
+                ? new MapNode(map.Place, [.. map.Entries.Where(entry => !ScenarioSchema.IsExtension(entry.Key))])
+                : root, sortsKeys);
+        }
+        return Encoding.UTF8.GetString(bytes.WrittenSpan);
+    }
+
+    // A second tree of JSON nodes would take more memory than the scenario.
+    private static void Write(Utf8JsonWriter json, SourceNode node, bool sortsKeys)
+    {
+        switch (node)
+        {
+            case MapNode map:
+                json.WriteStartObject();
+                foreach (var entry in sortsKeys
+                    ? map.Entries.OrderBy(entry => entry.Key, StringComparer.Ordinal)
+                    : map.Entries.AsEnumerable())
+                {
+                    json.WritePropertyName(entry.Key);
+                    Write(json, entry.Value, sortsKeys);
+                }
+                json.WriteEndObject();
+                break;
+            case ListNode list:
+                json.WriteStartArray();
+                foreach (var item in list.Items)
+                {
+                    Write(json, item, sortsKeys);
+                }
+                json.WriteEndArray();
+                break;
+            case var _ when node.ToJson() is { } value:
+                value.WriteTo(json);
+                break;
+            default:
+                json.WriteNullValue();
+                break;
+        }
+    }
 }

@@ -168,7 +168,10 @@ internal sealed class MapNode : SourceNode
 {
     private const int KeysShown = 4;
 
-    private readonly Dictionary<string, MapEntry> byKey;
+    /// <summary>Keys that are searched in order: for these an index would take more memory than the values.</summary>
+    private const int MostUnindexed = 8;
+
+    private readonly Dictionary<string, MapEntry>? byKey;
 
     public MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries)
         : base(
@@ -177,14 +180,15 @@ internal sealed class MapNode : SourceNode
             1 + entries.Select(entry => entry.Value.Height).DefaultIfEmpty().Max())
     {
         Entries = entries;
-        byKey = entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal);
+        byKey = entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
     }
 
     /// <summary>The entries, with unique keys.</summary>
     public IReadOnlyList<MapEntry> Entries { get; }
 
     /// <summary>The entry of a key, if there is one.</summary>
-    public MapEntry? Find(string key) => byKey.GetValueOrDefault(key);
+    public MapEntry? Find(string key) =>
+        byKey is null ? Entries.FirstOrDefault(entry => entry.Key == key) : byKey.GetValueOrDefault(key);
 
     public override string Describe()
     {

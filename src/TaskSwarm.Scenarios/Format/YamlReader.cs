@@ -1,3 +1,4 @@
+using System.Buffers;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using static System.FormattableString;
@@ -10,10 +11,17 @@ internal sealed class YamlReader
 {
     private const string MergeKey = "<<";
 
+    /// <summary>Items up to which a list is read whatever its limit, so that all problems are reported.</summary>
+    private const int LongList = 20_000;
+
+    private static readonly SearchValues<char> Indicators = SearchValues.Create(",:-?[{");
+
     private readonly SourceText source;
     private readonly SafeYamlParser parser;
     private readonly Problems problems;
     private readonly Dictionary<string, SourceNode?> anchors = new(StringComparer.Ordinal);
+    private Func<string, string, int?>? mostItems;
+    private string? kind;
     private int nodes;
     private int aliases;
 
@@ -25,7 +33,11 @@ internal sealed class YamlReader
     }
 
     /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.</summary>
-    public static SourceNode? Read(SourceText source, Problems problems)
+    /// <param name="source">The text.</param>
+    /// <param name="problems">Receives problems.</param>
+    /// <param name="mostItems">The limit of a list at the top of a scenario, by its kind and the list's key; null for
+    /// none. Reading stops in a list that is far too long.</param>
+    public static SourceNode? Read(SourceText source, Problems problems, Func<string, string, int?>? mostItems = null)
     {
         if (source.Text.Length > ScenarioLimits.FileBytes)
         {
@@ -41,7 +53,8 @@ internal sealed class YamlReader
         }
         try
         {
-            return new YamlReader(source, problems).ReadDocument();
+            new YamlReader(source, problems).CountNodes();
+            return new YamlReader(source, problems) { mostItems = mostItems }.ReadDocument();
         }
         catch (YamlException e)
         {
@@ -59,6 +72,33 @@ internal sealed class YamlReader
         {
             problems.Add(e.Problem);
             return null;
+        }
+    }
+
+    /// <summary>Refuses a text with too many values before they take memory. Stops at anything else that is wrong,
+    /// which reading it reports.</summary>
+    private void CountNodes()
+    {
+        // An indicator introduces at most two values, so most texts need not be parsed twice.
+        if (1 + (2L * source.Text.AsSpan().CountAny(Indicators)) <= ScenarioLimits.Nodes)
+        {
+            return;
+        }
+        try
+        {
+            var depth = 0;
+            while (depth <= ScenarioLimits.Depth && parser.MoveNext() && parser.Current is not DocumentEnd)
+            {
+                if (parser.Current is NodeEvent start && ++nodes > ScenarioLimits.Nodes)
+                {
+                    throw TooManyNodes(PlaceOf(start.Start));
+                }
+                depth += parser.Current is StreamStart or DocumentStart ? 0 : parser.Current!.NestingIncrease;
+            }
+        }
+        catch (YamlException)
+        {
+            // Problems before this one are reported with it.
         }
     }
 
@@ -129,8 +169,19 @@ internal sealed class YamlReader
     private ListNode ReadList(SourcePlace place, NodePath path, int depth)
     {
         var items = new List<SourceNode>();
+        int? most = null;
         while (!parser.TryConsume<SequenceEnd>(out _))
         {
+            if (items.Count == LongList && depth == 2 && kind is not null)
+            {
+                most = mostItems?.Invoke(kind, path.ToString());
+            }
+            if (items.Count > most)
+            {
+                throw new RefusedException(new Problem(
+                    place, path.ToString(), Invariant($"a list of more than {items.Count} items"),
+                    Invariant($"a list of at most {most} items")));
+            }
             items.Add(ReadNode(path.Item(items.Count), depth + 1));
         }
         return new ListNode(place, items);
@@ -147,6 +198,7 @@ internal sealed class YamlReader
             var name = key is ScalarNode named ? named.Text : "?";
             var valuePath = path.Field(ScalarNode.Shorten(name));
             var value = ReadNode(valuePath, depth + 1);
+            kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : kind;
             if (key is not ScalarNode scalar)
             {
                 problems.Add(key.Place, path.ToString(), $"{key.Describe()} as a key", "a name as a key");

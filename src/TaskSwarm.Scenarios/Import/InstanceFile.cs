@@ -21,11 +21,13 @@ public static class InstanceFile
         {
             using var file = File.OpenRead(path);
             var isPacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase);
+            bool isTooLong = isPacked && UnpacksToMore(file, most);
             using Stream content = isPacked ? new GZipStream(file, CompressionMode.Decompress, leaveOpen: true) : file;
-            if (ScenarioFile.ReadBytes(content, most) is { } bytes)
+            if (!isTooLong && ScenarioFile.ReadBytes(content, most) is { } bytes)
             {
+                // A truncated file uncompresses without an error, and would silently lose its last customers.
                 error = null;
-                return !isPacked || IsComplete(file, bytes) ? bytes : throw new InvalidDataException(path);
+                return !isPacked || StatedLength(file) == bytes.Length ? bytes : throw new InvalidDataException(path);
             }
             (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
         }
@@ -58,21 +60,44 @@ public static class InstanceFile
         return dot > 0 ? name[..dot] : name;
     }
 
-    /// <summary>
-    /// Whether the length stored in a compressed file matches the uncompressed data (RFC 1952, ISIZE): a truncated file
-    /// uncompresses without an error, and would silently lose its last customers.
-    /// </summary>
-    private static bool IsComplete(FileStream packed, byte[] unpacked)
+    /// <summary>Whether a compressed file that states too many bytes has them, and is not merely damaged. They are
+    /// counted, not kept. Leaves the file at its start.</summary>
+    private static bool UnpacksToMore(FileStream packed, int most)
+    {
+        if (!packed.CanSeek)
+        {
+            return false;
+        }
+
+        long length = 0;
+        if (StatedLength(packed) > most)
+        {
+            packed.Position = 0;
+            using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
+            var chunk = new byte[65536];
+            while (length <= most && content.Read(chunk) is int read and > 0)
+            {
+                length += read;
+            }
+        }
+
+        packed.Position = 0;
+        return length > most;
+    }
+
+    /// <summary>The length of the data that a compressed file states at its end (RFC 1952, ISIZE); -1 if it is too
+    /// short for that.</summary>
+    private static long StatedLength(FileStream packed)
     {
         if (packed.Length < sizeof(uint))
         {
-            return false;
+            return -1;
         }
 
         Span<byte> size = stackalloc byte[sizeof(uint)];
         packed.Seek(-sizeof(uint), SeekOrigin.End);
         packed.ReadExactly(size);
-        return BinaryPrimitives.ReadUInt32LittleEndian(size) == unpacked.Length;
+        return BinaryPrimitives.ReadUInt32LittleEndian(size);
     }
 }
 

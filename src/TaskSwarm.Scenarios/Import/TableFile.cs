@@ -14,6 +14,15 @@ internal static class TableFile
     /// <summary>Bytes of a table that are read at most: 200,000 orders with twenty columns.</summary>
     private const int MostBytes = 64 * 1024 * 1024;
 
+    /// <summary>Rows of a table: no list of a scenario is longer.</summary>
+    private const int MostRows = 200_000;
+
+    /// <summary>The same with the rows before the first record.</summary>
+    private const int MostRowsRead = MostRows + TextTable.TitleRows;
+
+    /// <summary>Different keys in the objects of JSON; each becomes a cell of every row.</summary>
+    private const int MostKeys = 1000;
+
     private static readonly string[] Endings = [".csv", ".tsv", ".xlsx", ".json", ".jsonl", ".ndjson", ".geojson"];
 
     /// <summary>Whether a file is a table by its name.</summary>
@@ -35,7 +44,9 @@ internal static class TableFile
             return null;
         }
 
-        return Open(path, bytes, [], problems);
+        return RecordCount.Of(bytes, MostRowsRead) > MostRowsRead
+            ? Refuse(path, "rows", MostRows, problems)
+            : Open(path, bytes, [], problems);
     }
 
     /// <summary>Reads a table from the bytes of its file; null if errors were reported.</summary>
@@ -55,6 +66,12 @@ internal static class TableFile
         return first is '{' or '[' ? OpenJson(path, text, problems) : TextTable.OpenAny(path, text, problems, unnamed);
     }
 
+    private static TextTable? Refuse(string path, string what, int most, List<Problem> problems)
+    {
+        problems.Add(new Problem(new SourcePlace(path, 0, 0), "file", $"more {what}", Invariant($"at most {most}")));
+        return null;
+    }
+
     private static bool EndsWithIgnoringCase(this string path, string ending) =>
         path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
 
@@ -65,8 +82,10 @@ internal static class TableFile
             using Stream file = open();
             RawRow[] rows = [.. file.Query(useHeaderRow: false).Cast<IDictionary<string, object?>>()
                 .Select((row, i) => new RawRow(i + 1, [.. row.Values.Select(TextOf)]))
-                .Where(row => Array.Exists(row.Cells, cell => cell.Length > 0))];
-            return TextTable.OpenAny(path, () => rows, problems);
+                .Where(row => Array.Exists(row.Cells, cell => cell.Length > 0)).Take(MostRowsRead + 1)];
+            return rows.Length > MostRowsRead
+                ? Refuse(path, "rows", MostRows, problems)
+                : TextTable.OpenAny(path, () => rows, problems);
         }
         catch (Exception e) when (
             e is IOException or UnauthorizedAccessException or InvalidDataException or NotSupportedException
@@ -96,7 +115,12 @@ internal static class TableFile
         {
             JsonNode?[] records = RecordsOf(text);
             var names = new List<string>();
-            var cells = records.Select(record => CellsOf(record, names)).ToList();
+            var cells = records.Select(record => CellsOf(record, names)).TakeWhile(_ => names.Count <= MostKeys).ToList();
+            if (names.Count > MostKeys)
+            {
+                return Refuse(path, "different keys", MostKeys, problems);
+            }
+
             RawRow[] rows =
             [
                 new RawRow(0, [.. names]),
@@ -171,7 +195,7 @@ internal static class TableFile
             }
 
             string name = path.Length == 0 ? "value" : path;
-            if (!names.Contains(name))
+            if (names.Count <= MostKeys && !names.Contains(name))
             {
                 names.Add(name);
             }

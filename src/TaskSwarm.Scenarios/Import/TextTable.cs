@@ -14,7 +14,7 @@ namespace TaskSwarm.Scenarios.Import;
 public sealed class TextTable
 {
     /// <summary>The names of the columns stand in one of the first rows.</summary>
-    private const int TitleRows = 20;
+    internal const int TitleRows = 20;
 
     private static readonly string[] Separators = [",", ";", "\t", "|"];
 

@@ -163,6 +163,12 @@ public sealed class TrafficScenarioTests
         Shipped.Loader.LoadText("city.yaml", Text($"{Cross}\n{fields}"), ScenarioOverrides.None)
             .Problems.Select(p => p.ToString()).ShouldContain(p => p.Contains(expected, StringComparison.Ordinal));
 
+    [Fact]
+    public void Reading_stops_in_a_list_that_is_far_too_long() =>
+        Shipped.Loader.LoadText(
+            "city.yaml", Text($"exits: [{string.Concat(Enumerable.Repeat("a, ", 30_000))}"), ScenarioOverrides.None)
+            .Problems.ShouldHaveSingleItem().Expected.ShouldBe("a list of at most 10000 items");
+
     private static bool IsRoads(RunResult result, AgentId agent) =>
         result.AgentNames[agent.Index].EndsWith(".roads", StringComparison.Ordinal);
 
