@@ -200,14 +200,15 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     public void OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
         int number = _plan.RequestOf(task.Id);
-        if (!_open.TryGetValue(number, out OpenRequest? open) || task.Id != _plan.TaskOf(
-            _front, number, Math.Max(0, open.Answers.Length - (final == TaskState.Done ? 1 : 0))))
+        if (!_open.TryGetValue(number, out OpenRequest? open))
         {
             return;
         }
 
+        // A former holder can report a task as done whose prediction came too late to count.
+        bool isAnswered = final == TaskState.Done && task.Id != TaskOf(number);
         bool isSure = open.Posterior.Max() >= _plan.Options.Confidence;
-        if (final == TaskState.Done && !isSure && CanAsk(open) && open.Answers.Length < _plan.Options.Opinions)
+        if (isAnswered && !isSure && CanAsk(open) && open.Answers.Length < _plan.Options.Opinions)
         {
             Ask(context, number);
         }

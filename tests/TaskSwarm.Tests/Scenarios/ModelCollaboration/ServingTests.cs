@@ -71,6 +71,21 @@ public sealed class ServingTests
         panels.ToCall(front: 8, turn: 0, before: 0, member => member.Index < 8).Select(m => m.Index).ShouldBe([0, 1]);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Every_case_ends_although_predictions_come_after_their_task_was_withdrawn(int opinions)
+    {
+        const string members = "[{ name: desk, hidden: [], images: 10, price: 9, cases: { count: 60, rate: 5 } },"
+            + " { name: far, count: 2, hidden: [], images: 10 }]";
+
+        CollaborationRun run = CollaborationRun.RunProtocol(
+            "serving", members, $"opinions: {opinions}, weights: {{ price: 9 }}, patience: 150ms, deadline: 2s",
+            "network: { latency: 50ms, jitter: 50ms, loss: 20% }");
+
+        run.Of<CaseDecided>().Count().ShouldBe(60);
+    }
+
     [Fact]
     public void A_busy_server_loses_cases_to_slower_ones_that_are_free()
     {
