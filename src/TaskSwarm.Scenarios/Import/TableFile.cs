@@ -115,7 +115,8 @@ internal static class TableFile
         {
             JsonNode?[] records = RecordsOf(text);
             var names = new List<string>();
-            var cells = records.Select(record => CellsOf(record, names)).TakeWhile(_ => names.Count <= MostKeys).ToList();
+            var cells = records.Select(record => CellsOf(record, names))
+                .TakeWhile(_ => names.Count <= MostKeys).ToList();
             if (names.Count > MostKeys)
             {
                 return Refuse(path, "different keys", MostKeys, problems);

@@ -27,18 +27,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     public ServingPlan? Build()
     {
         long count = _sections.Instances.Sum(i => (long)i.Count) + _sections.Routing.Routers;
-        if (count > ScenarioLimits.Agents)
+        if (!FitsInMemory(count))
         {
-            scenario.Problem(nameof(_sections.Instances), $"{count} agents", $"at most {ScenarioLimits.Agents}");
-            return null;
-        }
-
-        long watched = (count - _sections.Routing.Routers) * _sections.Routing.Routers;
-        if (watched > MostWatched)
-        {
-            scenario.Problem(
-                nameof(_sections.Routing), $"{watched} pairs of a router and an instance", $"at most {MostWatched}",
-                "each router watches all instances");
             return null;
         }
 
@@ -101,6 +91,26 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             Episodes = episodes > 0 ? ends : [],
             TalkTime = scenario.TalkTime,
         };
+    }
+
+    /// <summary>Reports too many agents, or too many routers for the instances.</summary>
+    private bool FitsInMemory(long agents)
+    {
+        if (agents > ScenarioLimits.Agents)
+        {
+            scenario.Problem(nameof(_sections.Instances), $"{agents} agents", $"at most {ScenarioLimits.Agents}");
+            return false;
+        }
+
+        long watched = (agents - _sections.Routing.Routers) * _sections.Routing.Routers;
+        if (watched > MostWatched)
+        {
+            scenario.Problem(
+                nameof(_sections.Routing), $"{watched} pairs of a router and an instance", $"at most {MostWatched}",
+                "each router watches all instances");
+        }
+
+        return watched <= MostWatched;
     }
 
     /// <summary>No request wants more quality than the best model has.</summary>
