@@ -23,9 +23,6 @@ internal sealed record ShardTrainingSection(
 {
     internal override IReadOnlyList<string> Servers { get; } = ["server"];
 
-    /// <summary>Every shard is offered to every member.</summary>
-    internal override int MostMembers => 10_000;
-
     internal override Simulation? Build(ProtocolContext context)
     {
         context.RequireOneModel("shard-training");
