@@ -40,8 +40,8 @@ public sealed partial class ContractNetInitiator
         int count = (int)Math.Min(size, int.MaxValue);
         bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && _host.MayCall(context, open.Task, agent);
         DirectoryQuery query = _host.QueryFor(context, open.Task);
-        List<AgentId> group = _directory.Find(
-            open.Task, SimTime.Max(context.Now, query.From), count, IsWanted, query.Skill);
+        List<AgentId> group = _host.Recommend(context, open.Task, count, IsWanted)?.ToList()
+            ?? _directory.Find(open.Task, SimTime.Max(context.Now, query.From), count, IsWanted, query.Skill);
         open.Asked.UnionWith(group);
         if (group.Count < count)
         {

@@ -23,6 +23,16 @@ public interface IInitiatorHost
     /// <param name="task">The task.</param>
     DirectoryQuery QueryFor(AgentContext context, TaskSpec task) => new();
 
+    /// <summary>With a directory, the agents to call next, for hosts whose bids do not depend on when an agent is free.
+    /// If they are too few, others of <see cref="ParticipantsFor"/> are added.</summary>
+    /// <param name="context">The initiator's context.</param>
+    /// <param name="task">The task.</param>
+    /// <param name="count">Most agents to name.</param>
+    /// <param name="isWanted">Whether an agent may be called, and has not been yet.</param>
+    /// <returns>Null for those that could be at the task first.</returns>
+    IEnumerable<AgentId>? Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted) =>
+        null;
+
     /// <summary>
     /// Whether to call for proposals whenever a task is announced. If not, the task waits until the host calls
     /// (<see cref="ContractNetInitiator.CallFor"/>) or awards it directly (<see cref="ContractNetInitiator.Award"/>),
