@@ -80,15 +80,9 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     private void Tender(AgentContext context)
     {
-        List<TaskSpec> waiting = [.. contracts.WaitingTasks];
-        foreach (AgentId drone in fleet.Free.ToArray())
+        if (fleet.Free.Any() && contracts.WaitingTasks.ToArray() is { Length: > 0 } waiting)
         {
-            if (waiting.Where(task => CanDo(drone, task))
-                .MinBy(task => (Leg.IsStrip(task.Id), fleet.DistanceOf(drone, task))) is { } next)
-            {
-                waiting.Remove(next);
-                contracts.CallFor(context, next.Id);
-            }
+            new SearchTender(plan, Leg, fleet, waiting).Choose().ForEach(task => contracts.CallFor(context, task));
         }
     }
 

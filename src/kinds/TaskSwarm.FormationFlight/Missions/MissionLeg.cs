@@ -61,6 +61,9 @@ internal sealed record SearchLeg(
     SearchSection Search, IReadOnlyList<(Vec3 From, Vec3 To)> Strips, IReadOnlyList<double> Detection)
     : MissionLeg("search", Strips.Count + (Search.Targets.Count * Search.Call))
 {
+    /// <summary>The targets, as seen from above.</summary>
+    public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
+
     public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
 }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
@@ -18,6 +19,8 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
 
     /// <summary>The targets that it has passed on this strip.</summary>
     private readonly SortedSet<int> _passed = [];
+    [Transient]
+    private readonly List<int> _inSight = [];
     private TaskId? _task;
     private Vec3 _from;
     private Vec3 _to;
@@ -90,11 +93,10 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
     private void Look(AgentContext context, Vec3 position)
     {
         SearchLeg leg = Leg;
-        for (int target = 0; target < leg.Search.Targets.Count; target++)
+        leg.Targets.Within(VectorMath.Horizontal(position), leg.Search.Swath / 2, _inSight);
+        foreach (int target in _inSight)
         {
-            bool isInSight =
-                VectorMath.Horizontal(leg.Search.Targets[target] - position).Length <= leg.Search.Swath / 2;
-            if (isInSight && _passed.Add(target) && !Found.Contains(target)
+            if (_passed.Add(target) && !Found.Contains(target)
                 && context.Stream(Stream).NextDouble() < leg.Detection[number])
             {
                 Found = Found.Add(target);

@@ -1,0 +1,84 @@
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
+/// visit to a find, or else the nearest strip.</summary>
+internal sealed class SearchTender
+{
+    /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
+    private const int MostWithoutReach = 50;
+
+    /// <summary>A task is within reach of drones up to so many lengths of the longest strip away.</summary>
+    private const double ReachInStrips = 1.5;
+
+    private readonly FlightPlan _plan;
+    private readonly SearchLeg _leg;
+    private readonly Fleet _fleet;
+    private readonly TaskEnds _visits;
+    private readonly TaskEnds _strips;
+
+    /// <summary>A choice among the tasks that wait now.</summary>
+    public SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
+    {
+        (_plan, _leg, _fleet) = (plan, leg, fleet);
+        _visits = new TaskEnds([.. waiting.Where(task => !leg.IsStrip(task.Id))]);
+        _strips = new TaskEnds([.. waiting.Where(task => leg.IsStrip(task.Id))]);
+    }
+
+    /// <summary>
+    /// The tasks to call for. In a large search the drone that is free first may be kilometres from a task that
+    /// another would reach sooner after its strip. So each busy drone has one task within its reach left to it, before
+    /// free drones go farther.
+    /// </summary>
+    public List<TaskId> Choose()
+    {
+        double reach = _plan.Drones.Count <= MostWithoutReach
+            ? double.PositiveInfinity
+            : ReachInStrips * _leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
+        List<TaskId> chosen = [];
+        List<AgentId> left = [];
+        foreach (AgentId drone in _fleet.Free)
+        {
+            if (Take(drone, reach) is TaskId task)
+            {
+                chosen.Add(task);
+            }
+            else
+            {
+                left.Add(drone);
+            }
+        }
+
+        if (left.Count == 0)
+        {
+            return chosen;
+        }
+
+        foreach (AgentId drone in _plan.Drones.Where(drone => _fleet.IsAble(drone) && !_fleet.IsFree(drone)))
+        {
+            Take(drone, reach);
+        }
+
+        return [.. chosen, .. left.Select(drone => Take(drone, double.PositiveInfinity)).OfType<TaskId>()];
+    }
+
+    private TaskId? Take(AgentId drone, double reach) => _visits.TakeNearest(_fleet.PositionOf(drone), reach)
+        ?? (_leg.Detection[drone.Index] > 0 ? _strips.TakeNearest(_fleet.PositionOf(drone), reach) : null);
+
+    /// <summary>Tasks by the places at which they can be begun, two for each.</summary>
+    private sealed class TaskEnds(TaskSpec[] tasks)
+    {
+        private readonly PointTree _ends = new(tasks.SelectMany(t => new[] { t.Locations[0], t.Locations[^1] }));
+
+        public TaskId? TakeNearest(Vec3 place, double reach)
+        {
+            foreach ((int end, _) in _ends.Nearest(place).Take(1).Where(end => end.Distance <= reach))
+            {
+                _ends.SetShown(end, false);
+                _ends.SetShown(end ^ 1, false);
+                return tasks[end / 2].Id;
+            }
+
+            return null;
+        }
+    }
+}
