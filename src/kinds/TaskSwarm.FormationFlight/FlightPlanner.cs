@@ -10,6 +10,9 @@ internal static class FlightPlanner
     private const int MostCalled = 16;
     private const int MostCalledInBatches = 200;
 
+    /// <summary>Most slots of a complete graph, whose pairs exchange a message in each tick.</summary>
+    private const int MostInCompleteGraph = 2000;
+
     /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>
     private const double FenceMargin = 1;
 
@@ -150,15 +153,25 @@ internal static class FlightPlanner
             return null;
         }
 
-        var (graph, expected) = control.Graph.Value.Make(slots);
+        var (graph, expected) = control.Graph.Value.Name == "complete" && slots > MostInCompleteGraph
+            ? (null, Invariant($"at most {MostInCompleteGraph} slots for a complete graph"))
+            : control.Graph.Value.Make(slots);
         if (graph is null)
         {
             scenario.Problem(control.Graph.Problem($"a graph over {slots} slots", expected!));
             return null;
         }
 
-        var limit = graph.Count < 2 ? double.PositiveInfinity
-            : new ConsensusTheory(graph).StepLimit / control.Tick.Value.Seconds;
+        // No eigenvalue exceeds the number of slots, nor the degrees at the two ends of an edge (Anderson and Morley
+        // 1985). That is exact or close for the named graphs, and spares the spectrum, which takes cubic time.
+        int bound = graph.Edges.Select(edge => graph.Neighbours(edge.A).Count + graph.Neighbours(edge.B).Count)
+            .DefaultIfEmpty().Max();
+        double limit = 2.0 / Math.Min(bound, slots) / control.Tick.Value.Seconds;
+        if (control.Gain.Value >= limit && slots <= FlightMetrics.MostForConsensusTheory)
+        {
+            limit = new ConsensusTheory(graph).StepLimit / control.Tick.Value.Seconds;
+        }
+
         if (control.Gain.Value >= limit)
         {
             scenario.Problem(control.Gain.Problem(

@@ -104,11 +104,13 @@ internal sealed record StartSection(
     private List<Vec3>? Scattered(int count, ulong seed)
     {
         var random = new RandomStream(seed, "scenario", "start");
-        var cells = new HashSet<(long X, long Y)>();
+        var blocked = new HashSet<(long X, long Y)>();
+        (long first, long last) = (CellOf(-Scatter / 2), CellOf(Scatter / 2));
+        double clear = (last - first + 1.0) * (last - first + 1.0);
         var places = new List<Vec3>(count);
         for (var tries = 0; places.Count < count; tries++)
         {
-            if (tries > (long)count * MostTries)
+            if (tries > (long)count * MostTries || places.Count + clear < count)
             {
                 return null;
             }
@@ -116,32 +118,23 @@ internal sealed record StartSection(
             var offset = new Vec3(
                 random.NextUniform(-Scatter / 2, Scatter / 2), random.NextUniform(-Scatter / 2, Scatter / 2), 0);
             // At most one drone per cell, with the eight neighbouring cells empty, guarantees the spacing.
-            var cell = ((long)Math.Floor(offset.X / Spacing), (long)Math.Floor(offset.Y / Spacing));
-            if (IsClear(cells, cell))
+            (long x, long y) = (CellOf(offset.X), CellOf(offset.Y));
+            if (!blocked.Contains((x, y)))
             {
-                cells.Add(cell);
                 places.Add(At + offset);
+                for (int k = 0; k < 9; k++)
+                {
+                    (long X, long Y) cell = (x + (k / 3) - 1, y + (k % 3) - 1);
+                    bool isInside = Math.Min(cell.X, cell.Y) >= first && Math.Max(cell.X, cell.Y) <= last;
+                    clear -= blocked.Add(cell) && isInside ? 1 : 0;
+                }
             }
         }
 
         return places;
     }
 
-    private static bool IsClear(HashSet<(long X, long Y)> taken, (long X, long Y) cell)
-    {
-        for (var dx = -1; dx <= 1; dx++)
-        {
-            for (var dy = -1; dy <= 1; dy++)
-            {
-                if (taken.Contains((cell.X + dx, cell.Y + dy)))
-                {
-                    return false;
-                }
-            }
-        }
-
-        return true;
-    }
+    private long CellOf(double metres) => (long)Math.Floor(metres / Spacing);
 }
 
 /// <summary>The section <c>wind</c>.</summary>

@@ -10,13 +10,18 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <param name="Offsets">Offsets of slots, leader first.</param>
 internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 {
+    private readonly Lazy<double> _smallestSpacing = new(() => ProximityPairs.SmallestDistance(Offsets));
+
     public int Count => Offsets.Count;
 
     /// <summary>Smallest distance between two slots, m; infinity for fewer than two.</summary>
-    public double SmallestSpacing() => ProximityPairs.SmallestDistance(Offsets);
+    public double SmallestSpacing() => _smallestSpacing.Value;
 
     /// <summary>How far ahead of the origin the last slot is, m.</summary>
     public double Rear { get; } = Offsets.Min(offset => offset.X);
+
+    /// <summary>How far from the origin the farthest slot is, m.</summary>
+    public double Radius { get; } = Offsets.Max(offset => offset.Length);
 }
 
 /// <summary>An entry of the section <c>formations</c>: a shape for any number of slots.</summary>

@@ -3,6 +3,9 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>The metrics specific to formation flight.</summary>
 internal static class FlightMetrics
 {
+    /// <summary>Most slots for which the spectrum of the consensus graph is computed.</summary>
+    public const int MostForConsensusTheory = 1000;
+
     private const int MostForSpectrum = 200;
     private const double FitFrom = 0.02;
     private const double FitTo = 0.0005;
@@ -24,7 +27,7 @@ internal static class FlightMetrics
 
         Formation(reader, metrics);
         Cohesion(plan, reader, metrics);
-        if (plan is { Control.Law: ControlLaw.Consensus, Ideal: true, Graph: not null })
+        if (plan is { Control.Law: ControlLaw.Consensus, Ideal: true, Graph.Count: <= MostForConsensusTheory })
         {
             Consensus(plan, reader, metrics);
         }

@@ -121,7 +121,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             start with { Heading = leg.Heading?.Normalized() ?? start.Heading }, leg.Waypoints,
             direction => EnergyBudget.SpeedAlong(plan, direction, leg.Speed.Value),
             Math.Min(Acceleration, 0.4 * plan.Model.Braking),
-            leg.Heading is null ? shape.With(slots).Offsets.Max(offset => offset.Length) : null);
+            leg.Heading is null ? shape.With(slots).Radius : null);
 
         // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
         return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, course))

@@ -38,8 +38,8 @@ internal static class PreflightCheck
                     + "to keep their separation");
         }
 
-        double farthest = Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max();
-        if (plan.RadioRange > 0 && farthest > plan.RadioRange)
+        double farthest = plan.RadioRange > 0 ? Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max() : 0;
+        if (farthest > plan.RadioRange)
         {
             scenario.Note(Invariant($"the mission leads {farthest:0} m from the ground station, but network.range is ")
                 + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));
@@ -72,8 +72,8 @@ internal static class PreflightCheck
 
     private static void CheckSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
-        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
-        Vec3[] places = [.. offsets.Select(leg.Course.End.Place)];
+        Formation shape = leg.Shape.With(leg.Slots);
+        Vec3[] places = [.. shape.Offsets.Select(leg.Course.End.Place)];
         foreach ((Vec3 place, int slot, string? why) in places
             .Select((place, slot) => (place, slot, Why: Obstruction(plan, place)))
             .Where(slot => slot.Why is not null).Take(MostNamed))
@@ -84,7 +84,7 @@ internal static class PreflightCheck
                 "move the last waypoint, or change the formation"));
         }
 
-        if (plan.Guard is not null && ProximityPairs.SmallestDistance(offsets) < RoomToPass * plan.Control.Separation)
+        if (plan.Guard is not null && shape.SmallestSpacing() < RoomToPass * plan.Control.Separation)
         {
             scenario.Note(
                 $"the slots of {leg.Name} are hardly farther apart than control.separation, so drones may not "
@@ -98,7 +98,7 @@ internal static class PreflightCheck
                 + Invariant($"{near.Clearance:0.#} m that drones keep"));
         }
 
-        if (offsets.Select(offset => Obstruction(plan, leg.Course.At(0).Place(offset)))
+        if (shape.Offsets.Select(leg.Course.At(0).Place).Select(place => Obstruction(plan, place))
             .FirstOrDefault(why => why is not null) is { } first)
         {
             scenario.Note(Invariant($"leg {leg.Number + 1} begins with a slot {first}, so it sets off only after ")
