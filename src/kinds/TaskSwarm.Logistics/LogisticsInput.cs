@@ -1,5 +1,6 @@
 using TaskSwarm.Scenarios.Format.Sections;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
+using Depots = System.Collections.Generic.Dictionary<string, TaskSwarm.Kernel.World.Vec3>;
 
 namespace TaskSwarm.Logistics;
 
@@ -84,10 +85,11 @@ internal sealed record LogisticsInput(
             return null;
         }
 
-        var fleet = FleetOf(scenario, dimensions, skills, days);
+        var depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
+        var fleet = FleetOf(scenario, depots, dimensions, skills, days);
         var starts = fleet?.Select(v => v.Depot).Distinct().ToArray() ?? [];
         var ends = fleet?.Select(v => v.LastPlace).Distinct().ToArray() ?? [];
-        var requests = RequestsOf(scenario, dimensions, starts, ends, days);
+        var requests = RequestsOf(scenario, depots, dimensions, starts, ends, days);
         return fleet is null || requests is null ? null : (fleet, [.. requests.Zip(
             scenario.Sections.Requests!, (r, declared) => r with { Requires = skills.Of(declared.Requires) })]);
     }
@@ -104,7 +106,8 @@ internal sealed record LogisticsInput(
     }
 
     private static List<VehicleSpec>? FleetOf(
-        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, SkillTable skills, WorkingDays days)
+        ScenarioReading<LogisticsSections> scenario, Depots depots, List<string> dimensions, SkillTable skills,
+        WorkingDays days)
     {
         var total = scenario.Sections.Vehicles!.Sum(g => (long)g.Count * g.ShiftsOn(days));
         if (!Require(
@@ -120,8 +123,8 @@ internal sealed record LogisticsInput(
         foreach (var group in scenario.Sections.Vehicles!)
         {
             var wanted = group.IsOpenEnded ? null : group.End;
-            var end = wanted is null ? null : PlaceOf(scenario, wanted.Value);
-            if (PlaceOf(scenario, group.Depot) is not { } depot || (wanted is not null && end is null))
+            var end = wanted is null ? null : PlaceOf(scenario, depots, wanted.Value);
+            if (PlaceOf(scenario, depots, group.Depot) is not { } depot || (wanted is not null && end is null))
             {
                 isGood = false;
                 continue;
@@ -137,27 +140,24 @@ internal sealed record LogisticsInput(
         return isGood ? fleet : null;
     }
 
-    private static Vec3? PlaceOf(ScenarioReading<LogisticsSections> scenario, Located<VehiclePlace> place) =>
+    private static Vec3? PlaceOf(
+        ScenarioReading<LogisticsSections> scenario, Depots depots, Located<VehiclePlace> place) =>
         place.Value.Depot is { } name
-            ? PlaceOf(scenario, new Located<string>(name, place.Place, place.Path))
+            ? PlaceOf(scenario, depots, new Located<string>(name, place.Place, place.Path))
             : place.Value.At;
 
     /// <summary>The place of a depot; null if there is none of that name, which is reported.</summary>
-    private static Vec3? PlaceOf(ScenarioReading<LogisticsSections> scenario, Located<string> name)
+    private static Vec3? PlaceOf(ScenarioReading<LogisticsSections> scenario, Depots depots, Located<string> name)
     {
-        var depots = scenario.Sections.Depots!;
-        foreach (var (depot, place) in depots)
+        if (depots.TryGetValue(name.Value, out var place))
         {
-            if (depot == name.Value)
-            {
-                return place;
-            }
+            return place;
         }
 
         scenario.Problem(name.Problem(
             $"\"{name.Value}\", which is no depot",
             "the name of a depot",
-            Suggestion.DidYouMean(name.Value, depots.Select(d => d.Key))));
+            Suggestion.DidYouMean(name.Value, scenario.Sections.Depots!.Select(d => d.Key))));
         return null;
     }
 
@@ -198,13 +198,14 @@ internal sealed record LogisticsInput(
     }
 
     private static List<TransportRequest>? RequestsOf(
-        ScenarioReading<LogisticsSections> scenario, List<string> dimensions, Vec3[] starts, Vec3[] ends,
+        ScenarioReading<LogisticsSections> scenario, Depots depots, List<string> dimensions, Vec3[] starts, Vec3[] ends,
         WorkingDays days)
     {
         var requests = new List<TransportRequest>();
         var names = new HashSet<string>(StringComparer.Ordinal);
         var isGood = true;
-        var first = scenario.Sections.Depots!.Select(d => d.Value).OrderBy(at => !starts.Contains(at)).First();
+        var first = scenario.Sections.Depots!.Select(d => d.Value)
+            .FirstOrDefault(starts.ToHashSet().Contains, scenario.Sections.Depots![0].Value);
         foreach (var declared in scenario.Sections.Requests!)
         {
             if (!names.Add(declared.Name.Value))
@@ -215,8 +216,8 @@ internal sealed record LogisticsInput(
             }
 
             var load = declared.Load is { } amounts ? Load(scenario, amounts, dimensions) : LoadVector.Zero;
-            var isAny = declared.Depot?.Value == AnyDepot && scenario.Sections.Depots!.All(d => d.Key != AnyDepot);
-            var depot = !isAny && declared.Depot is { } named ? PlaceOf(scenario, named) : first;
+            var isAny = declared.Depot?.Value == AnyDepot && !depots.ContainsKey(AnyDepot);
+            var depot = !isAny && declared.Depot is { } named ? PlaceOf(scenario, depots, named) : first;
             isGood &= load is not null && depot is not null;
             requests.Add(RequestOf(
                 declared, requests.Count, load ?? LoadVector.Zero, depot ?? first, isAny ? [] : starts,
@@ -253,13 +254,14 @@ internal sealed record LogisticsInput(
         ScenarioReading<LogisticsSections> scenario, long day, IReadOnlyList<VehicleSpec> fleet)
     {
         var jams = new List<TrafficJam>();
+        var byName = new Lazy<int[]>(
+            () => [.. Enumerable.Range(0, fleet.Count).OrderBy(v => fleet[v].Name, StringComparer.Ordinal)]);
         foreach (var declared in scenario.Sections.Traffic)
         {
             HashSet<int>? slowed = null;
             foreach (var name in declared.Vehicles ?? [])
             {
-                var matching = Enumerable.Range(0, fleet.Count)
-                    .Where(v => Roster.Matches(name.Value, fleet[v].Name)).ToArray();
+                var matching = Matching(name.Value, fleet, byName.Value);
                 if (matching.Length == 0)
                 {
                     scenario.Problem(name.Problem(
@@ -275,6 +277,20 @@ internal sealed record LogisticsInput(
         }
 
         return new TrafficModel(jams);
+    }
+
+    /// <summary>The vehicles that match a pattern: only those are tried whose names begin as it does.</summary>
+    private static int[] Matching(string pattern, IReadOnlyList<VehicleSpec> fleet, int[] byName)
+    {
+        var prefix = pattern.Split('*', '?', '\\')[0];
+        var found = Array.BinarySearch(byName, -1, Comparer<int>.Create(
+            (a, b) => string.CompareOrdinal(a < 0 ? prefix : fleet[a].Name, b < 0 ? prefix : fleet[b].Name)));
+        return
+        [
+            .. byName.Skip(found < 0 ? ~found : found)
+                .TakeWhile(v => fleet[v].Name.StartsWith(prefix, StringComparison.Ordinal))
+                .Where(v => Roster.Matches(pattern, fleet[v].Name)),
+        ];
     }
 
     private static bool HasUniqueNames(ScenarioReading scenario, IReadOnlyList<VehicleSpec> fleet)
