@@ -14,6 +14,17 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
     private const string CentralStrategy = "large-neighbourhood-search";
 
+    /// <summary>The largest fleet in which all are called by default.</summary>
+    private const int MostWithoutDirectory = 250;
+
+    /// <summary>Where more vehicles share a depot, all are called too: their routes cover the same area, and a
+    /// directory costs up to 2%.</summary>
+    private const int MostInOneDepot = 100;
+
+    /// <summary>How many vehicles a directory names first. They also re-auction afterwards, and fewer find worse
+    /// routes.</summary>
+    private const int CalledFirst = 32;
+
     /// <inheritdoc/>
     public string Name => "logistics";
 
@@ -99,12 +110,14 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     Simulation? IScenarioKind<LogisticsSections>.Build(ScenarioReading<LogisticsSections> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var settings = scenario.Allocation;
         if (LogisticsInput.Read(scenario) is not { } found)
         {
             return null;
         }
 
+        var settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
+            ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
+            : scenario.Allocation;
         var reauction = scenario.Sections.Reauction;
         var day = scenario.Sections.Planning.Micros;
         var isPlain = settings.Options.Rule == StrategyOptions.PlainRule;

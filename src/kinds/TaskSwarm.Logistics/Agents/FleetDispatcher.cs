@@ -70,7 +70,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private void AnnounceFrom(AgentContext context, int first)
     {
-        var depots = plan.Fleet.Select(v => v.Depot).Distinct().ToArray();
+        var depots = plan.Fleet.Select(v => v.Depot).ToHashSet();
         foreach (var request in plan.Requests.Skip(first)
             .OrderByDescending(r => r.Priority)
             .ThenBy(r => Bearing(r, plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id))
@@ -101,13 +101,23 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
+    protected override void OnHeard(AgentContext context, AgentId sender) => fleet.Hear(sender);
+
+    protected override void CarryOut(AgentContext context, Decision decision)
+    {
+        base.CarryOut(context, decision);
+        fleet.Track(decision.Task);
+    }
+
     protected override void Settle(AgentContext context)
     {
         while (waiting.Count > 0 && (callsTogether || !ContractNet.IsCalling)
             && (!session.IsOpen || plan.Router is not null))
         {
             Note(AllocationChange.NewTasks);
-            ContractNet.Announce(context, FleetPlan.TaskOf(plan.Requests[waiting.Dequeue()]));
+            var task = FleetPlan.TaskOf(plan.Requests[waiting.Dequeue()]);
+            ContractNet.Announce(context, task);
+            fleet.Track(task.Id);
         }
 
         base.Settle(context);
@@ -141,14 +151,19 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !session.IsOpen
         && (fleet.CarrierOf(task.Id.Number) is not { } carrier || FleetDirectory.Vehicle(carrier) == agent);
 
+    public IEnumerable<AgentId> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
+        => fleet.Recommend(context, task, count, isWanted).Select(FleetDirectory.Vehicle);
+
     protected override void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
-        fleet.Called.UnionWith(ContractNet.CalledFor(task.Id));
+        fleet.Track(task.Id);
+        fleet.Called.Add(winner.Bidder);
         Note(AllocationChange.Awarded);
     }
 
     protected override void OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
+        fleet.Track(task.Id);
         fleet.Forget(task.Id.Number);
         withoutRoom.Remove(task.Id.Number);
         replacing.Remove(task.Id.Number);
@@ -167,14 +182,23 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    /// <summary>If no vehicle has room for a request in its tours, all are called again at once, for additional tours,
+    /// <summary>With a directory, more vehicles are called while one of them might bid less.</summary>
+    public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
+    {
+        if (bids.Count == 0)
+        {
+            return MakeRoom(task) ? AwardDecision.AskAgain(double.PositiveInfinity) : null;
+        }
+
+        return !session.IsOpen && fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
+    }
+
+    /// <summary>If no vehicle has room for a request in its tours, they are called again at once, for additional tours,
     /// and then for the places of less important requests. Not in the first call: an idle vehicle is as cheap, and such
     /// bids take much longer to compute.</summary>
-    public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids) =>
-        bids.Count == 0 && plan.ContractNet.Directory is null && ContractNet.CalledFor(task.Id).Count > 0
-            && (withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && replacing.Add(task.Id.Number)))
-            ? AwardDecision.AskAgain(double.PositiveInfinity)
-            : null;
+    /// <returns>False if both have been tried.</returns>
+    private bool MakeRoom(TaskSpec task) => ContractNet.CalledFor(task.Id).Count > 0
+        && (withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && replacing.Add(task.Id.Number)));
 
     public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner) =>
         replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
@@ -256,11 +280,12 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         Note(AllocationChange.Again);
+        fleet.Track(task.Id);
         replacing.Remove(task.Id.Number);
         var revised = task;
         if (lastHolder != AgentId.None && fleet.IsAboard(lastHolder, task.Id.Number))
         {
-            var at = fleet.PositionOf(lastHolder);
+            var at = fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
             revised = revised with { Locations = [at, task.Locations[^1]] };
             context.Emit(new LoadStranded(task.Id.Number, at));
         }
@@ -284,9 +309,9 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// from 0 to 4 and needs no trigonometry, so it is the same on every machine. Of loads that lie in one of several
     /// depots, the delivery counts.
     /// </summary>
-    private static double Bearing(TransportRequest request, Vec3 depot, Vec3[] depots)
+    private static double Bearing(TransportRequest request, Vec3 depot, HashSet<Vec3> depots)
     {
-        var isFetched = request.Pickup is { } pickup && (depots.Length == 1 || !depots.Contains(pickup.Place));
+        var isFetched = request.Pickup is { } pickup && (depots.Count == 1 || !depots.Contains(pickup.Place));
         var place = (isFetched ? request.Pickup! : request.Delivery).Place;
         var (x, y) = (place.X - depot.X, place.Y - depot.Y);
         var sum = Math.Abs(x) + Math.Abs(y);
@@ -352,6 +377,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         if (holder == AgentId.None)
         {
             ContractNet.Transfer(context, task, award, reason: null);
+            fleet.Track(task);
         }
         else if (holder == carrier)
         {
@@ -388,88 +414,4 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
             Reclaim(context, id, by);
         }
     }
-}
-
-/// <summary>The dispatcher's knowledge of its vehicles and loads, from their messages and its contract net.</summary>
-internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNet)
-{
-    private readonly (Vec3 Position, bool OnTour)[] vehicles = [.. plan.Fleet.Select(v => (v.Depot, false))];
-    private readonly SortedDictionary<int, (int Vehicle, int Attempt)> carriers = [];
-
-    /// <summary>The last round of any session: vehicles answer only to later ones.</summary>
-    public RoundStep LastRound { get; set; }
-
-    /// <summary>The vehicles that were called for requests since the last session.</summary>
-    public SortedSet<AgentId> Called { get; } = [];
-
-    /// <summary>Whether any working vehicle has left its depot.</summary>
-    public bool IsAnyOnTour => Available.Any(IsOnTour);
-
-    public bool HasOpenRequests => contractNet.OpenCount > 0;
-
-    /// <summary>The vehicles that are not considered failed.</summary>
-    public IEnumerable<int> Available => Enumerable.Range(0, vehicles.Length).Where(IsAvailable);
-
-    /// <summary>The open requests that no working vehicle has aboard, with their holders;
-    /// <see cref="AuctionState.Nobody"/> for none.</summary>
-    public IEnumerable<(TransportRequest Request, int Holder)> Assignable => contractNet.OpenTasks
-        .Where(t => CarrierOf(t.Id.Number) is null)
-        .Select(t => (plan.RequestOf(t), FleetDirectory.IndexOf(contractNet.HolderOf(t.Id))));
-
-    public bool IsAvailable(int vehicle) => !contractNet.IsFailed(FleetDirectory.Vehicle(vehicle));
-
-    public bool IsOnTour(int vehicle) => vehicles[vehicle].OnTour;
-
-    /// <summary>Whether a vehicle is on tour or where its last one has ended, outside its depot.</summary>
-    public bool IsAway(int vehicle) => IsOnTour(vehicle)
-        || (plan.Fleet[vehicle] is { End: not null, Depot: var depot } && vehicles[vehicle].Position != depot);
-
-    public bool IsOpen(int request) => contractNet.Find(new TaskId(request)) is not null;
-
-    public bool HoldsAny(int vehicle) =>
-        contractNet.OpenTasks.Any(t => contractNet.HolderOf(t.Id) == FleetDirectory.Vehicle(vehicle));
-
-    public bool IsHeldBy(int request, int vehicle) =>
-        IsOpen(request) && contractNet.HolderOf(new TaskId(request)) == FleetDirectory.Vehicle(vehicle);
-
-    /// <summary>When the bids and awards of the last call have certainly arrived.</summary>
-    public SimTime CallsEndAt => contractNet.LastCallAt is SimTime last
-        ? last + (plan.ContractNet.ReplyWithin * plan.MaxRounds) + new SimDuration(1)
-        : SimTime.Zero;
-
-    /// <summary>Whether bids or awards of a call may still be in transit.</summary>
-    public bool IsCalling(AgentContext context) => context.Now < CallsEndAt;
-
-    public Vec3 PositionOf(AgentId vehicle) => vehicles[FleetDirectory.IndexOf(vehicle)].Position;
-
-    public bool IsAboard(AgentId vehicle, int request) =>
-        carriers.TryGetValue(request, out var carrier) && carrier.Vehicle == FleetDirectory.IndexOf(vehicle);
-
-    /// <summary>The working vehicle that has a load aboard, regardless of the award's holder; null for none.</summary>
-    public int? CarrierOf(int request) =>
-        carriers.TryGetValue(request, out var carrier) && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
-
-    public void Record(int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
-    {
-        vehicles[vehicle] = (position, onTour);
-        RecordLoads(vehicle, aboard);
-    }
-
-    /// <summary>
-    /// If two vehicles report the same load, the one with the later award has it: it picked the load up from the other,
-    /// which was broken down or unreachable and could not be informed.
-    /// </summary>
-    public void RecordLoads(int vehicle, IReadOnlyList<LoadAboard> aboard)
-    {
-        foreach (var load in aboard)
-        {
-            if (IsOpen(load.Request)
-                && (!carriers.TryGetValue(load.Request, out var known) || known.Attempt <= load.Attempt))
-            {
-                carriers[load.Request] = (vehicle, load.Attempt);
-            }
-        }
-    }
-
-    public void Forget(int request) => carriers.Remove(request);
 }

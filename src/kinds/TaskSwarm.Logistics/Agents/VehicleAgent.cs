@@ -83,14 +83,7 @@ internal sealed partial class VehicleAgent : Agent, IParticipantHost
 
     // ---- contract net ---------------------------------------------------------------------------------------------
 
-    /// <summary>Bids are costs, not times, so a second stands for a unit of cost here.</summary>
-    public AgentDescription Describe(AgentContext context) => new()
-    {
-        Capacity = FleetPlan.DemandOf(spec.Capacity),
-        Place = Route.Count > 0 ? Route.Stops[^1].Place : PositionAt(context.Now.Micros),
-        Speed = 1e9 / (spec.Way(Vec3.Zero, new Vec3(1, 0, 0)) * (double)spec.CostPerMillimetre),
-        SetUp = IsInDepot && Route.Count == 0 ? SimDuration.FromSeconds(spec.FixedCost / 1e9) : SimDuration.Zero,
-    };
+    public AgentDescription Describe(AgentContext context) => new() { Capacity = FleetPlan.DemandOf(spec.Capacity) };
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {

@@ -19,18 +19,23 @@ internal sealed class AuctionState
     private readonly bool[] absent;
     private readonly int[] firstTwin;
     [Transient]
-    private readonly Vec3[] depots;
+    private readonly HashSet<Vec3> depots;
+    [Transient]
+    private readonly bool[] hasIdleBidder;
+    private int[] members;
 
     /// <summary>The initial state of a fleet, with empty plans.</summary>
     public AuctionState(IReadOnlyList<VehicleSpec> fleet)
     {
         (cost, version, held) = (new long[fleet.Count], new int[fleet.Count], new int[fleet.Count]);
         (away, absent) = (new bool[fleet.Count], new bool[fleet.Count]);
-        depots = [.. fleet.Select(v => v.Depot).Distinct()];
-        firstTwin = [.. fleet.Select(v => Enumerable.Range(0, fleet.Count).First(w => fleet[w].IsTwinOf(v)))];
+        depots = [.. fleet.Select(v => v.Depot)];
+        (firstTwin, hasIdleBidder) = (FirstTwins(fleet), new bool[fleet.Count]);
+        members = [.. Enumerable.Range(0, fleet.Count)];
     }
 
-    public int Vehicles => cost.Length;
+    /// <summary>The vehicles that take part and have not fallen silent, ascending.</summary>
+    public IEnumerable<int> Present => members.Where(v => !absent[v]);
 
     /// <summary>The requests that can be reassigned, by number.</summary>
     public IEnumerable<TransportRequest> Requests => entries.Values.Select(e => e.Request);
@@ -38,7 +43,8 @@ internal sealed class AuctionState
     public int Count => entries.Count;
 
     /// <summary>Numbers of the unassigned requests, ascending.</summary>
-    public IEnumerable<int> Open => entries.Where(e => e.Value.Holder == Nobody).Select(e => e.Key);
+    public IEnumerable<int> Open =>
+        entries.Where(e => e.Value.Holder == Nobody).Select(e => e.Key).Take(OpenCount);
 
     /// <summary>The priorities of the unassigned requests, highest first.</summary>
     public int[] OpenPriorities =>
@@ -51,7 +57,14 @@ internal sealed class AuctionState
     public long TotalCost { get; private set; }
 
     /// <summary>Number of vehicles that hold at least one request.</summary>
-    public int VehiclesUsed => held.Count(h => h > 0);
+    public int VehiclesUsed => members.Count(v => held[v] > 0);
+
+    /// <summary>For each vehicle the first of the fleet that equals it but for the name.</summary>
+    public static int[] FirstTwins(IReadOnlyList<VehicleSpec> fleet)
+    {
+        var first = new Dictionary<VehicleSpec, int>();
+        return [.. fleet.Select(v => v with { Name = "" }).Select((v, i) => first.TryAdd(v, i) ? i : first[v])];
+    }
 
     public bool Knows(int request) => entries.ContainsKey(request);
 
@@ -67,24 +80,18 @@ internal sealed class AuctionState
     /// <summary>Adds a request, unassigned.</summary>
     public void Add(TransportRequest request)
     {
-        entries.Add(request.Id, new Entry(request, Vehicles));
+        entries.Add(request.Id, new Entry(request));
         OpenCount++;
     }
 
-    /// <summary>Removes a request that is aboard, completed or given up.</summary>
-    public void Remove(int request)
-    {
-        Assign(request, Nobody);
-        entries.Remove(request);
-        OpenCount--;
-    }
-
     /// <summary>
-    /// Whether a load is fetched from one of several depots. Many are, so that says nothing about which requests are
-    /// neighbours.
+    /// A request without its pickup if that is in one of several depots. Many are, so that says nothing about which
+    /// requests are neighbours.
     /// </summary>
-    public bool IsFetchedFromDepot(TransportRequest request) =>
-        depots.Length > 1 && request.Pickup is { } pickup && depots.Contains(pickup.Place);
+    public TransportRequest WithoutDepot(TransportRequest request) =>
+        depots.Count > 1 && request.Pickup is { } pickup && depots.Contains(pickup.Place)
+            ? request with { Pickup = null }
+            : request;
 
     public void Assign(int request, int vehicle)
     {
@@ -119,27 +126,34 @@ internal sealed class AuctionState
 
     public bool IsAbsent(int vehicle) => absent[vehicle];
 
-    /// <summary>Removes all requests; the state of the vehicles is kept.</summary>
-    public void Clear()
+    /// <summary>Removes all requests, for a session among some vehicles, ascending. What a session costs depends on
+    /// their number, not on the fleet's.</summary>
+    public void Begin(int[] vehicles)
     {
         entries.Clear();
-        Array.Clear(held);
-        Array.Clear(cost);
-        Array.Clear(version);
-        TotalCost = 0;
-        OpenCount = 0;
+        (members, TotalCost, OpenCount) = (vehicles, 0, 0);
+        foreach (var v in members)
+        {
+            (held[v], cost[v], version[v], absent[v]) = (0, 0, 0, false);
+        }
     }
 
     public void SetQuote(int vehicle, InsertionQuote quote)
     {
         if (entries.TryGetValue(quote.Request, out var entry))
         {
-            entry.Version[vehicle] = version[vehicle];
-            entry.Cost[vehicle] = quote.Cost;
+            if (entry.Version.Length == 0)
+            {
+                (entry.Version, entry.Cost) = (new int[members.Length], new long[members.Length]);
+                Array.Fill(entry.Version, Entry.NoQuote);
+            }
+
+            var seat = SeatOf(vehicle);
+            (entry.Version[seat], entry.Cost[seat]) = (version[vehicle], quote.Cost);
         }
     }
 
-    /// <summary>Invalidates a vehicle's bids, because time has advanced.</summary>
+    /// <summary>Invalidates all bids, because time has advanced.</summary>
     public void ForgetQuotes()
     {
         foreach (var entry in entries.Values)
@@ -148,12 +162,8 @@ internal sealed class AuctionState
         }
     }
 
-    /// <summary>True if the vehicle's bid on a request is still valid.</summary>
-    public bool HasQuote(int request, int vehicle) => entries[request].Version[vehicle] == version[vehicle];
-
-    /// <summary>The valid bid, or <see cref="Insertion.Impossible"/>.</summary>
-    public long QuoteOf(int request, int vehicle) =>
-        HasQuote(request, vehicle) ? entries[request].Cost[vehicle] : Insertion.Impossible;
+    /// <summary>The bids on a request.</summary>
+    public Quotes QuotesOn(int request) => new(this, entries[request]);
 
     /// <summary>
     /// Collects the vehicles to ask for bids: every vehicle with loads or on tour, and one of each group of identical
@@ -162,46 +172,44 @@ internal sealed class AuctionState
     public void CollectBidders(List<int> bidders)
     {
         bidders.Clear();
-        for (var v = 0; v < Vehicles; v++)
+        foreach (var v in members)
         {
-            if (!absent[v] && (held[v] > 0 || away[v] || IsFirstIdleTwin(v)))
+            var isIdle = held[v] == 0 && !away[v];
+            if (!absent[v] && !(isIdle && hasIdleBidder[firstTwin[v]]))
             {
+                hasIdleBidder[firstTwin[v]] |= isIdle;
                 bidders.Add(v);
             }
         }
-    }
 
-    private bool IsFirstIdleTwin(int vehicle)
-    {
-        for (var w = firstTwin[vehicle]; w < vehicle; w++)
+        foreach (var v in bidders)
         {
-            if (firstTwin[w] == firstTwin[vehicle] && held[w] == 0 && !away[w] && !absent[w])
-            {
-                return false;
-            }
+            hasIdleBidder[firstTwin[v]] = false;
         }
-
-        return true;
     }
 
-    private sealed class Entry
+    private int SeatOf(int vehicle) => members.Length == cost.Length ? vehicle : Array.BinarySearch(members, vehicle);
+
+    /// <summary>The bids on one request.</summary>
+    internal readonly struct Quotes(AuctionState state, Entry entry)
+    {
+        /// <summary>A vehicle's bid, which may be <see cref="Insertion.Impossible"/>; null without a valid
+        /// one.</summary>
+        public long? Of(int vehicle) => entry.Version.Length > 0 && state.SeatOf(vehicle) is var seat
+            && entry.Version[seat] == state.version[vehicle] ? entry.Cost[seat] : null;
+    }
+
+    /// <summary>A request, and from its first bid on the bids of all members, in their order.</summary>
+    internal sealed class Entry(TransportRequest request)
     {
         public const int NoQuote = -1;
 
-        public Entry(TransportRequest request, int vehicles)
-        {
-            Request = request;
-            Version = new int[vehicles];
-            Cost = new long[vehicles];
-            Array.Fill(Version, NoQuote);
-        }
-
-        public TransportRequest Request { get; }
+        public TransportRequest Request { get; } = request;
 
         public int Holder { get; set; } = Nobody;
 
-        public int[] Version { get; }
+        public int[] Version { get; set; } = [];
 
-        public long[] Cost { get; }
+        public long[] Cost { get; set; } = [];
     }
 }

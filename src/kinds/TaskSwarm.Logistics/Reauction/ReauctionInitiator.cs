@@ -248,7 +248,7 @@ internal sealed class ReauctionInitiator : RoundInitiator
         OpenRound();
         (Kind, phase) = (kind, during);
         NextStep();
-        foreach (var vehicle in Enumerable.Range(0, State.Vehicles).Where(v => !State.IsAbsent(v)))
+        foreach (var vehicle in State.Present)
         {
             Call(vehicle, call());
         }
@@ -294,10 +294,9 @@ internal sealed class ReauctionInitiator : RoundInitiator
             : RoundKind.Cluster;
     }
 
-    private Relatedness Neighbours() =>
-        relatedness ??= new Relatedness(
-            [.. State.Requests.Select(r => State.IsFetchedFromDepot(r) ? r with { Pickup = null } : r)],
-            limit: 12 * options.ClusterSize);
+    private IReadOnlyList<int> Around(TransportRequest request) =>
+        (relatedness ??= new Relatedness([.. State.Requests.Select(State.WithoutDepot)], 12 * options.ClusterSize))
+            .Around(State.WithoutDepot(request), delivery: random.NextInt(2) == 0);
 
     private TransportRequest AnyRequest() => State.Requests.ElementAt(random.NextInt(State.Count));
 
@@ -312,7 +311,7 @@ internal sealed class ReauctionInitiator : RoundInitiator
         var mostStrings = (4.0 * options.ClusterSize / (1 + longest)) - 1;
         var strings = Math.Max(1, (int)random.NextUniform(1, mostStrings + 1));
         var seed = cluster.Count > 0 ? cluster[random.NextInt(cluster.Count)] : AnyRequest();
-        foreach (var id in Neighbours().Around(seed, delivery: random.NextInt(2) == 0))
+        foreach (var id in Around(seed))
         {
             if (Awaited.Count >= strings)
             {
@@ -361,7 +360,7 @@ internal sealed class ReauctionInitiator : RoundInitiator
         NextStep();
         var first = AnyRequest();
         var holder = State.HolderOf(first.Id);
-        var other = Neighbours().Around(first, delivery: random.NextInt(2) == 0)
+        var other = Around(first)
             .Where(id => State.Knows(id) && State.HolderOf(id) != holder && IsPresent(State.HolderOf(id)))
             .Take(8).ToArray();
         if (!IsPresent(holder) || other.Length == 0)
@@ -423,23 +422,19 @@ internal sealed class ReauctionInitiator : RoundInitiator
     private void AskForMissingQuotes(int except)
     {
         State.CollectBidders(bidders);
-        foreach (var vehicle in bidders)
+        var quotes = cluster.ConvertAll(request => State.QuotesOn(request.Id));
+        foreach (var vehicle in bidders.Where(v => v != except && v != excluded))
         {
-            if (vehicle == except || vehicle == excluded)
-            {
-                continue;
-            }
-
-            var missing = new List<TransportRequest>();
+            List<TransportRequest>? missing = null;
             for (var i = next; i < cluster.Count; i++)
             {
-                if (MayHold(vehicle, cluster[i].Id) && !State.HasQuote(cluster[i].Id, vehicle))
+                if (quotes[i].Of(vehicle) is null && MayHold(vehicle, cluster[i].Id))
                 {
-                    missing.Add(cluster[i]);
+                    (missing ??= []).Add(cluster[i]);
                 }
             }
 
-            if (missing.Count > 0)
+            if (missing is not null)
             {
                 Call(vehicle, new CallForQuotes(Current, missing));
             }
@@ -451,10 +446,12 @@ internal sealed class ReauctionInitiator : RoundInitiator
     /// </summary>
     private bool MayHold(int vehicle, int request) => Kind switch
     {
-        RoundKind.Swap => moved.Exists(m => m.Vehicle == vehicle) && !moved.Contains((request, vehicle)),
+        RoundKind.Swap => HasOffered(vehicle) && !moved.Contains((request, vehicle)),
         RoundKind.Fleet => State.HeldBy(vehicle) > 0,
         _ => true,
     };
+
+    private bool HasOffered(int vehicle) => moved.Exists(m => m.Vehicle == vehicle);
 
     private void SetQuotes(int vehicle, IReadOnlyList<InsertionQuote> quotes)
     {
@@ -497,11 +494,12 @@ internal sealed class ReauctionInitiator : RoundInitiator
         var winner = AuctionState.Nobody;
         var lowest = Insertion.Impossible;
         var passedOver = AuctionState.Nobody;
+        var quotes = State.QuotesOn(request);
         foreach (var vehicle in bidders)
         {
             var quote = vehicle == excluded || !MayHold(vehicle, request)
                 ? Insertion.Impossible
-                : State.QuoteOf(request, vehicle);
+                : quotes.Of(vehicle) ?? Insertion.Impossible;
             if (quote >= lowest)
             {
                 continue;

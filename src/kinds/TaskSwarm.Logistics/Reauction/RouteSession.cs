@@ -187,30 +187,24 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     private void CollectRequests()
     {
         var state = auction.State;
-        state.Clear();
+        int[] members = [.. Members()];
+        state.Begin(members);
         holders.Clear();
         auction.ForgetNeighbours();
-        for (var v = 0; v < state.Vehicles; v++)
+        Array.ForEach(members, vehicle => state.SetAway(vehicle, Fleet.IsAway(vehicle)));
+        foreach (var (request, holder) in Fleet.AssignableAmong(members))
         {
-            state.SetAway(v, Fleet.IsAway(v));
-            state.SetAbsent(v, !TakesPart(v));
-        }
-
-        foreach (var (request, holder) in Fleet.Assignable)
-        {
-            if (holder == AuctionState.Nobody || TakesPart(holder))
-            {
-                holders[request.Id] = holder;
-                state.Add(request);
-                state.Assign(request.Id, holder);
-            }
+            holders[request.Id] = holder;
+            state.Add(request);
+            state.Assign(request.Id, holder);
         }
     }
 
     /// <summary>With a directory, only the vehicles called for new requests improve their routes during the day: the
     /// messages for a request must not grow with the fleet.</summary>
-    private bool TakesPart(int vehicle) => Fleet.IsAvailable(vehicle) && (isPlanning
-        || Plan.ContractNet.Directory is null || Fleet.Called.Contains(FleetDirectory.Vehicle(vehicle)));
+    private IEnumerable<int> Members() => isPlanning || Plan.ContractNet.Directory is null
+        ? Fleet.Available
+        : Fleet.Called.Select(FleetDirectory.IndexOf).Where(Fleet.Answers);
 
     private void NextRound(AgentContext context, List<Decision> moves)
     {

@@ -1,0 +1,104 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>
+/// The directory of a fleet: names the vehicles for which a request is probably a cheap detour. A bid is the cost of an
+/// insertion, so those are vehicles with stops near the request's, however busy they are (granular neighbourhoods; Toth
+/// and Vigo 2003), and beside them a few without requests from the nearest depots.
+/// </summary>
+internal sealed class NearbyVehicles
+{
+    /// <summary>At least one in so many vehicles named has no requests.</summary>
+    private const int IdleEvery = 4;
+
+    /// <summary>For each vehicle named, so many stops around each end of a request, and so many groups of equal
+    /// vehicles, are looked at.</summary>
+    private const int Breadth = 6;
+
+    /// <summary>The share of the way to its nearest places that a vehicle is expected to bid at least: a request may
+    /// lie on its way between two of them.</summary>
+    private const double DetourShare = 0.5;
+
+    /// <summary>A bid of 1 in the unit of costs of routes.</summary>
+    private const double CostOfBid = 1e9;
+
+    private readonly FleetPlan plan;
+    private readonly FleetState fleet;
+    private readonly int[][] twins;
+    private readonly PointTree depots;
+
+    /// <summary>The directory of the vehicles of a plan, by what the dispatcher knows of them.</summary>
+    public NearbyVehicles(FleetPlan plan, FleetState fleet)
+    {
+        (this.plan, this.fleet) = (plan, fleet);
+        var firstTwins = AuctionState.FirstTwins(plan.Fleet);
+        twins = [.. Enumerable.Range(0, firstTwins.Length).GroupBy(v => firstTwins[v]).Select(g => g.ToArray())];
+        depots = new PointTree(twins.Select(group => plan.Fleet[group[0]].Depot));
+    }
+
+    /// <summary>Finds at most so many of the wanted vehicles that have the skills, the capacity, the range and a
+    /// shift for a request.</summary>
+    /// <returns>The vehicles, and the lowest bid to be expected of those left out; infinite if none is near.</returns>
+    public (List<int> Vehicles, double NextBid) For(
+        TransportRequest request, long now, int count, Predicate<int> isWanted)
+    {
+        var first = request.Pickup ?? request.Delivery;
+        bool Suits(int vehicle) => plan.Fleet[vehicle] is var spec && spec.IsSkilledFor(request)
+            && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Window.Due
+            && spec.Shift.Due >= Math.Max(now, request.Delivery.Window.Ready) && IsInRange(spec, request);
+
+        var looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);
+        var passing = fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
+            .Concat(request.Pickup is null ? [] : fleet.Holdings.HoldersAround(first.Place).Take(looked));
+        (double Bid, int Vehicle)[] ranked =
+        [
+            .. passing.Distinct().Where(vehicle => Suits(vehicle) && isWanted(vehicle))
+                .Select(vehicle => (ExpectedBid(vehicle, request), vehicle)).Order(),
+        ];
+        var idle = depots.Nearest(first.Place).Select(depot => twins[depot.Point]).Where(group => Suits(group[0]))
+            .Take(looked).SelectMany(group => IdleOf(group, first.Place, isWanted))
+            .Take(Math.Max(count / IdleEvery, count - ranked.Length)).ToList();
+        var named = count - idle.Count;
+        return (
+            [.. idle, .. ranked.Take(named).Select(candidate => candidate.Vehicle)],
+            named < ranked.Length ? ranked[named].Bid : double.PositiveInfinity);
+    }
+
+    private static bool IsInRange(VehicleSpec vehicle, TransportRequest request) => vehicle.ChargeMicros > 0
+        || VehicleSpec.StraightWay(vehicle.Depot, request.Delivery.Place)
+            + (vehicle.End is null ? VehicleSpec.StraightWay(request.Delivery.Place, vehicle.Depot) : 0)
+            <= vehicle.RangeMillimetres;
+
+    /// <summary>Of equal vehicles without requests the first in the depot, since the others would bid the same, and the
+    /// nearest of those on their way back.</summary>
+    private IEnumerable<int> IdleOf(int[] group, Vec3 place, Predicate<int> isWanted) => group
+        .Where(vehicle => !fleet.HoldsAny(vehicle) && isWanted(vehicle))
+        .GroupBy(fleet.IsAway)
+        .Select(alike => alike.MinBy(vehicle => fleet.PositionOf(vehicle).DistanceTo(place)));
+
+    private double ExpectedBid(int vehicle, TransportRequest request)
+    {
+        var spec = plan.Fleet[vehicle];
+        var metres = DistanceTo(vehicle, request.Delivery.Place)
+            + (request.Pickup is { } pickup ? DistanceTo(vehicle, pickup.Place) : 0);
+        return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / CostOfBid;
+    }
+
+    /// <summary>Metres to a place from the nearest that a vehicle is at or will come to.</summary>
+    private double DistanceTo(int vehicle, Vec3 place)
+    {
+        var squared = Math.Min(
+            (place - fleet.PositionOf(vehicle)).LengthSquared, (place - plan.Fleet[vehicle].LastPlace).LengthSquared);
+        foreach (var id in fleet.Holdings.Of(vehicle))
+        {
+            var held = plan.Requests[id];
+            squared = Math.Min(squared, (place - held.Delivery.Place).LengthSquared);
+            if (held.Pickup is { } pickup && (place - pickup.Place).LengthSquared < squared
+                && fleet.CarrierOf(id) is null)
+            {
+                squared = (place - pickup.Place).LengthSquared;
+            }
+        }
+
+        return Math.Sqrt(squared);
+    }
+}

@@ -1,0 +1,36 @@
+namespace TaskSwarm.Logistics.Reauction;
+
+/// <summary>
+/// Neighbour lists: for a stop of a request all requests by distance of their nearest stop (after Shaw 1998). The
+/// first is always the request itself. A list is made when it is first needed, since a short session needs few.
+/// </summary>
+/// <param name="requests">The requests of a session.</param>
+/// <param name="limit">Most entries of a list.</param>
+internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int limit)
+{
+    private readonly Dictionary<(int Request, Vec3 Place), int[]> near = [];
+
+    /// <summary>The requests near the pickup or the delivery of a request, nearest first.</summary>
+    public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
+    {
+        var place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
+        if (!near.TryGetValue((request.Id, place), out var found))
+        {
+            near[(request.Id, place)] = found =
+            [
+                .. requests.Select(r => (Distance: r.Id == request.Id ? -1 : NearestStop(r, place), r.Id))
+                    .Order().Take(limit).Select(r => r.Id),
+            ];
+        }
+
+        return found;
+    }
+
+    private static long NearestStop(TransportRequest request, Vec3 place)
+    {
+        var delivery = VehicleSpec.StraightWay(place, request.Delivery.Place);
+        return request.Pickup is null
+            ? delivery
+            : Math.Min(delivery, VehicleSpec.StraightWay(place, request.Pickup.Place));
+    }
+}
