@@ -17,7 +17,8 @@ internal static class GrowthWorkload
     /// <summary>Runs of the start and of the smallest size, whose difference is small beside the noise.</summary>
     private const int Repeats = 3;
 
-    private static IEnumerable<GrowthCase> Cases => [.. CrewCases.All, .. ModelCases.All, .. GridCases.All];
+    private static IEnumerable<GrowthCase> Cases =>
+        [.. FlightCases.All, .. LogisticsCases.All, .. CrewCases.All, .. ModelCases.All, .. GridCases.All];
 
     /// <summary>Prints a markdown table.</summary>
     /// <param name="option">The value of an option; null if it is not given.</param>
