@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Import;
@@ -102,8 +103,11 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
                 new AgentBlueprint("ground", GroundOf(scenario, plan, options)) { Body = Body.At(plan.Station) });
         }
 
-        return scenario.Assemble(agents) with
+        var simulation = scenario.Assemble(agents);
+        return simulation with
         {
+            // A directory that is not asked is not reported.
+            CreateMonitors = options.Directory is null ? StandardMonitors.Create : simulation.CreateMonitors,
             CreateReaders = () => [new FlightReader(plan)],
             Scene = () => FlightScene.Of(plan),
         };
