@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
@@ -11,7 +12,21 @@ namespace TaskSwarm.Kernel.Agents;
 /// <exception cref="InvalidOperationException">A read past the end: writer and reader do not match.</exception>
 public sealed class StateReader(ReadOnlyMemory<byte> data)
 {
+    /// <summary>The piece that is being read.</summary>
+    private ReadOnlyMemory<byte> _piece = data;
     private int _position;
+
+    /// <summary>The pieces after it.</summary>
+    private ReadOnlySequence<byte> _later = ReadOnlySequence<byte>.Empty;
+    private long _laterBytes;
+    private long _total = data.Length;
+
+    /// <summary>A reader of bytes of any size, in pieces that may end anywhere.</summary>
+    /// <param name="bytes">The bytes.</param>
+    /// <param name="former">See <see cref="Former"/>.</param>
+    public static StateReader Of(in ReadOnlySequence<byte> bytes, FormerLayout? former = null) => bytes.IsSingleSegment
+        ? new(bytes.First) { Former = former }
+        : new(default) { Former = former, _later = bytes, _laterBytes = bytes.Length, _total = bytes.Length };
 
     /// <summary>How the bytes are laid out, if another version wrote them; null if this one did.</summary>
     public FormerLayout? Former { get; init; }
@@ -20,13 +35,16 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     internal ReadObjects? Objects { get; set; }
 
     /// <summary>Whether the state was written without parts of the allocation strategy.</summary>
-    internal bool LeavesOutStrategy { get; init; }
+    internal bool LeavesOutStrategy { get; set; }
 
-    /// <summary>What has not been read yet.</summary>
-    public ReadOnlyMemory<byte> Left => data[_position..];
+    /// <summary>What has not been read yet; a copy if it is in pieces.</summary>
+    public ReadOnlyMemory<byte> Left =>
+        _laterBytes == 0 ? _piece[_position..] : (byte[])[.. _piece.Span[_position..], .. _later.ToArray()];
 
     /// <summary>Whether everything has been read.</summary>
-    public bool AtEnd => _position == data.Length;
+    public bool AtEnd => BytesLeft == 0;
+
+    private long BytesLeft => _piece.Length - _position + _laterBytes;
 
     /// <summary>Reads a value as its type's codec wrote it, or as another version's did.</summary>
     internal T Read<T>() => Former is null ? FieldCodec<T>.Read(this) : Former.ReadValue<T>(this);
@@ -34,7 +52,7 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <summary>Reads a whole number.</summary>
     public long ReadInt64()
     {
-        ReadOnlySpan<byte> left = data.Span[_position..];
+        ReadOnlySpan<byte> left = _piece.Span[_position..];
         ulong value = 0;
         for (int i = 0; i < left.Length && i < 10; i++)
         {
@@ -47,9 +65,20 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
             }
         }
 
-        if (left.Length < 10)
+        return ReadInt64AcrossPieces();
+    }
+
+    private long ReadInt64AcrossPieces()
+    {
+        ulong value = 0;
+        for (int i = 0; i < 10; i++)
         {
-            Take(left.Length + 1);
+            byte next = Take(1)[0];
+            value |= (ulong)(next & 0x7F) << (7 * i);
+            if (next < 0x80)
+            {
+                return (long)(value >> 1) ^ -(long)(value & 1);
+            }
         }
 
         throw Disagreement("holds no whole number");
@@ -98,13 +127,15 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <summary>Reads length-prefixed bytes.</summary>
     public ReadOnlySpan<byte> ReadBytes() => Take(ReadInt32());
 
-    /// <summary>Reads length-prefixed bytes as a slice of the input, without copying.</summary>
-    public ReadOnlyMemory<byte> ReadSlice()
-    {
-        int count = ReadInt32();
-        Take(count);
-        return data.Slice(_position - count, count);
-    }
+    /// <summary>Reads length-prefixed bytes as a slice of the input, without copying unless they are in pieces.
+    /// </summary>
+    public ReadOnlyMemory<byte> ReadSlice() => BytePieces.InOne(TakeSequence(ReadInt32()));
+
+    /// <summary>Reads length-prefixed bytes of any size as a slice of the input, without copying.</summary>
+    public ReadOnlySequence<byte> ReadSequence() => TakeSequence(ReadInt64());
+
+    /// <summary>Reads all that is left, without copying.</summary>
+    public ReadOnlySequence<byte> TakeRest() => TakeSequence(BytesLeft);
 
     /// <summary>Reads model parameters.</summary>
     public ImmutableArray<float> ReadSingles()
@@ -116,11 +147,17 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
         }
 
         RequireLeft(count);
-        ReadOnlySpan<byte> from = Take(checked(count * sizeof(float)));
-        var values = new float[count];
-        for (int i = 0; i < count; i++)
+        float[] values = count >= 0 ? new float[count] : throw Disagreement($"has an array of {count} numbers");
+        for (Span<float> left = values; !left.IsEmpty;)
         {
-            values[i] = BinaryPrimitives.ReadSingleLittleEndian(from[(i * sizeof(float))..]);
+            int some = Math.Min(left.Length, StateWriter.SinglesAtOnce);
+            ReadOnlySpan<byte> from = Take(some * sizeof(float));
+            for (int i = 0; i < some; i++)
+            {
+                left[i] = BinaryPrimitives.ReadSingleLittleEndian(from[(i * sizeof(float))..]);
+            }
+
+            left = left[some..];
         }
 
         return ImmutableCollectionsMarshal.AsImmutableArray(values);
@@ -135,7 +172,7 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
             throw Disagreement($"has a list of {count} items");
         }
 
-        var items = new List<T>(Math.Min(count, data.Length));
+        var items = new List<T>((int)Math.Min(count, BytesLeft));
         for (int i = 0; i < count; i++)
         {
             items.Add(read(this));
@@ -147,24 +184,53 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <summary>Throws if fewer bytes than items are left; each item takes at least one byte.</summary>
     internal void RequireLeft(int count)
     {
-        if (count > data.Length - _position)
+        if (count > BytesLeft)
         {
             throw Disagreement($"has fewer than {count} items");
         }
     }
 
-    private InvalidOperationException Disagreement(string what) =>
-        new($"State of {data.Length} bytes {what} at byte {_position}: it was not written by the same fields.");
+    private InvalidOperationException Disagreement(string what) => new(
+        $"State of {_total} bytes {what} at byte {_total - BytesLeft}: it was not written by the same fields.");
 
     private ReadOnlySpan<byte> Take(int count)
     {
-        if (count < 0 || count > data.Length - _position)
+        if ((uint)count > (uint)(_piece.Length - _position))
+        {
+            return TakeAcrossPieces(count);
+        }
+
+        ReadOnlySpan<byte> span = _piece.Span.Slice(_position, count);
+        _position += count;
+        return span;
+    }
+
+    private ReadOnlySpan<byte> TakeAcrossPieces(int count) => BytePieces.InOne(TakeSequence(count)).Span;
+
+    private ReadOnlySequence<byte> TakeSequence(long count)
+    {
+        if (count < 0 || count > BytesLeft)
         {
             throw Disagreement("ends");
         }
 
-        ReadOnlySpan<byte> span = data.Span.Slice(_position, count);
-        _position += count;
-        return span;
+        List<ReadOnlyMemory<byte>>? earlier = null;
+        while (count > _piece.Length - _position)
+        {
+            if (_position < _piece.Length)
+            {
+                (earlier ??= []).Add(_piece[_position..]);
+                count -= _piece.Length - _position;
+            }
+
+            SequencePosition next = _later.Start;
+            _later.TryGet(ref next, out _piece);
+            (_position, _laterBytes) = (0, _laterBytes - _piece.Length);
+            _later = _laterBytes == 0 ? ReadOnlySequence<byte>.Empty : _later.Slice(next);
+        }
+
+        ReadOnlyMemory<byte> last = _piece.Slice(_position, (int)count);
+        _position += (int)count;
+        return earlier is null ? new(last) : BytePieces.Join([.. earlier, last]);
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
@@ -13,8 +14,23 @@ namespace TaskSwarm.Kernel.Agents;
 /// </summary>
 public sealed class StateWriter
 {
-    private byte[] _buffer = new byte[256];
+    /// <summary>A size for <see cref="PieceBytes"/> that suits states of any size.</summary>
+    public const int UsualPieceBytes = 16 << 20;
+
+    private const int FirstBytes = 256;
+
+    /// <summary>How many numbers of an array are converted at once.</summary>
+    internal const int SinglesAtOnce = 1 << 14;
+
+    private byte[] _buffer = new byte[FirstBytes];
     private int _length;
+
+    /// <summary>What was written before the buffer; these arrays are never written to again.</summary>
+    private List<ReadOnlyMemory<byte>>? _pieces;
+
+    /// <summary>The size in bytes at which the writer goes on in a new array, so that it can hold more than 2 GB; at
+    /// least 1. By default it keeps one array, and throws <see cref="OverflowException"/> beyond 2 GB.</summary>
+    public int PieceBytes { get; init; } = int.MaxValue;
 
     /// <summary>Objects already written, for shared references; null outside an agent's state.</summary>
     internal WrittenObjects? Objects { get; set; }
@@ -26,27 +42,39 @@ public sealed class StateWriter
     internal RecordTypes.Codec? LastType { get; set; }
 
     /// <summary>How many bytes have been written.</summary>
-    public int Length => _length;
+    public int Length => _pieces is null ? _length : checked((int)Content.Length);
 
-    /// <summary>The bytes written so far; valid until the next write.</summary>
-    public ReadOnlyMemory<byte> Written => _buffer.AsMemory(0, _length);
+    /// <summary>The bytes written so far; valid until the next write. A copy if they are in pieces.</summary>
+    public ReadOnlyMemory<byte> Written => _pieces is null ? _buffer.AsMemory(0, _length) : Content.ToArray();
+
+    /// <summary>The bytes written so far, of any size and without a copy; valid until <see cref="Clear"/>, and for ever
+    /// if they are in several pieces.</summary>
+    public ReadOnlySequence<byte> Content =>
+        _pieces is null ? new(_buffer, 0, _length) : BytePieces.Join([.. _pieces, _buffer.AsMemory(0, _length)]);
 
     /// <summary>A copy of the bytes written so far.</summary>
-    public byte[] ToArray() => _buffer.AsSpan(0, _length).ToArray();
+    public byte[] ToArray() => _pieces is null ? Written.ToArray() : Content.ToArray();
 
-    /// <summary>Discards the content and keeps the buffer.</summary>
-    public void Clear() => _length = 0;
+    /// <summary>Discards the content and keeps the buffer, unless the content is in pieces.</summary>
+    public void Clear()
+    {
+        _length = 0;
+        if (_pieces is not null)
+        {
+            (_pieces, _buffer) = (null, new byte[FirstBytes]);
+        }
+    }
 
     /// <summary>Writes a whole number.</summary>
     public void Write(long value)
     {
         ulong left = (ulong)((value << 1) ^ (value >> 63));
-        int at = _length;
-        if (at + 10 > _buffer.Length)
+        if (_buffer.Length - _length < 10)
         {
             Grow(10);
         }
 
+        int at = _length;
         byte[] buffer = _buffer;
         while (left >= 0x80)
         {
@@ -103,11 +131,18 @@ public sealed class StateWriter
     public void Write(ReadOnlySpan<byte> bytes)
     {
         Write(bytes.Length);
-        bytes.CopyTo(Reserve(bytes.Length));
+        WriteRaw(bytes);
     }
 
     /// <summary>Writes length-prefixed bytes.</summary>
     public void Write(ReadOnlyMemory<byte> bytes) => Write(bytes.Span);
+
+    /// <summary>Writes length-prefixed bytes of any size; see <see cref="WriteSequenceRaw"/>.</summary>
+    public void WriteSequence(in ReadOnlySequence<byte> bytes)
+    {
+        Write(bytes.Length);
+        WriteSequenceRaw(bytes);
+    }
 
     /// <summary>Writes model parameters: the count (-1 for a default array), then 4 bytes per number,
     /// little-endian.</summary>
@@ -120,19 +155,50 @@ public sealed class StateWriter
         }
 
         Write(values.Length);
-        Span<byte> to = Reserve(checked(values.Length * sizeof(float)));
-        for (int i = 0; i < values.Length; i++)
+        for (ReadOnlySpan<float> left = values.AsSpan(); !left.IsEmpty;)
         {
-            BinaryPrimitives.WriteSingleLittleEndian(to[(i * sizeof(float))..], values[i]);
+            int count = Math.Min(left.Length, SinglesAtOnce);
+            Span<byte> to = Reserve(count * sizeof(float));
+            for (int i = 0; i < count; i++)
+            {
+                BinaryPrimitives.WriteSingleLittleEndian(to[(i * sizeof(float))..], left[i]);
+            }
+
+            left = left[count..];
         }
     }
 
     /// <summary>Writes bytes without a length prefix.</summary>
-    public void WriteRaw(ReadOnlySpan<byte> bytes) => bytes.CopyTo(Reserve(bytes.Length));
+    public void WriteRaw(ReadOnlySpan<byte> bytes)
+    {
+        for (; bytes.Length > PieceBytes; bytes = bytes[PieceBytes..])
+        {
+            bytes[..PieceBytes].CopyTo(Reserve(PieceBytes));
+        }
+
+        bytes.CopyTo(Reserve(bytes.Length));
+    }
+
+    /// <summary>Writes bytes of any size without a length prefix. If they are in several pieces, these are kept instead
+    /// of copied, and must not change any more.</summary>
+    internal void WriteSequenceRaw(in ReadOnlySequence<byte> bytes)
+    {
+        if (bytes.IsSingleSegment)
+        {
+            WriteRaw(bytes.FirstSpan);
+            return;
+        }
+
+        BeginPiece(FirstBytes);
+        foreach (ReadOnlyMemory<byte> piece in bytes)
+        {
+            _pieces!.Add(piece);
+        }
+    }
 
     private Span<byte> Reserve(int count)
     {
-        if (_length + count > _buffer.Length)
+        if (count > _buffer.Length - _length)
         {
             Grow(count);
         }
@@ -142,6 +208,27 @@ public sealed class StateWriter
         return span;
     }
 
-    private void Grow(int count) =>
-        Array.Resize(ref _buffer, (int)Math.Min(Math.Max(_buffer.Length * 2L, _length + count), Array.MaxLength));
+    private void Grow(int count)
+    {
+        long needed = (long)_length + count;
+        if (needed <= Math.Min(PieceBytes, Array.MaxLength))
+        {
+            Array.Resize(
+                ref _buffer, (int)Math.Clamp(_buffer.Length * 2L, needed, Math.Min(PieceBytes, Array.MaxLength)));
+        }
+        else if (PieceBytes < int.MaxValue)
+        {
+            BeginPiece(Math.Max(PieceBytes, count));
+        }
+        else
+        {
+            throw new OverflowException("More than 2 GB cannot be written as one value.");
+        }
+    }
+
+    private void BeginPiece(int bytes)
+    {
+        (_pieces ??= []).Add(_buffer.AsMemory(0, _length));
+        (_buffer, _length) = (GC.AllocateUninitializedArray<byte>(bytes), 0);
+    }
 }

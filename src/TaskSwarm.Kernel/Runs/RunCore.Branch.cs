@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Security.Cryptography;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Tasks;
@@ -105,14 +107,9 @@ public sealed partial class RunCore
     private void Transfer(RunCore branch, bool isOtherStrategy)
     {
         (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(_readers, branch._readers)];
-        var writer = new StateWriter { LeavesOutStrategy = isOtherStrategy };
-        CaptureWith([.. readers.Select(static r => r.Old)], writer);
-        var reader = new StateReader(writer.ToArray()) { LeavesOutStrategy = isOtherStrategy };
-        branch.RestoreFrom(reader, [.. readers.Select(static r => r.New)]);
-
-        var again = new StateWriter { LeavesOutStrategy = isOtherStrategy };
-        branch.CaptureWith([.. readers.Select(static r => r.New)], again);
-        if (!reader.AtEnd || !again.Written.Span.SequenceEqual(writer.Written.Span))
+        IRunReader[] changed = [.. readers.Select(static r => r.New)];
+        (byte[] before, bool isRead) = CopyTo(branch, [.. readers.Select(static r => r.Old)], changed, isOtherStrategy);
+        if (!isRead || !HashOf(branch.StateWith(changed, isOtherStrategy)).AsSpan().SequenceEqual(before))
         {
             throw new InvalidOperationException(
                 "it changes how agents keep what they have already been told, not only what they do from here on");
@@ -122,6 +119,39 @@ public sealed partial class RunCore
         {
             branch._cells[i].TranslateCheckpoint(_cells[i]);
         }
+    }
+
+    /// <returns>A hash of the state, so that a large one need not be held twice; and whether all was read.</returns>
+    private (byte[] Hash, bool IsRead) CopyTo(
+        RunCore branch, IRunReader[] own, IRunReader[] changed, bool isOtherStrategy)
+    {
+        ReadOnlySequence<byte> state = StateWith(own, isOtherStrategy);
+        var reader = StateReader.Of(state);
+        reader.LeavesOutStrategy = isOtherStrategy;
+        branch.RestoreFrom(reader, changed);
+        return (HashOf(state), reader.AtEnd);
+    }
+
+    private ReadOnlySequence<byte> StateWith(IRunReader[] readers, bool leavesOutStrategy)
+    {
+        var writer = new StateWriter
+        {
+            LeavesOutStrategy = leavesOutStrategy,
+            PieceBytes = StateWriter.UsualPieceBytes,
+        };
+        CaptureWith(readers, writer);
+        return writer.Content;
+    }
+
+    private static byte[] HashOf(in ReadOnlySequence<byte> state)
+    {
+        using var sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (ReadOnlyMemory<byte> piece in state)
+        {
+            sha.AppendData(piece.Span);
+        }
+
+        return sha.GetHashAndReset();
     }
 
     /// <summary>Pairs the readers of two runs by type, in order: a strategy may have readers of its own.</summary>

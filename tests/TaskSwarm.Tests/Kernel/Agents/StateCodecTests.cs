@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using FsCheck;
 using FsCheck.Fluent;
 using Shouldly;
@@ -46,6 +47,60 @@ public sealed class StateCodecTests
 
             reader.AtEnd.ShouldBeTrue();
         });
+
+    [Property]
+    public Property A_writer_in_pieces_gives_the_same_bytes_and_a_reader_takes_them_cut_anywhere() => Prop.ForAll(
+        Field.ListOf().ToArbitrary(),
+        Gen.Choose(1, 300).ToArbitrary(),
+        Gen.Choose(1, 20).ToArbitrary(),
+        (fields, written, read) =>
+        {
+            (StateWriter one, StateWriter many) = (new(), new() { PieceBytes = written });
+            foreach (var field in fields)
+            {
+                field.Write(one);
+                field.Write(many);
+            }
+
+            many.ToArray().AsSpan().SequenceEqual(one.Written.Span).ShouldBeTrue();
+            var reader = StateReader.Of(BytePieces.Join(
+                one.ToArray().Chunk(read).SelectMany(piece => (ReadOnlyMemory<byte>[])[piece, default])));
+            foreach (var field in fields)
+            {
+                field.Read(reader).ShouldBe(field.Value);
+            }
+
+            reader.AtEnd.ShouldBeTrue();
+        });
+
+    [Fact]
+    public void Arrays_longer_than_a_piece_are_read_back()
+    {
+        float[] weights = [.. Enumerable.Range(0, 40_000).Select(i => i / 7f)];
+        byte[] bytes = [.. weights.Select(w => (byte)w)];
+        var writer = new StateWriter { PieceBytes = 1001 };
+        writer.Write(ImmutableArray.Create(weights));
+        writer.Write(bytes.AsSpan());
+
+        var reader = StateReader.Of(writer.Content);
+
+        reader.ReadSingles().SequenceEqual(weights).ShouldBeTrue();
+        reader.ReadBytes().SequenceEqual(bytes).ShouldBeTrue();
+    }
+
+    [Fact]
+    public void A_state_of_more_than_4_GB_is_written_and_read_in_pieces()
+    {
+        ReadOnlyMemory<byte> megabyte = new byte[1 << 20];
+        var writer = new StateWriter();
+        writer.WriteSequence(BytePieces.Join(Enumerable.Repeat(megabyte, 5000)));
+        writer.Write("last");
+
+        var reader = StateReader.Of(writer.Content);
+
+        reader.ReadSequence().Length.ShouldBe(5000L << 20);
+        reader.ReadString().ShouldBe("last");
+    }
 
     [Property]
     public Property State_cut_off_anywhere_is_an_error_that_names_the_byte() => Prop.ForAll(
