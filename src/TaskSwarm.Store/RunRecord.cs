@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store;
 
@@ -108,7 +109,11 @@ public sealed record RunEnding(
     string Digest,
     long Events,
     long SimulatedMicros,
-    ReadOnlyMemory<byte> Ending);
+    ReadOnlyMemory<byte> Ending)
+{
+    /// <summary>Stands for the caller's data if they are stored in pieces.</summary>
+    internal PieceList? Pieces { get; init; }
+}
 
 /// <summary>How much of a run is stored. The store only records the value; the caller must respect it.</summary>
 public enum RunKeep

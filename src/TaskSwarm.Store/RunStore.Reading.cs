@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Data.Common;
 using System.Globalization;
 using System.Runtime.CompilerServices;
@@ -45,7 +46,11 @@ public sealed partial class RunStore
 
                 foreach (EpochRecord record in page)
                 {
-                    yield return Open(row, record, from, sum);
+                    EpochBlock block = Open(row, record, from, sum);
+                    yield return block.Pieces is null
+                        ? block
+                        : await ReadAsync(
+                            "while a run was read", c => JoinAsync(c, row, block, cancellation), cancellation);
                     sum = record.Sum;
                     from++;
                 }
@@ -111,10 +116,12 @@ public sealed partial class RunStore
 
             return true;
         }, cancellation);
-        foreach ((Stretch stretch, SnapshotTable.Place place) in places)
+        foreach ((Stretch stretch, SnapshotTable.Place place) in
+            places.OrderBy(static p => p.Place.Sequence + p.Stretch.Row.Record.ForkEpoch))
         {
             SnapshotBlock? block = await ReadAsync(
-                "while a snapshot was read", c => OpenAsync(c, stretch, place, cancellation), cancellation);
+                "while a snapshot was read", c => OpenAsync(c, stretch, place, withContent: true, cancellation),
+                cancellation);
             if (block is not null)
             {
                 yield return block;
@@ -169,7 +176,7 @@ public sealed partial class RunStore
 
             if (epoch <= stretch.To)
             {
-                await OpenAsync(connection, stretch, place, cancellation);
+                await OpenAsync(connection, stretch, place, withContent: false, cancellation);
             }
         }
     }
@@ -184,6 +191,22 @@ public sealed partial class RunStore
         catch (Exception e) when (e is InvalidDataException or ArgumentException)
         {
             throw CorruptEpoch(row.Record.Id, number, e.Message);
+        }
+    }
+
+    /// <summary>Reads the payload of an epoch that is stored in pieces.</summary>
+    private async Task<EpochBlock> JoinAsync(
+        DbConnection connection, RunRow row, EpochBlock block, CancellationToken cancellation)
+    {
+        try
+        {
+            ReadOnlySequence<byte> payload =
+                await PieceTable.ReadAsync(connection, row.Record.Id, block.Pieces!, cancellation);
+            return block with { Payload = payload.ToArray(), Pieces = null };
+        }
+        catch (InvalidDataException e)
+        {
+            throw CorruptEpoch(row.Record.Id, block.Number, e.Message);
         }
     }
 
@@ -211,7 +234,7 @@ public sealed partial class RunStore
 
             try
             {
-                if (await OpenAsync(connection, stretch, place, cancellation) is SnapshotBlock found)
+                if (await OpenAsync(connection, stretch, place, withContent: true, cancellation) is SnapshotBlock found)
                 {
                     return found;
                 }
@@ -234,13 +257,21 @@ public sealed partial class RunStore
         ];
 
     private async Task<SnapshotBlock?> OpenAsync(
-        DbConnection connection, Stretch stretch, SnapshotTable.Place place, CancellationToken cancellation)
+        DbConnection connection, Stretch stretch, SnapshotTable.Place place, bool withContent,
+        CancellationToken cancellation)
     {
         RunRow row = stretch.Row;
         long epoch = place.Sequence + row.Record.ForkEpoch;
-        (byte[] sum, _) = await SumAtOwnAsync(connection, row, epoch, cancellation);
-        return await _snapshots.OpenAsync(connection, row.Record.Id, place.Sequence, epoch, sum, cancellation);
+        byte[] sum = await SnapshotSumAsync(connection, row, epoch, cancellation);
+        return await _snapshots.OpenAsync(
+            connection, row.Record.Id, place.Sequence, (epoch, sum), withContent, cancellation);
     }
+
+    /// <summary>The checksum to which a run's snapshot is bound: its epoch's, or the genesis of a fork that took it
+    /// while it repeated the epochs of its parent.</summary>
+    private async Task<byte[]> SnapshotSumAsync(
+        DbConnection connection, RunRow row, long epoch, CancellationToken cancellation) =>
+        (await SumAtOwnAsync(connection, row, Math.Max(epoch, row.Record.ForkEpoch), cancellation)).Sum;
 
     /// <summary>The runs that hold a run's epochs, oldest first, each with its range of epochs.</summary>
     private async Task<List<Stretch>> StretchesAsync(
@@ -334,7 +365,10 @@ public sealed partial class RunStore
         {
             (byte[] before, _) = await SumAtOwnAsync(connection, row, row.Record.Epochs - 1, cancellation);
             List<EpochRecord> last = await _journal.PageAsync(connection, row.Record.Id, own, own, cancellation);
-            Open(row, last[0], row.Record.Epochs, before);
+            if (Open(row, last[0], row.Record.Epochs, before) is { Pieces: not null } block)
+            {
+                await JoinAsync(connection, row, block, cancellation);
+            }
         }
 
         RequireEnd(row, sum);

@@ -101,7 +101,8 @@ public sealed partial class RunStore
             [
                 .. (await _snapshots.PlacesAsync(connection, runId, cancellation)).Select(p => p.Sequence).Order(),
             ];
-            return Start(row.Record, owner, tail.Sum, tail.TotalEvents, places, layoutId: "");
+            bool hasPieces = (await PiecesAsync(connection, runId, cancellation)).Count > 0;
+            return Start(row.Record, owner, tail.Sum, tail.TotalEvents, places, layoutId: "", hasPieces);
         }, cancellation);
     }
 
@@ -146,16 +147,23 @@ public sealed partial class RunStore
     }
 
     private RunWriter Start(
-        RunRecord run, Owner owner, byte[] sum, long events, IReadOnlyList<long> places, string layoutId)
+        RunRecord run, Owner owner, byte[] sum, long events, IReadOnlyList<long> places, string layoutId,
+        bool hasPieces = false)
     {
         var link = new WriterLink(Math.Max(1, _database.Options.Buffer), run.Epochs);
         LiveOwners.Add(owner);
         var start = new WriterStart(_database, run, owner, link, sum, events, places);
-        var backend = new RunBackend(start, _system, () => ConfirmAsync(run.Id), KeepLayoutAsync);
-        return new RunWriter(run, backend, link, layoutId);
+        return new RunWriter(run, new RunBackend(start, _system, this), link, layoutId, hasPieces);
     }
 
-    private async Task KeepLayoutAsync(
+    /// <summary>The checksum to which a snapshot after a committed epoch is bound.</summary>
+    internal Task<byte[]> SnapshotSumAsync(string run, long epoch, CancellationToken cancellation) => RetryAsync(
+        $"while a snapshot of run {run} was stored",
+        async c => await SnapshotSumAsync(c, await RequireAsync(c, run, cancellation), epoch, cancellation),
+        cancellation);
+
+    /// <summary>Stores a layout if the store lacks it, and retries within the patience.</summary>
+    internal async Task KeepLayoutAsync(
         string id, Func<ReadOnlyMemory<byte>> content, CancellationToken cancellation) =>
         await RetryAsync("while a layout was stored", async connection =>
         {
@@ -168,7 +176,8 @@ public sealed partial class RunStore
         }, cancellation);
 
     /// <summary>Reads back and verifies the run's own rows over a new connection.</summary>
-    private async Task ConfirmAsync(string run)
+    /// <exception cref="StoreCorruptException">Something is missing or damaged.</exception>
+    internal async Task ConfirmAsync(string run)
     {
         if (!_database.Reopen())
         {

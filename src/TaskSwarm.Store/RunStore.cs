@@ -163,7 +163,12 @@ public sealed partial class RunStore : IAsyncDisposable
                     + "and would lose the past that they share. Delete what forks first.");
             }
 
-            await RunTable.DeleteAsync(connection, runId, cancellation);
+            foreach (PieceKey piece in await PiecesAsync(connection, runId, cancellation))
+            {
+                await PieceTable.DeleteAsync(connection, runId, null, piece, CancellationToken.None);
+            }
+
+            await RunTable.DeleteAsync(connection, runId, CancellationToken.None);
             await _database.ReclaimAsync(cancellation);
             return true;
         }, cancellation);

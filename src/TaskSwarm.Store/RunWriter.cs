@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using Akka.Actor;
 using TaskSwarm.Store.Tables;
@@ -31,13 +32,16 @@ public sealed class RunWriter : IAsyncDisposable
     private Task _told = Task.CompletedTask;
     private long _last;
     private bool _finishing;
+    private bool _hasPieces;
 
     /// <param name="run">The run.</param>
     /// <param name="backend">Writes the run.</param>
     /// <param name="link">State shared with the supervisor.</param>
     /// <param name="layoutId">The layout that was stored with the run, or empty.</param>
-    internal RunWriter(RunRecord run, RunBackend backend, WriterLink link, string layoutId)
+    /// <param name="hasPieces">Whether an earlier writer stored pieces of the run.</param>
+    internal RunWriter(RunRecord run, RunBackend backend, WriterLink link, string layoutId, bool hasPieces)
     {
+        _hasPieces = hasPieces;
         _layouts = [layoutId];
         Run = run;
         _backend = backend;
@@ -74,7 +78,8 @@ public sealed class RunWriter : IAsyncDisposable
     public long CommittedEpoch => _link.Committed;
 
     /// <summary>
-    /// Queues an epoch. Waits only while the queue is full (backpressure from a slow database).
+    /// Queues an epoch. Waits only while the queue is full (backpressure from a slow database), and while the pieces of
+    /// an epoch above 32 MB are written.
     /// </summary>
     /// <remarks>
     /// The first commit of a process takes some hundred milliseconds, mostly for JIT compilation, in the background. A
@@ -94,19 +99,25 @@ public sealed class RunWriter : IAsyncDisposable
             throw new ArgumentException($"Epoch {block.Number} does not follow epoch {_last}.", nameof(block));
         }
 
+        if (block.Payload.Length > _backend.PieceBytes)
+        {
+            block = block with { Pieces = await WritePiecesAsync("an epoch", new(block.Payload), cancellation) };
+        }
+
         await _link.EnterAsync(cancellation);
         _last = block.Number;
         Tell(new AcceptEpoch(block));
     }
 
     /// <summary>
-    /// Queues a snapshot of the state after the last written epoch. Waits like <see cref="WriteAsync"/>.
+    /// Queues a snapshot of the state after an epoch. Waits like <see cref="WriteAsync"/>.
     /// </summary>
     /// <remarks>
     /// It is stored once its epoch is committed. Older snapshots are thinned out: the newest three are kept, and of the
     /// others a number that grows with the logarithm of the run's length.
     /// </remarks>
-    /// <param name="block">The snapshot; its epoch is the last written one.</param>
+    /// <param name="block">The snapshot; its epoch is the last written one, or one up to <see cref="LastEpoch"/>
+    /// that the caller has repeated. It replaces a snapshot of the same epoch.</param>
     /// <param name="cancellation">Cancels the wait; the snapshot is then not queued.</param>
     /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
     /// <exception cref="RunOwnedException">Another writer took the run over.</exception>
@@ -115,15 +126,26 @@ public sealed class RunWriter : IAsyncDisposable
     {
         RequireOpen();
         RequireDigest(block.Digest);
-        if (block.Epoch != _last)
+        if (block.Epoch != _last && (block.Epoch < 1 || block.Epoch > LastEpoch))
         {
             throw new ArgumentException(
-                $"A snapshot must be of the epoch that was written last, {_last}, not of {block.Epoch}.",
+                $"A snapshot must be of the epoch that was written last, {_last}, or of one that was stored before "
+                + $"this writer began, not of {block.Epoch}.",
                 nameof(block));
         }
 
+        if (block.Content.Length > _backend.PieceBytes)
+        {
+            await DeleteUnusedPiecesAsync(cancellation);
+            PieceList pieces = await WritePiecesAsync("a snapshot", block.Content, cancellation);
+            block = block with { Payload = default, Pieces = pieces };
+        }
+
+        byte[]? sum = block.Epoch == _last
+            ? null
+            : await _backend.Store.SnapshotSumAsync(RunId, block.Epoch, cancellation);
         await _link.EnterAsync(cancellation);
-        Tell(new AcceptSnapshot(block));
+        Tell(new AcceptSnapshot(block, sum));
     }
 
     /// <summary>
@@ -141,7 +163,7 @@ public sealed class RunWriter : IAsyncDisposable
         RequireOpen();
         if (!_layouts.Contains(id))
         {
-            await _backend.KeepLayoutAsync(id, content, cancellation);
+            await _backend.Store.KeepLayoutAsync(id, content, cancellation);
             _layouts.Add(id);
         }
     }
@@ -163,8 +185,14 @@ public sealed class RunWriter : IAsyncDisposable
             throw new ArgumentException("A run does not end as running.", nameof(ending));
         }
 
+        await DeleteUnusedPiecesAsync(cancellation);
+        if (ending.Ending.Length > _backend.PieceBytes)
+        {
+            ending = ending with { Pieces = await WritePiecesAsync("the ending", new(ending.Ending), cancellation) };
+        }
+
         await FinishAsync(ending).WaitAsync(cancellation);
-        await _backend.ConfirmAsync().WaitAsync(cancellation);
+        await _backend.Store.ConfirmAsync(RunId).WaitAsync(cancellation);
     }
 
     /// <summary>
@@ -185,6 +213,31 @@ public sealed class RunWriter : IAsyncDisposable
         if (_supervisor is not null)
         {
             PersistenceSystem.Stop(await _supervisor);
+        }
+    }
+
+    private async Task<PieceList> WritePiecesAsync(
+        string what, ReadOnlySequence<byte> value, CancellationToken cancellation)
+    {
+        _hasPieces = true;
+        try
+        {
+            return await _backend.Store.WritePiecesAsync(RunId, _backend.Owner, what, value, cancellation);
+        }
+        catch (StoreUnavailableException e)
+        {
+            throw _link.GaveUp(e.Message, e.InnerException);
+        }
+    }
+
+    /// <summary>Deletes the pieces of snapshots that were thinned out, and those that a dead writer left.</summary>
+    private async Task DeleteUnusedPiecesAsync(CancellationToken cancellation)
+    {
+        if (_hasPieces)
+        {
+            // The pieces of what is still queued would look unused.
+            await _link.DrainAsync(cancellation);
+            await _backend.Store.DeleteUnusedPiecesAsync(RunId, _backend.Owner, cancellation);
         }
     }
 
@@ -296,10 +349,13 @@ public sealed record EpochBlock(
     /// <summary>Called on any thread once the payload's memory may be reused; not called if the epoch is
     /// dropped.</summary>
     public Action? OnPacked { get; init; }
+
+    /// <summary>Stands for the payload if it is stored in pieces.</summary>
+    internal PieceList? Pieces { get; init; }
 }
 
 /// <summary>The state of all agents after an epoch.</summary>
-/// <param name="Epoch">The epoch after which it was taken: the last written one.</param>
+/// <param name="Epoch">The epoch after which it was taken.</param>
 /// <param name="Window">The last window of that epoch.</param>
 /// <param name="UntilMicros">Simulated time of the state, in microseconds.</param>
 /// <param name="Digest">Digest of the run at that time; may be empty, at most 256 bytes of UTF-8.</param>
@@ -309,4 +365,19 @@ public sealed record SnapshotBlock(
     long Window,
     long UntilMicros,
     string Digest,
-    ReadOnlyMemory<byte> Payload);
+    ReadOnlyMemory<byte> Payload)
+{
+    /// <summary>The state, of any size.</summary>
+    public ReadOnlySequence<byte> Content { get; init; } = new(Payload);
+
+    /// <summary><see cref="Content"/> in one piece; a copy if it is in several.</summary>
+    /// <exception cref="OverflowException">The state is larger than 2 GB.</exception>
+    public ReadOnlyMemory<byte> Payload
+    {
+        get => Content.IsSingleSegment ? Content.First : Content.ToArray();
+        init => Content = new(value);
+    }
+
+    /// <summary>Stands for the state if it is stored in pieces.</summary>
+    internal PieceList? Pieces { get; init; }
+}

@@ -254,6 +254,10 @@ public sealed record StoreOptions
     /// <summary>Maximum number of epochs and snapshots queued for their commit; at least 1.</summary>
     public int Buffer { get; init; } = 4;
 
+    /// <summary>Size in bytes above which a snapshot, an epoch, a description or an ending is stored in pieces of that
+    /// size.</summary>
+    internal int PieceBytes { get; init; } = 32 << 20;
+
     /// <summary>How long a writer on another machine counts as alive after its last heartbeat.</summary>
     public TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(30);
 

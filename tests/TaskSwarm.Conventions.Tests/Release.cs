@@ -19,9 +19,9 @@ internal sealed class Release(string folder)
 
     public string Name => Path.GetFileName(folder);
 
-    /// <summary>The names of the assemblies that it contains.</summary>
-    public IEnumerable<string> Assemblies =>
-        Directory.GetFiles(Path.Combine(folder, "api"), "*.txt").Select(f => Path.GetFileNameWithoutExtension(f)!);
+    /// <summary>The names of the assemblies that it lists; none if its folder has only a store.</summary>
+    public IEnumerable<string> Assemblies => Directory.GetDirectories(folder, "api")
+        .SelectMany(api => Directory.GetFiles(api, "*.txt")).Select(f => Path.GetFileNameWithoutExtension(f)!);
 
     /// <summary>The public API of one of its assemblies, by type.</summary>
     public Dictionary<string, HashSet<string>> Api(string assembly)

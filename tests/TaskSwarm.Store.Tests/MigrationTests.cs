@@ -32,9 +32,13 @@ public sealed class MigrationTests : IDisposable
         (await File.ReadAllBytesAsync(_folder.File)).AsSpan().SequenceEqual(before).ShouldBeTrue();
     }
 
-    [Fact]
-    public async Task The_first_new_run_migrates_the_store_and_all_former_runs_read_as_before()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task The_first_new_run_migrates_the_store_and_all_former_runs_read_as_before(int version)
     {
+        Released.CopyTo(_folder, version);
+        Version.ShouldBe(version);
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         string before = await Released.ContentAsync(store);
         await Some.RunAsync(store, 3, "new");
@@ -59,9 +63,12 @@ public sealed class MigrationTests : IDisposable
         (await store.FindLayoutAsync("later")).ToArray().ShouldBe(Some.Bytes(100, 1));
     }
 
-    [Fact]
-    public async Task A_migrated_schema_equals_a_new_one()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_migrated_schema_equals_a_new_one(int version)
     {
+        Released.CopyTo(_folder, version);
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
         {
             await Some.RunAsync(store, 1);
@@ -84,7 +91,7 @@ public sealed class MigrationTests : IDisposable
         string[] before = Schema(_folder);
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message
-            .ShouldContain("cannot be migrated to version 2");
+            .ShouldContain("cannot be migrated to version 3");
         Schema(_folder).ShouldBe(before);
         (await store.ListAsync()).Runs.Count.ShouldBe(Released.Runs);
 
@@ -183,7 +190,7 @@ public sealed class MigrationTests : IDisposable
     public async Task A_store_that_a_newer_program_has_migrated_since_it_was_opened_is_not_changed()
     {
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
-        _folder.Execute("UPDATE taskswarm_schema SET version = 3");
+        _folder.Execute("UPDATE taskswarm_schema SET version = 4");
         string[] before = Schema(_folder);
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message
             .ShouldContain("made by a newer version of TaskSwarm");

@@ -7,15 +7,17 @@ namespace TaskSwarm.Store.Tests;
 /// <summary>PostgreSQL stores of an older schema version.</summary>
 public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFixture<PostgresFixture>
 {
-    [SkippableFact]
-    public async Task A_migrated_schema_equals_a_new_one()
+    [SkippableTheory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_migrated_schema_equals_a_new_one(int version)
     {
         StoreAddress old = postgres.NewDatabase();
-        await PostgresFixture.ExecuteAsync(old, Released.PostgresSchema);
+        await PostgresFixture.ExecuteAsync(old, Released.PostgresSchema(version));
         await using (RunStore store = await RunStore.OpenAsync(old))
         {
             (await store.ListAsync()).Runs.ShouldBeEmpty();
-            (await VersionAsync(old)).ShouldBe("1");
+            (await VersionAsync(old)).ShouldBe($"{version}");
             await Some.RunAsync(store, 3, "new");
             await store.CheckAsync("new");
         }
@@ -115,7 +117,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
 
         Task writing = Some.WriteUpToAsync(writer, 200);
         await Some.RunAsync(store, 2, "new");
-        (await VersionAsync(address)).ShouldBe("2");
+        (await VersionAsync(address)).ShouldBe("3");
         await writing;
         await writer.CompleteAsync(Some.Ending(200));
         (await Some.CountAsync(store, "old")).ShouldBe(200);
@@ -126,7 +128,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
     private async Task<StoreAddress> OldStoreAsync()
     {
         StoreAddress address = postgres.NewDatabase();
-        await PostgresFixture.ExecuteAsync(address, Released.PostgresSchema);
+        await PostgresFixture.ExecuteAsync(address, Released.PostgresSchema(1));
         await using (RunStore store = await RunStore.OpenAsync(address))
         {
             await Some.RunAsync(store, 5, "former");

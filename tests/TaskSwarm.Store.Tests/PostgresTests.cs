@@ -35,6 +35,17 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [SkippableFact]
+    public Task Large_values_are_read_as_written_and_their_pieces_go_with_them()
+    {
+        StoreAddress address = postgres.NewDatabase();
+        return PieceTests.RoundTripAsync(address, async sql =>
+        {
+            await using var source = NpgsqlDataSource.Create(address.Postgres!.ConnectionString);
+            return (long)(await source.CreateCommand(sql).ExecuteScalarAsync())!;
+        });
+    }
+
+    [SkippableFact]
     public async Task A_payload_of_64_MiB_goes_in_and_out()
     {
         await using RunStore store = await RunStore.OpenAsync(postgres.NewDatabase());

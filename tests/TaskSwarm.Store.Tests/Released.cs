@@ -4,7 +4,7 @@ using System.Text;
 
 namespace TaskSwarm.Store.Tests;
 
-/// <summary>The schema and a store of version 1, which the first released program wrote.</summary>
+/// <summary>The schemas and stores that released programs wrote; of version 1 unless another is named.</summary>
 internal static class Released
 {
     /// <summary>How many runs the store has.</summary>
@@ -15,15 +15,19 @@ internal static class Released
 
     /// <summary>SQL that reverts the migration, so that a writer which has migrated a store can pass for an old
     /// one.</summary>
-    public const string Downgrade = "DROP TABLE taskswarm_layouts; UPDATE taskswarm_schema SET version = 1";
+    public const string Downgrade =
+        "DROP TABLE taskswarm_layouts; DROP TABLE taskswarm_pieces; UPDATE taskswarm_schema SET version = 1";
+
+    /// <summary>A release with each schema version, from 1.</summary>
+    private static readonly string[] Releases = ["edeebfbd", "a860a5f3"];
 
     /// <summary>The schema in PostgreSQL.</summary>
-    public static string PostgresSchema => File.ReadAllText(At("postgres.sql"));
+    public static string PostgresSchema(int version) => File.ReadAllText(At(version, "postgres.sql"));
 
     /// <summary>Copies the store into a folder.</summary>
-    public static void CopyTo(TempFolder folder)
+    public static void CopyTo(TempFolder folder, int version = 1)
     {
-        File.Copy(At("runs.db"), folder.File);
+        File.Copy(At(version, "runs.db"), folder.File, overwrite: true);
         // The program creates its files in this mode; the kept one was compacted, which resets it.
         folder.Execute("PRAGMA journal_mode = WAL");
     }
@@ -62,5 +66,6 @@ internal static class Released
         lines.AppendLine();
     }
 
-    private static string At(string file) => Path.Combine(AppContext.BaseDirectory, "Released", file);
+    private static string At(int version, string file) =>
+        Path.Combine(AppContext.BaseDirectory, "Released", Releases[version - 1], file);
 }

@@ -7,7 +7,7 @@ namespace TaskSwarm.Store.Databases;
 internal abstract partial class Database
 {
     /// <summary>The schema version that this program creates and writes. It reads all older ones.</summary>
-    public const int SchemaVersion = 2;
+    public const int SchemaVersion = 3;
 
     /// <summary>Our tables, each with the schema version that added it.</summary>
     private static readonly SortedDictionary<string, int> Tables = new(StringComparer.Ordinal)
@@ -15,6 +15,7 @@ internal abstract partial class Database
         ["taskswarm_blobs"] = 1,
         ["taskswarm_journal"] = 1,
         ["taskswarm_layouts"] = 2,
+        ["taskswarm_pieces"] = 3,
         ["taskswarm_runs"] = 1,
         ["taskswarm_schema"] = 1,
         ["taskswarm_snapshots"] = 1,
@@ -68,6 +69,10 @@ internal abstract partial class Database
         }
     }
 
+    /// <summary>Our tables in a schema version.</summary>
+    protected static IEnumerable<string> TablesOf(long version) =>
+        Tables.Where(t => t.Value <= version).Select(t => t.Key);
+
     /// <summary>Begins a transaction under the lock that all programs take to create or migrate the schema.</summary>
     protected abstract Task<DbTransaction> BeginSchemaChangeAsync(
         DbConnection connection, CancellationToken cancellation);
@@ -101,7 +106,7 @@ internal abstract partial class Database
                 + "version.");
         }
 
-        string[] expected = [.. Tables.Where(t => t.Value <= _version).Select(t => t.Key)];
+        string[] expected = [.. TablesOf(_version)];
         string[] missing = [.. expected.Except(ours)];
         if (missing.Length > 0)
         {

@@ -88,6 +88,11 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public RunNotFoundException Lost(string run) =>
         new($"Run {run} is not in {Address}: it was deleted, or the file replaced, while it was written.");
 
+    /// <summary>The exception for a writer that has lost its run to another.</summary>
+    public RunOwnedException TakenOver(string run) => new(
+        $"Run {run} in {Address} was taken over by another writer; this one stops. "
+        + "What it had committed is part of the run, and nothing after that.");
+
     /// <summary>Throws if the store does not exist and the caller did not ask to create it.</summary>
     protected void RequireCreation()
     {

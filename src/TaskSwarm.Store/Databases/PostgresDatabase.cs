@@ -70,8 +70,11 @@ internal sealed class PostgresDatabase : Database
     public override async Task ReclaimAsync(CancellationToken cancellation)
     {
         await using DbConnection connection = await OpenAsync(cancellation);
-        await connection.Command("VACUUM taskswarm_journal, taskswarm_snapshots, taskswarm_blobs, taskswarm_runs")
-            .RunAsync(cancellation);
+        DbCommand vacuum = connection.Command(
+            $"VACUUM {string.Join(", ", TablesOf(await VersionAsync(connection, cancellation)))}");
+        // Its time grows with the size of the store.
+        vacuum.CommandTimeout = 0;
+        await vacuum.RunAsync(cancellation);
     }
 
     public override async Task<long> SizeAsync(CancellationToken cancellation)
@@ -153,26 +156,16 @@ internal static class PostgresSchema
           id text NOT NULL PRIMARY KEY, sum bytea NOT NULL, content bytea NOT NULL);
         """;
 
+    private const string Pieces = """
+        CREATE TABLE taskswarm_pieces(
+          run text NOT NULL, id bytea NOT NULL, number integer NOT NULL, content bytea NOT NULL,
+          PRIMARY KEY(run, id, number));
+        ALTER TABLE taskswarm_pieces ALTER COLUMN content SET STORAGE EXTERNAL;
+        """;
+
     /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
-    /// <remarks>A new table is accessible only to its owner, so the first step grants all users of the old tables the
-    /// same rights on it.</remarks>
     public static readonly string[] Migrations =
-    [
-        $"""
-        {Layouts}
-        DO $grants$
-        DECLARE former record;
-        BEGIN
-          FOR former IN SELECT a.grantee, a.privilege_type
-            FROM pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
-            WHERE c.oid = 'taskswarm_blobs'::regclass
-          LOOP
-            EXECUTE format('GRANT %s ON taskswarm_layouts TO %s', former.privilege_type,
-              CASE former.grantee WHEN 0 THEN 'PUBLIC' ELSE former.grantee::regrole::text END);
-          END LOOP;
-        END $grants$;
-        """,
-    ];
+        [Layouts + Grants("taskswarm_layouts"), Pieces + Grants("taskswarm_pieces")];
 
     /// <summary>
     /// The whole schema, created in one transaction. See <see cref="SqliteSchema.Create"/> for the fencing triggers.
@@ -196,6 +189,7 @@ internal static class PostgresSchema
           run text NOT NULL, name text NOT NULL, sum bytea NOT NULL, content bytea NOT NULL,
           PRIMARY KEY(run, name));
         {Layouts}
+        {Pieces}
         CREATE TABLE taskswarm_journal(
           ordering bigserial PRIMARY KEY,
           persistence_id text NOT NULL, sequence_number bigint NOT NULL, deleted boolean NOT NULL,
@@ -233,5 +227,21 @@ internal static class PostgresSchema
         CREATE TRIGGER taskswarm_snapshots_fence BEFORE INSERT OR UPDATE ON taskswarm_snapshots
           FOR EACH ROW EXECUTE FUNCTION taskswarm_snapshots_fence();
         INSERT INTO taskswarm_schema(version) VALUES({Database.SchemaVersion});
+        """;
+
+    /// <summary>A new table is accessible only to its owner, so all users of the old tables get the same rights on
+    /// it.</summary>
+    private static string Grants(string table) => $"""
+        DO $grants$
+        DECLARE former record;
+        BEGIN
+          FOR former IN SELECT a.grantee, a.privilege_type
+            FROM pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
+            WHERE c.oid = 'taskswarm_blobs'::regclass
+          LOOP
+            EXECUTE format('GRANT %s ON {table} TO %s', former.privilege_type,
+              CASE former.grantee WHEN 0 THEN 'PUBLIC' ELSE former.grantee::regrole::text END);
+          END LOOP;
+        END $grants$;
         """;
 }

@@ -161,8 +161,14 @@ internal static class SqliteSchema
           id TEXT NOT NULL PRIMARY KEY, sum BLOB NOT NULL, content BLOB NOT NULL);
         """;
 
+    private const string Pieces = """
+        CREATE TABLE taskswarm_pieces(
+          run TEXT NOT NULL, id BLOB NOT NULL, number INTEGER NOT NULL, content BLOB NOT NULL,
+          PRIMARY KEY(run, id, number));
+        """;
+
     /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
-    public static readonly string[] Migrations = [Layouts];
+    public static readonly string[] Migrations = [Layouts, Pieces];
 
     private static readonly string SnapshotFence = $"""
         BEGIN
@@ -198,6 +204,7 @@ internal static class SqliteSchema
           run TEXT NOT NULL, name TEXT NOT NULL, sum BLOB NOT NULL, content BLOB NOT NULL,
           PRIMARY KEY(run, name));
         {Layouts}
+        {Pieces}
         CREATE TABLE taskswarm_journal(
           ordering INTEGER PRIMARY KEY AUTOINCREMENT,
           persistence_id TEXT NOT NULL, sequence_number INTEGER NOT NULL, deleted INTEGER NOT NULL,

@@ -155,8 +155,48 @@ internal sealed class SnapshotTable(Database database)
 
     /// <summary>Reads a snapshot and verifies it against its epoch's checksum; null if thinning has deleted it since it
     /// was listed.</summary>
+    /// <param name="connection">An open connection.</param>
+    /// <param name="run">The run.</param>
+    /// <param name="sequence">The snapshot's sequence number in the run's own journal.</param>
+    /// <param name="epoch">Its epoch, with that epoch's checksum.</param>
+    /// <param name="withContent">False if it is only to be verified: then its pieces are not kept.</param>
+    /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="StoreCorruptException">The snapshot is damaged.</exception>
     public async Task<SnapshotBlock?> OpenAsync(
+        DbConnection connection, string run, long sequence, (long Number, byte[] Sum) epoch, bool withContent,
+        CancellationToken cancellation)
+    {
+        SnapshotBlock? block = await RowAsync(connection, run, sequence, epoch.Number, epoch.Sum, cancellation);
+        if (block?.Pieces is not PieceList pieces)
+        {
+            return block;
+        }
+
+        try
+        {
+            if (!withContent)
+            {
+                await PieceTable.CheckAsync(connection, run, pieces, cancellation);
+                return block;
+            }
+
+            return block with
+            {
+                Content = await PieceTable.ReadAsync(connection, run, pieces, cancellation),
+                Pieces = null,
+            };
+        }
+        catch (InvalidDataException e)
+        {
+            // The run's writer may have deleted the snapshot while its pieces were read.
+            SnapshotBlock? now = await RowAsync(connection, run, sequence, epoch.Number, epoch.Sum, cancellation);
+            return pieces.Id.AsSpan().SequenceEqual(now?.Pieces?.Id)
+                ? throw Corrupt(run, epoch.Number, e.Message)
+                : null;
+        }
+    }
+
+    private async Task<SnapshotBlock?> RowAsync(
         DbConnection connection, string run, long sequence, long epoch, byte[] epochSum, CancellationToken cancellation)
     {
         await using DbCommand command = connection.Command(

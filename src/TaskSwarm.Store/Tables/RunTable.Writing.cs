@@ -13,7 +13,8 @@ internal sealed partial class RunTable
         DbConnection connection, RunRecord record, RunDraft draft, byte[] parentSum, Owner owner,
         CancellationToken cancellation)
     {
-        byte[] description = Packing.Pack(record.Description.Span, 0);
+        var pieces = new List<(PieceKey Key, byte[] Content)>();
+        byte[] description = await PackAsync(record.Description, pieces);
         byte[] descriptionSum = BlobSum(description);
         byte[] genesis = RunRow.ComputeGenesis(record, parentSum, descriptionSum);
         await using DbTransaction transaction = await connection.BeginTransactionAsync(cancellation);
@@ -42,6 +43,11 @@ internal sealed partial class RunTable
         }
 
         await AddBlobAsync(transaction, record.Id, Description, descriptionSum, description, cancellation);
+        foreach ((PieceKey key, byte[] content) in pieces)
+        {
+            await PieceTable.AddAsync(connection, record.Id, owner.Token, key, content, cancellation);
+        }
+
         if (layouts == 0 && draft.LayoutId.Length > 0)
         {
             ReadOnlyMemory<byte> layout = draft.Layout?.Invoke() ?? throw new ArgumentException(
@@ -112,7 +118,7 @@ internal sealed partial class RunTable
             return false;
         }
 
-        byte[] content = Packing.Pack(ending.Ending.Span, 0);
+        byte[] content = ending.Pieces?.Pack(0) ?? Packing.Pack(ending.Ending.Span, 0);
         byte[] endingSum = BlobSum(content);
         long bytes = row.StoredState == RunState.Running ? row.StoredBytes + content.Length : row.StoredBytes;
         RunRow done = row with
@@ -176,6 +182,17 @@ internal sealed partial class RunTable
     public static Task<List<string>> ForksAsync(
         DbConnection connection, string id, CancellationToken cancellation) => connection.Command(
         "SELECT id FROM taskswarm_runs WHERE parent = @id ORDER BY id", ("id", id)).TextsAsync(cancellation);
+
+    /// <summary>Packs a description. Its pieces have to wait for the run's row, which depends on their
+    /// checksum.</summary>
+    private async Task<byte[]> PackAsync(ReadOnlyMemory<byte> description, List<(PieceKey, byte[])> pieces) =>
+        description.Length <= database.Options.PieceBytes
+            ? Packing.Pack(description.Span, 0)
+            : (await PieceList.WriteAsync(new(description), database.Options.PieceBytes, (key, piece) =>
+            {
+                pieces.Add((key, piece));
+                return Task.CompletedTask;
+            })).Pack(0);
 
     private static Task<int> AddBlobAsync(
         DbTransaction transaction, string id, string name, byte[] sum, byte[] content,

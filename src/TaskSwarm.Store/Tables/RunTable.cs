@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Data.Common;
 using System.Globalization;
 using TaskSwarm.Store.Databases;
@@ -20,6 +21,9 @@ internal sealed partial class RunTable(Database database)
         (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'ending')
         """;
 
+    private const string PieceBytes =
+        "(SELECT coalesce(sum(length(p.content)), 0) FROM taskswarm_pieces p WHERE p.run = r.id)";
+
     /// <summary>Microseconds since 1970, UTC.</summary>
     public static long Micros(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
@@ -28,14 +32,15 @@ internal sealed partial class RunTable(Database database)
         DateTimeOffset.UnixEpoch.AddTicks(checked(micros * TimeSpan.TicksPerMicrosecond));
 
     public async Task<RunRow?> GetAsync(DbConnection connection, string id, CancellationToken cancellation) =>
-        (await connection.Command($"SELECT {Columns} FROM taskswarm_runs r WHERE r.id = @id", ("id", id))
+        (await connection.Command($"{await SelectAsync(connection, cancellation)} WHERE r.id = @id", ("id", id))
             .RowsAsync(Read, cancellation)).SingleOrDefault();
 
     /// <summary>All rows, unordered. Damaged rows are reported separately.</summary>
     public async Task<RunListing> ListAsync(DbConnection connection, CancellationToken cancellation)
     {
         var damaged = new List<DamagedRun>();
-        List<RunRecord?> runs = await connection.Command($"SELECT {Columns} FROM taskswarm_runs r").RowsAsync(reader =>
+        string select = await SelectAsync(connection, cancellation);
+        List<RunRecord?> runs = await connection.Command(select).RowsAsync(reader =>
         {
             try
             {
@@ -89,26 +94,41 @@ internal sealed partial class RunTable(Database database)
     public async Task<ReadOnlyMemory<byte>> BlobAsync(
         DbConnection connection, string id, string name, CancellationToken cancellation)
     {
-        await using DbCommand command = connection.Command(
-            "SELECT sum, content FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", id), ("name", name));
-        await using DbDataReader reader = await command.ExecuteReaderAsync(cancellation);
-        if (!await reader.ReadAsync(cancellation))
+        List<(byte[] Sum, byte[]? Content)> rows = await connection.Command(
+            "SELECT sum, content FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", id), ("name", name))
+            .RowsAsync(static r => (r.Bytes(0), r.GetValue(1) as byte[]), cancellation);
+        if (rows is not [var (sum, content)])
         {
             return default;
         }
 
-        if (reader.GetValue(1) is not byte[] content || !Checksum.Equal(BlobSum(content), reader.Bytes(0)))
+        if (content is null || !Checksum.Equal(BlobSum(content), sum))
         {
             throw Corrupt(id, $"its {name} differs from what was written");
         }
 
-        return Packing.Unpack(content);
+        try
+        {
+            return PieceList.In(content) is PieceList pieces
+                ? (await PieceTable.ReadAsync(connection, id, pieces, cancellation)).ToArray()
+                : Packing.Unpack(content);
+        }
+        catch (InvalidDataException e)
+        {
+            throw Corrupt(id, $"its {name} differs from what was written ({e.Message})");
+        }
     }
 
     public static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
 
     public StoreCorruptException Corrupt(string run, string what) =>
         new($"Run {run} in {database.Address} is damaged: {what}.");
+
+    private async Task<string> SelectAsync(DbConnection connection, CancellationToken cancellation)
+    {
+        bool hasPieces = await database.VersionAsync(connection, cancellation) >= PieceTable.FirstVersion;
+        return $"SELECT {Columns}, {(hasPieces ? PieceBytes : "0")} FROM taskswarm_runs r";
+    }
 
     private RunRow Read(DbDataReader reader)
     {
@@ -151,7 +171,8 @@ internal sealed partial class RunTable(Database database)
             StartedAt = Time(reader.GetInt64(11)),
             State = stored == RunState.Running && !alive ? RunState.Interrupted : stored,
             Epochs = reader.GetInt64(14),
-            Bytes = bytes + Convert.ToInt64(reader.GetValue(26), CultureInfo.InvariantCulture),
+            Bytes = bytes + Convert.ToInt64(reader.GetValue(26), CultureInfo.InvariantCulture)
+                + Convert.ToInt64(reader.GetValue(29), CultureInfo.InvariantCulture),
             EndedAt = reader.IsDBNull(20) ? null : Time(reader.GetInt64(20)),
             Digest = reader.GetString(21),
             Events = reader.GetInt64(22),
@@ -191,7 +212,7 @@ internal sealed partial class RunTable(Database database)
 /// <param name="Genesis">Checksum of the run's initial properties; the first link of the chain of epochs.</param>
 /// <param name="HeadSum">Checksum of the last epoch when the run was sealed.</param>
 /// <param name="Seal">Checksum of the run's final properties, or null while the run is open.</param>
-/// <param name="StoredBytes">Stored bytes without the snapshots.</param>
+/// <param name="StoredBytes">Stored bytes without snapshots and pieces.</param>
 /// <param name="StoredState">The state column.</param>
 /// <param name="HasOwner">Whether a writer owns the run.</param>
 /// <param name="OwnerAlive">Whether that writer appears to be alive.</param>

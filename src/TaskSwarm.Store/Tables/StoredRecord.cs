@@ -50,10 +50,11 @@ internal abstract class StoredRecord
     /// <summary>Serializes a record and binds it to an epoch's checksum.</summary>
     protected static byte[] Pack(
         RecordFormat format, ReadOnlySpan<byte> owner, byte[] epochSum, string digest, ReadOnlySpan<byte> payload,
-        params ReadOnlySpan<long> numbers)
+        PieceList? pieces, params ReadOnlySpan<long> numbers)
     {
         byte[] text = Encoding.UTF8.GetBytes(digest);
-        byte[] record = Packing.Pack(payload, format.HeadSize + text.Length);
+        int offset = format.HeadSize + text.Length;
+        byte[] record = pieces?.Pack(offset) ?? Packing.Pack(payload, offset);
         Encoding.ASCII.GetBytes(format.Mark, record);
         owner.CopyTo(record.AsSpan(OwnerOffset));
         for (int i = 0; i < numbers.Length; i++)
@@ -68,11 +69,18 @@ internal abstract class StoredRecord
     }
 
     /// <summary>Verifies the record against its epoch's checksum, and decompresses the payload.</summary>
+    /// <returns>The payload; or, if it is stored in pieces, their list and no bytes.</returns>
     /// <exception cref="InvalidDataException">The record is damaged.</exception>
-    protected byte[] Unpack(byte[] epochSum) =>
-        Checksum.Equal(SumOf(Format, epochSum, Bytes.Span), Bytes.Span.Slice(SumOffset, Checksum.Size))
-            ? Packing.Unpack(Bytes.Span[(Format.HeadSize + DigestLength)..])
-            : throw new InvalidDataException("the checksum differs");
+    protected (byte[] Payload, PieceList? Pieces) Unpack(byte[] epochSum)
+    {
+        if (!Checksum.Equal(SumOf(Format, epochSum, Bytes.Span), Bytes.Span.Slice(SumOffset, Checksum.Size)))
+        {
+            throw new InvalidDataException("the checksum differs");
+        }
+
+        ReadOnlySpan<byte> packed = Bytes.Span[(Format.HeadSize + DigestLength)..];
+        return PieceList.In(packed) is PieceList pieces ? ([], pieces) : (Packing.Unpack(packed), null);
+    }
 
     private static byte[] SumOf(RecordFormat format, byte[] epochSum, ReadOnlySpan<byte> record) =>
         new Checksum(format.Manifest).Add(epochSum)
@@ -103,15 +111,15 @@ internal sealed class EpochRecord(ReadOnlyMemory<byte> bytes) : StoredRecord(Epo
 
     public static EpochRecord Of(EpochBlock block, ReadOnlySpan<byte> owner, byte[] previous, long eventsBefore) =>
         new(Pack(
-            EpochFormat, owner, previous, block.Digest, block.Payload.Span,
+            EpochFormat, owner, previous, block.Digest, block.Payload.Span, block.Pieces,
             block.Number, block.FirstWindow, block.LastWindow, block.UntilMicros, block.Events,
             eventsBefore + block.Events));
 
     /// <exception cref="InvalidDataException">The record is damaged.</exception>
     public EpochBlock Open(byte[] previous)
     {
-        byte[] payload = Unpack(previous);
-        return new EpochBlock(Epoch, Number(1), Number(2), UntilMicros, Number(4), Digest, payload);
+        (byte[] payload, PieceList? pieces) = Unpack(previous);
+        return new EpochBlock(Epoch, Number(1), Number(2), UntilMicros, Number(4), Digest, payload) { Pieces = pieces };
     }
 }
 
@@ -123,14 +131,14 @@ internal sealed class SnapshotRecord(ReadOnlyMemory<byte> bytes) : StoredRecord(
     public long UntilMicros => Number(2);
 
     public static SnapshotRecord Of(SnapshotBlock block, ReadOnlySpan<byte> owner, byte[] epochSum) => new(Pack(
-        SnapshotFormat, owner, epochSum, block.Digest, block.Payload.Span,
+        SnapshotFormat, owner, epochSum, block.Digest, block.Payload.Span, block.Pieces,
         block.Epoch, block.Window, block.UntilMicros));
 
     /// <exception cref="InvalidDataException">The record is damaged.</exception>
     public SnapshotBlock Open(byte[] epochSum)
     {
-        byte[] payload = Unpack(epochSum);
-        return new SnapshotBlock(Number(0), Number(1), UntilMicros, Digest, payload);
+        (byte[] payload, PieceList? pieces) = Unpack(epochSum);
+        return new SnapshotBlock(Number(0), Number(1), UntilMicros, Digest, payload) { Pieces = pieces };
     }
 }
 

@@ -27,7 +27,7 @@ internal sealed partial class JournalSupervisor
         {
             if (!m.Owned && !_over && !_sealing)
             {
-                Fail(TakenOver());
+                Fail(Database.TakenOver(Id));
             }
         });
         Receive<RunOwnership>(Resume);
@@ -36,7 +36,7 @@ internal sealed partial class JournalSupervisor
         {
             if (!m.Owned)
             {
-                Fail(TakenOver());
+                Fail(Database.TakenOver(Id));
                 return;
             }
 
@@ -69,7 +69,7 @@ internal sealed partial class JournalSupervisor
 
         if (stored.Token is null ? _finish is null : !stored.Token.AsSpan().SequenceEqual(_start.Owner.Token))
         {
-            Fail(TakenOver());
+            Fail(Database.TakenOver(Id));
             return;
         }
 
@@ -172,10 +172,6 @@ internal sealed partial class JournalSupervisor
         Timers.CancelAll();
         StopJournal();
     }
-
-    private RunOwnedException TakenOver() => new(
-        $"Run {Id} in {Database.Address} was taken over by another writer; this one stops. "
-        + "What it had committed is part of the run, and nothing after that.");
 
     private sealed record Renewed(bool Owned);
 

@@ -17,7 +17,7 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
     private readonly WriterStart _start;
     private readonly WriterLink _link;
     private readonly Queue<JournalCommand> _waiting = new();
-    private readonly List<long> _snapshots;
+    private readonly SortedSet<long> _snapshots;
     private byte[] _packedSum;
     private byte[] _committedSum;
     private long _packed;
@@ -91,8 +91,9 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
                 return;
             }
 
-            SnapshotRecord record = SnapshotRecord.Of(m.Block, _start.Owner.Token, _packedSum);
-            _waiting.Enqueue(new StoreSnapshot(_packed, record));
+            SnapshotRecord record = SnapshotRecord.Of(m.Block, _start.Owner.Token, m.EpochSum ?? _packedSum);
+            long sequence = m.Block.Epoch - _start.Run.ForkEpoch;
+            _waiting.Enqueue(new StoreSnapshot(sequence, record, Thin(sequence)));
             Pump();
         });
         Receive<FinishRun>(m =>
@@ -144,9 +145,8 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
                 _committedSum = epoch.Record.Sum;
                 _link.Commit(epoch.Record.Epoch);
                 break;
-            case StoreSnapshot snapshot:
+            case StoreSnapshot:
                 _link.LeaveRoom();
-                Thin(snapshot.Sequence);
                 break;
         }
 
@@ -154,18 +154,14 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
         Pump();
     }
 
-    private void Thin(long sequence)
+    /// <summary>Adds a snapshot, and returns those that it makes surplus. Later ones do not count: a run that repeats
+    /// their epochs could not use them.</summary>
+    private List<long> Thin(long sequence)
     {
-        if (!_snapshots.Contains(sequence))
-        {
-            _snapshots.Add(sequence);
-        }
-
-        foreach (long surplus in SnapshotThinning.Surplus(_snapshots))
-        {
-            _snapshots.Remove(surplus);
-            _journal?.Tell(new DropSnapshot(surplus));
-        }
+        _snapshots.Add(sequence);
+        List<long> surplus = SnapshotThinning.Surplus([.. _snapshots.Where(s => s <= sequence)]);
+        _snapshots.ExceptWith(surplus);
+        return surplus;
     }
 
     private sealed record Beat;
@@ -303,12 +299,7 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
     {
         string what = string.Create(CultureInfo.InvariantCulture,
             $"did not take run {Id}: {error.Words} (tried for {since.TotalSeconds:0.#} s)");
-        string left = string.Create(CultureInfo.InvariantCulture,
-            $"The run is stored up to epoch {_link.Committed} and can be resumed from there.");
-        return new StoreUnavailableException($"The store {Database.Address} {what}. {left}", cause)
-        {
-            LastCommittedEpoch = _link.Committed,
-        };
+        return _link.GaveUp($"The store {Database.Address} {what}.", cause);
     }
 
     private sealed record Retry;

@@ -7,15 +7,17 @@ namespace TaskSwarm.Store.Writing;
 /// <summary>Writes a run to its database: a short one at once, others by persistent actors.</summary>
 /// <param name="start">The initial state of the writer.</param>
 /// <param name="system">The store's actor system, which starts with the first run that needs it.</param>
-/// <param name="confirm">Reads the run back; throws if anything is missing.</param>
-/// <param name="keepLayout">Stores a layout if the store lacks it.</param>
-internal sealed class RunBackend(
-    WriterStart start,
-    Lazy<Task<PersistenceSystem>> system,
-    Func<Task> confirm,
-    Func<string, Func<ReadOnlyMemory<byte>>, CancellationToken, Task> keepLayout)
+/// <param name="store">The store, for what is written beside the journal.</param>
+internal sealed class RunBackend(WriterStart start, Lazy<Task<PersistenceSystem>> system, RunStore store)
 {
     private string Id => start.Run.Id;
+
+    public RunStore Store => store;
+
+    public Owner Owner => start.Owner;
+
+    /// <summary>Size in bytes above which a value is stored in pieces.</summary>
+    public int PieceBytes => start.Database.Options.PieceBytes;
 
     /// <summary>The time by the store's clock.</summary>
     public DateTimeOffset Now => start.Database.Options.Clock.GetUtcNow();
@@ -81,15 +83,6 @@ internal sealed class RunBackend(
         start.Link.Seal();
         return true;
     }
-
-    /// <summary>Reads back and verifies the run's own rows over a new connection.</summary>
-    /// <exception cref="StoreCorruptException">Something is missing or damaged.</exception>
-    public Task ConfirmAsync() => confirm();
-
-    /// <summary>Stores a layout if the store lacks it, and retries within the patience.</summary>
-    public Task KeepLayoutAsync(
-        string id, Func<ReadOnlyMemory<byte>> content, CancellationToken cancellation) =>
-        keepLayout(id, content, cancellation);
 
     private void Forsake()
     {

@@ -15,6 +15,7 @@ namespace TaskSwarm.Store.Writing;
 internal sealed class RunJournal(string run) : UntypedPersistentActor
 {
     private StoreSnapshot? _snapshot;
+    private int _dropped;
 
     public override string PersistenceId => run;
 
@@ -38,21 +39,18 @@ internal sealed class RunJournal(string run) : UntypedPersistentActor
                 Store(epoch);
                 break;
             case StoreSnapshot snapshot:
-                _snapshot = snapshot;
-                SaveSnapshot(snapshot.Record);
+                (_snapshot, _dropped) = (snapshot, 0);
+                // Not by SaveSnapshot, which takes the last sequence number: a resumed run repeats earlier ones.
+                SnapshotStore.Tell(new SaveSnapshot(
+                    new SnapshotMetadata(run, snapshot.Sequence, Context.System.Scheduler.Now.UtcDateTime),
+                    snapshot.Record));
                 break;
-            case SaveSnapshotSuccess when _snapshot is not null:
-                Context.Parent.Tell(new JournalDone(_snapshot));
-                _snapshot = null;
+            case SaveSnapshotSuccess or DeleteSnapshotSuccess or DeleteSnapshotFailure when _snapshot is not null:
+                // A surplus snapshot that cannot be deleted is harmless.
+                DropNext(_snapshot);
                 break;
             case SaveSnapshotFailure failure:
                 Context.Parent.Tell(new JournalFailed(failure.Cause));
-                break;
-            case DropSnapshot drop:
-                DeleteSnapshot(drop.Sequence);
-                break;
-            case DeleteSnapshotSuccess or DeleteSnapshotFailure:
-                // A surplus snapshot is harmless, and the next thinning tries to delete it again.
                 break;
             default:
                 Unhandled(message);
@@ -68,6 +66,18 @@ internal sealed class RunJournal(string run) : UntypedPersistentActor
 
     protected override void OnRecoveryFailure(Exception reason, object? message = null) =>
         Context.Parent.Tell(new JournalFailed(reason));
+
+    private void DropNext(StoreSnapshot snapshot)
+    {
+        if (_dropped < snapshot.Surplus.Count)
+        {
+            DeleteSnapshot(snapshot.Surplus[_dropped++]);
+            return;
+        }
+
+        Context.Parent.Tell(new JournalDone(snapshot));
+        _snapshot = null;
+    }
 
     private void Store(StoreEpoch epoch)
     {
@@ -87,7 +97,9 @@ internal sealed class RunJournal(string run) : UntypedPersistentActor
 internal sealed record AcceptEpoch(EpochBlock Block);
 
 /// <summary>To the supervisor: write a snapshot.</summary>
-internal sealed record AcceptSnapshot(SnapshotBlock Block);
+/// <param name="Block">The snapshot.</param>
+/// <param name="EpochSum">The checksum to which it is bound; null for that of the epoch that was accepted last.</param>
+internal sealed record AcceptSnapshot(SnapshotBlock Block, byte[]? EpochSum);
 
 /// <summary>To the supervisor: commit the queue, then seal the run; null for an interrupted run.</summary>
 /// <param name="Ending">The ending.</param>
@@ -100,11 +112,10 @@ internal abstract record JournalCommand(long Sequence);
 /// <summary>To the journal: persist an epoch.</summary>
 internal sealed record StoreEpoch(long Sequence, EpochRecord Record) : JournalCommand(Sequence);
 
-/// <summary>To the journal: save a snapshot after the epoch with that sequence number.</summary>
-internal sealed record StoreSnapshot(long Sequence, SnapshotRecord Record) : JournalCommand(Sequence);
-
-/// <summary>To the journal: delete a snapshot.</summary>
-internal sealed record DropSnapshot(long Sequence) : JournalCommand(Sequence);
+/// <summary>To the journal: save a snapshot after the epoch with that sequence number, then delete the surplus
+/// ones.</summary>
+internal sealed record StoreSnapshot(long Sequence, SnapshotRecord Record, IReadOnlyList<long> Surplus)
+    : JournalCommand(Sequence);
 
 /// <summary>From the journal: recovery is complete; the last sequence number.</summary>
 internal sealed record JournalReady(long Sequence);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
@@ -8,6 +9,7 @@ namespace TaskSwarm.Store.Writing;
 /// </summary>
 internal sealed class WriterLink(int buffer, long committed) : IDisposable
 {
+    private readonly int _places = buffer;
     private readonly SemaphoreSlim _room = new(buffer);
     private readonly TaskCompletionSource _finished = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Exception? _failure;
@@ -25,6 +27,26 @@ internal sealed class WriterLink(int buffer, long committed) : IDisposable
         ThrowIfFailed();
         await _room.WaitAsync(cancellation);
         ThrowIfFailed();
+    }
+
+    /// <summary>Waits until nothing is queued.</summary>
+    public async Task DrainAsync(CancellationToken cancellation)
+    {
+        int entered = 0;
+        try
+        {
+            for (; entered < _places; entered++)
+            {
+                await EnterAsync(cancellation);
+            }
+        }
+        finally
+        {
+            if (entered > 0)
+            {
+                _room.Release(entered);
+            }
+        }
     }
 
     public void Commit(long epoch)
@@ -54,6 +76,17 @@ internal sealed class WriterLink(int buffer, long committed) : IDisposable
         {
             throw failure;
         }
+    }
+
+    /// <summary>The exception for a database that failed for longer than the patience.</summary>
+    /// <param name="failure">What failed, as a sentence.</param>
+    /// <param name="cause">The database's exception.</param>
+    public StoreUnavailableException GaveUp(string failure, Exception? cause)
+    {
+        long epoch = Committed;
+        string left = string.Create(
+            CultureInfo.InvariantCulture, $"The run is stored up to epoch {epoch} and can be resumed from there.");
+        return new StoreUnavailableException($"{failure} {left}", cause) { LastCommittedEpoch = epoch };
     }
 
     public void Dispose() => _room.Dispose();

@@ -1,0 +1,188 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Data.Common;
+using System.Security.Cryptography;
+using TaskSwarm.Store.Databases;
+
+namespace TaskSwarm.Store.Tables;
+
+/// <summary>The pieces of values that are too large for one row: neither database takes more than 1 GB in one.
+/// </summary>
+/// <remarks>
+/// Pieces are committed one by one, before the row that refers to them, so that no statement takes long. A writer that
+/// dies in between leaves pieces to which nothing refers; <see cref="UnusedAsync"/> finds them.
+/// </remarks>
+internal static class PieceTable
+{
+    /// <summary>The schema version that added the table.</summary>
+    public const int FirstVersion = 3;
+
+    /// <summary>No row that ends with a <see cref="PieceList"/> is longer.</summary>
+    private const int LongestReference = 512;
+
+    /// <summary>Adds a piece; a repetition changes nothing.</summary>
+    /// <returns>False if the writer does not own the run.</returns>
+    public static async Task<bool> AddAsync(
+        DbConnection connection, string run, byte[] owner, PieceKey key, byte[] content,
+        CancellationToken cancellation) => await connection.Command(
+        """
+        INSERT INTO taskswarm_pieces(run, id, number, content)
+        SELECT r.id, @id, @number, @content FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner
+        ON CONFLICT(run, id, number) DO UPDATE SET number = excluded.number
+        """,
+        ("id", key.Id), ("number", key.Number), ("content", content), ("run", run), ("owner", owner))
+        .RunAsync(cancellation) == 1;
+
+    /// <summary>Reads a value, and verifies it.</summary>
+    /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
+    public static async Task<ReadOnlySequence<byte>> ReadAsync(
+        DbConnection connection, string run, PieceList list, CancellationToken cancellation)
+    {
+        (Segment? first, Segment? last) = (null, null);
+        await VisitAsync(connection, run, list, piece =>
+        {
+            last = new Segment(Packing.Unpack(piece), last);
+            first ??= last;
+        }, cancellation);
+        return last is null ? ReadOnlySequence<byte>.Empty : new(first!, 0, last, last.Memory.Length);
+    }
+
+    /// <summary>Verifies a value without holding it.</summary>
+    /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
+    public static Task CheckAsync(
+        DbConnection connection, string run, PieceList list, CancellationToken cancellation) =>
+        VisitAsync(connection, run, list, static _ => { }, cancellation);
+
+    /// <summary>All pieces of a run.</summary>
+    public static Task<List<PieceKey>> AllAsync(DbConnection connection, string run, CancellationToken cancellation) =>
+        KeysAsync(connection, run, "", cancellation);
+
+    /// <summary>The pieces of a run to which no committed row refers.</summary>
+    public static Task<List<PieceKey>> UnusedAsync(
+        DbConnection connection, string run, CancellationToken cancellation) => KeysAsync(
+        connection, run,
+        $"""
+        AND id NOT IN ({Ids("taskswarm_snapshots", "snapshot", "persistence_id")}
+          UNION ALL {Ids("taskswarm_journal", "message", "persistence_id")}
+          UNION ALL {Ids("taskswarm_blobs", "content", "run")})
+        """,
+        cancellation);
+
+    /// <summary>Deletes a piece.</summary>
+    /// <param name="connection">An open connection.</param>
+    /// <param name="run">The run.</param>
+    /// <param name="owner">The writer that must own the run, since the pieces of its successor look unused until they
+    /// are all written; null if the run is being deleted.</param>
+    /// <param name="key">The piece.</param>
+    /// <param name="cancellation">Cancels the deletion.</param>
+    public static Task<int> DeleteAsync(
+        DbConnection connection, string run, byte[]? owner, PieceKey key, CancellationToken cancellation) =>
+        connection.Command(
+            "DELETE FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number" + (owner is null
+                ? ""
+                : " AND EXISTS(SELECT 1 FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner)"),
+            ("run", run), ("id", key.Id), ("number", key.Number), ("owner", owner ?? [])).RunAsync(cancellation);
+
+    private static string Ids(string table, string column, string run) => $"""
+        SELECT substr(t.{column}, length(t.{column}) - {PieceList.IdSize - 1}) FROM {table} t
+        WHERE t.{run} = @run AND length(t.{column}) <= {LongestReference}
+        """;
+
+    private static Task<List<PieceKey>> KeysAsync(
+        DbConnection connection, string run, string condition, CancellationToken cancellation) =>
+        connection.Command($"SELECT id, number FROM taskswarm_pieces WHERE run = @run {condition}", ("run", run))
+            .RowsAsync(static r => new PieceKey(r.Bytes(0), r.GetInt32(1)), cancellation);
+
+    private static async Task VisitAsync(
+        DbConnection connection, string run, PieceList list, Action<byte[]> visit, CancellationToken cancellation)
+    {
+        var sum = new Checksum(PieceList.Purpose);
+        for (int number = 0; number < list.Count; number++)
+        {
+            byte[] piece = (await connection.Command(
+                "SELECT content FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number",
+                ("run", run), ("id", list.Id), ("number", number)).RowsAsync(static r => r.Bytes(0), cancellation))
+                .SingleOrDefault() ?? throw new InvalidDataException($"piece {number + 1} of {list.Count} is missing");
+            sum.Add(piece);
+            visit(piece);
+        }
+
+        if (!Checksum.Equal(sum.Finish(), list.Sum))
+        {
+            throw new InvalidDataException("the checksum of its pieces differs");
+        }
+    }
+
+    private sealed class Segment : ReadOnlySequenceSegment<byte>
+    {
+        public Segment(byte[] bytes, Segment? previous)
+        {
+            Memory = bytes;
+            if (previous is not null)
+            {
+                RunningIndex = previous.RunningIndex + previous.Memory.Length;
+                previous.Next = this;
+            }
+        }
+    }
+}
+
+/// <summary>A piece of a run.</summary>
+/// <param name="Id">The value to which it belongs.</param>
+/// <param name="Number">Its place in the value, from 0.</param>
+internal sealed record PieceKey(byte[] Id, int Number);
+
+/// <summary>What a row holds instead of a value that is stored in pieces.</summary>
+/// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16). The id ends the
+/// row, where SQL finds it.</remarks>
+/// <param name="Count">Number of pieces.</param>
+/// <param name="Sum">Checksum of the pieces as stored, in order.</param>
+/// <param name="Id">Random, so that a value which is written again does not touch the stored one.</param>
+internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
+{
+    public const int IdSize = 16;
+    public const string Purpose = "pieces-1";
+
+    /// <summary>Stands where other values name their method of compression.</summary>
+    private const byte Mark = 2;
+    private const int SumOffset = 1 + sizeof(int);
+    private const int IdOffset = SumOffset + Checksum.Size;
+
+    /// <summary>Compresses a value piece by piece.</summary>
+    /// <param name="value">The value.</param>
+    /// <param name="pieceBytes">Size of a piece before compression.</param>
+    /// <param name="add">Stores a piece.</param>
+    public static async Task<PieceList> WriteAsync(
+        ReadOnlySequence<byte> value, int pieceBytes, Func<PieceKey, byte[], Task> add)
+    {
+        byte[] id = RandomNumberGenerator.GetBytes(IdSize);
+        byte[] plain = GC.AllocateUninitializedArray<byte>(pieceBytes);
+        var sum = new Checksum(Purpose);
+        int count = 0;
+        while (!value.IsEmpty)
+        {
+            int length = (int)Math.Min(pieceBytes, value.Length);
+            value.Slice(0, length).CopyTo(plain);
+            value = value.Slice(length);
+            byte[] piece = Packing.Pack(plain.AsSpan(0, length), 0);
+            sum.Add(piece);
+            await add(new PieceKey(id, count++), piece);
+        }
+
+        return new PieceList(count, sum.Finish(), id);
+    }
+
+    /// <summary>The list that a packed value is; null if it holds its content itself.</summary>
+    public static PieceList? In(ReadOnlySpan<byte> packed) => packed.Length == IdOffset + IdSize && packed[0] == Mark
+        ? new(BinaryPrimitives.ReadInt32LittleEndian(packed[1..]), packed[SumOffset..IdOffset].ToArray(),
+            packed[IdOffset..].ToArray())
+        : null;
+
+    /// <summary>The list as a packed value, after <c>offset</c> free bytes.</summary>
+    public byte[] Pack(int offset)
+    {
+        byte[] packed = [.. new byte[offset], Mark, 0, 0, 0, 0, .. Sum, .. Id];
+        BinaryPrimitives.WriteInt32LittleEndian(packed.AsSpan(offset + 1), Count);
+        return packed;
+    }
+}
