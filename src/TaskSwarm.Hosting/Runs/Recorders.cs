@@ -1,9 +1,11 @@
+using System.Buffers;
 using System.Diagnostics;
 using System.Reflection;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -31,7 +33,7 @@ internal class BackgroundRecorder : IRunRecorder
 
 /// <summary>
 /// Writes a run to a store while it is executed. When a run is resumed, windows that are already stored are compared
-/// instead of written.
+/// instead of written; snapshots are saved at the ends of their epochs as well.
 /// </summary>
 internal sealed class StoreRecorder : BackgroundRecorder
 {
@@ -42,10 +44,10 @@ internal sealed class StoreRecorder : BackgroundRecorder
     private readonly Action _stop;
     private readonly Assembly _kind;
     private readonly EpochPacker _packer;
-    private readonly Queue<(long LastWindow, string Digest)> _known;
+    private readonly Queue<KnownEpoch> _known;
+    private readonly SnapshotSchedule _snapshots;
     private SimTime _lastEnd;
-    private long _lastSnapshot = Stopwatch.GetTimestamp();
-    private TimeSpan _snapshotCost;
+    private long _lastWindow;
 
     /// <summary>Creates a recorder that continues after the writer's last epoch.</summary>
     /// <param name="writer">The writer; the run starts without waiting for it.</param>
@@ -54,13 +56,12 @@ internal sealed class StoreRecorder : BackgroundRecorder
     /// <param name="lastEpoch">The writer's last epoch; 0 for a new run.</param>
     /// <param name="sampling">When positions are stored.</param>
     /// <param name="settings">How often to commit.</param>
-    /// <param name="known">The last window and the digest of each stored epoch that will be repeated.</param>
+    /// <param name="past">What is stored and will be repeated.</param>
     /// <param name="from">The end of the previous window.</param>
     /// <param name="stop">Stops the run after its current window.</param>
     public StoreRecorder(
         Task<RunWriter> writer, Assembly kind, RunKeep keep, long lastEpoch, Sampling sampling,
-        StorageSettings settings,
-        IEnumerable<(long LastWindow, string Digest)> known, SimTime from, Action stop)
+        StorageSettings settings, RunPast past, SimTime from, Action stop)
     {
         _writer = writer;
         _kind = kind;
@@ -68,7 +69,8 @@ internal sealed class StoreRecorder : BackgroundRecorder
         _sampling = sampling;
         _settings = settings;
         _stop = stop;
-        _known = new Queue<(long, string)>(known);
+        _known = new Queue<KnownEpoch>(past.Epochs);
+        _snapshots = new SnapshotSchedule(settings, past.IsResumed);
         _lastEnd = from;
         _packer = new EpochPacker(settings, _keep, lastEpoch);
     }
@@ -82,27 +84,21 @@ internal sealed class StoreRecorder : BackgroundRecorder
     /// <summary>The last window of the first epoch that differs from the stored one; null if none does.</summary>
     public long? Mismatch { get; private set; }
 
-    public override bool WantsState => IsKeeping && IsSnapshotDue;
+    /// <summary>Asked while a window is open, for the one after it. A stored epoch cannot be cut, so that window must
+    /// be the last of one.</summary>
+    public override bool WantsState => IsKeeping && _snapshots.IsDue
+        && (_known.Count == 0 || _known.Take(2).Any(epoch => epoch.LastWindow == _lastWindow + 2));
 
-    private bool IsKeeping =>
-        _known.Count == 0 && _keep != RunKeep.Summary && Failure is null && Mismatch is null;
-
-    private bool IsSnapshotDue
-    {
-        get
-        {
-            TimeSpan since = Stopwatch.GetElapsedTime(_lastSnapshot);
-            return since >= _snapshotCost * _settings.SnapshotShare && since >= _settings.SnapshotTime;
-        }
-    }
+    private bool IsKeeping => _keep != RunKeep.Summary && Failure is null && Mismatch is null;
 
     public override void OnWindow(RunCore run, in WindowCommit commit)
     {
         bool sampled = _sampling.IsDue(_lastEnd, commit.Window.End);
         _lastEnd = commit.Window.End;
-        if (_known.TryPeek(out (long LastWindow, string Digest) stored))
+        _lastWindow = commit.Window.Number;
+        if (_known.TryPeek(out KnownEpoch stored))
         {
-            Check(stored, commit);
+            Repeat(stored, run, commit);
             return;
         }
 
@@ -119,10 +115,11 @@ internal sealed class StoreRecorder : BackgroundRecorder
         }
 
         // In a divided run, only this window's reports include the state of the other nodes' regions.
-        bool isFull = _packer.Add(commit, sampled ? run.World : null);
-        if (isFull || (!run.IsWhole && IsSnapshotDue && run.CanCapture))
+        bool isFull = Add(commit, sampled ? run.World : null);
+        if (isFull || (!run.IsWhole && IsKeeping && _snapshots.IsDue && run.CanCapture))
         {
-            Ready = Keep(_packer.Close(), SnapshotIfDue(run, commit));
+            EpochBlock epoch = _packer.Close();
+            Ready = Keep(epoch, SnapshotIfDue(run, epoch.Number, commit));
         }
     }
 
@@ -136,7 +133,23 @@ internal sealed class StoreRecorder : BackgroundRecorder
         }
     }
 
-    private void Check((long LastWindow, string Digest) stored, in WindowCommit commit)
+    private bool Add(in WindowCommit commit, WorldView? world)
+    {
+        try
+        {
+            return _packer.Add(commit, world);
+        }
+        catch (OverflowException e)
+        {
+            Failure = new StoreException(
+                $"The events and messages of window {commit.Window.Number} take more than 2 GB, the most that can be "
+                + "stored of one window. Store the run without them: --keep snapshots.", e);
+            _stop();
+            return false;
+        }
+    }
+
+    private void Repeat(KnownEpoch stored, RunCore run, in WindowCommit commit)
     {
         if (commit.Window.Number < stored.LastWindow)
         {
@@ -149,41 +162,62 @@ internal sealed class StoreRecorder : BackgroundRecorder
             Mismatch ??= stored.LastWindow;
             _stop();
         }
+        else if (IsKeeping && SnapshotIfDue(run, stored.Number, commit) is SnapshotBlock snapshot)
+        {
+            Ready = Keep(null, snapshot);
+        }
     }
 
-    private SnapshotBlock? SnapshotIfDue(RunCore run, in WindowCommit commit)
+    private SnapshotBlock? SnapshotIfDue(RunCore run, long epoch, in WindowCommit commit)
     {
-        if (!IsSnapshotDue || !run.CanCapture)
+        if (!_snapshots.IsDue || !run.CanCapture)
         {
             return null;
         }
 
         long begun = Stopwatch.GetTimestamp();
-        StateWriter state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(_kind).Id);
-        _snapshotCost = Stopwatch.GetElapsedTime(begun);
-        _lastSnapshot = Stopwatch.GetTimestamp();
-        return new SnapshotBlock(
-            _packer.Number, commit.Window.Number, commit.Window.End.Micros, EpochPacker.TextOf(commit.Chain),
-            state.Written);
+        ReadOnlySequence<byte> state = StoredState.Capture(
+            run, Part, RunLayouts.OfSnapshots(_kind).Id, _settings.PieceBytes);
+        _snapshots.Taken(Stopwatch.GetElapsedTime(begun));
+        string digest = EpochPacker.TextOf(commit.Chain);
+        return new SnapshotBlock(epoch, commit.Window.Number, commit.Window.End.Micros, digest, default)
+        {
+            Content = state,
+        };
     }
 
-    private async Task Keep(EpochBlock block, SnapshotBlock? snapshot)
+    private async Task Keep(EpochBlock? block, SnapshotBlock? snapshot)
     {
         try
         {
             RunWriter writer = await _writer;
-            await writer.WriteAsync(block);
+            if (block is not null)
+            {
+                await writer.WriteAsync(block);
+            }
+
             if (snapshot is not null)
             {
-                StoredLayout layout = RunLayouts.OfSnapshots(_kind);
-                await writer.KeepLayoutAsync(layout.Id, () => RunLayouts.Pack(layout));
-                await writer.SaveSnapshotAsync(snapshot);
+                await SaveAsync(writer, snapshot);
             }
         }
         catch (StoreException e)
         {
             Failure = e;
             _stop();
+        }
+    }
+
+    private async Task SaveAsync(RunWriter writer, SnapshotBlock snapshot)
+    {
+        StoredLayout layout = RunLayouts.OfSnapshots(_kind);
+        await writer.KeepLayoutAsync(layout.Id, () => RunLayouts.Pack(layout));
+        long begun = Stopwatch.GetTimestamp();
+        await writer.SaveSnapshotAsync(snapshot);
+        if (!snapshot.Content.IsSingleSegment)
+        {
+            // A small one is written in the background; for the pieces of a large one the run waits.
+            _snapshots.Delayed(Stopwatch.GetElapsedTime(begun));
         }
     }
 }

@@ -62,18 +62,26 @@ internal sealed partial class RunArchive
     /// <exception cref="StoreException">The stored data cannot be read.</exception>
     public async Task<RunResult?> LastResultAsync(PersistedRun run) =>
         run.Ending is StoredEnding ending ? ending.Result
-        : await store.LatestSnapshotAsync(run.Record.Id, null, skipCorrupt: true, default)
-            is SnapshotBlock snapshot ? run.Timeline.ResultAt(await StateAsync(run, snapshot, default))
+        : await StateBeforeAsync(run, run.Record.Id, long.MaxValue, skipCorrupt: true, default)
+            is StoredState snapshot ? run.Timeline.ResultAt(snapshot)
         : null;
+
+    /// <summary>The latest snapshot up to a time that a run, or one from which it forked, holds.</summary>
+    private async Task<StoredState?> StateBeforeAsync(
+        PersistedRun run, string holder, long atOrBeforeMicros, bool skipCorrupt, CancellationToken cancellation) =>
+        await store.LatestSnapshotAsync(holder, atOrBeforeMicros, skipCorrupt, cancellation) is SnapshotBlock block
+            ? await StateAsync(run, block, cancellation)
+            : null;
 
     /// <summary>Prepares a snapshot for reading.</summary>
     private async Task<StoredState> StateAsync(
         PersistedRun run, SnapshotBlock block, CancellationToken cancellation)
     {
-        var state = StoredState.Of(block);
+        var state = new StoredState(block);
         StoredLayout current = RunLayouts.OfSnapshots(loader.AssemblyOf(run.Record.Kind));
-        FormerLayout? former = await FormerAsync(run.Record, state.Layout, current, cancellation);
-        return state with { Former = former, SuitsAgents = former?.Suits(current) != false };
+        state.Former = await FormerAsync(run.Record, state.Layout, current, cancellation);
+        state.SuitsAgents = state.Former?.Suits(current) != false;
+        return state;
     }
 
     /// <summary>How data of a run are laid out; null if as by this version.</summary>

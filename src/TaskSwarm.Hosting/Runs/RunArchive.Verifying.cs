@@ -20,16 +20,15 @@ internal sealed partial class RunArchive
         PersistedRun run, SimTime from, HostSettings host, Action<RunProgress> started, CancellationToken cancellation)
     {
         await store.CheckAsync(run.Record.Id, cancellation);
-        SnapshotBlock? block = from == SimTime.Zero
+        StoredState? snapshot = from == SimTime.Zero
             ? null
-            : await store.LatestSnapshotAsync(run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
-        StoredState? snapshot = block is null ? null : await StateAsync(run, block, cancellation);
+            : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
         snapshot = snapshot?.SuitsAgents == true ? snapshot : null;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await using IAsyncEnumerator<EpochBlock> epochs = store
-            .ReadEpochsAsync(run.Record.Id, (snapshot?.Block.Epoch ?? 0) + 1, CancellationToken.None)
+            .ReadEpochsAsync(run.Record.Id, (snapshot?.Epoch ?? 0) + 1, CancellationToken.None)
             .GetAsyncEnumerator(CancellationToken.None);
-        var start = new SimTime(snapshot?.Block.UntilMicros ?? 0);
+        SimTime start = snapshot?.Until ?? SimTime.Zero;
         VerifyRecorder? recorder = run.Record.Keep == RunKeep.Summary ? null : new VerifyRecorder(
             epochs, run.Former, run.Record.Keep, run.HasEnded, run.Description.Sampling, start, stop.Cancel);
         await (recorder?.Ready ?? Task.CompletedTask);

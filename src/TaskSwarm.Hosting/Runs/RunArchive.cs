@@ -65,7 +65,7 @@ internal sealed partial class RunArchive(
             RunPast known = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, request.Cancellation);
             return await MakeAsync(
                 Task.FromResult(writer), writer.Run.Keep, writer.LastEpoch, run.Description, run.Timeline, snapshot,
-                known, request);
+                known with { IsResumed = true }, request);
         }
         catch (RunDiffersException) when (run.Record.Version != request.Version)
         {
@@ -130,7 +130,7 @@ internal sealed partial class RunArchive(
         };
         var timeline = RunTimeline.Of(description, loader);
         StoredState? snapshot = epoch == 0 ? null : await LatestStateAsync(parent, shared, at.Micros, request);
-        if (snapshot is not null && snapshot.Block.Epoch > epoch)
+        if (snapshot is not null && snapshot.Epoch > epoch)
         {
             snapshot = null;
         }
@@ -196,17 +196,24 @@ internal sealed partial class RunArchive(
     private async Task<StoredState?> LatestStateAsync(
         PersistedRun run, RunRecord holder, long atOrBeforeMicros, RunRequest request)
     {
-        SnapshotBlock? block = await store.LatestSnapshotAsync(
-            holder.Id, atOrBeforeMicros, skipCorrupt: true, request.Cancellation);
-        StoredState? state = block is null ? null : await StateAsync(run, block, request.Cancellation);
-        if (state is { SuitsAgents: false })
+        StoredState? state = await BeforeAsync(atOrBeforeMicros);
+        bool hasAny = state is not null;
+        while (state is { SuitsAgents: false })
+        {
+            // This version may have saved an earlier one while it repeated the run.
+            state = await BeforeAsync(state.Until.Micros - 1);
+        }
+
+        if (hasAny && state is null)
         {
             request.Notice($"The agents' states in run {holder.Id} are those of version {run.Record.Version}: it is "
                 + "simulated again from its start.");
-            return null;
         }
 
         return state;
+
+        Task<StoredState?> BeforeAsync(long micros) =>
+            StateBeforeAsync(run, holder.Id, micros, skipCorrupt: true, request.Cancellation);
     }
 
     private RunDescription LaidOutNow(string kind, RunDescription description) => description with
@@ -265,7 +272,7 @@ internal sealed partial class RunArchive(
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
         var recorder = new StoreRecorder(
             creating, loader.AssemblyOf(timeline.Last.Kind), keep, lastEpoch, description.Sampling, _settings,
-            known.Digests, new SimTime(snapshot?.Block.UntilMicros ?? 0), stop.Cancel);
+            known, snapshot?.Until ?? SimTime.Zero, stop.Cancel);
         RunResult result;
         try
         {
@@ -337,18 +344,24 @@ internal sealed partial class RunArchive(
         {
             return new RecordedRun(writer.RunId, result, wall, trouble);
         }
+        catch (OverflowException e)
+        {
+            return new RecordedRun(writer.RunId, result, wall, new StoreException(
+                $"The result of run {writer.RunId} is larger than 2 GB, the most that can be stored. Its epochs and "
+                + "snapshots are stored.", e));
+        }
     }
 
-    /// <summary>The last window and the digest of each epoch stored after a snapshot.</summary>
     /// <summary>The inputs of a run that is made anew from its start.</summary>
     private async Task<RunPast> InputsAsync(PersistedRun run, CancellationToken cancellation) =>
         new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs);
 
+    /// <summary>The epochs and inputs that are stored after a snapshot.</summary>
     private async Task<RunPast> PastAsync(
         PersistedRun run, string holder, StoredState? snapshot, long lastEpoch, CancellationToken cancellation)
     {
         var past = new RunPast([], []);
-        long first = (snapshot?.Block.Epoch ?? 0) + 1;
+        long first = (snapshot?.Epoch ?? 0) + 1;
         await foreach (EpochBlock epoch in store.ReadEpochsAsync(holder, first, cancellation))
         {
             if (epoch.Number > lastEpoch)
@@ -356,7 +369,7 @@ internal sealed partial class RunArchive(
                 break;
             }
 
-            past.Digests.Add((epoch.LastWindow, epoch.Digest));
+            past.Epochs.Add(new KnownEpoch(epoch.Number, epoch.LastWindow, epoch.Digest));
             past.Inputs.AddRange(RunPast.InputsOf(run, epoch));
         }
 

@@ -6,14 +6,17 @@ using TaskSwarm.Store;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>What is stored of a run that is repeated.</summary>
-/// <param name="Digests">The last window and the digest of each epoch.</param>
+/// <param name="Epochs">The epochs that will be repeated.</param>
 /// <param name="Inputs">The messages that came from outside.</param>
-internal sealed record RunPast(List<(long LastWindow, string Digest)> Digests, List<EventRecord> Inputs)
+internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs)
 {
     private static readonly byte[] Mark = MarkOf(typeof(InputReceived));
 
     /// <summary>The past of a new run.</summary>
     public static RunPast None => new([], []);
+
+    /// <summary>Whether the run goes on after an interruption.</summary>
+    public bool IsResumed { get; init; }
 
     /// <summary>The messages from outside in an epoch.</summary>
     /// <param name="run">The run.</param>
@@ -32,3 +35,6 @@ internal sealed record RunPast(List<(long LastWindow, string Digest)> Digests, L
         return writer.ToArray();
     }
 }
+
+/// <summary>A stored epoch, with the digest that the run must have after its last window.</summary>
+internal readonly record struct KnownEpoch(long Number, long LastWindow, string Digest);

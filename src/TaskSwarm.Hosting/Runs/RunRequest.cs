@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
 
@@ -59,4 +60,7 @@ internal sealed record StorageSettings
 
     /// <summary>Snapshots take at most one part in this many of a run's real time.</summary>
     public double SnapshotShare { get; init; } = 40;
+
+    /// <summary>Size in bytes of the arrays that hold a snapshot.</summary>
+    public int PieceBytes { get; init; } = StateWriter.UsualPieceBytes;
 }

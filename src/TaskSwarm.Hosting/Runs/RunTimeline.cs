@@ -110,7 +110,7 @@ internal sealed class RunTimeline
     {
         try
         {
-            return read(new StateReader(snapshot.Bytes) { Former = snapshot.Former });
+            return read(snapshot.TakeStates());
         }
         catch (InvalidOperationException e)
         {

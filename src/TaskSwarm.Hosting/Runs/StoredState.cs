@@ -1,51 +1,72 @@
+using System.Buffers;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>A snapshot of a run, with what is needed to read it.</summary>
-/// <param name="Block">The snapshot.</param>
-/// <param name="Part">Index of the run's scenario at that time.</param>
-/// <param name="Layout">The id of the layout of its states; null for a snapshot by the first version.</param>
-/// <param name="Bytes">The states of readers and agents.</param>
-internal sealed record StoredState(SnapshotBlock Block, int Part, string? Layout, ReadOnlyMemory<byte> Bytes)
+internal sealed class StoredState
 {
     /// <summary>Begins a snapshot that names its layout, where the first version has the index of the
     /// scenario.</summary>
     private const int Mark = -1;
 
+    private ReadOnlySequence<byte> _states;
+
+    /// <summary>Reads what is in front of the states.</summary>
+    public StoredState(SnapshotBlock block)
+    {
+        (Epoch, Until) = (block.Epoch, new SimTime(block.UntilMicros));
+        var reader = StateReader.Of(block.Content);
+        Part = reader.ReadInt32();
+        if (Part == Mark)
+        {
+            Layout = reader.ReadString();
+            Part = reader.ReadInt32();
+        }
+
+        _states = reader.TakeRest();
+    }
+
+    /// <summary>The epoch after which it was taken.</summary>
+    public long Epoch { get; }
+
+    /// <summary>The end of that epoch.</summary>
+    public SimTime Until { get; }
+
+    /// <summary>Index of the run's scenario at that time.</summary>
+    public int Part { get; }
+
+    /// <summary>The id of the layout of its states; null for a snapshot by the first version.</summary>
+    public string? Layout { get; }
+
     /// <summary>How the states are laid out; null if as by this version.</summary>
-    public FormerLayout? Former { get; init; }
+    public FormerLayout? Former { get; set; }
 
     /// <summary>Whether this version's agents can go on from their states. Else only the result so far can be read.
     /// </summary>
-    public bool SuitsAgents { get; init; } = true;
+    public bool SuitsAgents { get; set; } = true;
 
     /// <summary>Writes a run's states.</summary>
-    public static StateWriter Capture(RunCore run, int part, string layout)
+    public static ReadOnlySequence<byte> Capture(RunCore run, int part, string layout, int pieceBytes)
     {
-        var writer = new StateWriter();
+        var writer = new StateWriter { PieceBytes = pieceBytes };
         writer.Write(Mark);
         writer.Write(layout);
         writer.Write(part);
         run.Capture(writer);
-        return writer;
+        return writer.Content;
     }
 
-    /// <summary>Reads what is in front of the states.</summary>
-    public static StoredState Of(SnapshotBlock block)
+    /// <summary>The states of readers and agents. Only once: they are as large as the run, which must not hold them
+    /// while it goes on.</summary>
+    public StateReader TakeStates()
     {
-        var reader = new StateReader(block.Payload);
-        int part = reader.ReadInt32();
-        string? layout = null;
-        if (part == Mark)
-        {
-            layout = reader.ReadString();
-            part = reader.ReadInt32();
-        }
-
-        return new StoredState(block, part, layout, reader.Left);
+        var reader = StateReader.Of(_states, Former);
+        _states = ReadOnlySequence<byte>.Empty;
+        return reader;
     }
 }

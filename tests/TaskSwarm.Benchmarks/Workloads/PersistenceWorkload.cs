@@ -93,7 +93,7 @@ internal static class PersistenceWorkload
         });
         var recorder = new StoreRecorder(
             Task.FromResult(writer), typeof(PersistenceWorkload).Assembly, RunKeep.Events, 0, Sampling.Of(simulation),
-            new StorageSettings(), [],
+            new StorageSettings(), RunPast.None,
             SimTime.Zero, () => { });
         RunResult result = Run(simulation, recorder);
         await recorder.FlushAsync();
