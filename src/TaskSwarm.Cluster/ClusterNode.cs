@@ -94,7 +94,8 @@ public sealed class ClusterNode : IAsyncDisposable
         };
         var links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
-            system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials, current.Deliver);
+            system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials,
+            reports => current.Deliver(reports, isDirect: true));
         current.Links = links;
         system.RegisterOnTermination(links.Dispose);
         IActorRef? node = null;

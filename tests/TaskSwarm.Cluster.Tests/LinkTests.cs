@@ -19,7 +19,7 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
     private static readonly TakePart Part = new(
         77, new RunOrder(
             "r", "", "", new SortedDictionary<string, string>(), null, 0, 2, 1, 2, "", "", false),
-        0, [new NodeRegions(Node, [0]), new NodeRegions(Node, [1])], 2, default);
+        0, [new NodeRegions(Node, [0]), new NodeRegions(Node, [1])], 2, HasState: false);
 
     [SkippableTheory]
     [InlineData(0, false)]
@@ -32,13 +32,14 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
         using var nodes = new Pair(isEncrypted ? certificates.Credentials() : null);
         byte[] reports = [.. Enumerable.Range(0, size).Select(i => (byte)(i * 31))];
 
-        nodes.SendUntilTaken(0, new WindowReports(77, 0, 5, reports));
-        nodes.SendUntilTaken(1, new WindowReports(77, 1, 6, reports));
+        nodes.SendUntilTaken(0, new WindowReports(77, 0, 5, reports, 2, 7));
+        nodes.SendUntilTaken(1, new WindowReports(77, 1, 6, reports, 2, 7));
 
         foreach ((int at, long window) in ((int, long)[])[(1, 5), (0, 6)])
         {
             WindowReports arrived = nodes.Take(at);
             (arrived.Division, arrived.From, arrived.Window).ShouldBe((77, 1 - at, window));
+            (arrived.Piece, arrived.Pieces).ShouldBe((2, 7));
             arrived.Reports.Span.SequenceEqual(reports).ShouldBeTrue();
         }
     }
@@ -87,7 +88,7 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
 
         link.Dispose();
 
-        Should.Throw<IOException>(() => link.Read());
+        Should.Throw<IOException>(() => link.Read(77, 0));
     }
 
     /// <summary>Two nodes; a remoting message from one arrives at the other immediately.</summary>

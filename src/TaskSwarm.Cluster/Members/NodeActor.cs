@@ -61,7 +61,7 @@ internal sealed class NodeActor : ClusterActor
         switch (message)
         {
             case WindowReports reports:
-                _current.Deliver(reports);
+                _current.Deliver(reports, isDirect: false);
                 break;
             case ReportsMissing missing:
                 Repeat(missing);
@@ -164,7 +164,7 @@ internal sealed class NodeActor : ClusterActor
         _nodes.Remove(node);
         if (_current.Part is TakePart part && part.Me != 0 && part.Nodes.Any(s => s.Node == node))
         {
-            _current.Exchange?.Break($"node {node} is gone");
+            _current.Break($"node {node} is gone");
         }
     }
 

@@ -77,9 +77,10 @@ internal sealed record NodeRegions(string Node, int[] Regions);
 /// <param name="Me">The receiver's index among the nodes; the coordinator's node is the first.</param>
 /// <param name="Nodes">The regions of each node.</param>
 /// <param name="Regions">Number of regions in the run.</param>
-/// <param name="State">The state to resume from; empty for the start of the run.</param>
+/// <param name="HasState">False at the start of the run. Else the receiver asks the coordinator's node for the state of
+/// its regions; see <see cref="WindowReports.Start"/>.</param>
 internal sealed record TakePart(
-    long Division, RunOrder Order, int Me, IReadOnlyList<NodeRegions> Nodes, int Regions, ReadOnlyMemory<byte> State)
+    long Division, RunOrder Order, int Me, IReadOnlyList<NodeRegions> Nodes, int Regions, bool HasState)
     : ClusterMessage
 {
     /// <summary>The regions that the receiver carries, ascending.</summary>
@@ -98,19 +99,31 @@ internal sealed record DropPart(long Division) : ClusterMessage;
 /// <summary>A region's shard to the coordinator: the node on which it is located.</summary>
 internal sealed record RegionLocated(int Region, string Node) : ClusterMessage;
 
-/// <summary>A node to another: the reports of its regions for a window.</summary>
+/// <summary>A node to another: the reports of its regions for a window, or a piece of them.</summary>
 /// <param name="Division">The division.</param>
 /// <param name="From">The sender's index in the division.</param>
-/// <param name="Window">The window's number; <see cref="End"/> for the agents' final state.</param>
-/// <param name="Reports">The reports.</param>
-internal sealed record WindowReports(long Division, int From, long Window, ReadOnlyMemory<byte> Reports)
-    : ClusterMessage
+/// <param name="Window">The window's number, <see cref="Start"/> or <see cref="End"/>.</param>
+/// <param name="Reports">The bytes of the piece.</param>
+/// <param name="Piece">Its index, from 0.</param>
+/// <param name="Pieces">Number of pieces.</param>
+internal sealed record WindowReports(
+    long Division, int From, long Window, ReadOnlyMemory<byte> Reports, int Piece = 0, int Pieces = 1) : ClusterMessage
 {
+    /// <summary>Stands for the state with which the receiver begins its part.</summary>
+    public const long Start = long.MinValue;
+
+    /// <summary>Stands for the agents' final states.</summary>
     public const long End = long.MaxValue;
 }
 
-/// <summary>A node to another: its reports for a window are missing.</summary>
-internal sealed record ReportsMissing(long Division, int From, long Window) : ClusterMessage;
+/// <summary>A node to another: a piece of its reports for a window is missing.</summary>
+/// <param name="Division">The division.</param>
+/// <param name="From">The index in the division of the node that asks.</param>
+/// <param name="Window">The window.</param>
+/// <param name="Piece">The index of the piece.</param>
+/// <param name="IsOverdue">False if it is asked for since the piece before it has come.</param>
+internal sealed record ReportsMissing(long Division, int From, long Window, int Piece = 0, bool IsOverdue = true)
+    : ClusterMessage;
 
 /// <summary>A node to another with a higher index: the port of its direct connections for reports.</summary>
 internal sealed record LinkOffer(long Division, int From, int Port) : ClusterMessage;

@@ -14,6 +14,7 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
     private readonly Lock _lock = new();
     private NodeExchange? _exchange;
     private TakePart? _part;
+    private StateDownload? _download;
 
     /// <summary>The node's actor system, in which its agents live; null: each part has one of its own.</summary>
     public ActorSystem? System { get; init; }
@@ -69,7 +70,26 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
     public bool TrySend(int to, WindowReports reports) => Links?.TrySend(to, reports) == true;
 
     /// <summary>Passes reports to the exchange of their division, if this process carries it.</summary>
-    public void Deliver(WindowReports reports) => Arrive(() => Find(reports.Division)?.Receive(reports));
+    /// <param name="reports">The reports, or a piece of the state with which the part begins.</param>
+    /// <param name="isDirect">Whether they came over a direct connection.</param>
+    public void Deliver(WindowReports reports, bool isDirect)
+    {
+        if (reports.Window == WindowReports.Start)
+        {
+            Volatile.Read(ref _download)?.Receive(reports);
+            return;
+        }
+
+        Arrive(() => Find(reports.Division)?.Receive(reports, isDirect));
+    }
+
+    /// <summary>Ends the work on the part because a node was lost. The part stays, so that a new coordinator learns of
+    /// its run.</summary>
+    public void Break(string reason)
+    {
+        Volatile.Read(ref _download)?.Cancel();
+        Exchange?.Break(reason);
+    }
 
     /// <summary>Drops the current part, if any.</summary>
     public void Drop(string reason, long? division = null)
@@ -84,7 +104,8 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
             }
 
             (exchange, part) = (_exchange, _part);
-            (_exchange, _part) = (null, null);
+            _download?.Cancel();
+            (_exchange, _part, _download) = (null, null, null);
         }
 
         Links?.Close(division);
@@ -106,17 +127,20 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
     public void Start(TakePart part, Action<int, ClusterMessage> send, Action<string?> taken)
     {
         Take(part);
-        new Thread(() => Carry(part, send, taken)) { IsBackground = true, Name = "taskswarm-part" }.Start();
+        StateDownload? state = part.HasState ? new StateDownload(part, message => send(0, message)) : null;
+        Volatile.Write(ref _download, state);
+        new Thread(() => Carry(part, state, send, taken)) { IsBackground = true, Name = "taskswarm-part" }.Start();
     }
 
-    private void Carry(TakePart part, Action<int, ClusterMessage> send, Action<string?> taken)
+    /// <summary>A method of its own, so that the state's bytes are released when the agents have read them.</summary>
+    private RunCore ShareOf(TakePart part, StateDownload? state) => RunCore.ShareOf(
+        load(part.Order), part.Regions, part.MyRegions, state is null ? null : StateReader.Of(state.Fetch()));
+
+    private void Carry(TakePart part, StateDownload? state, Action<int, ClusterMessage> send, Action<string?> taken)
     {
         try
         {
-            Simulation simulation = load(part.Order);
-            RunCore run = part.State.IsEmpty
-                ? new RunCore(simulation, part.Regions)
-                : RunCore.Restore(simulation, part.Regions, new StateReader(part.State));
+            RunCore run = ShareOf(part, state);
             var exchange = new NodeExchange(part, run.Window.Number + 1, send) { Direct = TrySend };
             run.Distribute(part.MyRegions, commitsEvents: false, exchange);
             if (!Open(exchange, send))
@@ -132,6 +156,10 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
         catch (ActorRuntimeException e) when (e.InnerException is WindowExchangeException)
         {
             // Another node was lost; the coordinator divides the run again.
+        }
+        catch (OperationCanceledException) when (state?.IsCancelled == true)
+        {
+            // The division ended while its state was fetched.
         }
         catch (Exception e)
         {

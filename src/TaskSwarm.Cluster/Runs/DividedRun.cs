@@ -1,3 +1,4 @@
+using System.Buffers;
 using TaskSwarm.Actors;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
@@ -66,10 +67,9 @@ internal sealed class DividedRun : IDisposable
     {
         using CancellationTokenRegistration stop = cancellation.Register(Stop);
         _placement.Want(_order.Role, run.Regions.Count);
-        ReadOnlyMemory<byte> state = run.Window.Number == 0 && !_order.IsForked ? default : Capture(run);
-        while (true)
+        for (bool hasState = run.Window.Number > 0 || _order.IsForked; ; hasState = true)
         {
-            TakePart part = Divide(run, Located(cancellation), state);
+            TakePart part = Divide(run, Located(cancellation), hasState);
             try
             {
                 if (ActorHost.CarryPart(run, _order.HostOptions(_current.System)) is RunResult result)
@@ -82,10 +82,7 @@ internal sealed class DividedRun : IDisposable
                 Drop(part);
             }
 
-            state = Capture(run);
-            RunCore next = RunCore.Restore(run.Simulation, run.Regions.Count, new StateReader(state));
-            next.Recorder = run.Recorder;
-            run = next;
+            run = run.Gather();
         }
     }
 
@@ -148,17 +145,22 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> division, ReadOnlyMemory<byte> state)
+    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> division, bool hasState)
     {
         long number = RunOrder.UniqueNumber();
         RunOrder order = _order with { HasBegun = true, Trace = _current.Observation.Begin(_order, number) };
-        var part = new TakePart(number, order, 0, division, run.Regions.Count, state);
+        var part = new TakePart(number, order, 0, division, run.Regions.Count, hasState);
         void Send(int node, ClusterMessage message) => _send(division[node].Node, message);
         var exchange = new NodeExchange(part, run.Window.Number + 1, Send)
         {
             Direct = _current.TrySend,
             WantsState = () => run.Recorder?.WantsState == true,
         };
+        if (hasState)
+        {
+            exchange.Offer([default, .. division.Skip(1).Select(node => ShareOf(run, node))]);
+        }
+
         run.Distribute(division[0].Regions, commitsEvents: true, exchange);
         _current.Observation.Watch(run, part, exchange);
         _current.Take(part);
@@ -247,10 +249,11 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    private static byte[] Capture(RunCore run)
+    /// <summary>The state with which a node begins its part of a whole run.</summary>
+    internal static ReadOnlySequence<byte> ShareOf(RunCore run, NodeRegions node)
     {
-        var state = new StateWriter();
-        run.Capture(state);
-        return state.ToArray();
+        var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };
+        run.CaptureShare(node.Regions, state);
+        return state.Content;
     }
 }

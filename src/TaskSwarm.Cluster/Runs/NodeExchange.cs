@@ -1,8 +1,10 @@
+using System.Buffers;
 using System.Diagnostics;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
@@ -13,16 +15,18 @@ namespace TaskSwarm.Cluster.Runs;
 /// <remarks>
 /// A node closes a window when it has the reports of all other nodes, so it is at most one window ahead of any of them.
 /// The reports of a window acknowledge those of the previous one; the reports of two windows are kept for resending.
-/// Missing reports are requested again; duplicates are dropped.
+/// Missing reports are requested again; duplicates are dropped. Large reports go in pieces: all at once over a direct
+/// connection, which makes the sender wait, else each when the receiver asks for it.
 /// </remarks>
 internal sealed class NodeExchange : IWindowExchange
 {
     private readonly Lock _lock = new();
     private readonly TakePart _part;
     private readonly Action<int, ClusterMessage> _send;
+    private readonly int _pieceBytes;
     private readonly StateWriter[][] _reports;
-    private readonly ReadOnlyMemory<byte>?[][] _arrived;
-    private readonly Dictionary<long, ReadOnlyMemory<byte>[]> _kept = [];
+    private readonly ArrivingPieces?[][] _arrived;
+    private readonly Dictionary<long, ReadOnlySequence<byte>[]> _kept = [];
     private readonly (long Bytes, long Ticks)[] _told;
     private long _bytesSent;
     private long _windows;
@@ -41,19 +45,18 @@ internal sealed class NodeExchange : IWindowExchange
     /// <param name="part">The part.</param>
     /// <param name="firstWindow">The number of the first window to close.</param>
     /// <param name="send">Sends a message to the node with an index in the division.</param>
-    public NodeExchange(TakePart part, long firstWindow, Action<int, ClusterMessage> send)
+    /// <param name="pieceBytes">The most bytes of reports in one message.</param>
+    public NodeExchange(TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20)
     {
+        _pieceBytes = pieceBytes;
         _part = part;
         _send = send;
         _awaited = firstWindow;
         int nodes = part.Nodes.Count;
         _waitedFor = new TimeSpan[nodes];
-        _reports =
-        [
-            .. part.Nodes.Select(_ => part.MyRegions.Select(_ => new StateWriter()).ToArray()),
-        ];
+        _reports = [.. part.Nodes.Select(_ => part.MyRegions.Select(_ => NewWriter()).ToArray())];
         _told = new (long, long)[nodes];
-        _arrived = [.. Enumerable.Range(0, 3).Select(_ => new ReadOnlyMemory<byte>?[nodes])];
+        _arrived = [.. Enumerable.Range(0, 3).Select(_ => new ArrivingPieces?[nodes])];
     }
 
     public long Division => _part.Division;
@@ -109,6 +112,17 @@ internal sealed class NodeExchange : IWindowExchange
 
     private bool Leads => _part.Me == 0;
 
+    private ArrivingPieces?[] Awaited => _arrived[_awaited == WindowReports.End ? 2 : (int)(_awaited % 2)];
+
+    /// <summary>Keeps the state of each node's regions, by index, until the nodes have fetched them.</summary>
+    public void Offer(ReadOnlySequence<byte>[] states)
+    {
+        lock (_lock)
+        {
+            _kept[WindowReports.Start] = states;
+        }
+    }
+
     /// <summary>Ends the run, on all nodes after the same window.</summary>
     public void Stop() => Volatile.Write(ref _stopAsked, true);
 
@@ -156,7 +170,7 @@ internal sealed class NodeExchange : IWindowExchange
             Decide();
         }
 
-        var messages = new ReadOnlyMemory<byte>[_part.Nodes.Count];
+        var messages = new ReadOnlySequence<byte>[_part.Nodes.Count];
         for (int to = 0; to < messages.Length; to++)
         {
             if (to != _part.Me)
@@ -171,15 +185,15 @@ internal sealed class NodeExchange : IWindowExchange
     public ExchangeVerdict Accept(RunCore run)
     {
         ThrowIfBroken();
-        ReadOnlyMemory<byte>?[] arrived = _arrived[(int)(_awaited % 2)];
+        ArrivingPieces?[] arrived = _arrived[(int)(_awaited % 2)];
         for (int from = 0; from < arrived.Length; from++)
         {
-            if (arrived[from] is not ReadOnlyMemory<byte> message)
+            if (arrived[from] is not ArrivingPieces message)
             {
                 continue;
             }
 
-            var reader = new StateReader(message);
+            var reader = StateReader.Of(message.Content);
             var verdict = (ExchangeVerdict)reader.ReadInt32();
             bool stateNext = reader.ReadBoolean();
             if (from == 0)
@@ -190,13 +204,14 @@ internal sealed class NodeExchange : IWindowExchange
             _told[from] = (reader.ReadInt64(), reader.ReadInt64());
             while (!reader.AtEnd)
             {
-                run.Accept(new StateReader(reader.ReadSlice()));
+                run.Accept(StateReader.Of(reader.ReadSequence()));
             }
         }
 
         lock (_lock)
         {
             Array.Clear(arrived);
+            _kept.Remove(WindowReports.Start);
             Volatile.Write(ref _awaited, _awaited + 1);
         }
 
@@ -207,13 +222,13 @@ internal sealed class NodeExchange : IWindowExchange
 
     public void SendEnd(RunCore run, Action arrived)
     {
-        var end = new StateWriter();
+        StateWriter end = NewWriter();
         WriteCost(end);
         run.WriteEnd(end);
-        var messages = new ReadOnlyMemory<byte>[_part.Nodes.Count];
+        var messages = new ReadOnlySequence<byte>[_part.Nodes.Count];
         if (!Leads)
         {
-            messages[0] = end.ToArray();
+            messages[0] = end.Content;
         }
 
         Volatile.Write(ref _awaited, WindowReports.End);
@@ -225,19 +240,22 @@ internal sealed class NodeExchange : IWindowExchange
         ThrowIfBroken();
         for (int from = 0; from < _told.Length; from++)
         {
-            if (_arrived[2][from] is ReadOnlyMemory<byte> end)
+            if (_arrived[2][from] is ArrivingPieces end)
             {
-                var reader = new StateReader(end);
+                var reader = StateReader.Of(end.Content);
                 _told[from] = (reader.ReadInt64(), reader.ReadInt64());
                 run.AcceptEnd(reader);
             }
         }
     }
 
-    /// <summary>Receives the reports of another node.</summary>
-    public void Receive(WindowReports message)
+    /// <summary>Receives a piece of the reports of another node.</summary>
+    /// <param name="message">The piece.</param>
+    /// <param name="isDirect">Whether it came over a direct connection, where the next follows by itself.</param>
+    public void Receive(WindowReports message, bool isDirect = false)
     {
         Action? resume = null;
+        int? next = null;
         lock (_lock)
         {
             bool isEnd = message.Window == WindowReports.End;
@@ -247,30 +265,39 @@ internal sealed class NodeExchange : IWindowExchange
                 return;
             }
 
-            ref ReadOnlyMemory<byte>? place = ref _arrived[isEnd ? 2 : (int)(message.Window % 2)][message.From];
-            if (place is null && message.Window == _awaited && _whenArrived is not null)
+            ArrivingPieces pieces = _arrived[isEnd ? 2 : (int)(message.Window % 2)][message.From] ??= new();
+            if (!pieces.Add(message))
             {
-                _waitedFor[message.From] += Stopwatch.GetElapsedTime(_since);
+                return;
             }
 
-            place ??= message.Reports;
-            if (_whenArrived is not null && IsWhole())
+            if (!pieces.IsWhole)
             {
-                resume = Take();
+                next = isDirect ? null : pieces.Count;
             }
+            else if (message.Window == _awaited && _whenArrived is not null)
+            {
+                _waitedFor[message.From] += Stopwatch.GetElapsedTime(_since);
+                resume = IsWhole() ? Take() : null;
+            }
+        }
+
+        if (next is int piece)
+        {
+            _send(message.From, new ReportsMissing(Division, _part.Me, message.Window, piece, IsOverdue: false));
         }
 
         resume?.Invoke();
     }
 
-    /// <summary>Resends reports that another node is missing, if they are still kept.</summary>
+    /// <summary>Sends a piece that another node is missing, if it is still kept.</summary>
     public void Repeat(ReportsMissing message)
     {
-        ReadOnlyMemory<byte> reports = default;
+        ReadOnlySequence<byte> reports;
         lock (_lock)
         {
             if ((uint)message.From >= (uint)_part.Nodes.Count
-                || !_kept.TryGetValue(message.Window, out ReadOnlyMemory<byte>[]? messages))
+                || !_kept.TryGetValue(message.Window, out ReadOnlySequence<byte>[]? messages))
             {
                 return;
             }
@@ -278,19 +305,25 @@ internal sealed class NodeExchange : IWindowExchange
             reports = messages[message.From];
         }
 
-        if (!reports.IsEmpty)
+        if ((uint)message.Piece >= (uint)PiecesOf(reports))
         {
-            Interlocked.Add(ref _bytesSent, reports.Length);
-            Traffic.CountResent(MessageFragment.CountOf(reports.Length));
-            _send(message.From, new WindowReports(Division, _part.Me, message.Window, reports));
+            return;
         }
+
+        WindowReports piece = PieceOf(message.Window, reports, message.Piece);
+        if (message.IsOverdue)
+        {
+            Interlocked.Add(ref _bytesSent, piece.Reports.Length);
+            Traffic.CountResent(MessageFragment.CountOf(piece.Reports.Length));
+        }
+
+        _send(message.From, piece);
     }
 
     /// <summary>Requests overdue reports again. Called periodically.</summary>
     public void Remind()
     {
-        int[] missing;
-        long window;
+        (int Node, ReportsMissing Request)[] missing;
         lock (_lock)
         {
             if (_whenArrived is null || Stopwatch.GetElapsedTime(_since) < Overdue)
@@ -298,12 +331,17 @@ internal sealed class NodeExchange : IWindowExchange
                 return;
             }
 
-            (window, missing) = (_awaited, [.. Missing()]);
+            ArrivingPieces?[] arrived = Awaited;
+            missing =
+            [
+                .. Missing().Where(node => arrived[node] is not { } some || some.Silence >= Overdue).Select(
+                    node => (node, new ReportsMissing(Division, _part.Me, _awaited, arrived[node]?.Count ?? 0))),
+            ];
         }
 
-        foreach (int node in missing)
+        foreach ((int node, ReportsMissing request) in missing)
         {
-            _send(node, new ReportsMissing(Division, _part.Me, window));
+            _send(node, request);
         }
     }
 
@@ -313,21 +351,23 @@ internal sealed class NodeExchange : IWindowExchange
         _verdict = Volatile.Read(ref _stopAsked) ? ExchangeVerdict.Stop
             : pause && _withState ? ExchangeVerdict.Pause
             : ExchangeVerdict.Continue;
-        _stateNext = _verdict == ExchangeVerdict.Continue && (pause || WantsState());
+        _stateNext = _verdict == ExchangeVerdict.Continue && (pause || (!_withState && WantsState()));
     }
 
-    private byte[] Compose(StateWriter[] reports)
+    private StateWriter NewWriter() => new() { PieceBytes = 16 * _pieceBytes };
+
+    private ReadOnlySequence<byte> Compose(StateWriter[] reports)
     {
-        var writer = new StateWriter();
+        StateWriter writer = NewWriter();
         writer.Write((int)_verdict);
         writer.Write(_stateNext);
         WriteCost(writer);
         foreach (StateWriter report in reports)
         {
-            writer.Write(report.Written.Span);
+            writer.WriteSequence(report.Content);
         }
 
-        return writer.ToArray();
+        return writer.Content;
     }
 
     private void WriteCost(StateWriter writer)
@@ -336,7 +376,7 @@ internal sealed class NodeExchange : IWindowExchange
         writer.Write(Waited.Ticks);
     }
 
-    private void Dispatch(long window, ReadOnlyMemory<byte>[] messages, Action arrived)
+    private void Dispatch(long window, ReadOnlySequence<byte>[] messages, Action arrived)
     {
         bool isWhole;
         lock (_lock)
@@ -350,11 +390,7 @@ internal sealed class NodeExchange : IWindowExchange
             if (!messages[to].IsEmpty)
             {
                 Interlocked.Add(ref _bytesSent, messages[to].Length);
-                var reports = new WindowReports(Division, _part.Me, window, messages[to]);
-                if (!Direct(to, reports))
-                {
-                    _send(to, reports);
-                }
+                Send(to, window, messages[to]);
             }
         }
 
@@ -374,6 +410,28 @@ internal sealed class NodeExchange : IWindowExchange
         }
     }
 
+    private void Send(int to, long window, in ReadOnlySequence<byte> reports)
+    {
+        for (int i = 0; i < PiecesOf(reports); i++)
+        {
+            WindowReports piece = PieceOf(window, reports, i);
+            if (!Direct(to, piece))
+            {
+                _send(to, piece);
+                return;
+            }
+        }
+    }
+
+    private int PiecesOf(in ReadOnlySequence<byte> reports) => (int)((reports.Length + _pieceBytes - 1) / _pieceBytes);
+
+    private WindowReports PieceOf(long window, in ReadOnlySequence<byte> reports, int piece)
+    {
+        long from = (long)piece * _pieceBytes;
+        ReadOnlySequence<byte> bytes = reports.Slice(from, Math.Min(_pieceBytes, reports.Length - from));
+        return new WindowReports(Division, _part.Me, window, BytePieces.InOne(bytes), piece, PiecesOf(reports));
+    }
+
     private Action? Take()
     {
         Action? resume = _whenArrived;
@@ -384,11 +442,8 @@ internal sealed class NodeExchange : IWindowExchange
 
     private bool IsWhole() => !Missing().Any();
 
-    private IEnumerable<int> Missing()
-    {
-        ReadOnlyMemory<byte>?[] arrived = _arrived[_awaited == WindowReports.End ? 2 : (int)(_awaited % 2)];
-        return Enumerable.Range(0, arrived.Length).Where(i => Expects(i) && arrived[i] is null);
-    }
+    private IEnumerable<int> Missing() =>
+        Enumerable.Range(0, _part.Nodes.Count).Where(i => Expects(i) && Awaited[i]?.IsWhole != true);
 
     /// <summary>After the last window, only the coordinator waits for the other nodes.</summary>
     private bool Expects(int node) => node != _part.Me && (_awaited != WindowReports.End || Leads);

@@ -139,7 +139,7 @@ internal sealed class ReportLinks : IDisposable
 
         try
         {
-            link?.Send(reports.Window, reports.Reports.Span);
+            link?.Send(reports);
             return link is not null;
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException)
@@ -244,8 +244,7 @@ internal sealed class ReportLinks : IDisposable
 
             while (true)
             {
-                (long window, ReadOnlyMemory<byte> reports) = link.Read();
-                _deliver(new WindowReports(division, from, window, reports));
+                _deliver(link.Read(division, from));
             }
         }
         catch (Exception e) when (e is IOException or SocketException or ObjectDisposedException
@@ -308,15 +307,15 @@ internal sealed class ReportLinks : IDisposable
 
 /// <summary>One connection between two nodes in one division, for reports of windows only.</summary>
 /// <remarks>The connecting node first sends the division (8) and its index (4). Then each frame is its length (4), the
-/// window (8) and the reports. Numbers are little endian.</remarks>
+/// window (8), the piece (4), the number of pieces (4) and the bytes. Numbers are little endian.</remarks>
 internal sealed class ReportLink : IDisposable
 {
     private const int HelloBytes = 12;
-    private const int HeadBytes = 12;
+    private const int HeadBytes = 20;
     private const int BufferBytes = 1 << 16;
 
-    /// <summary>Maximum frame size: far above any window's reports.</summary>
-    private const int MostBytes = 1 << 30;
+    /// <summary>Maximum frame size: far above that of a piece.</summary>
+    private const int MostBytes = 1 << 26;
 
     private readonly NetworkStream _connection;
     private readonly Stream _stream;
@@ -352,14 +351,17 @@ internal sealed class ReportLink : IDisposable
         return (BinaryPrimitives.ReadInt64LittleEndian(hello), BinaryPrimitives.ReadInt32LittleEndian(hello[8..]));
     }
 
-    /// <summary>Sends the reports of a window. Thread-safe.</summary>
+    /// <summary>Sends a piece of the reports of a window. Thread-safe.</summary>
     /// <exception cref="IOException">The peer is gone, or has not read for too long.</exception>
-    public void Send(long window, ReadOnlySpan<byte> reports)
+    public void Send(WindowReports piece)
     {
+        ReadOnlySpan<byte> reports = piece.Reports.Span;
         lock (_sending)
         {
             BinaryPrimitives.WriteInt32LittleEndian(_frame, reports.Length);
-            BinaryPrimitives.WriteInt64LittleEndian(_frame.AsSpan(4), window);
+            BinaryPrimitives.WriteInt64LittleEndian(_frame.AsSpan(4), piece.Window);
+            BinaryPrimitives.WriteInt32LittleEndian(_frame.AsSpan(12), piece.Piece);
+            BinaryPrimitives.WriteInt32LittleEndian(_frame.AsSpan(16), piece.Pieces);
             int first = Math.Min(reports.Length, _frame.Length - HeadBytes);
             reports[..first].CopyTo(_frame.AsSpan(HeadBytes));
             Send(_frame.AsSpan(0, HeadBytes + first));
@@ -370,9 +372,9 @@ internal sealed class ReportLink : IDisposable
         }
     }
 
-    /// <summary>Reads the next frame; blocks until it is complete.</summary>
+    /// <summary>Reads the next frame, which a node of a division has sent; blocks until it is complete.</summary>
     /// <exception cref="IOException">The peer is gone.</exception>
-    public (long Window, ReadOnlyMemory<byte> Reports) Read()
+    public WindowReports Read(long division, int from)
     {
         Span<byte> head = stackalloc byte[HeadBytes];
         Fill(head);
@@ -385,7 +387,9 @@ internal sealed class ReportLink : IDisposable
         byte[] reports = GC.AllocateUninitializedArray<byte>(length);
         Fill(reports);
         Traffic.CountReceived(HeadBytes + length);
-        return (BinaryPrimitives.ReadInt64LittleEndian(head[4..]), reports);
+        return new WindowReports(
+            division, from, BinaryPrimitives.ReadInt64LittleEndian(head[4..]), reports,
+            BinaryPrimitives.ReadInt32LittleEndian(head[12..]), BinaryPrimitives.ReadInt32LittleEndian(head[16..]));
     }
 
     public void Dispose() => _connection.Dispose();

@@ -22,18 +22,21 @@ public sealed partial class AgentCell
     private RandomStream? _firstStream;
     private RareState? _rare;
     [Transient]
-    private Agent _agent = null!;
+    private Agent? _agent;
 
-    internal AgentCell(AgentId id, string name, AgentBlueprint blueprint, int squad)
+    internal AgentCell(AgentId id, string name, AgentBlueprint blueprint, int squad, bool isRemote)
     {
         Id = id;
         Name = name;
         _blueprint = blueprint;
         Squad = squad;
-        Agent = blueprint.Create();
-        AsyncReactions.Refuse(Agent.GetType());
-        AgentState.RequireKept(Agent);
         Digest = StableHash.Of(name);
+        if (!isRemote)
+        {
+            Agent = blueprint.Create();
+            AsyncReactions.Refuse(Agent.GetType());
+            AgentState.RequireKept(Agent);
+        }
     }
 
     /// <summary>The agent's number.</summary>
@@ -49,10 +52,11 @@ public sealed partial class AgentCell
     public AgentStatus Status { get; private set; }
 
     /// <summary>The agent; a new instance after each restart.</summary>
+    /// <exception cref="InvalidOperationException">Another process carries it.</exception>
     [Transient]
     public Agent Agent
     {
-        get => _agent;
+        get => _agent ?? Elsewhere();
         private set => _agent = value;
     }
 
@@ -151,6 +155,11 @@ public sealed partial class AgentCell
 
         AgentState.Read(reader, Agent);
     }
+
+    /// <summary>Drops the agent and its state, since another process carries it from now on.</summary>
+    internal void Release() => (_agent, _rare, _firstPurpose, _firstStream) = (null, null, null, null);
+
+    private Agent Elsewhere() => throw new InvalidOperationException($"Agent {Name} lives in another process.");
 
     /// <summary>Applies the agent's final state, received from the process that carries it.</summary>
     internal void EndRemotely(ulong digest, long emitted, AgentStatus status) =>

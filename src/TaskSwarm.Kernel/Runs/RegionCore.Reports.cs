@@ -1,3 +1,4 @@
+using System.Buffers;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
@@ -30,6 +31,11 @@ public sealed partial class RegionCore
         _queue.RemoveAll(static _ => true);
     }
 
+    /// <summary>Notes the time of an event that waits in another process.</summary>
+    internal void ExpectRemotely(SimTime time) => _remoteEarliest = SimTime.Min(_remoteEarliest, time);
+
+    internal void ForgetRemoteState() => _remoteState = null;
+
     /// <summary>Writes the report of a window that the region has closed.</summary>
     /// <param name="writer">The output.</param>
     /// <param name="to">The regions of the receiving process, ascending: the report contains the messages in transit to
@@ -60,7 +66,11 @@ public sealed partial class RegionCore
         }
 
         FieldCodec<CommittedWindow?>.Write(writer, !commitsEvents ? null : new CommittedWindow(
-            Events, ChainSum(), _outbox.Events, _outbox.Messages, withState ? CaptureState() : null));
+            Events, ChainSum(), _outbox.Events, _outbox.Messages, withState));
+        if (commitsEvents && withState)
+        {
+            WriteState(writer);
+        }
     }
 
     /// <summary>Applies another process's report of this region's window.</summary>
@@ -91,9 +101,12 @@ public sealed partial class RegionCore
 
         if (FieldCodec<CommittedWindow?>.Read(reader) is CommittedWindow whole)
         {
-            (Events, _remoteSum, _remoteState) = (whole.Handled, whole.ChainSum, whole.State);
+            (Events, _remoteSum) = (whole.Handled, whole.ChainSum);
             _outbox.Events.AddRange(whole.Events);
             _outbox.Messages.AddRange(whole.Messages);
+            _remoteState = whole.HasState
+                ? new RegionState(reader.ReadSequence(), FieldCodec<IReadOnlyList<Envelope>>.Read(reader))
+                : null;
         }
     }
 
@@ -125,28 +138,29 @@ public sealed partial class RegionCore
         return sum;
     }
 
-    /// <summary>The state of a remote cell, as written by its own process.</summary>
-    internal ReadOnlyMemory<byte> RemoteCell(int place) => _remoteState!.Cells[place];
+    /// <summary>The states of a remote region's cells, as written by its own process.</summary>
+    internal ReadOnlySequence<byte> RemoteCells => _remoteState!.Cells;
 
     private void PushRemote(in Envelope envelope)
     {
-        _remoteEarliest = SimTime.Min(_remoteEarliest, envelope.Time);
-        _pushedHere.Add(envelope);
+        ExpectRemotely(envelope.Time);
+        if (_run.CommitsEvents)
+        {
+            // For a snapshot: the region's report was written before this event.
+            _pushedHere.Add(envelope);
+        }
     }
 
-    private RegionState CaptureState()
+    private void WriteState(StateWriter writer)
     {
-        var writer = new StateWriter();
-        return new RegionState(
-            [
-                .. _run.CellsOf(Number).Select(cell =>
-                {
-                    writer.Clear();
-                    cell.Capture(writer);
-                    return (ReadOnlyMemory<byte>)writer.ToArray();
-                }),
-            ],
-            [.. Pending]);
+        var cells = new StateWriter { PieceBytes = writer.PieceBytes };
+        foreach (AgentCell cell in _run.CellsOf(Number))
+        {
+            cell.Capture(cells);
+        }
+
+        writer.WriteSequence(cells.Content);
+        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending]);
     }
 
     /// <summary>Writes the messages in transit to another region; numbers are differences from the previous
@@ -193,8 +207,13 @@ public sealed partial class RegionCore
     /// <summary>The part of a window's report for the process that commits events.</summary>
     private sealed record CommittedWindow(
         long Handled, ulong ChainSum, IReadOnlyList<EventRecord> Events, IReadOnlyList<MessageRecord> Messages,
-        RegionState? State);
+        bool HasState);
 
-    /// <summary>A region's cells, each as written by its own process, and its pending events.</summary>
-    private sealed record RegionState(IReadOnlyList<ReadOnlyMemory<byte>> Cells, IReadOnlyList<Envelope> Pending);
+    /// <summary>A region's cells, as written by its own process, and its pending events.</summary>
+    private sealed class RegionState(ReadOnlySequence<byte> cells, IReadOnlyList<Envelope> pending)
+    {
+        public ReadOnlySequence<byte> Cells => cells;
+
+        public IReadOnlyList<Envelope> Pending => pending;
+    }
 }

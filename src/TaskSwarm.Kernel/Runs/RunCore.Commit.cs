@@ -61,7 +61,7 @@ public sealed partial class RunCore
             _traffic += region.Outbox.Traffic;
         }
 
-        foreach (IRunReader reader in _readers)
+        foreach (IRunReader reader in _commitsEvents ? _readers : [])
         {
             reader.OnWindow(_window, World);
         }

@@ -24,21 +24,42 @@ public sealed partial class RunCore
     internal SimTime PreviousEnd => _previousEnd;
 
     /// <summary>Assigns some regions to other processes. Called before the next window, with the same partition in
-    /// every process.</summary>
+    /// every process. Their agents are released.</summary>
     /// <param name="here">The numbers of the regions that this process carries, ascending.</param>
     /// <param name="commitsEvents">Whether the readers receive events in this process.</param>
     /// <param name="exchange">Synchronises windows with the other processes.</param>
     public void Distribute(IReadOnlyList<int> here, bool commitsEvents, IWindowExchange exchange)
     {
+        Detach(here, commitsEvents);
+        Exchange = exchange;
+        foreach (AgentCell cell in _cells.Where(c => _regions[RegionOf(c.Id)].IsRemote))
+        {
+            cell.Release();
+        }
+    }
+
+    /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.
+    /// This run releases its agents and cannot go on.</summary>
+    /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
+    public RunCore Gather()
+    {
+        var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };
+        Capture(state);
+        _ended = true;
+        _cells.ForEach(static cell => cell.Release());
+        Array.ForEach(_regions, static region => region.ForgetRemoteState());
+        RunCore whole = Restore(Simulation, _regions.Length, StateReader.Of(state.Content));
+        whole.Recorder = Recorder;
+        return whole;
+    }
+
+    private void Detach(IReadOnlyList<int> here, bool commitsEvents)
+    {
         _here = [.. here];
         _commitsEvents = commitsEvents;
-        Exchange = exchange;
-        foreach (RegionCore region in _regions)
+        foreach (RegionCore region in _regions.Where(r => !here.Contains(r.Number)))
         {
-            if (!here.Contains(region.Number))
-            {
-                region.Detach();
-            }
+            region.Detach();
         }
     }
 
@@ -82,18 +103,21 @@ public sealed partial class RunCore
 
     private void CaptureCells(StateWriter writer)
     {
-        int[] places = new int[_regions.Length];
+        RegionCore? before = null;
         foreach (AgentCell cell in _cells)
         {
             RegionCore region = _regions[RegionOf(cell.Id)];
-            if (region.IsRemote)
-            {
-                writer.WriteRaw(region.RemoteCell(places[region.Number]++).Span);
-            }
-            else
+            if (!region.IsRemote)
             {
                 cell.Capture(writer);
             }
+            else if (region != before)
+            {
+                // Without spawned agents, the cells of a region are consecutive.
+                writer.WriteSequenceRaw(region.RemoteCells);
+            }
+
+            before = region;
         }
     }
 

@@ -19,7 +19,7 @@ public sealed partial class RunCore
         && Array.TrueForAll(_regions, static r => !r.IsRemote || r.HasRemoteState);
 
     /// <summary>Writes a snapshot: everything that the run's future depends on, and the readers' data. The partition
-    /// into regions is not part of it.</summary>
+    /// into regions is not part of it. Beyond 2 GB the writer needs <see cref="StateWriter.PieceBytes"/>.</summary>
     /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
     public void Capture(StateWriter writer)
     {
@@ -33,9 +33,7 @@ public sealed partial class RunCore
 
     private void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
     {
-        FieldCodec<RunState>.Write(writer, new RunState(
-            _cells.Count, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
-            [.. _squadRestarts.Select(static restarts => restarts ?? [])]));
+        CaptureCounters(writer);
 
         // First, since later versions still show them when agents have changed.
         foreach (IRunReader reader in readers)
@@ -44,12 +42,20 @@ public sealed partial class RunCore
         }
 
         CaptureCells(writer);
+        CaptureBodies(writer);
+        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending.Order()]);
+    }
+
+    private void CaptureCounters(StateWriter writer) => FieldCodec<RunState>.Write(writer, new RunState(
+        _cells.Count, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
+        [.. _squadRestarts.Select(static restarts => restarts ?? [])]));
+
+    private void CaptureBodies(StateWriter writer)
+    {
         foreach (AgentCell cell in _cells)
         {
             FieldCodec<Body?>.Write(writer, World.HasBody(cell.Id) ? World.BodyOf(cell.Id) : null);
         }
-
-        FieldCodec<IReadOnlyList<Envelope>>.Write(writer, [.. Pending.Order()]);
     }
 
     /// <summary>Continues a run from a snapshot.</summary>
@@ -107,6 +113,32 @@ public sealed partial class RunCore
 
     private void RestoreFrom(StateReader state, IReadOnlyList<IRunReader> readers)
     {
+        RestoreCounters(state);
+        bool hasReadersLast = state.Former?.HasReadersLast == true;
+        if (!hasReadersLast)
+        {
+            RestoreReaders(state, readers);
+        }
+
+        foreach (AgentCell cell in _cells)
+        {
+            cell.Restore(state, Simulation.Seed);
+            World.SetDownSince(cell.Id.Index, cell.DownSince);
+        }
+
+        RestoreBodies(state);
+        RestorePending(state);
+        if (hasReadersLast)
+        {
+            RestoreReaders(state, readers);
+        }
+
+        Progress.Advance(_window.End, _events, _window.Number);
+        Progress.SetTasks(_ledger.Count, _ledger.Done);
+    }
+
+    private void RestoreCounters(StateReader state)
+    {
         (int agents, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
             IReadOnlyList<List<SimTime>> restarts) = state.Read<RunState>();
         if (agents != _cells.Count || restarts.Count != _squadRestarts.Length)
@@ -118,17 +150,10 @@ public sealed partial class RunCore
         }
 
         _squadRestarts = [.. restarts];
-        bool hasReadersLast = state.Former?.HasReadersLast == true;
-        if (!hasReadersLast)
-        {
-            RestoreReaders(state, readers);
-        }
+    }
 
-        foreach (AgentCell cell in _cells)
-        {
-            cell.Restore(state, Simulation.Seed);
-        }
-
+    private void RestoreBodies(StateReader state)
+    {
         foreach (AgentCell cell in _cells)
         {
             if (state.Read<Body?>() is Body body)
@@ -140,13 +165,15 @@ public sealed partial class RunCore
                 World.Remove(cell.Id.Index);
             }
 
-            World.SetDownSince(cell.Id.Index, cell.DownSince);
             if (cell.Status == AgentStatus.Stopped)
             {
                 World.Dismiss(cell.Id.Index);
             }
         }
+    }
 
+    private void RestorePending(StateReader state)
+    {
         foreach (RegionCore region in _regions)
         {
             region.StartAt(_window.End);
@@ -156,14 +183,6 @@ public sealed partial class RunCore
         {
             Push(envelope);
         }
-
-        if (hasReadersLast)
-        {
-            RestoreReaders(state, readers);
-        }
-
-        Progress.Advance(_window.End, _events, _window.Number);
-        Progress.SetTasks(_ledger.Count, _ledger.Done);
     }
 
     /// <summary>The types of a snapshot that stand beside the agents and readers.</summary>

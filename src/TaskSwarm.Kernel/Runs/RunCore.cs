@@ -42,7 +42,10 @@ public sealed partial class RunCore
     }
 
     /// <summary>Creates a run without pending events, into which a snapshot is restored.</summary>
-    private RunCore(int regions, Simulation simulation)
+    /// <param name="regions">Number of regions, at least 1.</param>
+    /// <param name="simulation">The simulation.</param>
+    /// <param name="share">The regions of a process that commits no events; null for a whole run.</param>
+    private RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
         Simulation = simulation;
@@ -67,6 +70,11 @@ public sealed partial class RunCore
             [.. simulation.Faults.OfType<Fault.Crash>().Select(static crash => crash.Agent), .. _crashRates.Keys];
         _hasGroups = simulation.Network.Groups > 1
             || (simulation.Network.FixedDelay is null && simulation.Agents.Any(static agent => agent.IsEnvironment));
+        if (share is not null)
+        {
+            Detach(share, commitsEvents: false);
+        }
+
         Populate();
     }
 
@@ -205,7 +213,7 @@ public sealed partial class RunCore
     {
         int squad = RequireSquad(blueprint, name);
         var id = new AgentId(_cells.Count);
-        var cell = new AgentCell(id, name, blueprint, squad);
+        var cell = new AgentCell(id, name, blueprint, squad, _regions[region].IsRemote);
         cell.Checkpoints = Simulation.Squads[squad].Policy.FromCheckpoint && MayCrash(id);
         _cells.Add(cell);
         Reserve(_cells.Count);

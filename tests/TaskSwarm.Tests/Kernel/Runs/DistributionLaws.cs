@@ -28,6 +28,32 @@ public sealed class DistributionLaws
                 Distributed.Run(simulation, processes, 7, every), SequentialHost.Run(simulation));
         });
 
+    [Fact]
+    public void A_process_creates_only_the_agents_of_its_regions()
+    {
+        var created = new List<int>();
+        Simulation simulation = ShippedRuns.Load("scenarios/formation-flight/v-formation.yaml");
+        simulation = simulation with
+        {
+            Agents =
+            [
+                .. simulation.Agents.Take(6).Select((agent, number) => agent with
+                {
+                    Create = () =>
+                    {
+                        created.Add(number);
+                        return agent.Create();
+                    },
+                }),
+            ],
+            Faults = [],
+        };
+
+        RunCore.ShareOf(simulation, regions: 3, here: [1], state: null);
+
+        created.ShouldBe([2, 3]);
+    }
+
     /// <summary>The run is restored from its captured state seven times.</summary>
     [Theory]
     [Trait("Category", "Long")]
@@ -44,6 +70,8 @@ public sealed class DistributionLaws
 /// would.</summary>
 internal sealed class Distributed
 {
+    private const int PieceBytes = 4096;
+
     private readonly Simulation _simulation;
     private readonly int _regions;
     private RunCore[] _runs = [];
@@ -58,7 +86,7 @@ internal sealed class Distributed
     public static RunResult Run(Simulation simulation, int processes, int regions, int every)
     {
         var run = new Distributed(simulation, regions);
-        run.Start(processes, null);
+        run.Start(processes, new RunCore(simulation, regions) { Recorder = new Snapshots.Chain() });
         return run.ToItsEnd(every);
     }
 
@@ -76,7 +104,10 @@ internal sealed class Distributed
             Step(window, rebuild);
             if (rebuild && _runs[0].CanCapture)
             {
-                Start((_runs.Length % 4) + 1, Snapshots.Capture(_runs[0]));
+                byte[] state = Snapshots.Capture(_runs[0]);
+                RunCore whole = _runs[0].Gather();
+                Snapshots.Capture(whole).AsSpan().SequenceEqual(state).ShouldBe(true);
+                Start((_runs.Length % 4) + 1, whole);
             }
         }
 
@@ -91,23 +122,33 @@ internal sealed class Distributed
         return _runs[0].Finish(interrupted: false);
     }
 
-    private void Start(int processes, byte[]? state)
+    private void Start(int processes, RunCore whole)
     {
-        IRunRecorder? recorder = _runs.Length > 0 ? _runs[0].Recorder : new Snapshots.Chain();
-        _runs = [.. Enumerable.Range(0, processes).Select(_ => state is null
-            ? new RunCore(_simulation, _regions)
-            : RunCore.Restore(_simulation, _regions, new StateReader(state)))];
-        if (state is not null)
-        {
-            Snapshots.Capture(_runs[0]).ShouldBe(state);
-        }
-
-        _runs[0].Recorder = recorder;
+        int[][] shares =
+        [
+            .. Enumerable.Range(0, processes).Select(
+                i => Enumerable.Range(0, whole.Regions.Count).Where(r => r % processes == i).ToArray()),
+        ];
+        _runs = [whole, .. shares.Skip(1).Select(here => ShareOf(whole, here))];
         for (int i = 0; i < processes; i++)
         {
-            int[] here = [.. Enumerable.Range(0, _runs[i].Regions.Count).Where(r => r % processes == i)];
-            _runs[i].Distribute(here, commitsEvents: i == 0, NoExchange.Instance);
+            _runs[i].Distribute(shares[i], commitsEvents: i == 0, NoExchange.Instance);
         }
+    }
+
+    private RunCore ShareOf(RunCore whole, int[] here)
+    {
+        if (whole.Window.Number == 0)
+        {
+            return RunCore.ShareOf(_simulation, _regions, here, null);
+        }
+
+        var state = new StateWriter { PieceBytes = PieceBytes };
+        whole.CaptureShare(here, state);
+        var reader = StateReader.Of(state.Content);
+        RunCore share = RunCore.ShareOf(_simulation, _regions, here, reader);
+        reader.AtEnd.ShouldBe(true);
+        return share;
     }
 
     private void Step(Window window, bool withState)
@@ -128,9 +169,9 @@ internal sealed class Distributed
                 {
                     bool whole = to == _runs[0];
                     int[] there = [.. to.Regions.Where(r => !r.IsRemote).Select(r => r.Number)];
-                    var report = new StateWriter();
+                    var report = new StateWriter { PieceBytes = PieceBytes };
                     region.WriteReport(report, there, whole, whole && withState);
-                    var reader = new StateReader(report.ToArray());
+                    var reader = StateReader.Of(report.Content);
                     to.Accept(reader);
                     reader.AtEnd.ShouldBe(true);
                 }

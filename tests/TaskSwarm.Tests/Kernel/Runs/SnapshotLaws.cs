@@ -79,7 +79,7 @@ internal static class Snapshots
         byte[] state = Capture(run);
         var copy = RunCore.Restore(run.Simulation, regions, new StateReader(state));
         copy.Recorder = run.Recorder;
-        Capture(copy).ShouldBe(state);
+        Capture(copy).AsSpan().SequenceEqual(state).ShouldBe(true);
         return copy;
     }
 

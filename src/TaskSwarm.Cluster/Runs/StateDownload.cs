@@ -1,0 +1,62 @@
+using System.Buffers;
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.Cluster.Runs;
+
+/// <summary>Fetches the state of a node's regions from the coordinator's node. It asks for one piece at a time, so that
+/// a state of any size leaves room for heartbeats on the connection.</summary>
+/// <param name="part">The node's part.</param>
+/// <param name="ask">Sends to the coordinator's node.</param>
+internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
+{
+    private readonly object _gate = new();
+    private ArrivingPieces? _pieces = new();
+
+    /// <summary>Timeout after which a piece is asked for again.</summary>
+    public TimeSpan Overdue { get; init; } = TimeSpan.FromSeconds(1);
+
+    public bool IsCancelled { get; private set; }
+
+    /// <summary>Blocks until the whole state has come; once.</summary>
+    /// <exception cref="OperationCanceledException"><see cref="Cancel"/> was called.</exception>
+    public ReadOnlySequence<byte> Fetch()
+    {
+        lock (_gate)
+        {
+            ArrivingPieces pieces = _pieces!;
+            for (int asked = -1; !pieces.IsWhole && !IsCancelled;)
+            {
+                bool isOverdue = asked == pieces.Count;
+                asked = pieces.Count;
+                ask(new ReportsMissing(part.Division, part.Me, WindowReports.Start, asked, isOverdue));
+                if (pieces.Count == asked)
+                {
+                    Monitor.Wait(_gate, Overdue);
+                }
+            }
+
+            _pieces = null;
+            return IsCancelled ? throw new OperationCanceledException() : pieces.Content;
+        }
+    }
+
+    public void Receive(WindowReports piece)
+    {
+        lock (_gate)
+        {
+            if (piece.Division == part.Division && _pieces?.Add(piece) == true)
+            {
+                Monitor.Pulse(_gate);
+            }
+        }
+    }
+
+    public void Cancel()
+    {
+        lock (_gate)
+        {
+            IsCancelled = true;
+            Monitor.Pulse(_gate);
+        }
+    }
+}
