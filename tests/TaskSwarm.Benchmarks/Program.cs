@@ -7,6 +7,11 @@ using TaskSwarm.Benchmarks.Quality;
 using TaskSwarm.Benchmarks.Scaling;
 using TaskSwarm.Benchmarks.Workloads;
 
+if (LargeStateWorkload.IsProgram)
+{
+    return await LargeStateWorkload.RunProgramAsync(args);
+}
+
 int at = Array.IndexOf(args, "--workload");
 if (at < 0)
 {
@@ -34,6 +39,11 @@ if (name == StartWorkload.Name)
 if (name == PersistenceWorkload.Name)
 {
     return await PersistenceWorkload.RunAsync(Math.Max(1, Number("--repeats", 5)));
+}
+
+if (name == LargeStateWorkload.Name)
+{
+    return await LargeStateWorkload.RunAsync(Option("--store"), Number("--megabytes", 3072), Number("--nodes", 3));
 }
 
 if (name == ClusterWorkload.Name)
