@@ -7,7 +7,12 @@ namespace TaskSwarm.System.Tests;
 public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<ClusterTests.Nodes>, IDisposable
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "909749d6965f313ac0e472650e9fea11";
+
+    /// <summary>Each window costs an exchange. Two hours have two crashes and a third of the day's windows.</summary>
+    private static readonly string[] Morning = ["run", Couriers, "--duration", "2h", "--format", "json"];
+
+    private static readonly Lazy<TaskSwarmProcess.Ended> Oracle = new(
+        static () => InProcess.Run([.. Morning, "--store", "none", "--host", "sequential"]));
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-cluster-").FullName;
 
@@ -15,13 +20,13 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>The program TaskSwarm.Chaos with <c>--digests</c> covers all scenarios on any number of nodes. Each
-    /// window costs a message exchange, and the couriers' whole day has 25,339.</summary>
+    /// <summary>The program TaskSwarm.Chaos with <c>--digests</c> covers all scenarios on any number of nodes.
+    /// </summary>
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("scenarios/assignment/three-resources.yaml")]
     [InlineData("scenarios/formation-flight/v-formation.yaml")]
-    [InlineData(Couriers, "--duration", "3h", "--set", "faults=[]")]
+    [InlineData(Couriers, "--duration", "2h")]
     [InlineData("scenarios/manufacturing/ft06.yaml")]
     [InlineData("scenarios/model-collaboration/two-models.yaml")]
     [InlineData("scenarios/workflow/three-tasks.yaml")]
@@ -46,18 +51,18 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void A_run_goes_on_by_itself_when_any_of_its_nodes_is_killed(int victim)
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start(
-            "run", Couriers, "--nodes", "3", "--store", Store, "--format", "json", "-v");
+        using TaskSwarmProcess run = TaskSwarmProcess.Start([.. Morning, "--nodes", "3", "--store", Store, "-v"]);
 
         run.UntilSaid("is carried by 3 nodes");
         run.Children(3)[victim].KillAfter(TimeSpan.FromSeconds(1 + victim));
 
         TaskSwarmProcess.Ended ended = run.End();
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Digest.ShouldBe(CouriersDigest);
+        ended.Digest.ShouldBe(Oracle.Value.Digest);
         TaskSwarmProcess.Ended verified = InProcess.Run("replay", ended.Run, "--verify", "--store", Store);
         verified.Code.ShouldBe(0, verified.Output + verified.Error);
-        verified.Output.ShouldContain("25,339 windows");
+        verified.Output.ShouldContain(
+            FormattableString.Invariant($"{Oracle.Value.Json["windows"]!.GetValue<long>():N0} windows"));
     }
 
     [SkippableFact]
@@ -81,12 +86,12 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
         using TaskSwarmProcess run = TaskSwarmProcess.Start(
-            "run", Couriers, "--nodes", "2", "--store", "none", "--restart", "--format", "json", "-v");
+            [.. Morning, "--nodes", "2", "--store", "none", "--restart", "-v"]);
 
         run.UntilSaid("is carried by 2 nodes");
         run.Children(2)[1].KillAfter(TimeSpan.FromSeconds(1));
 
-        run.End().Digest.ShouldBe(CouriersDigest);
+        run.End().Digest.ShouldBe(Oracle.Value.Digest);
     }
 
     [SkippableFact]

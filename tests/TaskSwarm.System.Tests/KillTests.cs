@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Shouldly;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.System.Tests;
@@ -11,10 +12,24 @@ public sealed class KillTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    /// <summary>Runs killed before anything was stored do not count.</summary>
     [Fact]
-    public void A_run_that_is_killed_at_any_moment_is_resumed_to_the_digest_of_one_that_was_not() =>
-        KillAndResume("scenarios/logistics/city-couriers.yaml", seed: 1, kills: 1);
+    public void A_run_that_is_killed_at_any_moment_is_resumed_to_the_digest_of_one_that_was_not()
+    {
+        const string Scenario = "scenarios/logistics/city-couriers.yaml";
+        var random = new Random(1);
+        var clock = Stopwatch.StartNew();
+        string digest = TaskSwarmProcess.Run("run", Scenario, "--format", "json", "--store", "none").Digest;
+        TimeSpan whole = clock.Elapsed;
 
+        (string run, string store) = Interrupted(
+            (_, store) => Kill(["run", Scenario, "--store", store], whole * random.NextDouble()));
+        Kill(["resume", run, "--store", store], whole * random.NextDouble());
+
+        ResumeAndVerify(run, store).ShouldBe(digest);
+    }
+
+    /// <summary>The verification is the run that was not killed: it compares each window and the digest.</summary>
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("scenarios/formation-flight/flock-300.yaml", 3)]
@@ -22,7 +37,17 @@ public sealed class KillTests : IDisposable
     [InlineData("scenarios/foraging/learning.yaml", 6)]
     [InlineData("scenarios/workflow/changing-load.yaml", 5)]
     public void However_often_runs_are_killed_they_are_resumed_to_the_digest_of_one_that_was_not(
-        string scenario, int seed) => KillAndResume(scenario, seed, kills: 2);
+        string scenario, int seed)
+    {
+        var random = new Random(seed);
+        int epochs = random.Next(2, 8);
+
+        (string run, string store) = Interrupted(
+            (attempt, store) => KillAfterEpochs(["run", scenario], store, epochs >> attempt, random));
+        KillAfterEpochs(["resume", run], store, random.Next(1, 4), random);
+
+        ResumeAndVerify(run, store);
+    }
 
     [Fact]
     [Trait("Category", "Long")]
@@ -54,40 +79,45 @@ public sealed class KillTests : IDisposable
             File.ReadLines(whole).Order(StringComparer.Ordinal));
     }
 
-    /// <summary>Runs killed before anything was stored do not count.</summary>
-    private void KillAndResume(string scenario, int seed, int kills)
+    /// <summary>Repeats an attempt, each with a store of its own, until one leaves an unfinished run.</summary>
+    private (string Run, string Store) Interrupted(Action<int, string> runAndKill)
     {
-        var random = new Random(seed);
-        var clock = Stopwatch.StartNew();
-        string digest = TaskSwarmProcess.Run("run", scenario, "--format", "json", "--store", "none").Digest;
-        TimeSpan whole = clock.Elapsed;
-        int done = 0;
-        for (int attempt = 0; done < kills; attempt++)
+        for (int attempt = 0; ; attempt++)
         {
-            attempt.ShouldBeLessThan(10 * kills);
-            string store = Path.Combine(_folder, $"{seed}-{attempt}.db");
-            Kill(["run", scenario, "--store", store], whole * random.NextDouble());
-            if (RunIn(store) is not string run)
+            attempt.ShouldBeLessThan(10);
+            string store = Path.Combine(_folder, $"{attempt}.db");
+            runAndKill(attempt, store);
+            if (RunIn(store) is { State: not RunState.Completed } run)
             {
-                continue;
-            }
-
-            // A run may be killed again while it is resumed.
-            if (attempt % 3 == 0)
-            {
-                Kill(["resume", run, "--store", store], whole * random.NextDouble());
-            }
-
-            TaskSwarmProcess.Ended resumed = InProcess.Run(
-                "resume", run, "--store", store, "--format", "json");
-            resumed.Code.ShouldBe(0, resumed.Error);
-            resumed.Digest.ShouldBe(digest);
-            done++;
-            if (attempt % 4 == 0)
-            {
-                InProcess.Run("replay", run, "--store", store, "--verify").Code.ShouldBe(0);
+                return (run.Id, store);
             }
         }
+    }
+
+    /// <returns>The digest.</returns>
+    private static string ResumeAndVerify(string run, string store)
+    {
+        if (RunIn(store)!.State != RunState.Completed)
+        {
+            TaskSwarmProcess.Ended resumed = InProcess.Run("resume", run, "--store", store);
+            resumed.Code.ShouldBe(0, resumed.Error);
+        }
+
+        TaskSwarmProcess.Ended verified = InProcess.Run("replay", run, "--store", store, "--verify");
+        verified.Code.ShouldBe(0, verified.Output + verified.Error);
+        return RunIn(store)!.Digest;
+    }
+
+    /// <summary>Kills a command at a random moment soon after it has added some epochs to a store.</summary>
+    private static void KillAfterEpochs(string[] args, string store, int epochs, Random random)
+    {
+        long last = (RunIn(store)?.Epochs ?? 0) + epochs;
+        using TaskSwarmProcess process = TaskSwarmProcess.Start([.. args, "--store", store]);
+        while (!process.HasEnded(TimeSpan.FromMilliseconds(100)) && !(RunIn(store)?.Epochs >= last))
+        {
+        }
+
+        process.KillAfter(TimeSpan.FromSeconds(random.NextDouble() / 2));
     }
 
     private static void Kill(string[] args, TimeSpan after)
@@ -96,12 +126,20 @@ public sealed class KillTests : IDisposable
         process.KillAfter(after);
     }
 
-    /// <summary>The unfinished run in a store; null if there is none.</summary>
-    private static string? RunIn(string store)
+    /// <summary>The run in a store; null if there is none yet.</summary>
+    private static RunRecord? RunIn(string address) => Task.Run(async () =>
     {
-        TaskSwarmProcess.Ended list = InProcess.Run("runs", "list", "--store", store, "--format", "json");
-        list.Code.ShouldBe(0, list.Error);
-        return list.Json["runs"]!.AsArray().Select(r => r!.AsObject())
-            .SingleOrDefault(r => r["state"]!.GetValue<string>() != "completed")?["run"]!.GetValue<string>();
-    }
+        try
+        {
+            await using RunStore store = await RunStore.OpenAsync(
+                StoreAddress.Parse(address), new StoreOptions { CreateIfMissing = false });
+            RunListing list = await store.ListAsync();
+            list.Damaged.ShouldBeEmpty();
+            return list.Runs.SingleOrDefault();
+        }
+        catch (StoreMissingException)
+        {
+            return null;
+        }
+    }).GetAwaiter().GetResult();
 }
