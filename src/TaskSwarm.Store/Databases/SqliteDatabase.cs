@@ -147,15 +147,9 @@ internal sealed class SqliteDatabase : Database
     public override async Task ReclaimAsync(CancellationToken cancellation)
     {
         await using DbConnection connection = await OpenAsync(cancellation);
-        await using DbCommand vacuum = connection.Command("PRAGMA incremental_vacuum");
-        await using (DbDataReader reader = await vacuum.ExecuteReaderAsync(cancellation))
-        {
-            // SQLite frees one page per row read.
-            while (await reader.ReadAsync(cancellation))
-            {
-            }
-        }
-
+        // A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each, which
+        // takes quadratic time.
+        await connection.Command("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL").RunAsync(cancellation);
         await connection.Command("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync(cancellation);
     }
 
