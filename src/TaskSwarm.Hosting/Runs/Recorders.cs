@@ -78,6 +78,9 @@ internal sealed class StoreRecorder : BackgroundRecorder
     /// <summary>Index of the run's current scenario; stored with snapshots.</summary>
     public int Part { get; set; }
 
+    /// <summary>Receives a sentence for the user about how the run goes on.</summary>
+    public Action<string> Notice { get; init; } = static _ => { };
+
     /// <summary>The store's failure; null if there is none.</summary>
     public StoreException? Failure { get; private set; }
 
@@ -176,9 +179,22 @@ internal sealed class StoreRecorder : BackgroundRecorder
         }
 
         long begun = Stopwatch.GetTimestamp();
-        ReadOnlySequence<byte> state = StoredState.Capture(
-            run, Part, RunLayouts.OfSnapshots(_kind).Id, _settings.PieceBytes);
-        _snapshots.Taken(Stopwatch.GetElapsedTime(begun));
+        ReadOnlySequence<byte> state;
+        try
+        {
+            state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(_kind).Id, _settings.PieceBytes);
+        }
+        catch (OutOfMemoryException)
+        {
+            Notice("There is not enough memory for a snapshot, which needs as much again as the agents' states. The "
+                + "run goes on without it.");
+            return null;
+        }
+        finally
+        {
+            _snapshots.Taken(Stopwatch.GetElapsedTime(begun));
+        }
+
         string digest = EpochPacker.TextOf(commit.Chain);
         return new SnapshotBlock(epoch, commit.Window.Number, commit.Window.End.Micros, digest, default)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -72,6 +73,11 @@ internal sealed partial class RunArchive
         await store.LatestSnapshotAsync(holder, atOrBeforeMicros, skipCorrupt, cancellation) is SnapshotBlock block
             ? await StateAsync(run, block, cancellation)
             : null;
+
+    /// <summary>Leaves the stack on which a snapshot was read. The run would go on above its frames, which hold the
+    /// snapshot's bytes.</summary>
+    private static ConfiguredTaskAwaitable LeaveStackOf(StoredState? snapshot) => Task.CompletedTask.ConfigureAwait(
+        snapshot is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
 
     /// <summary>Prepares a snapshot for reading.</summary>
     private async Task<StoredState> StateAsync(

@@ -24,6 +24,7 @@ internal sealed partial class RunArchive
             ? null
             : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
         snapshot = snapshot?.SuitsAgents == true ? snapshot : null;
+        await LeaveStackOf(snapshot);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await using IAsyncEnumerator<EpochBlock> epochs = store
             .ReadEpochsAsync(run.Record.Id, (snapshot?.Epoch ?? 0) + 1, CancellationToken.None)

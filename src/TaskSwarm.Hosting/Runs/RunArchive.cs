@@ -268,11 +268,15 @@ internal sealed partial class RunArchive(
         Task<RunWriter> creating, RunKeep keep, long lastEpoch, RunDescription description, RunTimeline timeline,
         StoredState? snapshot, RunPast known, RunRequest request)
     {
+        await LeaveStackOf(snapshot);
         long begun = Stopwatch.GetTimestamp();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
         var recorder = new StoreRecorder(
             creating, loader.AssemblyOf(timeline.Last.Kind), keep, lastEpoch, description.Sampling, _settings,
-            known, snapshot?.Until ?? SimTime.Zero, stop.Cancel);
+            known, snapshot?.Until ?? SimTime.Zero, stop.Cancel)
+        {
+            Notice = request.Notice,
+        };
         RunResult result;
         try
         {

@@ -171,9 +171,12 @@ public sealed class StateWriter
     /// <summary>Writes bytes without a length prefix.</summary>
     public void WriteRaw(ReadOnlySpan<byte> bytes)
     {
-        for (; bytes.Length > PieceBytes; bytes = bytes[PieceBytes..])
+        while (PieceBytes < int.MaxValue && bytes.Length > PieceBytes - _length)
         {
-            bytes[..PieceBytes].CopyTo(Reserve(PieceBytes));
+            int fitting = Math.Max(0, PieceBytes - _length);
+            bytes[..fitting].CopyTo(Reserve(fitting));
+            bytes = bytes[fitting..];
+            BeginPiece(PieceBytes);
         }
 
         bytes.CopyTo(Reserve(bytes.Length));
