@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -15,6 +16,7 @@ public sealed class SpeedReader : IRunReader
     /// <summary>Name of the reported metric.</summary>
     public const string Metric = "benchmark.run.seconds";
 
+    [Transient]
     private readonly Stopwatch _watch = new();
     private readonly Action? _onStarted;
 
