@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using TaskSwarm.App;
 using TaskSwarm.Store;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
