@@ -15,7 +15,9 @@ public sealed class RandomMissionLaws
     /// <summary>Mean wind and gusts of the default drone up to which the separation is promised, m/s.</summary>
     private const double StrongestWind = 13.8;
 
-    public static TheoryData<int> Many => [.. Enumerable.Range(0, 200)];
+    public static TheoryData<int> Many => [.. Enumerable.Range(0, 50)];
+
+    public static TheoryData<int> More => [.. Enumerable.Range(50, 150)];
 
     [Theory]
     [InlineData(117)]
@@ -25,7 +27,13 @@ public sealed class RandomMissionLaws
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Many))]
-    public void So_they_do_on_two_hundred_missions(int seed) => Judge(seed);
+    public void So_they_do_on_fifty_missions(int seed) => Judge(seed);
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
+    [MemberData(nameof(More))]
+    public void So_they_do_on_the_rest_of_two_hundred_missions(int seed) => Judge(seed);
 
     private static void Judge(int seed)
     {

@@ -17,6 +17,7 @@ public sealed class QueueingTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData(1, 0.8, false, 2.0)]
     [InlineData(1, 0.8, true, 4.0)]
     [InlineData(4, 3, true, 0.5094)]
