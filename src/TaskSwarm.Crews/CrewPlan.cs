@@ -133,10 +133,14 @@ public sealed record CrewPlan
     {
         bool isReauctioned = !HasArrivals && Options.Rule != StrategyOptions.PlainRule
             && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
+
+        // Nor does it know set-up times: with 8 machines called, jobs spend 5% longer in a shop.
+        int? first = Whole.Travel is null ? null : 16;
         DirectoryOptions? directory =
             isReauctioned || AgentTypes.Count == 0 || Whole.Objective is not { IsTimed: true, Cost: 0 }
                 ? ContractNet.Directory
-                : ContractNet.Directory ?? scenario.ForFleet(Whole.Agents.Count, MostAsked).ContractNet.Directory;
+                : ContractNet.Directory
+                    ?? scenario.ForFleet(Whole.Agents.Count, MostAsked, first).ContractNet.Directory;
         return IsLarge && directory is not null
             ? this with { ContractNet = ContractNet with { Directory = directory with { ForgivesLateness = true } } }
             : this;
