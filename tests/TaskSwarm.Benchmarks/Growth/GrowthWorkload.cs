@@ -86,7 +86,7 @@ internal static class GrowthWorkload
     private static string? TroubleOf(MeasuredRun run) => (string?)run.Report?["outcome"] switch
     {
         null => "stopped",
-        "completed" => string.IsNullOrEmpty((string?)run.Report["shortfall"]) ? null : "tasks undone",
+        "completed" => run.Report["undone"]!.AsArray().Count == 0 ? null : "tasks undone",
         string other => other,
     };
 
