@@ -75,7 +75,7 @@ public sealed class ReaderCaptureTests
 
     /// <summary>All readers of runs; those of a stored ending read nothing.</summary>
     private static IEnumerable<Type> Readers() =>
-        new[] { typeof(IRunReader).Assembly, typeof(AwardLog).Assembly }
+        new[] { typeof(IRunReader).Assembly, typeof(AwardLog).Assembly, typeof(ScenarioLoader).Assembly }
             .Concat(Shipped.Kinds.Select(k => k.GetType().Assembly)).Append(typeof(CrewPlan).Assembly)
             .Append(typeof(LearningPlan).Assembly)
             .SelectMany(static a => a.GetTypes())
