@@ -147,6 +147,9 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
 {
     private const int MostEdges = 100_000;
 
+    /// <summary>Vertices of a complete graph, which then has two million edges.</summary>
+    private const int MostCompletelyLinked = 2000;
+
     /// <inheritdoc/>
     public static Shape<GraphSection> Shaped { get; } = Shape.Form(
         scalar: Shape.Choice(
@@ -170,6 +173,14 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
         "hypercube" => (GraphShapes.Hypercube(BitOperations.Log2((uint)slots)), null),
         _ => FromEdges(slots, called),
     };
+
+    /// <summary>Like <see cref="Make"/>, for graphs whose every edge carries messages: refuses a complete graph of more
+    /// than 2,000.</summary>
+    /// <inheritdoc cref="Make"/>
+    public (InteractionGraph? Graph, string? Expected) MakeForMessages(int slots, string called = "slots") =>
+        Name == "complete" && slots > MostCompletelyLinked
+            ? (null, $"at most {MostCompletelyLinked} {called} for a complete graph; a grid or hypercube has room")
+            : Make(slots, called);
 
     /// <summary>The grid closest to a square that uses every slot.</summary>
     private static (InteractionGraph? Graph, string? Expected) MakeGrid(int slots)

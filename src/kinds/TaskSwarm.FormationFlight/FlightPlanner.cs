@@ -10,9 +10,6 @@ internal static class FlightPlanner
     private const int MostCalled = 16;
     private const int MostCalledInBatches = 200;
 
-    /// <summary>Most slots of a complete graph, whose pairs exchange a message in each tick.</summary>
-    private const int MostInCompleteGraph = 2000;
-
     /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>
     private const double FenceMargin = 1;
 
@@ -153,9 +150,7 @@ internal static class FlightPlanner
             return null;
         }
 
-        var (graph, expected) = control.Graph.Value.Name == "complete" && slots > MostInCompleteGraph
-            ? (null, Invariant($"at most {MostInCompleteGraph} slots for a complete graph"))
-            : control.Graph.Value.Make(slots);
+        var (graph, expected) = control.Graph.Value.MakeForMessages(slots);
         if (graph is null)
         {
             scenario.Problem(control.Graph.Problem($"a graph over {slots} slots", expected!));

@@ -12,9 +12,6 @@ namespace TaskSwarm.ModelCollaboration;
 /// <param name="Names">The members' names, by member number.</param>
 internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan, IReadOnlyList<string> Names)
 {
-    /// <summary>Members of a complete graph, which then has two million edges.</summary>
-    private const int MostCompletelyLinked = 2000;
-
     /// <summary>Builds the simulation of the members, followed by the protocol's other agents.</summary>
     /// <param name="member">Creates a member by its number.</param>
     /// <param name="servers">The other agents.</param>
@@ -75,10 +72,7 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
     /// <summary>The graph over all members; null and a problem if it is invalid.</summary>
     public InteractionGraph? MakeGraph(Located<GraphSection> declared)
     {
-        (InteractionGraph? graph, string? expected) =
-            declared.Value.Name == "complete" && Names.Count > MostCompletelyLinked
-                ? (null, $"at most {MostCompletelyLinked} members for a complete graph; a grid or hypercube has room")
-                : declared.Value.Make(Names.Count, "members");
+        (InteractionGraph? graph, string? expected) = declared.Value.MakeForMessages(Names.Count, "members");
         if (graph is null)
         {
             Scenario.Problem(declared.Problem($"a graph over {Names.Count} members", expected!));
