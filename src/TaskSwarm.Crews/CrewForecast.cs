@@ -110,10 +110,15 @@ internal sealed class CrewForecast
             }
         }
 
-        for (int i = 0; progress.Phase is TaskPhase.Running or TaskPhase.Done && i < progress.Team.Count; i++)
+        if (progress.Phase is not (TaskPhase.Running or TaskPhase.Done))
         {
-            AgentForecast? queue = _agents.GetValueOrDefault(progress.Team[i]);
-            queue?.AddDone(1, _crew.Tasks.NeedOf(progress.Team[i], task, parts));
+            return;
+        }
+
+        foreach (int agent in progress.Team)
+        {
+            AgentForecast? queue = _agents.GetValueOrDefault(agent);
+            queue?.AddDone(1, _crew.Tasks.NeedOf(agent, task, parts));
             if (progress.Phase == TaskPhase.Running || progress.End > _now)
             {
                 queue?.Occupy(task, SimTime.Max(_now, progress.End));

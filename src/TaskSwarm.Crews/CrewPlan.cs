@@ -125,22 +125,25 @@ public sealed record CrewPlan
     /// </summary>
     internal bool HasArrivals => KnownFrom.SkipLast(Added).Any(known => known > Opening);
 
-    /// <summary>
-    /// The plan with a directory if the crew is large and loses little by it. A directory knows neither costs nor
-    /// durations of single pairs, and rules out the re-auction, which pays most before the opening.
-    /// </summary>
+    /// <summary>Whether a directory costs little. It knows neither costs nor durations of single pairs, and rules out
+    /// the re-auction, which pays most before the opening.</summary>
+    private bool SuitsDirectory =>
+        AgentTypes.Count > 0 && Whole.Objective is { IsTimed: true, Cost: 0 } && !IsReauctionedBeforeOpening;
+
+    private bool IsReauctionedBeforeOpening => !HasArrivals && Options.Rule != StrategyOptions.PlainRule
+        && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
+
+    /// <summary>The plan with a directory if the crew is large and loses little by it.</summary>
     internal CrewPlan ForItsSize(ScenarioReading scenario)
     {
-        bool isReauctioned = !HasArrivals && Options.Rule != StrategyOptions.PlainRule
-            && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
+        DirectoryOptions? directory = ContractNet.Directory;
+        if (directory is null && SuitsDirectory)
+        {
+            // A directory does not know set-up times: with 8 machines called, jobs spend 5% longer in a shop.
+            int? first = Whole.Travel is null ? null : 16;
+            directory = scenario.ForFleet(Whole.Agents.Count, MostAsked, first).ContractNet.Directory;
+        }
 
-        // Nor does it know set-up times: with 8 machines called, jobs spend 5% longer in a shop.
-        int? first = Whole.Travel is null ? null : 16;
-        DirectoryOptions? directory =
-            isReauctioned || AgentTypes.Count == 0 || Whole.Objective is not { IsTimed: true, Cost: 0 }
-                ? ContractNet.Directory
-                : ContractNet.Directory
-                    ?? scenario.ForFleet(Whole.Agents.Count, MostAsked, first).ContractNet.Directory;
         return IsLarge && directory is not null
             ? this with { ContractNet = ContractNet with { Directory = directory with { ForgivesLateness = true } } }
             : this;

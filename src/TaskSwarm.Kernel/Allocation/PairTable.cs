@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Allocation;
 [Immutable]
 public sealed class PairTable
 {
-    /// <summary>Solvers read a value many times, and none of them takes more pairs.</summary>
+    /// <summary>Searches and auctions read a value many times, and refuse problems with more pairs.</summary>
     private const long MostStored = 2_000_000;
 
     private const long MostStoredByType = 10_000_000;

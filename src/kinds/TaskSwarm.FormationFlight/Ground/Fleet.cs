@@ -45,7 +45,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
         [.. drones.OrderBy(drone => DistanceOf(drone, task)).Take(Shortlist).Order()];
 
-    public double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
+    private double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
 
     public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
 

@@ -122,7 +122,7 @@ internal sealed class AuctionState
     public void SetAway(int vehicle, bool isAway) => away[vehicle] = isAway;
 
     /// <summary>Sets whether a vehicle is excluded: it has failed or does not answer.</summary>
-    public void SetAbsent(int vehicle, bool isAbsent) => absent[vehicle] = isAbsent;
+    public void SetAbsent(int vehicle) => absent[vehicle] = true;
 
     public bool IsAbsent(int vehicle) => absent[vehicle];
 

@@ -651,7 +651,7 @@ internal sealed class ReauctionInitiator : RoundInitiator
     {
         foreach (var vehicle in Awaited.Keys)
         {
-            State.SetAbsent(vehicle, true);
+            State.SetAbsent(vehicle);
             costBefore.Remove(vehicle);
         }
 
