@@ -277,10 +277,10 @@ internal sealed class ComparisonSession(
     {
         IReadOnlyList<ulong> seeds = options.Seeds(parsed);
         string seed = seeds[0].ToString(CultureInfo.InvariantCulture);
-        string text = loader.TextOf(file, out IReadOnlyList<Problem> unreadable)
+        var notes = new List<string>();
+        string text = loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
             ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
         var companions = new Dictionary<string, string>();
-        var notes = new List<string>();
         ScenarioResult Load(ComparisonColumn column) =>
             loader.LoadText(file, text, column.Overrides with { Seed = seed }, companions);
 

@@ -134,7 +134,7 @@ internal static class ScenarioCommands
     public static ImportResult ReadText(Terminal terminal, ScenarioCatalog catalog, string file, string? other)
     {
         // A scenario can be JSON too, and a table can have any ending.
-        bool isTable = Path.GetExtension(file).ToLowerInvariant() switch
+        bool isTable = Path.GetExtension(PackedFile.InnerName(file)).ToLowerInvariant() switch
         {
             ".yaml" or ".yml" => false,
             ".json" => other is not null,
@@ -145,11 +145,16 @@ internal static class ScenarioCommands
             return ReadImported(terminal, importer, file, other, file);
         }
 
-        return other is not null
-            ? throw new UsageException($"--vehicles belongs to a table of orders; {file} has vehicles of its own")
-            : catalog.Loader.TextOf(file, out IReadOnlyList<Problem> unreadable) is { } text
-                ? new ImportResult(text, [])
-                : throw new UsageException([.. unreadable.Select(p => p.ToString())]);
+        if (other is not null)
+        {
+            throw new UsageException($"--vehicles belongs to a table of orders; {file} has vehicles of its own");
+        }
+
+        var notes = new List<string>();
+        string text = catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
+            ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
+        terminal.Error.WriteLines(notes);
+        return new ImportResult(text, []);
     }
 
     private static ImportResult ReadImported(
@@ -227,8 +232,10 @@ internal static class ScenarioCommands
             group.Add(new DocumentedCommand(words[^1], own.Description, $"{own.Name} FILE") { file }.Does(parsed =>
             {
                 string path = parsed.GetRequiredValue(file);
-                string text = InstanceFile.ReadText(path, out Problem? error)
+                var notes = new List<string>();
+                string text = InstanceFile.ReadText(path, notes, out Problem? error)
                     ?? throw new UsageException(error!.ToString());
+                terminal.Error.WriteLines(notes);
                 FileAnswer answer = own.Run(text, path);
                 terminal.Out.WriteLine(
                     answer.Text ?? throw new UsageException([.. answer.Problems.Select(p => p.ToString())]));

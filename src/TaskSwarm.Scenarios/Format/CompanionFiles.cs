@@ -6,7 +6,8 @@ namespace TaskSwarm.Scenarios.Format;
 /// to other nodes.</summary>
 /// <param name="scenario">The scenario's own file.</param>
 /// <param name="known">Contents by the paths that the scenario uses; files that are read are added.</param>
-internal sealed class CompanionFiles(string scenario, IDictionary<string, string> known)
+/// <param name="notes">Receives a sentence for each file whose encoding is a guess.</param>
+internal sealed class CompanionFiles(string scenario, IDictionary<string, string> known, ICollection<string> notes)
 {
     /// <inheritdoc cref="ScenarioReading.ReadText"/>
     public string? ReadText(string path, out Problem? error, int most)
@@ -24,7 +25,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
             return null;
         }
 
-        var text = InstanceFile.ReadText(Resolve(path), out error, most);
+        var text = InstanceFile.ReadText(Resolve(path), notes, out error, most);
         if (text is not null)
         {
             known.Add(path, text);

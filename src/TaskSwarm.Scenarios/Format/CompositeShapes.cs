@@ -17,6 +17,9 @@ internal sealed class ListShape<T>(Shape<T> item, int min, int max) : Shape<IRea
         _ => Invariant($"a list of {min} to {max} items"),
     };
 
+    // A list of a fixed length is one value, such as a place.
+    internal override SourceNode? Empty(SourcePlace place) => min == max ? null : new ListNode(place, []);
+
     internal override JsonObject Schema() => new()
     {
         ["type"] = "array",
@@ -55,6 +58,8 @@ internal sealed class MapShape<T>(Shape<string> key, Shape<T> item, int min, int
     internal override string Expected => max == Shape.LongestList
         ? "a map of names"
         : Invariant($"a map of {min} to {max} names");
+
+    internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
 
     internal override JsonObject Schema() => new()
     {
@@ -97,6 +102,9 @@ internal sealed class FormShape<T>(Shape<T>? scalar, Shape<T>? list, Shape<T>? m
 
     internal override string Expected => string.Join(", or ", Forms.Select(form => form.Expected));
 
+    internal override SourceNode? Empty(SourcePlace place) =>
+        (scalar is null ? list?.Empty(place) : null) ?? map?.Empty(place);
+
     internal override JsonObject Schema() => new()
     {
         ["anyOf"] = new JsonArray([.. Forms.Select(form => form.Schema())]),
@@ -122,6 +130,8 @@ internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, TOut> c
 
     internal override string? Note => inner.Note;
 
+    internal override SourceNode? Empty(SourcePlace place) => inner.Empty(place);
+
     internal override JsonObject Schema() => inner.Schema();
 
     internal override bool TryRead(
@@ -143,6 +153,8 @@ internal sealed class LocatedShape<T>(Shape<T> inner) : Shape<Located<T>>
     internal override string Expected => inner.Expected;
 
     internal override string? Note => inner.Note;
+
+    internal override SourceNode? Empty(SourcePlace place) => inner.Empty(place);
 
     internal override JsonObject Schema() => inner.Schema();
 

@@ -30,7 +30,11 @@ public sealed class Problems
     /// <summary>Maximum number of problems that are kept.</summary>
     public const int Limit = 100;
 
+    /// <summary>Maximum number of doubts that are kept.</summary>
+    private const int MostDoubts = 5;
+
     private readonly List<Problem> kept = [];
+    private readonly List<(SourcePlace Place, string Sentence, SourcePlace Part)> doubts = [];
 
     /// <summary>Number of reported problems, kept or not.</summary>
     public int Count { get; private set; }
@@ -40,7 +44,26 @@ public sealed class Problems
 
     /// <summary>The kept problems in file order: by line, then column, then order of reports.</summary>
     public IReadOnlyList<Problem> InOrder() =>
-        [.. kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column)];
+        [.. kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column).Select(WithDoubt)];
+
+    /// <summary>The doubts, as notes with their places.</summary>
+    internal IEnumerable<string> Doubts => doubts.Select(doubt => $"{doubt.Place}: {doubt.Sentence}");
+
+    /// <summary>Reports text that is valid but probably not meant. It becomes the hint of a problem with the same
+    /// value, or with a part of it.</summary>
+    internal void Doubt(SourcePlace place, string sentence, SourcePlace part)
+    {
+        if (doubts.Count < MostDoubts)
+        {
+            doubts.Add((place, sentence, part));
+        }
+    }
+
+    private Problem WithDoubt(Problem problem) => problem with
+    {
+        Hint = doubts.Find(doubt => doubt.Place == problem.Place || doubt.Part == problem.Place).Sentence
+            ?? problem.Hint,
+    };
 
     /// <summary>Reports a problem.</summary>
     public void Add(Problem problem)

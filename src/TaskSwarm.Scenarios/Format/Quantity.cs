@@ -24,25 +24,29 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
 
     // A time needs a unit: units differ by a factor of 10^10, so a wrong guess would be severe.
     public static Quantity Time { get; } = new("a time", "20ms, 1.5s or 2h", false,
-        new("us", 1), new("ms", 1e3), new("s", 1e6), new("min", 60e6), new("m", 60e6), new("h", 3600e6),
-        new("d", 86400e6))
+        new("us", 1) { Also = "µs μs" }, new("ms", 1e3) { Also = "msec millisecond milliseconds" },
+        new("s", 1e6) { Also = "sec secs second seconds" }, new("min", 60e6) { Also = "mins minute minutes" },
+        new("m", 60e6), new("h", 3600e6) { Also = "hr hrs hour hours" }, new("d", 86400e6) { Also = "day days" })
     { Min = "0s", Max = "36500d" };
 
     // No unit is needed: coordinates are lists of lengths, and a unit after each would make them hard to read.
     public static Quantity Length { get; } = new("a length", "20m, 1.5km or 250mm", true,
-        new("m", 1), new("mm", 1, 1000), new("cm", 1, 100), new("km", 1000));
+        new("m", 1) { Also = "meter meters metre metres" }, new("mm", 1, 1000), new("cm", 1, 100),
+        new("km", 1000) { Also = "kilometer kilometers kilometre kilometres" },
+        new("ft", 3048, 10_000) { Also = "feet" }, new("mi", 1_609_344, 1000) { Also = "mile miles" });
 
     public static Quantity Speed { get; } = new("a speed", "8m/s or 50km/h", true,
-        new("m/s", 1), new("km/h", 1000, 3600));
+        new("m/s", 1), new("km/h", 1000, 3600) { Also = "kmh kph km/hr" }, new("mph", 1_609_344, 3_600_000),
+        new("kt", 1852, 3600) { Also = "kn knots" });
 
     public static Quantity Acceleration { get; } = new("an acceleration", "3m/s2", true,
-        new("m/s2", 1), new("m/s^2", 1));
+        new("m/s2", 1) { Also = "m/s²" }, new("m/s^2", 1));
 
     public static Quantity Force { get; } = new("a force", "12N or 1.5kN", true,
         new("N", 1), new("kN", 1000));
 
     public static Quantity Mass { get; } = new("a mass", "250g, 1.5kg or 2t", false,
-        new("kg", 1), new("g", 1, 1000), new("t", 1000))
+        new("kg", 1), new("g", 1, 1000), new("t", 1000), new("lb", 45_359_237, 100_000_000) { Also = "lbs" })
     { Min = "0kg" };
 
     public static Quantity Energy { get; } = new("an energy", "50Wh, 1.2kWh or 90kJ", false,
@@ -54,7 +58,7 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     { Min = "0W" };
 
     public static Quantity Angle { get; } = new("an angle", "30deg or 0.5rad", false,
-        new("rad", 1), new("deg", Math.PI, 180));
+        new("rad", 1), new("deg", Math.PI, 180) { Also = "° degree degrees" });
 
     public static Quantity Frequency { get; } = new("a frequency", "10Hz", false,
         new("Hz", 1), new("kHz", 1000))
@@ -65,11 +69,13 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     { Min = "0", Max = "1" };
 
     public static Quantity Bandwidth { get; } = new("a bandwidth", "250kbit/s or 10Mbit/s", false,
-        new("bit/s", 1), new("kbit/s", 1e3), new("Mbit/s", 1e6), new("Gbit/s", 1e9))
+        new("bit/s", 1) { Also = "bps" }, new("kbit/s", 1e3) { Also = "kbps Kbps Kbit/s kBit/s" },
+        new("Mbit/s", 1e6) { Also = "Mbps MBit/s" }, new("Gbit/s", 1e9) { Also = "Gbps GBit/s" })
     { Above = "0bit/s" };
 
     public static Quantity Bytes { get; } = new("a size in bytes", "64B, 1.5kB or 2MB", false,
-        new("B", 1), new("kB", 1e3), new("MB", 1e6), new("GB", 1e9))
+        new("B", 1) { Also = "bytes" }, new("kB", 1e3) { Also = "KB" }, new("MB", 1e6), new("GB", 1e9), new("TB", 1e12),
+        new("KiB", 1 << 10), new("MiB", 1 << 20), new("GiB", 1 << 30))
     { Min = "0B" };
 
     private static readonly Quantity[] OfNumbers =
@@ -80,12 +86,23 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     /// <summary>Splits a value into its number and its unit; null if it has none.</summary>
     public (string Number, Unit? Unit) Split(string written)
     {
-        // The longest matching symbol, so that "ms" is not read as "s".
-        var unit = Units
-            .Where(candidate => written.EndsWith(candidate.Symbol, StringComparison.Ordinal))
-            .MaxBy(candidate => candidate.Symbol.Length);
-        return (written[..^(unit?.Symbol.Length ?? 0)].TrimEnd(), unit);
+        var (spelling, unit) = Array.Find(
+            Spellings, candidate => written.EndsWith(candidate.Text, StringComparison.Ordinal));
+        return (written[..^(spelling?.Length ?? 0)].TrimEnd(), unit);
     }
+
+    /// <summary>Every way to write a unit, as alternatives of a regular expression.</summary>
+    public string UnitPattern =>
+        string.Join('|', Spellings.Where(one => one.Text != "").Select(one => Regex.Escape(one.Text)));
+
+    /// <summary>The longest first, so that "ms" is not read as "s".</summary>
+    private (string Text, Unit Unit)[] Spellings { get; } =
+    [
+        .. Units.SelectMany(
+                unit => unit.Also.Split(' ', StringSplitOptions.RemoveEmptyEntries).Prepend(unit.Symbol),
+                (unit, text) => (Text: text, Unit: unit))
+            .OrderByDescending(spelling => spelling.Text.Length),
+    ];
 
     /// <summary>The quantity that has a unit, except time, which has its own type.</summary>
     /// <exception cref="ArgumentException">No quantity has this unit.</exception>
@@ -98,7 +115,11 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
 /// <param name="Symbol">The symbol after the number.</param>
 /// <param name="Size">Numerator of the size.</param>
 /// <param name="Per">Denominator of the size; 1 for quantities with exact integer values.</param>
-internal sealed record Unit(string Symbol, double Size, double Per = 1);
+internal sealed record Unit(string Symbol, double Size, double Per = 1)
+{
+    /// <summary>Other ways to write it, with spaces between them.</summary>
+    public string Also { get; init; } = "";
+}
 
 /// <summary>Converts numbers to the base unit, exactly or as floating-point numbers.</summary>
 internal static class QuantityScale
@@ -137,7 +158,6 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
     private readonly Func<string, Unit, T?> scale;
     private readonly ValueRange<T> range;
     private readonly string pattern;
-    private readonly Regex text;
 
     /// <summary>Declares a quantity with bounds written as in a file; by default, its own bounds.</summary>
     public QuantityShape(
@@ -151,10 +171,11 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         this.scale = scale;
         range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
         var sign = range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
-        var symbols = string.Join('|', Symbols.Select(Regex.Escape));
-        pattern = $"{sign}{number} ?(?:{symbols})";
-        text = Whole(pattern);
+        pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
     }
+
+    // Made on demand: most fields of a kind are in no file.
+    private Regex Written => field ??= Whole(pattern);
 
     internal override string Expected => $"{quantity.Name}{range.Words}, such as {quantity.Examples}";
 
@@ -182,7 +203,7 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
                 T.CreateChecked(time.Micros),
             ScalarKind.Number when scalar.Number == 0 => T.Zero,
             ScalarKind.Number when quantity.AllowsBare => scale(scalar.Text, quantity.Units[0]),
-            ScalarKind.Text when text.IsMatch(scalar.Text) => Split(scalar.Text),
+            ScalarKind.Text when Written.IsMatch(scalar.Text) => Split(scalar.Text),
             _ => null,
         };
         value = parsed.GetValueOrDefault();
@@ -195,11 +216,11 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         {
             return quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit";
         }
-        if (text.IsMatch(scalar.Text) && Split(scalar.Text) is null)
+        if (Written.IsMatch(scalar.Text) && Split(scalar.Text) is null)
         {
             return typeof(T) == typeof(long) ? $"it is counted in whole {quantity.Units[0].Symbol}" : null;
         }
-        var hasKnownUnit = Symbols.Any(symbol => scalar.Text.EndsWith(symbol, StringComparison.Ordinal));
+        var hasKnownUnit = quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
         return hasKnownUnit ? null : $"units are {string.Join(", ", Symbols)}";
     }
 
@@ -240,8 +261,8 @@ public static partial class TimeText
                 : null;
     }
 
-    /// <summary>Parses a time of several parts, or with its unit in words: <c>4h30min</c>, <c>10 minutes</c>.</summary>
-    /// <returns>The time; null if the text is neither.</returns>
+    /// <summary>Parses a time of several parts: <c>4h30min</c>, <c>1 hour 10 minutes</c>.</summary>
+    /// <returns>The time; null if the text is none.</returns>
     internal static SimDuration? ParseSum(string text)
     {
         if (!Sum().IsMatch(text))
@@ -252,15 +273,8 @@ public static partial class TimeText
         SimDuration sum = SimDuration.Zero;
         foreach (Match part in Part().Matches(text))
         {
-            var unit = Quantity.Time.Units.First(known => known.Symbol == part.Groups[2].Value switch
-            {
-                "sec" or "secs" or "second" or "seconds" => "s",
-                "mins" or "minute" or "minutes" => "min",
-                "hour" or "hours" => "h",
-                "day" or "days" => "d",
-                var symbol => symbol,
-            });
-            if (QuantityScale.Exact(part.Groups[1].Value, unit) is not { } micros)
+            if (Quantity.Time.Split(part.Groups[2].Value) is not ("", { } unit)
+                || QuantityScale.Exact(part.Groups[1].Value, unit) is not { } micros)
             {
                 return null;
             }
@@ -271,10 +285,9 @@ public static partial class TimeText
         return sum;
     }
 
-    private const string SumPart =
-        "([0-9]{1,9}(?:\\.[0-9]{1,6})?) ?(days?|d|hours?|h|minutes?|mins?|m|seconds?|secs?|s)";
+    private const string SumPart = @"([0-9]{1,9}(?:\.[0-9]{1,6})?)\s*(\p{L}+)";
 
-    [GeneratedRegex("\\A(?:" + SumPart + " ?){1,5}\\z")]
+    [GeneratedRegex("\\A(?:" + SumPart + "\\p{Zs}*){1,5}\\z")]
     private static partial Regex Sum();
 
     [GeneratedRegex(SumPart)]

@@ -65,6 +65,11 @@ internal sealed class Field
     public bool TryRead(SourceNode? node, NodePath path, Problems problems, out object? value)
     {
         value = null;
+        if (node is ScalarNode { Kind: ScalarKind.Null } && shape.Empty(node.Place) is { } empty)
+        {
+            // All its lines are commented out. If it cannot be empty, the key is left over.
+            node = IsRequired || shape.TryReadAny(empty, path, new Problems(), out _) ? empty : null;
+        }
         if ((node ?? defaultNode) is not { } source)
         {
             return true;
@@ -262,6 +267,8 @@ internal sealed class RecordShape<T>(SectionFields section) : Shape<T>
 {
     internal override string Expected => section.Expected;
 
+    internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
+
     internal override JsonObject Schema() => section.Schema();
 
     internal override bool TryRead(
@@ -300,6 +307,8 @@ internal sealed class VariantShape<T> : Shape<T>
     internal override string Expected => declared.Key is { } key
         ? $"{declared.What}: a map with {key}: {choice.Expected}"
         : $"{declared.What}: a map with one of {string.Join(", ", variants.Select(variant => variant.Word))}";
+
+    internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
 
     internal override JsonObject Schema() => new()
     {

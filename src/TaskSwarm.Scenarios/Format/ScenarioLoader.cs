@@ -1,12 +1,11 @@
 using System.Reflection;
-using System.Text;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
-using static System.FormattableString;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -29,32 +28,43 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     /// <summary>Loads a file.</summary>
     /// <param name="path">The file; other files that it names are relative to it.</param>
     /// <param name="overrides">The overrides from the command line.</param>
-    public ScenarioResult LoadFile(string path, ScenarioOverrides overrides) =>
-        TextOf(path, out var problems) is { } text
-            ? LoadText(path, text, overrides)
+    public ScenarioResult LoadFile(string path, ScenarioOverrides overrides)
+    {
+        var notes = new List<string>();
+        return TextOf(path, notes, out var problems) is { } text && LoadText(path, text, overrides) is var loaded
+            ? loaded with { Notes = [.. notes, .. loaded.Notes] }
             : new ScenarioResult(null, problems, problems.Count, "", ResolvedScenario.Hash(""));
+    }
 
     /// <summary>The template that a name stands for (<see cref="IScenarioKind.TemplateFileName"/>), or else
     /// <see cref="ReadFile"/>.</summary>
     /// <param name="path">The name, file or pipe.</param>
     /// <param name="problems">Why it cannot be read; empty if it can.</param>
     /// <returns>The text, or null.</returns>
-    public string? TextOf(string path, out IReadOnlyList<Problem> problems)
+    public string? TextOf(string path, out IReadOnlyList<Problem> problems) => TextOf(path, null, out problems);
+
+    /// <summary>The template that a name stands for, or else the text of a file.</summary>
+    /// <param name="path">The name, file or pipe.</param>
+    /// <param name="notes">Receives a sentence if the encoding is a guess; null to drop it.</param>
+    /// <param name="problems">Why it cannot be read; empty if it can.</param>
+    /// <returns>The text, or null.</returns>
+    public string? TextOf(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
         problems = [];
-        return kinds.FirstOrDefault(k => k.TemplateFileName == path)?.Template ?? ReadFile(path, out problems);
+        return kinds.FirstOrDefault(k => k.TemplateFileName == path)?.Template ?? Read(path, notes, out problems);
     }
 
     /// <summary>Reads the text of a file, to load it several times: a pipe can be read only once.</summary>
     /// <param name="path">The file, or a pipe.</param>
     /// <param name="problems">Why it cannot be read; empty if it can.</param>
     /// <returns>The text, or null.</returns>
-    public static string? ReadFile(string path, out IReadOnlyList<Problem> problems)
+    public static string? ReadFile(string path, out IReadOnlyList<Problem> problems) => Read(path, null, out problems);
+
+    private static string? Read(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
-        var found = new Problems();
-        var text = ScenarioFile.ReadText(path, found);
-        problems = found.InOrder();
-        return text;
+        var bytes = InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out var error);
+        problems = error is null ? [] : [error with { Path = "" }];
+        return bytes is null ? null : TextBytes.Decode(bytes, path, notes);
     }
 
     /// <summary>Loads a text.</summary>
@@ -74,12 +84,23 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         string file, string text, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
     {
         ArgumentNullException.ThrowIfNull(companions);
+        var source = new SourceText(file, text);
+        var loaded = Load(source, overrides, companions);
+
+        // Text copied from a page has no-break spaces for spaces. In a file that is good with them, they are meant.
+        return loaded.ProblemCount > 0 && source.WithPlainSpaces() is { } plain
+            ? Load(plain, overrides, companions)
+            : loaded;
+    }
+
+    private ScenarioResult Load(
+        SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
+    {
+        var (file, problems) = (source.File, new Problems());
         var files = new SortedDictionary<string, string>(companions.ToDictionary(), StringComparer.Ordinal);
-        var problems = new Problems();
 
         // An override may replace a list that is too long.
-        if (YamlReader.Read(new SourceText(file, text), problems, overrides.Set.Count == 0 ? MostItems : null)
-            is not { } root)
+        if (YamlReader.Read(source, problems, overrides.Set.Count == 0 ? MostItems : null) is not { } root)
         {
             return Failed(problems, "");
         }
@@ -91,7 +112,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
         var before = root;
         root = OverrideApplier.Apply(root, overrides, problems);
-        var named = new CompanionFiles(file, files);
+        var named = new CompanionFiles(file, files, added);
         if (root is MapNode changed && KindOf(changed)?.FileFields is [_, ..] fields)
         {
             if (new FileFields(changed, named, problems, added).Read(fields) is not { } filled)
@@ -134,7 +155,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             {
                 Document = ResolvedScenario.ToOrderedJson(root),
                 Companions = files,
-                Notes = [.. added.Distinct(), .. notes],
+                Notes = [.. problems.Doubts, .. added.Distinct(), .. notes],
             }
             : Failed(problems, resolved) with { ForReading = readable };
     }
@@ -219,84 +240,15 @@ public sealed record ScenarioResult(
     public IReadOnlyDictionary<string, string> Companions { get; init; } = new Dictionary<string, string>();
 }
 
-/// <summary>Reads the text of a scenario file, with size limits.</summary>
+/// <summary>The file of a scenario.</summary>
 internal static class ScenarioFile
 {
-    private static readonly UTF8Encoding Strict = new(false, throwOnInvalidBytes: true);
-
-    /// <summary>The text of a file, or null and a problem.</summary>
-    public static string? ReadText(string path, Problems problems)
-    {
-        var place = new SourcePlace(path, 0, 0);
-        try
-        {
-            using var file = File.OpenRead(path);
-            if (ReadBytes(file) is { } bytes)
-            {
-                return Decode(path, bytes, problems);
-            }
-            problems.Add(place, "", "more",
-                Invariant($"at most {ScenarioLimits.FileBytes} bytes"));
-        }
-        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
-        {
-            problems.Add(place, "", "no such file", "the path of a scenario file");
-        }
-        catch (Exception e) when (
-            e is IOException or UnauthorizedAccessException or NotSupportedException or ArgumentException)
-        {
-            problems.Add(place, "", "something that cannot be read", "a readable scenario file");
-        }
-        return null;
-    }
-
     /// <summary>The base folder for the files that a scenario names. A pipe (<c>/dev/stdin</c>, or the shell's
     /// <c>&lt;(command)</c>) has none; its base is the working directory.</summary>
     public static string FolderOf(string path)
     {
         var folder = Path.GetDirectoryName(path);
         return folder is null or "" or "/dev" or "/dev/fd" or "/proc/self/fd" ? "." : folder;
-    }
-
-    /// <summary>The content of a file; null if it has too many bytes.</summary>
-    /// <remarks>Reads to the end, since pipes, compressed files and some devices have no known length.</remarks>
-    public static byte[]? ReadBytes(Stream file, int most = ScenarioLimits.FileBytes)
-    {
-        long known = file.CanSeek ? file.Length - file.Position : 0;
-        if (known > most)
-        {
-            return null;
-        }
-        using var content = new MemoryStream((int)known);
-        var chunk = new byte[65536];
-        int read;
-        while ((read = file.Read(chunk)) > 0)
-        {
-            content.Write(chunk, 0, read);
-            if (content.Length > most)
-            {
-                return null;
-            }
-        }
-        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
-    }
-
-    /// <summary>Decodes the text of a file, or returns null and a problem.</summary>
-    public static string? Decode(string path, byte[] bytes, Problems problems)
-    {
-        try
-        {
-            return Strict.GetString(bytes).TrimStart('\uFEFF');
-        }
-        catch (DecoderFallbackException e)
-        {
-            var before = bytes.AsSpan(0, e.Index);
-            var column = e.Index - before.LastIndexOf((byte)'\n');
-            problems.Add(
-                new SourcePlace(path, before.Count((byte)'\n') + 1, column), "", "bytes that are not UTF-8",
-                "a text file in UTF-8");
-            return null;
-        }
     }
 }
 

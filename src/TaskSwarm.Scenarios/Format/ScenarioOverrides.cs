@@ -160,7 +160,7 @@ internal static partial class OverrideApplier
         {
             return ReplaceItem(node, steps, path, value, problems);
         }
-        if (node is not (MapNode or null))
+        if (node is not (MapNode or null or ScalarNode { Kind: ScalarKind.Null }))
         {
             problems.Add(value.Place, path.ToString(), $"{node.Describe()} at {node.Place}", $"a map with {step}");
             return null;
@@ -215,12 +215,12 @@ internal static partial class OverrideApplier
         return new ListNode(list.Place, items);
     }
 
-    [GeneratedRegex(@"\A[A-Za-z][A-Za-z0-9_-]{0,63}(\.[A-Za-z0-9_-]{1,64}|\[[0-9]{1,7}\]){0,31}(\[\])?\z")]
+    [GeneratedRegex(@"\A\p{L}[\w-]{0,63}(\.[\w-]{1,64}|\[[0-9]{1,7}\]){0,31}(\[\])?\z")]
     private static partial Regex PathPattern();
 
     [GeneratedRegex(@"\A(?<name>[A-Za-z][A-Za-z0-9_-]*)\[\]=")]
     private static partial Regex AppendPattern();
 
-    [GeneratedRegex(@"[A-Za-z0-9_-]+|\[[0-9]*\]")]
+    [GeneratedRegex(@"[\w-]+|\[[0-9]*\]")]
     private static partial Regex StepPattern();
 }

@@ -34,6 +34,9 @@ public abstract class Shape
     /// <summary>An addition to the description in editors, such as the units; null if there is none.</summary>
     internal virtual string? Note => null;
 
+    /// <summary>The empty list or map for which a key without a value stands; null if a value is needed.</summary>
+    internal virtual SourceNode? Empty(SourcePlace place) => null;
+
     /// <summary>Creates the JSON Schema of the shape.</summary>
     internal abstract JsonObject Schema();
 
@@ -146,7 +149,7 @@ public abstract class Shape<T> : Shape
     /// <summary>Reports that a node does not have this shape.</summary>
     internal bool Refuse(SourceNode node, NodePath path, Problems problems, string? hint = null)
     {
-        problems.Add(node.Place, path.ToString(), node.Describe(), Expected, hint);
+        problems.Add(node.Place, path.ToString(), node.Describe(), Expected, YamlMistakes.HintFor(node) ?? hint);
         return false;
     }
 }

@@ -266,6 +266,8 @@ internal sealed class NodePath
 /// <param name="HasLines">Whether locations include line and column.</param>
 internal sealed record SourceText(string File, string Text, bool HasLines = true)
 {
+    private const string OtherSpaces = "\u00A0\u2007\u2009\u202F";
+
     private static readonly SearchValues<char> ForbiddenCharacters = SearchValues.Create(
         [.. Enumerable.Range(0, 0xA0).Select(c => (char)c)
             .Where(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t' or '\u0085'))]);
@@ -291,21 +293,8 @@ internal sealed record SourceText(string File, string Text, bool HasLines = true
         return index < 0 ? null : index;
     }
 
-    /// <summary>The first tab in the indentation of a line, starting from a given line.</summary>
-    public int? FindIndentTab(int firstLine)
-    {
-        var start = 0;
-        for (var line = 1; start < Text.Length; line++)
-        {
-            var rest = Text.AsSpan(start);
-            var tab = rest[..^rest.TrimStart(" \t").Length].IndexOf('\t');
-            if (line >= firstLine && tab >= 0)
-            {
-                return start + tab;
-            }
-            var end = rest.IndexOf('\n');
-            start = end < 0 ? Text.Length : start + end + 1;
-        }
-        return null;
-    }
+    /// <summary>The same text with spaces for its no-break and thin spaces; null if it has none.</summary>
+    public SourceText? WithPlainSpaces() => Text.AsSpan().ContainsAny(OtherSpaces)
+        ? this with { Text = OtherSpaces.Aggregate(Text, (text, space) => text.Replace(space, ' ')) }
+        : null;
 }

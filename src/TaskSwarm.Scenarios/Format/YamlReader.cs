@@ -58,14 +58,7 @@ internal sealed class YamlReader
         }
         catch (YamlException e)
         {
-            // The library reports the start of the structure that a tab breaks; the user has to correct the tab itself.
-            var tab = e.Message.Contains(" tab ", StringComparison.Ordinal)
-                ? source.FindIndentTab((int)e.Start.Line)
-                : null;
-            problems.Add(
-                tab is { } at ? source.PlaceAt(at) : source.PlaceAt(e.Start.Line, e.Start.Column), "",
-                $"text that is not YAML ({Reason(e)})", "valid YAML",
-                tab is null ? null : "indent with spaces, not tabs");
+            problems.Add(YamlMistakes.Explain(source, e));
             return null;
         }
         catch (RefusedException e)
@@ -184,6 +177,11 @@ internal sealed class YamlReader
             }
             items.Add(ReadNode(path.Item(items.Count), depth + 1));
         }
+        if (YamlMistakes.DecimalCommaIn(items) is (var whole, var sentence))
+        {
+            // Either can be refused: the list for its length, the number for its lack of a unit.
+            problems.Doubt(place, sentence, whole.Place);
+        }
         return new ListNode(place, items);
     }
 
@@ -206,6 +204,10 @@ internal sealed class YamlReader
             else if (scalar is { Text: MergeKey, IsQuoted: false })
             {
                 CollectMerged(value, valuePath, merged);
+            }
+            else if (YamlMistakes.InKey(scalar, value, own.LastOrDefault()?.Value, path) is { } mistake)
+            {
+                throw new RefusedException(mistake);
             }
             else if (seen.TryGetValue(name, out var first))
             {
@@ -268,7 +270,7 @@ internal sealed class YamlReader
         if (!anchors.TryGetValue(name, out var node))
         {
             throw Refuse(place, $"*{ScalarNode.Shorten(name)}, an alias of nothing",
-                "the name of an anchor (&name) further up");
+                "the name of an anchor (&name) further up, or a pattern in quotes");
         }
         if (node is null)
         {
@@ -281,9 +283,6 @@ internal sealed class YamlReader
 
     private SourcePlace PlaceOf(Mark mark) => source.PlaceAt(mark.Line, mark.Column);
 
-    private static string Reason(YamlException e) =>
-        new string([.. e.Message.TrimEnd('.').Select(c => char.IsControl(c) ? ' ' : c)]).ToLowerInvariant();
-
     private static RefusedException TooDeep(SourcePlace place) =>
         Refuse(place, "lists or maps nested deeper than the limit",
             Invariant($"at most {ScenarioLimits.Depth} levels"));
@@ -295,7 +294,7 @@ internal sealed class YamlReader
     private static RefusedException Refuse(SourcePlace place, string found, string expected) =>
         new(new Problem(place, "", found, expected));
 
-    /// <summary>Aborts reading when a limit is exceeded.</summary>
+    /// <summary>Aborts reading at a problem after which others would mislead.</summary>
     private sealed class RefusedException(Problem problem) : Exception
     {
         public Problem Problem { get; } = problem;

@@ -1,43 +1,58 @@
-using System.Buffers.Binary;
-using System.IO.Compression;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Reads the text of instance files, compressed (<c>.gz</c>) or not.</summary>
+/// <summary>Reads users' files whole, compressed (<see cref="PackedFile"/>) or not, in any usual encoding
+/// (<see cref="TextBytes"/>).</summary>
 public static class InstanceFile
 {
     /// <summary>The text of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
     public static string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
-        ReadBytes(path, out error, most) is { } bytes ? TextBytes.Decode(bytes) : null;
+        ReadText(path, null, out error, most);
 
-    /// <summary>The bytes of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
-    public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes)
+    /// <summary>The text of a file, uncompressed; null and an error if it is unreadable or too large.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="notes">Receives a sentence if the encoding is a guess; null to drop it.</param>
+    /// <param name="error">Why it cannot be read.</param>
+    /// <param name="most">Most bytes, uncompressed.</param>
+    public static string? ReadText(
+        string path, ICollection<string>? notes, out Problem? error, int most = ScenarioLimits.FileBytes) =>
+        ReadContent(path, out error, most) is { } bytes ? TextBytes.Decode(bytes, path, notes) : null;
+
+    /// <summary>The bytes of a file, uncompressed, or of the only file of a <c>.zip</c>; null and an error if it is
+    /// unreadable or too large.</summary>
+    public static byte[]? ReadContent(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
+        Read(path, "an instance file", most, unzips: true, out error);
+
+    /// <summary>The same as <see cref="ReadContent"/> for readers that look into archives themselves.</summary>
+    public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
+        Read(path, "an instance file", most, unzips: false, out error);
+
+    internal static byte[]? Read(string path, string what, int most, bool unzips, out Problem? error)
     {
         ArgumentNullException.ThrowIfNull(path);
         string found, expected;
         try
         {
-            using var file = File.OpenRead(path);
-            var isPacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase);
-            bool isTooLong = isPacked && UnpacksToMore(file, most);
-            using Stream content = isPacked ? new GZipStream(file, CompressionMode.Decompress, leaveOpen: true) : file;
-            if (!isTooLong && ScenarioFile.ReadBytes(content, most) is { } bytes)
+            if (PackedFile.ReadAll(path, most, unzips) is { } bytes)
             {
-                // A truncated file uncompresses without an error, and would silently lose its last customers.
                 error = null;
-                return !isPacked || StatedLength(file) == bytes.Length ? bytes : throw new InvalidDataException(path);
+                return bytes;
             }
+
             (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            (found, expected) = ("no such file", "the path of an instance file");
+            (found, expected) = ("no such file", $"the path of {what}");
         }
-        catch (InvalidDataException)
+        catch (InvalidDataException e)
         {
-            (found, expected) = ("damaged gzip data", "a complete gzip file");
+            found = e.Message;
+            expected = e.InnerException is null
+                ? "one file in it: unpack the one to read"
+                : $"a complete {(PackedFile.IsZip(path) ? "zip" : "gzip")} file";
         }
         catch (IOException e)
         {
@@ -47,6 +62,7 @@ public static class InstanceFile
         {
             (found, expected) = ("something that cannot be read", "a readable file");
         }
+
         error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected);
         return null;
     }
@@ -58,46 +74,6 @@ public static class InstanceFile
         var name = Path.GetFileName(file);
         var dot = name.IndexOf('.', StringComparison.Ordinal);
         return dot > 0 ? name[..dot] : name;
-    }
-
-    /// <summary>Whether a compressed file that states too many bytes has them, and is not merely damaged. They are
-    /// counted, not kept. Leaves the file at its start.</summary>
-    private static bool UnpacksToMore(FileStream packed, int most)
-    {
-        if (!packed.CanSeek)
-        {
-            return false;
-        }
-
-        long length = 0;
-        if (StatedLength(packed) > most)
-        {
-            packed.Position = 0;
-            using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
-            var chunk = new byte[65536];
-            while (length <= most && content.Read(chunk) is int read and > 0)
-            {
-                length += read;
-            }
-        }
-
-        packed.Position = 0;
-        return length > most;
-    }
-
-    /// <summary>The length of the data that a compressed file states at its end (RFC 1952, ISIZE); -1 if it is too
-    /// short for that.</summary>
-    private static long StatedLength(FileStream packed)
-    {
-        if (packed.Length < sizeof(uint))
-        {
-            return -1;
-        }
-
-        Span<byte> size = stackalloc byte[sizeof(uint)];
-        packed.Seek(-sizeof(uint), SeekOrigin.End);
-        packed.ReadExactly(size);
-        return BinaryPrimitives.ReadUInt32LittleEndian(size);
     }
 }
 

@@ -2,6 +2,7 @@ using FsCheck;
 using Shouldly;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Tests.Scenarios.Format;
 using Xunit;
 
@@ -95,19 +96,8 @@ public class FuzzTests
     }
 
     [Property(MaxTest = 1000)]
-    public void Random_bytes_are_read_or_refused(byte[] bytes)
-    {
-        var problems = new Problems();
-
-        if (ScenarioFile.Decode("f", bytes, problems) is { } text)
-        {
-            ShouldBeReadOrRefused(text);
-        }
-        else
-        {
-            problems.Count.ShouldBe(1);
-        }
-    }
+    public void Random_bytes_are_read_or_refused(byte[] bytes) =>
+        ShouldBeReadOrRefused(TextBytes.Decode(bytes, "f", []));
 
     [Property(MaxTest = 1000)]
     public void Random_texts_are_read_or_refused(string? text) => ShouldBeReadOrRefused(text ?? "");

@@ -19,11 +19,13 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     private const int MostEntries = 100_000;
     private const int DeepestXml = 200;
 
+    private bool _isDecoded;
+
     public string Name => name;
 
     public byte[] Bytes => bytes;
 
-    public string Text => field ??= TextBytes.Decode(bytes);
+    public string Text => field ??= TextBytes.Decode(NotingGuess());
 
     /// <summary>The first character that is not white space.</summary>
     public char Initial => Text.AsSpan().TrimStart() is [var first, ..] ? first : ' ';
@@ -35,7 +37,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     {
         get
         {
-            using var reader = new StreamReader(new MemoryStream(bytes));
+            using var reader = TextBytes.Reader(NotingGuess());
             for (int number = 1; reader.ReadLine() is { } line; number++)
             {
                 if (!string.IsNullOrWhiteSpace(line))
@@ -117,7 +119,8 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
         try
         {
             using var zip = new ZipArchive(new MemoryStream(bytes), ZipArchiveMode.Read);
-            ZipArchiveEntry[] entries = [.. zip.Entries.Where(e => !IsHidden(e.FullName) && isWanted(e.FullName))];
+            ZipArchiveEntry[] entries =
+                [.. zip.Entries.Where(e => !PackedFile.IsHidden(e.FullName) && isWanted(e.FullName))];
 
             // No more is unpacked than an entry declares, so the declared sizes bound the memory.
             return entries.Length > MostEntries || entries.Sum(entry => (double)(ulong)entry.Length) > most
@@ -132,9 +135,16 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
         }
     }
 
-    /// <summary>Whether a path within an archive or folder is one that people do not see.</summary>
-    public static bool IsHidden(string path) =>
-        path.Split('/', '\\').Any(part => part is "__MACOSX" or (['.', _, ..] and not ".."));
+    private byte[] NotingGuess()
+    {
+        if (!_isDecoded && !IsZip && TextBytes.Guess(bytes) is { } guess)
+        {
+            Note(guess);
+        }
+
+        _isDecoded = true;
+        return bytes;
+    }
 
     private FlightFile Unpack(ZipArchiveEntry entry)
     {

@@ -22,16 +22,16 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     [
         new FlightImporter(
             "qgc", "a .plan of QGroundControl or a .waypoints of Mission Planner",
-            path => FlightFile.EndsIn(path, ".plan", ".waypoints", ".mission")
+            path => Holds(path, ".plan", ".waypoints", ".mission")
                 || WaypointsFile.Begins(HeadOf(path, ".txt"))),
-        new FlightImporter("kml", "paths and areas for drones", path => FlightFile.EndsIn(path, ".kml", ".kmz")),
+        new FlightImporter("kml", "paths and areas for drones", path => Holds(path, ".kml", ".kmz")),
         new FlightImporter(
             "geojson", "paths and areas for drones",
             path => HeadOf(path, ".geojson") is var head && (head.Contains("LineString\"", StringComparison.Ordinal)
                 || head.Contains("Polygon\"", StringComparison.Ordinal))),
         new FlightImporter(
             "skybrush", "a drone show with a CSV file for each drone",
-            path => FlightFile.EndsIn(path, ".zip", ".skyc") || HoldsShow(path)
+            path => Holds(path, ".zip", ".skyc") || HoldsShow(path)
                 || TableIn(path) is { IsPolynomial: false }),
         new FlightImporter("crazyswarm", "polynomial trajectories", path => TableIn(path) is { IsPolynomial: true }),
         new FlightImporter("ulog-csv", "local positions of PX4", _ => false),
@@ -103,21 +103,26 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     private static ShowTable? TableIn(string path) =>
         ShowTable.Open(new FlightFile(path, Encoding.UTF8.GetBytes(HeadOf(path, ".csv")), _ => { }));
 
+    private static bool Holds(string path, params string[] endings) =>
+        FlightFile.EndsIn(PackedFile.InnerName(path), endings);
+
     /// <summary>The start of a regular file with an ending; otherwise empty.</summary>
     private static string HeadOf(string path, string ending)
     {
         try
         {
-            if (!FlightFile.EndsIn(path, ending) || new FileInfo(path) is not { Exists: true, Length: > 0 })
+            if (!Holds(path, ending) || new FileInfo(path) is not { Exists: true, Length: > 0 })
             {
                 return "";
             }
 
-            using var reader = new StreamReader(path);
-            var head = new char[Glance];
-            return new string(head, 0, reader.ReadBlock(head));
+            // Without the last line, which may be cut inside a character.
+            byte[] head = PackedFile.Head(path, Glance);
+            return TextBytes.Decode(
+                head.Length == Glance && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception e) when (
+            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
         {
             return "";
         }

@@ -10,17 +10,23 @@ internal sealed class VroomImporter : IScenarioImporter
 
     public string Description => "a problem for VROOM, as JSON";
 
-    public ImportResult Import(string text, string file) =>
-        Import(() => new MatrixText(new MemoryStream(Encoding.UTF8.GetBytes(text))), file);
+    public ImportResult Import(string text, string file) => OrProblem(file, () =>
+    {
+        using var content = new MatrixText(new MemoryStream(Encoding.UTF8.GetBytes(text)));
+        return Convert(content, file);
+    });
 
-    public ImportResult ImportFile(string path, string? other) => Import(() => MatrixText.Open(path), path);
+    public ImportResult ImportFile(string path, string? other) =>
+        OrProblem(path, () => MatrixText.Read(path, content => Convert(content, path)));
 
-    private static ImportResult Import(Func<MatrixText> open, string file)
+    private static ImportResult Convert(MatrixText content, string file) =>
+        new VroomProblem(new JsonMatrices(content), file).ToScenario();
+
+    private static ImportResult OrProblem(string file, Func<ImportResult> import)
     {
         try
         {
-            using MatrixText text = open();
-            return new VroomProblem(new JsonMatrices(text), file).ToScenario();
+            return import();
         }
         catch (Exception e) when (
             e is JsonException or InvalidOperationException or FormatException or ArgumentException or IOException

@@ -31,8 +31,8 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
     {
         try
         {
-            using var text = MatrixText.Open(path);
-            MatrixFile file = text.IsJson ? new JsonMatrices(text).ToFile() : CsvMatrices.Read(text);
+            MatrixFile file = MatrixText.Read(
+                path, text => text.IsJson ? new JsonMatrices(text).ToFile() : CsvMatrices.Read(text));
             int[] sizes =
                 [.. file.Matrices.Select(m => m.Length), .. file.Points is [] ? [] : new[] { file.Points.Length }];
             return sizes.Distinct().Count() == 1 ? file : throw new InvalidDataException(

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Globalization;
-using System.IO.Compression;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Text;
@@ -39,18 +38,15 @@ internal sealed class MatrixText : IDisposable
     /// <summary>Whether the rest of the text begins like JSON.</summary>
     public bool IsJson => Trim(buffer.AsSpan(start..end)) is [(byte)'{' or (byte)'[', ..];
 
-    /// <summary>Opens a file in any usual encoding, packed or not.</summary>
-    public static MatrixText Open(string path)
+    /// <summary>Reads a file in any usual encoding, packed or not.</summary>
+    public static T Read<T>(string path, Func<MatrixText, T> read)
     {
-        FileStream file = File.OpenRead(path);
-        var mark = (file.ReadByte(), file.ReadByte());
-        file.Position = 0;
-        return new MatrixText(mark switch
+        Encoding? wide = TextBytes.WideEncodingOf(PackedFile.Head(path, TextBytes.HeadLength));
+        return PackedFile.Read(path, file =>
         {
-            (0x1F, 0x8B) => new GZipStream(file, CompressionMode.Decompress),
-            (0xFF, 0xFE) => Encoding.CreateTranscodingStream(file, Encoding.Unicode, Encoding.UTF8),
-            (0xFE, 0xFF) => Encoding.CreateTranscodingStream(file, Encoding.BigEndianUnicode, Encoding.UTF8),
-            _ => file,
+            using var text = new MatrixText(
+                wide is null ? file : Encoding.CreateTranscodingStream(file, wide, Encoding.UTF8));
+            return read(text);
         });
     }
 

@@ -19,6 +19,13 @@ public class QuantityTests
     [InlineData("2h", 7_200_000_000)]
     [InlineData("1.5d", 129_600_000_000)]
     [InlineData("7us", 7)]
+    [InlineData("500µs", 500)]
+    [InlineData("500 \u03BCs", 500)]
+    [InlineData("10 minutes", 600_000_000)]
+    [InlineData("2\u00A0hours", 7_200_000_000)]
+    [InlineData("2  h", 7_200_000_000)]
+    [InlineData("1 hr  30\u202Fmins", 5_400_000_000)]
+    [InlineData("1s 500ms", 1_500_000)]
     [InlineData("0", 0)]
     [InlineData("-0.0", 0)]
     public void Times_are_exact_microseconds(string text, long micros) =>
@@ -41,6 +48,8 @@ public class QuantityTests
     [InlineData("-5s", "found \"-5s\"")]
     [InlineData("0.5us", "found \"0.5us\"")]
     [InlineData("5 parsec", "units are us, ms, s, min, m, h, d")]
+    [InlineData("5 months", "units are us, ms, s, min, m, h, d")]
+    [InlineData("1,5h", "write decimals with a point: 1.5h")]
     [InlineData("1e3s", "found \"1e3s\"")]
     [InlineData("40000d", "found \"40000d\"")]
     [InlineData("99999999999999999999s", "found")]
@@ -59,11 +68,16 @@ public class QuantityTests
     [InlineData("-3", -3)]
     [InlineData("2.5 m", 2.5)]
     [InlineData("1e3m", 1000)]
+    [InlineData("400 ft", 121.92)]
+    [InlineData("2 miles", 3218.688)]
     public void Lengths_are_metres(string text, double metres) => Parse(Shape.Measure("m"), text).ShouldBe(metres);
 
     [Theory]
     [InlineData("36km/h", 10)]
     [InlineData("8m/s", 8)]
+    [InlineData("36 kmh", 10)]
+    [InlineData("25mph", 11.176)]
+    [InlineData("18kt", 9.26)]
     public void Speeds_are_metres_a_second(string text, double speed) =>
         Parse(Shape.Measure("m/s"), text).ShouldBe(speed);
 
@@ -87,6 +101,11 @@ public class QuantityTests
         Parse(Shape.Measure("Hz"), "10Hz").ShouldBe(10);
         Parse(Shape.Count("bit/s"), "10Mbit/s").ShouldBe(10_000_000);
         Parse(Shape.Count("B"), "1.5kB").ShouldBe(1500);
+        Parse(Shape.Count("B"), "64 KB").ShouldBe(64_000);
+        Parse(Shape.Count("B"), "1.5MiB").ShouldBe(1_572_864);
+        Parse(Shape.Count("bit/s"), "100 Mbps").ShouldBe(100_000_000);
+        Parse(Shape.Measure("rad"), "90°").ShouldBe(Math.PI / 2);
+        Parse(Shape.Measure("kg"), "100 lbs").ShouldBe(45.359237);
     }
 
     [Fact]

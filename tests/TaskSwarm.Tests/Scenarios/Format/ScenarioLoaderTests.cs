@@ -251,7 +251,7 @@ public class ScenarioLoaderTests
     [InlineData("guards.count=", "--set guards.count=: guards.count: found nothing; expected a whole number from 1 to "
         + "1000")]
     [InlineData("name=[a", "--set name=[a: found text that is not YAML (while parsing a flow sequence, did not find "
-        + "expected ',' or ']'); expected valid YAML")]
+        + "expected ',' or ']'); expected valid YAML; close the [ with ], and put commas between its items")]
     [InlineData("points=[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]]",
         "--set points=[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]]]]]...: points: found lists or maps nested "
         + "deeper than the limit; expected at most 32 levels")]
@@ -329,17 +329,6 @@ public class ScenarioLoaderTests
         var missing = Loader.LoadFile(Path.Combine("no", "such.yaml"), ScenarioOverrides.None);
 
         missing.Problems.ShouldHaveSingleItem().Found.ShouldBe("no such file");
-    }
-
-    [Fact]
-    public void Bytes_that_are_not_text_are_named_with_their_place()
-    {
-        var problems = new Problems();
-
-        ScenarioFile.Decode("f", [(byte)'a', (byte)'\n', (byte)'b', 0xFF], problems).ShouldBeNull();
-
-        problems.InOrder()[0].ToString().ShouldBe(
-            "f:2:2: found bytes that are not UTF-8; expected a text file in UTF-8");
     }
 
     [Fact]

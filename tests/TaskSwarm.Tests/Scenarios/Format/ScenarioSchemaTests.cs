@@ -88,7 +88,7 @@ public class ScenarioSchemaTests
             var root = JsonNode.Parse(Shipped.With([kind]).Schema())!["anyOf"]![0]!.AsObject();
             foreach (var (path, document) in Probes(root))
             {
-                ShouldReadNothingAt(kind, path, document.ToJsonString(OnLines));
+                ShouldRefuseEmptyTextAt(kind, path, document.ToJsonString(OnLines));
             }
         }
     }
@@ -104,20 +104,20 @@ public class ScenarioSchemaTests
         }
     }
 
-    private static void ShouldReadNothingAt(IScenarioKind kind, string path, string text)
+    private static void ShouldRefuseEmptyTextAt(IScenarioKind kind, string path, string text)
     {
         var lines = text.Split('\n');
         var problems = new Problems();
         var map = (MapNode)YamlReader.Read(new SourceText("f", text), problems)!;
         IScenarioFields.Of(kind, Shipped.Strategies).TryRead(map, NodePath.Root, problems, _ => false, out _);
 
-        bool IsAtNull(SourcePlace place) =>
-            lines[place.Line - 1][(place.Column - 1)..].StartsWith("null", StringComparison.Ordinal);
-        problems.InOrder().Any(p => p.Path == path && p.Found == "nothing" && IsAtNull(p.Place)).ShouldBeTrue(
+        bool IsAtProbe(SourcePlace place) =>
+            lines[place.Line - 1][(place.Column - 1)..].StartsWith("\"\"", StringComparison.Ordinal);
+        problems.InOrder().Any(p => p.Path == path && p.Found == "\"\"" && IsAtProbe(p.Place)).ShouldBeTrue(
             $"{kind.Name}: the parser does not read {path} of\n{text}\n{string.Join("\n", problems.InOrder())}");
     }
 
-    // For each property in a schema: its path, and a document in which it is null and all other properties except
+    // For each property in a schema: its path, and a document in which it is "" and all other properties except
     // discriminators are missing.
     private static IEnumerable<(string Path, JsonNode Document)> Probes(JsonNode schema)
     {
@@ -138,7 +138,7 @@ public class ScenarioSchemaTests
         JsonNode schema, string name, JsonNode property)
     {
         property["description"]?.GetValue<string>().ShouldNotBeNullOrWhiteSpace(name);
-        yield return (name, With(schema, name, null));
+        yield return (name, With(schema, name, ""));
         foreach (var inner in Probes(property))
         {
             yield return (Join(name, inner.Path), With(schema, name, inner.Document));

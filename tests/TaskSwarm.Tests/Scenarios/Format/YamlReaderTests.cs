@@ -36,7 +36,7 @@ public class YamlReaderTests
     [Theory]
     [InlineData("a: [1,\n b: 2",
         "f:3:1: found text that is not YAML (while parsing a flow sequence, did not find expected ',' or ']')")]
-    [InlineData("a: 1\n\tb: 2", "f:2:1: found text")]
+    [InlineData("a: 1\n\tb: 2", "f:2:1: found a tab")]
     [InlineData("a: *nothing", "f:1:4: found *nothing, an alias of nothing; expected the name of an anchor")]
     [InlineData("a: &x [1, *x]", "f:1:11: found *x inside its own anchor")]
     [InlineData("a: 1\nb: 2\na: 3",

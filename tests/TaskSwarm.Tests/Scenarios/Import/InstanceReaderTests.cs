@@ -196,7 +196,7 @@ public sealed class InstanceReaderTests
         WritePacked(path, Encoding.UTF8.GetBytes(LiLim));
 
         InstanceReader.ReadFile(path).Instance!.Name.ShouldBe("lc1");
-        File.WriteAllBytes(path, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]);
+        File.WriteAllBytes(path, [0x1F, 0x8B, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]);
         InstanceReader.ReadFile(path).Errors.ShouldHaveSingleItem()
             .ToString().ShouldBe($"{path}: file: found damaged gzip data; expected a complete gzip file");
         Directory.Delete(folder, recursive: true);

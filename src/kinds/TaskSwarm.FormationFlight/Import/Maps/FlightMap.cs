@@ -19,18 +19,21 @@ internal sealed record FlightMap
     /// <summary>Reads a file of any format that has places; its content decides which it is.</summary>
     public static FlightMap Read(FlightFile file, MapSite site)
     {
-        if (FlightFile.EndsIn(file.Name, ".xlsx"))
+        static bool IsWorkbook(FlightFile file) => FlightFile.EndsIn(file.Name, ".xlsx");
+
+        if (IsWorkbook(file))
         {
             return PlaceTable.Read(file, site);
         }
 
         if (file.IsZip)
         {
-            return KmlFile.Read(
-                file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MostBytes) is [var first, ..]
-                    ? first
-                    : throw file.Error(0, "file", "an archive without a .kml", "a KMZ file", "a show is drones.paths"),
-                site);
+            return file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MostBytes) is [var first, ..]
+                ? KmlFile.Read(first, site)
+                : file.Unzip(_ => true, FlightFile.MostBytes) is [var only] && (!only.IsZip || IsWorkbook(only))
+                    ? Read(only, site)
+                    : throw file.Error(
+                        0, "file", "an archive without a .kml", "a KMZ file, or one file", "a show is drones.paths");
         }
 
         return file.Initial switch

@@ -97,7 +97,7 @@ internal static partial class ShowFiles
                 .. new DirectoryInfo(folder).EnumerateFiles("*", Searched)
                     .Where(f => IsTable(f.Name) && (f.ResolveLinkTarget(true) as FileInfo ?? f).Length > 0)
                     .Select(f => Path.GetRelativePath(folder, f.FullName).Replace('\\', '/'))
-                    .Where(name => !FlightFile.IsHidden(name)).Order(StringComparer.Ordinal),
+                    .Where(name => !PackedFile.IsHidden(name)).Order(StringComparer.Ordinal),
             ];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -1,0 +1,208 @@
+using System.Buffers.Binary;
+using System.IO.Compression;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Opens files that may be compressed: gzip, or a <c>.zip</c> with one file.</summary>
+public static class PackedFile
+{
+    private const string Gzip = ".gz";
+    private const int NamesShown = 3;
+
+    /// <summary>The name of what a file holds: its own without <c>.gz</c>, or that of the only file of a <c>.zip</c>.
+    /// Throws no exception.</summary>
+    public static string InnerName(string path)
+    {
+        ArgumentNullException.ThrowIfNull(path);
+        try
+        {
+            using ZipArchive? zip = IsZip(path) && new FileInfo(path).Length > 0 ? ZipFile.OpenRead(path) : null;
+            return zip is not null && FilesOf(zip) is [var only] ? only.Name
+                : path.EndsWith(Gzip, StringComparison.OrdinalIgnoreCase) ? path[..^Gzip.Length]
+                : path;
+        }
+        catch (Exception e) when (
+            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
+        {
+            // Reading the file reports the cause.
+            return path;
+        }
+    }
+
+    /// <summary>Whether a path within an archive or folder is one that people do not see.</summary>
+    public static bool IsHidden(string path) =>
+        path.Split('/', '\\').Any(part => part is "__MACOSX" or (['.', _, ..] and not ".."));
+
+    /// <summary>Reads the uncompressed content of a file as a stream.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="read">Reads the stream, which is closed afterwards.</param>
+    /// <exception cref="InvalidDataException">The archive is damaged or has several files; the message is a noun
+    /// phrase.</exception>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static T Read<T>(string path, Func<Stream, T> read)
+    {
+        ArgumentNullException.ThrowIfNull(read);
+        using FileStream file = File.OpenRead(path);
+        using ZipArchive? zip = IsZip(path) ? Unpacking("zip", () => new ZipArchive(file)) : null;
+        using Stream content = zip is not null ? Unpacking("zip", OnlyFileOf(zip).Open)
+            : IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress)
+            : file;
+        return read(content);
+    }
+
+    /// <summary>The first bytes of the uncompressed content of a regular file, up to a number.</summary>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public static byte[] Head(string path, int length)
+    {
+        var head = new byte[length];
+        return head[..Read(path, content => content.ReadAtLeast(head, length, throwOnEndOfStream: false))];
+    }
+
+    /// <summary>The uncompressed content of a file; null if it has more than a number of bytes.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="most">Most bytes.</param>
+    /// <param name="unzips">Whether a <c>.zip</c> stands for its only file, not for itself.</param>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    internal static byte[]? ReadAll(string path, int most, bool unzips)
+    {
+        using FileStream file = File.OpenRead(path);
+        if (unzips && IsZip(path))
+        {
+            using ZipArchive zip = Unpacking("zip", () => new ZipArchive(file));
+            ZipArchiveEntry entry = OnlyFileOf(zip);
+            return (ulong)entry.Length > (ulong)most ? null : Unpacking("zip", () => ContentOf(entry));
+        }
+
+        return IsGzip(file) ? Unpacking("gzip", () => Gunzip(file, most)) : ToEnd(file, most);
+    }
+
+    internal static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The content decides: browsers unpack a download and keep its name.</summary>
+    private static bool IsGzip(FileStream file)
+    {
+        if (!file.CanSeek || file.Length < 2)
+        {
+            return file.Name.EndsWith(Gzip, StringComparison.OrdinalIgnoreCase);
+        }
+
+        bool hasMagic = file.ReadByte() == 0x1F && file.ReadByte() == 0x8B;
+        file.Position = 0;
+        return hasMagic;
+    }
+
+    private static ZipArchiveEntry[] FilesOf(ZipArchive zip) =>
+        [.. zip.Entries.Where(entry => entry.Name.Length > 0 && !IsHidden(entry.FullName))];
+
+    private static ZipArchiveEntry OnlyFileOf(ZipArchive zip) => Unpacking("zip", () => FilesOf(zip)) switch
+    {
+        [{ IsEncrypted: true }] => throw new InvalidDataException("a zip archive with a password"),
+        [var only] => only,
+        [] => throw new InvalidDataException("an empty zip archive"),
+        var files => throw new InvalidDataException(Invariant($"a zip archive of {files.Length} files (")
+            + string.Join(", ", files.Take(NamesShown).Select(file => ScalarNode.Shorten(file.FullName)))
+            + (files.Length > NamesShown ? ", ...)" : ")")),
+    };
+
+    private static T Unpacking<T>(string format, Func<T> unpack)
+    {
+        try
+        {
+            return unpack();
+        }
+        catch (Exception e) when (e is InvalidDataException or EndOfStreamException or NotSupportedException)
+        {
+            throw new InvalidDataException($"damaged {format} data", e);
+        }
+    }
+
+    private static byte[] ContentOf(ZipArchiveEntry entry)
+    {
+        var content = new byte[entry.Length];
+        using Stream stream = entry.Open();
+        stream.ReadExactly(content);
+        return content;
+    }
+
+    private static byte[]? Gunzip(FileStream packed, int most)
+    {
+        if (UnpacksToMore(packed, most))
+        {
+            return null;
+        }
+
+        using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
+        byte[]? bytes = ToEnd(content, most);
+
+        // A truncated file uncompresses without an error, and would silently lose its last lines.
+        return bytes is null || !packed.CanSeek || StatedLength(packed) == bytes.Length
+            ? bytes
+            : throw new EndOfStreamException();
+    }
+
+    /// <summary>Reads to the end, since pipes, compressed files and some devices have no known length; null if there
+    /// are too many bytes.</summary>
+    private static byte[]? ToEnd(Stream file, int most)
+    {
+        long known = file.CanSeek ? file.Length - file.Position : 0;
+        if (known > most)
+        {
+            return null;
+        }
+
+        using var content = new MemoryStream((int)known);
+        var chunk = new byte[65536];
+        while (file.Read(chunk) is int read and > 0)
+        {
+            content.Write(chunk, 0, read);
+            if (content.Length > most)
+            {
+                return null;
+            }
+        }
+
+        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
+    }
+
+    /// <summary>Whether a compressed file that states too many bytes has them, and is not merely damaged. They are
+    /// counted, not kept. Leaves the file at its start.</summary>
+    private static bool UnpacksToMore(FileStream packed, int most)
+    {
+        if (!packed.CanSeek)
+        {
+            return false;
+        }
+
+        long length = 0;
+        if (StatedLength(packed) > most)
+        {
+            packed.Position = 0;
+            using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
+            var chunk = new byte[65536];
+            while (length <= most && content.Read(chunk) is int read and > 0)
+            {
+                length += read;
+            }
+        }
+
+        packed.Position = 0;
+        return length > most;
+    }
+
+    /// <summary>The length of the data that a compressed file states at its end (RFC 1952, ISIZE); -1 if it is too
+    /// short for that.</summary>
+    private static long StatedLength(FileStream packed)
+    {
+        if (packed.Length < sizeof(uint))
+        {
+            return -1;
+        }
+
+        Span<byte> size = stackalloc byte[sizeof(uint)];
+        packed.Seek(-sizeof(uint), SeekOrigin.End);
+        packed.ReadExactly(size);
+        return BinaryPrimitives.ReadUInt32LittleEndian(size);
+    }
+}

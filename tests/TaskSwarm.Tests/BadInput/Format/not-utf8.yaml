@@ -1,7 +1,0 @@
-taskswarm: 1
-kind: patrol
-name: by-night
-duration: 60s
-guards:
-  count: 4
-description: café
