@@ -165,7 +165,7 @@ internal static partial class OverrideApplier
             problems.Add(value.Place, path.ToString(), $"{node.Describe()} at {node.Place}", $"a map with {step}");
             return null;
         }
-        var map = node as MapNode ?? new MapNode(value.Place, []);
+        var map = node as MapNode ?? new MapNode(node?.Place ?? value.Place, []);
         var old = map.Find(step);
         if (Replace(old?.Value, steps[1..], path.Field(step), value, problems) is not { } inner)
         {

@@ -96,6 +96,12 @@ internal static partial class YamlMistakes
                 "indent with spaces, not tabs");
         }
 
+        if (line.StartsWith("```", StringComparison.Ordinal))
+        {
+            return new Problem(
+                source.PlaceAt(number, 1), "", "the fence of a code block", "only YAML", "delete the lines with ```");
+        }
+
         var start = LineStart().Match(line).Length;
         var text = Comment().Replace(line[start..], "");
         if (TightColon().Match(text) is { Success: true } tight)
