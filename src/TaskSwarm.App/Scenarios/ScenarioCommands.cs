@@ -74,6 +74,8 @@ internal static class ScenarioCommands
             [.. catalog.Importers.Select(i => i.Name)]);
         var file = new Argument<string>("FILE") { Description = "The file, packed (.gz) or not." };
         Option<string> output = Options.Required("--out", "SCENARIO.yaml", "The scenario to write.");
+        Option<string?> instance = Options.Text(
+            "--instance", "NUMBER|NAME", "Which instance of a file with several, from 1. Without it they are listed.");
         Option<bool> force = Options.Force();
         SortedDictionary<string, Option<string?>> others = new(StringComparer.Ordinal);
         foreach (SecondFile other in catalog.Importers.Select(i => i.Other).OfType<SecondFile>())
@@ -85,9 +87,10 @@ internal static class ScenarioCommands
             "import", "Make a runnable scenario of tables, of a mission or show, or of a public instance.",
             "import orders.csv --vehicles vehicles.csv --out day.yaml", "import li-lim lc101.txt --out lc101.yaml",
             "import solomon c101.txt.gz --out c101.yaml", "import survey.plan --out survey.yaml",
+            "import jobshop jobshop1.txt --instance ft10 --out ft10.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
-            format, file, output, force,
+            format, file, output, instance, force,
         };
         foreach (Option<string?> other in others.Values)
         {
@@ -98,6 +101,12 @@ internal static class ScenarioCommands
         {
             string scenario = parsed.GetRequiredValue(output);
             IScenarioImporter importer = catalog.Importers.Single(i => i.Name == parsed.GetRequiredValue(format));
+            if (parsed.GetValue(instance) is { } chosen)
+            {
+                importer = importer.ForInstance(chosen) ?? throw new UsageException(
+                    $"a file of format {importer.Name} holds one instance; leave out --instance");
+            }
+
             ImportResult made = ReadImported(
                 terminal, importer, parsed.GetRequiredValue(file),
                 importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null, scenario);

@@ -25,6 +25,14 @@ public interface IScenarioImporter
     /// <param name="file">The file name, for problems and for the scenario's name.</param>
     ImportResult Import(string text, string file);
 
+    /// <summary>The importer of one instance of a file that holds several; null if the format has no such files.
+    /// </summary>
+    /// <param name="instance">Its name, or its number from 1. See <see cref="InstanceChoice"/>.</param>
+    IScenarioImporter? ForInstance(string instance) => null;
+
+    /// <summary>The size of the largest file that <see cref="ImportFile"/> reads, in uncompressed bytes.</summary>
+    int MaxFileBytes => ScenarioLimits.FileBytes;
+
     /// <summary>A second file that belongs to an instance; null if there is none.</summary>
     SecondFile? Other => null;
 
@@ -40,7 +48,7 @@ public interface IScenarioImporter
     /// <param name="other">The path of <see cref="Other"/>, if it is given.</param>
     ImportResult ImportFile(string path, string? other = null)
     {
-        string? text = InstanceFile.ReadText(path, out var error);
+        string? text = InstanceFile.ReadText(path, out var error, MaxFileBytes);
         string? otherText = error is null && other is not null ? InstanceFile.ReadText(other, out error) : null;
         return error is not null ? new ImportResult(null, [error])
             : otherText is null ? Import(text!, path)
@@ -101,5 +109,6 @@ public static class ImportText
     public static string List(IEnumerable<string> items) => $"[{string.Join(", ", items)}]";
 
     /// <summary>Seconds, rounded up to whole microseconds.</summary>
-    public static string Seconds(double seconds) => Number(Math.Ceiling(seconds * 1e6 - 1e-6) / 1e6) + "s";
+    public static string Seconds(double seconds) =>
+        Math.Ceiling(seconds * 1e6 - 1e-6) is not 0 and var micros ? Number(micros / 1e6) + "s" : "0s"; // Not "-0s".
 }

@@ -35,21 +35,42 @@ public sealed partial class InstanceText
     /// <summary>Whether the limit of errors is reached, so that reading can stop.</summary>
     public bool IsHopeless => errors.Count >= InstanceLimits.MaxErrors;
 
-    /// <summary>Splits a text into lines and words.</summary>
-    public static InstanceText Split(string file, string text)
+    /// <summary>Splits a text with a node on each line into lines and words. It stops some lines past
+    /// <see cref="InstanceLimits.MaxNodes"/>: enough to report that there are too many, without storing all.</summary>
+    public static InstanceText Split(string file, string text) =>
+        Split(file, text, InstanceLimits.MaxNodes + 16, hasComments: false);
+
+    /// <summary>Splits a text of any number of lines into lines and words; <c>#</c> begins a comment.</summary>
+    public static InstanceText SplitAll(string file, string text) => Split(file, text, int.MaxValue, hasComments: true);
+
+    /// <summary>Whether a word is a finite number.</summary>
+    public static bool IsNumber(InstanceToken word) =>
+        double.TryParse(word.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+        && double.IsFinite(value);
+
+    private static InstanceText Split(string file, string text, int mostRows, bool hasComments)
     {
         var rows = new List<InstanceToken[]>();
+        var words = new List<InstanceToken>();
         var line = 0;
-        foreach (var raw in text.TrimStart('\uFEFF').ReplaceLineEndings("\n").Split('\n'))
+
+        // Editors under DOS ended files with Ctrl-Z.
+        foreach (var raw in text.AsSpan().TrimStart('\uFEFF').TrimEnd('\u001A').EnumerateLines())
         {
             line++;
-            if (!string.IsNullOrWhiteSpace(raw))
+            var content = hasComments && raw.IndexOf('#') is >= 0 and var comment ? raw[..comment] : raw;
+            foreach (var word in WordPattern().EnumerateMatches(content))
             {
-                rows.Add([.. WordPattern().Matches(raw).Select(w => new InstanceToken(w.Value, line, w.Index + 1))]);
+                words.Add(new InstanceToken(content.Slice(word.Index, word.Length).ToString(), line, word.Index + 1));
             }
 
-            // Stops beyond the limit: enough rows to report that there are too many, without storing all.
-            if (rows.Count > InstanceLimits.MaxNodes + 16)
+            if (words.Count > 0)
+            {
+                rows.Add([.. words]);
+                words.Clear();
+            }
+
+            if (rows.Count > mostRows)
             {
                 break;
             }

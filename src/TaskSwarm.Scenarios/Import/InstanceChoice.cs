@@ -1,0 +1,71 @@
+using System.Globalization;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>One of the instances of a file.</summary>
+/// <param name="Name">Its name in the file or in the literature; null if it has none.</param>
+/// <param name="Size">Its size for the list of instances, such as <c>10 jobs, 5 machines</c>.</param>
+public sealed record ListedInstance(string? Name, string Size);
+
+/// <summary>The instance that a user chose of those in a file.</summary>
+/// <param name="Index">Its position in the file, from 0.</param>
+/// <param name="Name">The name for its scenario: its own, or else that of the file, with its number if there are
+/// several.</param>
+/// <param name="Source">Where it comes from, such as <c>gapa.txt, instance 3</c>.</param>
+public sealed record InstanceChoice(int Index, string Name, string Source)
+{
+    private const int MostListed = 500;
+
+    /// <summary>Finds an instance by its name in any case, or else by its number from 1.</summary>
+    /// <param name="file">The file name.</param>
+    /// <param name="instances">The instances in the order of the file, at least one.</param>
+    /// <param name="wanted">The name or number; null for the only instance.</param>
+    /// <param name="refusal">If the result is null: the problem, with the list of instances as notes.</param>
+    public static InstanceChoice? Of(
+        string file, IReadOnlyList<ListedInstance> instances, string? wanted, out ImportResult? refusal)
+    {
+        ArgumentNullException.ThrowIfNull(instances);
+        int index = wanted is not null ? IndexOf(instances, wanted) : instances.Count == 1 ? 0 : -1;
+        if (index < 0 || index >= instances.Count)
+        {
+            refusal = Refusal(file, instances, wanted);
+            return null;
+        }
+
+        refusal = null;
+        (string name, string source) = (InstanceFile.NameOf(file), Path.GetFileName(file));
+        return instances.Count == 1
+            ? new InstanceChoice(index, instances[index].Name ?? name, source)
+            : new InstanceChoice(
+                index, instances[index].Name ?? Invariant($"{name}-{index + 1}"),
+                Invariant($"{source}, instance {index + 1}"));
+    }
+
+    private static int IndexOf(IReadOnlyList<ListedInstance> instances, string wanted)
+    {
+        int named = instances.ToList().FindIndex(i => wanted.Equals(i.Name, StringComparison.OrdinalIgnoreCase));
+        return named < 0 && int.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
+            ? number - 1
+            : named;
+    }
+
+    private static ImportResult Refusal(string file, IReadOnlyList<ListedInstance> instances, string? wanted)
+    {
+        string found = wanted is null
+            ? Invariant($"{instances.Count} instances")
+            : $"no instance {InstanceText.Quoted(wanted)}";
+        string numbers = instances.Count == 1 ? "1" : Invariant($"a number from 1 to {instances.Count}");
+        string names = instances[0].Name is { } first ? $" or a name such as {ImportText.SafeName(first)}" : "";
+        IEnumerable<string> listed = instances.Take(MostListed).Select((instance, i) => Invariant(
+            $"{i + 1,4}  {(instance.Name is { } name ? InstanceText.Quoted(name) + ": " : "")}{instance.Size}"));
+        return new ImportResult(
+            null, [new Problem(new SourcePlace(file, 0, 0), "", found, $"--instance with {numbers}{names}")])
+        {
+            Notes = instances.Count > MostListed
+                ? [.. listed, Invariant($"and {instances.Count - MostListed} more")]
+                : [.. listed],
+        };
+    }
+}
