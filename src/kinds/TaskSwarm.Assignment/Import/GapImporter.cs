@@ -5,68 +5,144 @@ namespace TaskSwarm.Assignments.Import;
 
 /// <summary>
 /// Converts a generalised assignment problem in OR-Library format to a scenario of kind assignment: numbers of agents
-/// and tasks; the cost matrix, one row per agent; the resource matrix likewise; capacities. Line breaks may stand
-/// between any two numbers.
+/// and tasks; the cost matrix, one row per agent; the resource matrix likewise; capacities. OR-Library's own files hold
+/// several problems and begin with their number. Line breaks may stand between any two numbers; # begins a comment.
 /// </summary>
-internal sealed class GapImporter : IScenarioImporter
+/// <param name="instance">The name or number of the problem to convert; null for the only one.</param>
+internal sealed class GapImporter(string? instance = null) : IScenarioImporter
 {
     private const int MaxPairs = 1_000_000;
+    private const int MaxProblems = 10_000;
 
     public string Name => "gap";
 
     public string Description => "generalised assignment (OR-Library, Beasley 1990)";
 
+    public IScenarioImporter ForInstance(string instance) => new GapImporter(instance);
+
     public ImportResult Import(string text, string file)
     {
-        var lines = InstanceText.Split(file, text);
+        var lines = InstanceText.SplitAll(file, text);
         InstanceToken[] words = [.. lines.Rows.SelectMany(r => r)];
         if (words.Length < 2)
         {
             lines.AddForFile("instance", "fewer than two numbers", "agents, tasks, costs, needs and capacities");
-            return Failed(lines);
+            return new ImportResult(null, lines.Errors);
         }
 
-        if (lines.Whole(words[0], "agents", 1, 10_000) is not { } agents
-            || lines.Whole(words[1], "tasks", 1, 100_000) is not { } tasks)
+        List<GapProblem> problems = ProblemsOf(lines, words);
+        if (lines.Errors.Count > 0)
         {
-            return Failed(lines);
+            return new ImportResult(null, lines.Errors);
         }
 
-        var expected = 2 + (2L * agents * tasks) + agents;
-        if ((long)agents * tasks > MaxPairs || words.Length != expected)
+        // No file says whether its numbers are costs or profits. OR-Library's description does, for each of its files.
+        bool isMax = problems.Count == 5 && problems.TrueForAll(p => p.HasSizeOfGap1To12);
+        ListedInstance[] listed =
+        [
+            .. problems.Select((p, i) => new ListedInstance(
+                isMax ? Invariant($"c{p.Agents}{p.Tasks}-{i + 1}") : null,
+                Invariant($"{p.Agents} agents, {p.Tasks} tasks"))),
+        ];
+        if (InstanceChoice.Of(file, listed, instance, out ImportResult? refusal) is not { } choice)
         {
-            lines.AddForEnd(
-                "instance",
-                Invariant($"{words.Length} numbers"),
-                Invariant($"{expected} for {agents} agents and {tasks} tasks, of at most {MaxPairs} pairs"));
-            return Failed(lines);
+            return refusal!;
         }
 
-        var numbers = new double[words.Length];
-        for (var i = 2; i < words.Length && !lines.IsHopeless; i++)
-        {
-            numbers[i] = lines.Number(words[i], FieldOf(i, agents, tasks), 0, InstanceLimits.MaxNumber) ?? 0;
-        }
-
+        GapProblem problem = problems[choice.Index];
+        double[] numbers = NumbersOf(lines, words, problem);
         return lines.Errors.Count > 0
-            ? Failed(lines)
-            : new ImportResult(Write(numbers, agents, tasks, file), []);
+            ? new ImportResult(null, lines.Errors)
+            : new ImportResult(Write(numbers, problem, choice, isMax), [])
+            {
+                Notes = problems.Count > 1 || problem.HasSizeOfGap1To12 ? [$"{file}: {SenseNote(isMax)}"] : [],
+            };
     }
 
-    private static string FieldOf(int index, int agents, int tasks) =>
-        index < 2 + (agents * tasks) ? "cost" : index < 2 + (2 * agents * tasks) ? "need" : "capacity";
+    private static string SenseNote(bool isMax) => isMax
+        ? "taken for one of OR-Library's gap1 to gap12, whose profits are maximised; run with --set sense=min for costs"
+        : "the costs are minimised; for profits, as in OR-Library's gap1 to gap12, run with --set sense=max";
 
-    private static ImportResult Failed(InstanceText lines) =>
-        new(null, lines.Errors);
-
-    private string Write(double[] numbers, int agents, int tasks, string file)
+    /// <summary>The problems of a file. If neither layout fits, the errors are those of the layout that its first line
+    /// suggests.</summary>
+    private static List<GapProblem> ProblemsOf(InstanceText lines, InstanceToken[] words)
     {
+        bool Fits(bool isCounted)
+        {
+            var trial = InstanceText.Split(lines.File, "");
+            Walk(trial, words, isCounted);
+            return trial.Errors.Count == 0;
+        }
+
+        return Walk(lines, words, !Fits(isCounted: false) && (lines.Rows[0].Length == 1 || Fits(isCounted: true)));
+    }
+
+    private static List<GapProblem> Walk(InstanceText lines, InstanceToken[] words, bool isCounted)
+    {
+        var problems = new List<GapProblem>();
+        int count = isCounted ? lines.Whole(words[0], "number of problems", 1, MaxProblems) ?? 0 : 1;
+        for (int at = isCounted ? 1 : 0; problems.Count < count; at += (int)problems[^1].Length)
+        {
+            int left = words.Length - at;
+            if (left < 2)
+            {
+                lines.AddForEnd(
+                    "problems", Invariant($"{problems.Count}"),
+                    Invariant($"{count}, as the first number says; is the file truncated?"));
+                break;
+            }
+
+            if (lines.Whole(words[at], "agents", 1, 10_000) is not { } agents
+                || lines.Whole(words[at + 1], "tasks", 1, 100_000) is not { } tasks)
+            {
+                break;
+            }
+
+            var problem = new GapProblem(at, agents, tasks);
+            string field = isCounted ? Invariant($"problem {problems.Count + 1}") : "instance";
+            string size = Invariant($"{agents} agents and {tasks} tasks");
+            if (left < problem.Length || (left > problem.Length && problems.Count == count - 1))
+            {
+                string doubt = left < problem.Length ? "; is the file truncated?" : "";
+                lines.Add(
+                    words[at], field, Invariant($"{left} numbers"), Invariant($"{problem.Length} for {size}{doubt}"));
+                break;
+            }
+
+            if (problem.Pairs > MaxPairs)
+            {
+                lines.Add(words[at], field, size, Invariant($"at most {MaxPairs} pairs"));
+                break;
+            }
+
+            problems.Add(problem);
+        }
+
+        return problems;
+    }
+
+    /// <summary>The costs, needs and capacities of a problem, in the order of the file.</summary>
+    private static double[] NumbersOf(InstanceText lines, InstanceToken[] words, GapProblem problem)
+    {
+        var numbers = new double[problem.Length - 2];
+        for (var i = 0; i < numbers.Length && !lines.IsHopeless; i++)
+        {
+            string field = i < problem.Pairs ? "cost" : i < 2 * problem.Pairs ? "need" : "capacity";
+            numbers[i] = lines.Number(words[problem.Start + 2 + i], field, 0, InstanceLimits.MaxNumber) ?? 0;
+        }
+
+        return numbers;
+    }
+
+    private string Write(double[] numbers, GapProblem problem, InstanceChoice choice, bool isMax)
+    {
+        (_, int agents, int tasks) = problem;
         var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{Path.GetFileName(file)}} ({{Name}}: {{Description}}).
+            # Imported from {{choice.Source}} ({{Name}}: {{Description}}).
             # sense: max reads the costs as profits, as the sets gap1 to gap12 were published.
             taskswarm: 1
             kind: assignment
-            name: {{ImportText.SafeName(InstanceFile.NameOf(file))}}
+            name: {{ImportText.SafeName(choice.Name)}}
             description: {{tasks}} tasks for {{agents}} agents with budgets.
             seed: 1
             duration: {{tasks + 600}}s
@@ -74,22 +150,22 @@ internal sealed class GapImporter : IScenarioImporter
             network: { latency: 1ms }
             allocation: { strategy: contract-net, heartbeat: 10s }
             planning: 2min
-            sense: min
+            sense: {{(isMax ? "max" : "min")}}
 
             agents:
 
             """).ReplaceLineEndings("\n"));
         for (var a = 0; a < agents; a++)
         {
-            var budget = ImportText.Number(numbers[2 + (2 * agents * tasks) + a]);
+            var budget = ImportText.Number(numbers[(2 * agents * tasks) + a]);
             text.Append(CultureInfo.InvariantCulture, $"  - {{ name: agent-{a + 1}, budget: {budget} }}\n");
         }
 
         text.Append("tasks:\n");
         for (var t = 0; t < tasks; t++)
         {
-            var cost = Column(numbers, 2 + t, agents, tasks);
-            var need = Column(numbers, 2 + (agents * tasks) + t, agents, tasks);
+            var cost = Column(numbers, t, agents, tasks);
+            var need = Column(numbers, (agents * tasks) + t, agents, tasks);
             text.Append(
                 CultureInfo.InvariantCulture, $"  - {{ name: task-{t + 1}, cost: {cost},\n      need: {need} }}\n");
         }
@@ -99,4 +175,17 @@ internal sealed class GapImporter : IScenarioImporter
 
     private static string Column(double[] numbers, int first, int agents, int tasks) => ImportText.List(
         Enumerable.Range(0, agents).Select(a => ImportText.Number(numbers[first + (a * tasks)])));
+
+    /// <summary>A problem, which begins at word number <c>Start</c> of its file.</summary>
+    private readonly record struct GapProblem(int Start, int Agents, int Tasks)
+    {
+        public long Pairs => (long)Agents * Tasks;
+
+        /// <summary>The number of its words.</summary>
+        public long Length => 2 + (2 * Pairs) + Agents;
+
+        /// <summary>Each of these files has five problems of one size; gapa to gapd have six larger ones.</summary>
+        public bool HasSizeOfGap1To12 =>
+            Agents is 5 or 8 or 10 && Tasks % Agents == 0 && Tasks / Agents is >= 3 and <= 6;
+    }
 }

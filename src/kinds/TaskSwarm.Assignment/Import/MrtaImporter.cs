@@ -15,6 +15,9 @@ internal sealed class MrtaImporter : IScenarioImporter
     private const int MaxNodes = 1002;
     private const int MaxRobots = 1000;
 
+    /// <summary>How far a travel time may be from its distance: tables are written with two decimals or more.</summary>
+    private const double Rounding = 0.01;
+
     public string Name => "mrta";
 
     public string Description => "robots in coalitions with precedence (MRTA-Benchmark, Bichler)";
@@ -25,11 +28,6 @@ internal sealed class MrtaImporter : IScenarioImporter
         if (json.Root(text) is not { } root)
         {
             return new ImportResult(null, json.Problems);
-        }
-
-        if (root.TryGetProperty("T_t", out var travel) && travel.ValueKind != JsonValueKind.Null)
-        {
-            json.Add("T_t", "a table of travel times", "none: robots go straight from place to place");
         }
 
         var needs = json.List(root, "R", MaxNodes);
@@ -50,7 +48,7 @@ internal sealed class MrtaImporter : IScenarioImporter
                     v, "task_locations", 2, -InstanceLimits.MaxNumber, InstanceLimits.MaxNumber)),
             ],
             [
-                .. json.List(root, "precedence_constraints", 100_000).Select(v => json.Numbers(
+                .. OptionalList(json, root, "precedence_constraints", 100_000).Select(v => json.Numbers(
                     v, "precedence_constraints", 2, 1, needs.Count - 2)),
             ]);
         if (instance.Lengths.Length != needs.Count || instance.Places.Length != needs.Count)
@@ -58,9 +56,40 @@ internal sealed class MrtaImporter : IScenarioImporter
             json.Add("T_e", "lists of different lengths", "R, T_e and task_locations of the same length");
         }
 
+        if (json.Problems.Count == 0)
+        {
+            CheckTravelTimes(json, OptionalList(json, root, "T_t", MaxNodes), instance.Places);
+        }
+
         return json.Problems.Count > 0
             ? new ImportResult(null, json.Problems)
             : new ImportResult(Write(instance, file), []);
+    }
+
+    private static IReadOnlyList<JsonElement> OptionalList(
+        JsonInstance json, JsonElement root, string name, int most) =>
+        root.TryGetProperty(name, out var list) && list.ValueKind != JsonValueKind.Null
+            ? json.List(root, name, most)
+            : [];
+
+    /// <summary>The published instances repeat the distances of their places as a table; another table is refused.
+    /// </summary>
+    private static void CheckTravelTimes(JsonInstance json, IReadOnlyList<JsonElement> rows, double[][] places)
+    {
+        for (var from = 0; from < Math.Min(rows.Count, places.Length) && json.Problems.Count == 0; from++)
+        {
+            var times = json.Numbers(rows[from], Invariant($"T_t[{from}]"), places.Length, 0, double.MaxValue);
+            for (var to = 0; to < times.Length && json.Problems.Count == 0; to++)
+            {
+                var distance = double.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);
+                if (Math.Abs(times[to] - distance) > Rounding)
+                {
+                    json.Add(
+                        Invariant($"T_t[{from}][{to}]"), ImportText.Number(times[to]),
+                        Invariant($"{distance:0.##}, as robots go straight from place to place; or leave out T_t"));
+                }
+            }
+        }
     }
 
     private string Write(Instance instance, string file)
