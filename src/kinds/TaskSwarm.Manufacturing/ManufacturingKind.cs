@@ -33,7 +33,8 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<IScenarioImporter> Importers { get; } = [new JobShopImporter(), new FlexibleJobShopImporter()];
+    public IReadOnlyList<IScenarioImporter> Importers { get; } =
+        [new JobShopImporter(isFlexible: false), new JobShopImporter(isFlexible: true)];
 
     /// <inheritdoc/>
     public string Template => """
