@@ -14,6 +14,9 @@ internal sealed record GraphNode(string Name, double Seconds, IReadOnlyList<(int
 
     /// <summary>Size of the files that it reads and writes, bytes.</summary>
     public double Storage { get; init; }
+
+    /// <summary>Its line in the file; 0 if that is not known.</summary>
+    public int Line { get; init; }
 }
 
 /// <summary>Derives valid scenario names from the ids of an imported graph.</summary>
@@ -64,7 +67,18 @@ internal static class GraphText
     private const int Units = 4;
 
     /// <summary>The scenario: four identical units without transfer times, as in the published bounds.</summary>
-    public static string Write(IScenarioImporter importer, string file, IReadOnlyList<GraphNode> nodes)
+    public static ImportResult Convert(
+        IScenarioImporter importer, string file, IReadOnlyList<GraphNode> nodes, IEnumerable<string> notes) =>
+        new(Write(importer, file, nodes), [])
+        {
+            Notes = [.. notes.Select(note => $"{file}: {note}")],
+
+            // It is the loader that finds circles.
+            Rows = nodes.Index().ToDictionary(
+                n => Invariant($"tasks[{n.Index}]"), n => new SourcePlace(file, n.Item.Line, Math.Min(n.Item.Line, 1))),
+        };
+
+    private static string Write(IScenarioImporter importer, string file, IReadOnlyList<GraphNode> nodes)
     {
         long end = (long)Math.Ceiling(nodes.Sum(n => n.Seconds)) + 600;
         var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""

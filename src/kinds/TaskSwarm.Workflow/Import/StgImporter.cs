@@ -4,8 +4,8 @@ namespace TaskSwarm.Workflow.Import;
 
 /// <summary>
 /// Converts a Standard Task Graph (Tobita and Kasahara 2002) to a scenario of kind workflow: the number of tasks n,
-/// then n + 2 nodes "number time k parents", of which the first and the last are the empty entry and exit; # begins a
-/// comment. A unit of time becomes a second.
+/// then nodes "number time k parents" in any order, of which 0 and n + 1 are the empty entry and exit; # begins a
+/// comment. A parent may have a higher number than its child. A unit of time becomes a second.
 /// </summary>
 internal sealed class StgImporter : IScenarioImporter
 {
@@ -21,68 +21,90 @@ internal sealed class StgImporter : IScenarioImporter
 
     public ImportResult Import(string text, string file)
     {
-        string bare = string.Join('\n', text.ReplaceLineEndings("\n").Split('\n').Select(line => line.Split('#')[0]));
-        InstanceText lines = InstanceText.Split(file, bare);
+        InstanceText lines = InstanceText.SplitAll(file, text);
         if (lines.Rows.Count == 0)
         {
             lines.AddForFile("instance", "an empty file", "the number of tasks, then a node a line");
             return Failed(lines);
         }
 
-        if (lines.Whole(lines.Rows[0][0], "number of tasks", 1, GraphText.MaxTasks) is not int tasks)
+        if (lines.Whole(lines.Rows[0][0], "number of tasks", 1, GraphText.MaxTasks) is not int stated)
         {
             return Failed(lines);
         }
 
-        int nodes = lines.Rows.Count - 1;
-        if (nodes != tasks + Dummies)
+        InstanceToken[][] rows = [.. lines.Rows.Skip(1)];
+        int tasks = CountsItsEntry(rows, stated) ? stated - 1 : stated;
+        if (rows.Length > stated + Dummies && Array.Find(rows, row => row.Length == 2) is [var parent, _])
+        {
+            lines.Add(
+                parent, "node", "a parent and a cost on a line of their own",
+                "a graph without communication costs, with the parents on the line of their child");
+        }
+        else if (rows.Length < stated || rows.Length > stated + Dummies)
         {
             lines.AddForEnd(
-                "nodes", Invariant($"{nodes}"),
-                Invariant($"{tasks + Dummies}: {tasks} tasks, an entry and an exit")
-                + (nodes < tasks ? "; is the file truncated?" : ""));
-            return Failed(lines);
+                "nodes", Invariant($"{rows.Length}"),
+                Invariant($"{stated + Dummies}: {stated} tasks, an entry and an exit")
+                + (rows.Length < stated ? "; is the file truncated?" : ""));
         }
 
-        List<GraphNode> graph = ReadNodes(lines, tasks);
-        return lines.Errors.Count > 0 ? Failed(lines) : new ImportResult(GraphText.Write(this, file, graph), []);
+        GraphNode[] graph = lines.Errors.Count > 0 ? [] : ReadNodes(lines, rows, tasks);
+        string[] notes = tasks == stated
+            ? []
+            : [Invariant($"the {stated} of the first line is taken to count the entry; there are {tasks} tasks")];
+        return lines.Errors.Count > 0 ? Failed(lines) : GraphText.Convert(this, file, graph, notes);
     }
 
-    private static List<GraphNode> ReadNodes(InstanceText lines, int tasks)
+    /// <summary>Whether the first line counts all nodes, as in some files. Unlike a file that lost its last two lines,
+    /// such a graph ends in a single node.</summary>
+    private static bool CountsItsEntry(InstanceToken[][] rows, int stated) =>
+        rows.Length == stated && stated > 1 && rows.Any(row => row[0].Text == "0")
+        && rows.Select(row => row[0].Text).Except(rows.SelectMany(r => r.Skip(LeastColumns)).Select(p => p.Text))
+            .Count(number => number != "0") == 1;
+
+    /// <summary>The tasks by their numbers; none if there are errors.</summary>
+    private static GraphNode[] ReadNodes(InstanceText lines, InstanceToken[][] rows, int tasks)
     {
-        var graph = new List<GraphNode>();
-        for (int n = 0; n < tasks + Dummies && !lines.IsHopeless; n++)
+        var nodes = new GraphNode?[tasks + Dummies];
+        foreach (InstanceToken[] row in rows.TakeWhile(_ => !lines.IsHopeless))
         {
-            InstanceToken[] row = lines.Rows[n + 1];
-            if (ReadNode(lines, row, n) is not GraphNode node)
+            if (row.Length < LeastColumns)
             {
+                lines.Add(row[0], "node", "too few columns", "number, time, number of parents, parents");
                 continue;
             }
 
-            if (n > 0 && n <= tasks)
+            int? number = lines.Whole(row[0], "node number", 0, tasks + 1);
+            GraphNode node = ReadNode(lines, row, number ?? -1, tasks);
+            if (number is int n && nodes[n] is { } first)
             {
-                graph.Add(node);
+                lines.Add(row[0], "node number", Invariant($"{n}, as in line {first.Line}"), "each number once");
             }
-            else if (node.Seconds > 0)
+            else if (number is not null)
             {
-                lines.Add(row[1], "time", InstanceText.Quoted(row[1].Text), "0, as the entry and the exit are empty");
+                nodes[number.Value] = node;
             }
         }
 
-        return graph;
+        if (lines.Errors.Count == 0 && Array.IndexOf(nodes, null, 1, tasks) is > 0 and int missing)
+        {
+            lines.AddForEnd(
+                "nodes", Invariant($"no node {missing}"), Invariant($"the tasks 1 to {tasks}; is the file truncated?"));
+        }
+
+        return lines.Errors.Count > 0 ? [] : [.. nodes[1..^1].OfType<GraphNode>()];
     }
 
     // Reads a node; a dependency on the empty entry node is dropped.
-    private static GraphNode? ReadNode(InstanceText lines, InstanceToken[] row, int number)
+    private static GraphNode ReadNode(InstanceText lines, InstanceToken[] row, int number, int tasks)
     {
-        if (row.Length < LeastColumns)
+        double time = lines.Number(row[1], "time", 0, InstanceLimits.MaxNumber) ?? 0;
+        if (time > 0 && (number == 0 || number > tasks))
         {
-            lines.Add(row[0], "node", "too few columns", "number, time, number of parents, parents");
-            return null;
+            lines.Add(row[1], "time", InstanceText.Quoted(row[1].Text), "0, as the entry and the exit are empty");
         }
 
-        lines.CheckNumber(row[0], number);
-        double? time = lines.Number(row[1], "time", 0, InstanceLimits.MaxNumber);
         int? count = lines.Whole(row[2], "number of parents", 0, GraphText.MaxTasks);
         if (count is int stated && stated != row.Length - LeastColumns)
         {
@@ -91,15 +113,14 @@ internal sealed class StgImporter : IScenarioImporter
                 Invariant($"{row.Length - LeastColumns}, as many as the line names"));
         }
 
-        int?[] parents =
-        [
-            .. row.Skip(LeastColumns).Select(word => lines.Whole(word, "parent", 0, Math.Max(0, number - 1))),
-        ];
-        return time is double seconds && parents.All(p => p is not null)
-            ? new GraphNode(
-                number.ToString(CultureInfo.InvariantCulture), seconds,
-                [.. parents.OfType<int>().Where(p => p > 0).Distinct().Select(p => (p - 1, 0.0))])
-            : null;
+        IEnumerable<int> parents = row.Skip(LeastColumns).TakeWhile(_ => !lines.IsHopeless)
+            .Select(word => lines.Whole(word, "parent", 0, number == 0 ? 0 : tasks) ?? 0);
+        return new GraphNode(
+            number.ToString(CultureInfo.InvariantCulture), time,
+            [.. parents.Where(p => p > 0).Distinct().Select(p => (p - 1, 0.0))])
+        {
+            Line = row[0].Line,
+        };
     }
 
     private static ImportResult Failed(InstanceText lines) =>
