@@ -62,6 +62,11 @@ internal sealed record LogisticsInput(
             return null;
         }
 
+        foreach (string note in result.Notes)
+        {
+            scenario.Note($"{path}: {note}");
+        }
+
         var fixedCost = scenario.Sections.InstanceFixedCost;
         return (InstanceConversion.Fleet(instance, day, fixedCost), InstanceConversion.Requests(instance, day));
     }

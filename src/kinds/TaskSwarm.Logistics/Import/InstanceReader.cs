@@ -1,37 +1,34 @@
-using System.Globalization;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Reads routing instances of both families from text or files, optionally gzipped (<c>.gz</c>).</summary>
 internal static class InstanceReader
 {
+    /// <summary>Characters that hold the first two lines of an instance.</summary>
+    private const int HeadLength = 4096;
+
+    /// <summary>Reads the text of an instance in the format that <see cref="FormatOf"/> finds.</summary>
+    public static InstanceReadResult Read(string text, string file) => FormatOf(text) switch
+    {
+        "vrplib" => VrplibReader.Read(text, file),
+        "li-lim" => LiLimReader.Read(text, file),
+        _ => SolomonReader.Read(text, file),
+    };
+
     /// <summary>
-    /// Reads the text of an instance. CVRPLIB's have named sections; otherwise the first line determines the format:
-    /// numbers for Li and Lim, a name for Solomon.
+    /// The name of the format of a text. CVRPLIB's have named sections; those of Li and Lim begin with a number, and
+    /// their nodes have more columns than Solomon's.
     /// </summary>
-    public static InstanceReadResult Read(string text, string file) =>
-        text.Contains(VrplibReader.Coordinates, StringComparison.Ordinal) ? VrplibReader.Read(text, file)
-        : LooksLikeLiLim(text) ? LiLimReader.Read(text, file)
-        : SolomonReader.Read(text, file);
+    public static string FormatOf(string text) =>
+        text.Contains(VrplibReader.Coordinates, StringComparison.Ordinal)
+        || text.Contains("EDGE_WEIGHT_TYPE", StringComparison.Ordinal) ? "vrplib"
+        : InstanceText.Split("", text[..Math.Min(text.Length, HeadLength)]).Rows is [[var first, ..], ..] rows
+            && InstanceText.IsNumber(first) && !rows.Take(2).Any(SolomonReader.IsNode) ? "li-lim"
+        : "solomon";
 
     /// <summary>Reads an instance from a file; a <c>.gz</c> file is decompressed.</summary>
     public static InstanceReadResult ReadFile(string path) => InstanceFile.ReadText(path, out var error) is { } text
         ? Read(text, path)
         : new InstanceReadResult(null, [error!]);
-
-    private static bool LooksLikeLiLim(string text)
-    {
-        var first = text.AsSpan().TrimStart("\uFEFF \t\r\n");
-        return first.Length > 0 && (char.IsAsciiDigit(first[0]) || first[0] is '-' or '+' or '.')
-            && double.TryParse(
-                first[..EndOfWord(first)], NumberStyles.Float, CultureInfo.InvariantCulture, out _);
-    }
-
-    private static int EndOfWord(ReadOnlySpan<char> text)
-    {
-        var end = text.IndexOfAny(" \t\r\n");
-        return end < 0 ? text.Length : end;
-    }
 }
 
 /// <summary>The instance, or all errors in the file.</summary>
@@ -39,6 +36,9 @@ internal static class InstanceReader
 /// <param name="Errors">All errors, in the order of the file.</param>
 internal sealed record InstanceReadResult(RoutingInstance? Instance, IReadOnlyList<Problem> Errors)
 {
+    /// <summary>What was assumed or left out, one sentence each.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>The instance, unless the header is missing or there are errors.</summary>
     public static InstanceReadResult Of(
         InstanceText lines, string name, RoutingFamily family, (int Vehicles, double Capacity)? header,

@@ -19,8 +19,18 @@ internal sealed class RoutingImporter(
     public ImportResult Import(string text, string file)
     {
         var result = read(text, file);
-        return result.Instance is { } instance
-            ? new ImportResult(Write(instance, file), [])
+        if (result.Instance is { } instance)
+        {
+            return new ImportResult(Write(instance, file), [])
+            {
+                Notes = [.. result.Notes.Select(note => $"{file}: {note}")],
+            };
+        }
+
+        string format = InstanceReader.FormatOf(text);
+        return format != name && InstanceReader.Read(text, file).Instance is not null
+            ? new ImportResult(null, [new Problem(
+                new SourcePlace(file, 0, 0), "instance", $"format {format}", name, $"use import {format}")])
             : new ImportResult(null, result.Errors);
     }
 
