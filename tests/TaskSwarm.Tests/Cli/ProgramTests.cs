@@ -236,6 +236,24 @@ public sealed class ProgramTests : CommandLineTest
     }
 
     [Fact]
+    public void Import_lists_the_instances_of_a_file_until_one_is_chosen()
+    {
+        string instances = Path.Combine(_folder, "two.txt");
+        string scenario = Path.Combine(_folder, "two.yaml");
+        File.WriteAllText(instances, "instance aa1\n1 1\n0 4\ninstance aa2\n1 2\n0 4 1 6\n");
+
+        Program(Shipped.Kinds, "import", "jobshop", instances, "--out", scenario).ShouldBe(ExitCode.Usage);
+        Program(Shipped.Kinds, "import", "stg", instances, "--instance", "2", "--out", scenario)
+            .ShouldBe(ExitCode.Usage);
+        Program(Shipped.Kinds, "import", "jobshop", instances, "--instance", "2", "--out", scenario)
+            .ShouldBe(ExitCode.Done, _error.ToString());
+
+        _error.ToString().ShouldContain("2  'aa2': 1 jobs, 2 machines");
+        _error.ToString().ShouldContain("holds one instance; leave out --instance");
+        File.ReadAllText(scenario).ShouldContain("name: aa2");
+    }
+
+    [Fact]
     public void Import_takes_an_instance_whose_name_is_a_number()
     {
         string instance = Path.Combine(_folder, "101.txt");
