@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Import;
 using YamlDotNet.Core;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -115,7 +116,7 @@ internal static partial class YamlMistakes
             ? new Problem(
                 source.PlaceAt(number, start + found["colon"].Index + 1), "", "a colon in a text without quotes",
                 "the text in quotes, or one field a line",
-                $"write {found["key"]}: \"{ScalarNode.Shorten(found["text"].Value).Replace("\"", "\\\"")}\"")
+                $"write {found["key"]}: {TableImport.ToYaml(ScalarNode.Shorten(found["text"].Value))}")
             : null;
     }
 

@@ -43,16 +43,20 @@ public interface IScenarioImporter
     /// <param name="otherFile">Its name.</param>
     ImportResult Import(string text, string file, string otherText, string otherFile) => Import(text, file);
 
-    /// <summary>Converts a file, compressed (<c>.gz</c>) or not.</summary>
+    /// <summary>Converts a file, compressed (<c>.gz</c>, <c>.zip</c>) or not.</summary>
     /// <param name="path">The file.</param>
     /// <param name="other">The path of <see cref="Other"/>, if it is given.</param>
     ImportResult ImportFile(string path, string? other = null)
     {
-        string? text = InstanceFile.ReadText(path, out var error, MaxFileBytes);
-        string? otherText = error is null && other is not null ? InstanceFile.ReadText(other, out error) : null;
-        return error is not null ? new ImportResult(null, [error])
+        var notes = new List<string>();
+        string? text = InstanceFile.ReadText(path, notes, out var error, MaxFileBytes);
+        string? otherText = error is null && other is not null
+            ? InstanceFile.ReadText(other, notes, out error, MaxFileBytes)
+            : null;
+        ImportResult result = error is not null ? new ImportResult(null, [error])
             : otherText is null ? Import(text!, path)
             : Import(text!, path, otherText, other!);
+        return result with { Notes = [.. notes, .. result.Notes] };
     }
 }
 
@@ -98,8 +102,8 @@ public static class ImportText
     public static string SafeName(string name)
     {
         string safe = string.Concat(name.Take(60).Select(
-            c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' ? c : '-'));
-        return safe.Length > 0 && char.IsAsciiLetter(safe[0]) ? safe : "instance-" + safe;
+            c => char.IsLetterOrDigit(c) || c is '.' or '_' ? c : '-'));
+        return safe.Length > 0 && char.IsLetter(safe[0]) ? safe : "instance-" + safe;
     }
 
     /// <summary>A text in double quotes, with all characters other than printable ASCII escaped, as in JSON.</summary>

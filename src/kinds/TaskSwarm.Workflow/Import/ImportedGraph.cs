@@ -41,8 +41,8 @@ internal static class GraphNames
         return names;
     }
 
-    private static bool IsName(string id) => id.Length <= 64 && id.Length > 0 && char.IsAsciiLetterOrDigit(id[0])
-        && id.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
+    private static bool IsName(string id) => id.Length <= 64 && id.Length > 0 && char.IsLetterOrDigit(id[0])
+        && id.All(c => char.IsLetterOrDigit(c) || c is '.' or '_' or '-');
 
     private static string Shortened(string id, int number, SortedSet<string> taken)
     {
