@@ -74,11 +74,18 @@ public sealed class JsonInstance(string file)
     /// <summary>The last name of a field's path.</summary>
     public static string LastOf(string path) => path[(path.LastIndexOf('.') + 1)..];
 
+    /// <summary>The value of a key that may be left out; null if it is, if it is null, or if there is no object.
+    /// </summary>
+    public static JsonElement? Find(JsonElement of, string key) =>
+        of.ValueKind == JsonValueKind.Object && of.TryGetProperty(key, out var value)
+        && value.ValueKind != JsonValueKind.Null
+            ? value
+            : null;
+
     /// <summary>The items of a list, found by the last name of a path; empty and a problem if it is invalid.</summary>
     public IReadOnlyList<JsonElement> List(JsonElement of, string field, int atMost)
     {
-        if (of.TryGetProperty(LastOf(field), out var list) && list.ValueKind == JsonValueKind.Array
-            && list.GetArrayLength() <= atMost)
+        if (Find(of, LastOf(field)) is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() <= atMost)
         {
             return [.. list.EnumerateArray()];
         }
@@ -87,16 +94,17 @@ public sealed class JsonInstance(string file)
         return [];
     }
 
-    /// <summary>A text, found by the last name of a path; empty and a problem if there is none.</summary>
+    /// <summary>A text, or a number as it is written, since ids are either; found by the last name of a path. Empty
+    /// and a problem if there is none.</summary>
     public string Text(JsonElement of, string field)
     {
-        if (of.ValueKind == JsonValueKind.Object && of.TryGetProperty(LastOf(field), out var value)
-            && value.ValueKind == JsonValueKind.String)
+        JsonElement? value = Find(of, LastOf(field));
+        if (value is { ValueKind: JsonValueKind.String or JsonValueKind.Number } text)
         {
-            return value.GetString()!;
+            return text.ToString();
         }
 
-        Add(field, "nothing", "a text");
+        Add(field, value is { } other ? InstanceText.Quoted(other.GetRawText()) : "nothing", "a text");
         return "";
     }
 
@@ -145,12 +153,12 @@ public sealed class JsonInstance(string file)
 /// </summary>
 internal sealed class JsonPlaces(string file, string text)
 {
-    private readonly byte[] _bytes = Encoding.UTF8.GetBytes(text);
+    private byte[] Bytes => field ??= Encoding.UTF8.GetBytes(text);
 
     /// <summary>The location of a value; if it is missing, of the innermost object or list on its path.</summary>
     public SourcePlace Find(string path)
     {
-        var reader = new Utf8JsonReader(_bytes);
+        var reader = new Utf8JsonReader(Bytes);
         var way = new Stack<(string Path, int Index)>();
         long best = 0;
         int matched = -1;
@@ -202,7 +210,7 @@ internal sealed class JsonPlaces(string file, string text)
 
     private SourcePlace At(int offset)
     {
-        ReadOnlySpan<byte> before = _bytes.AsSpan(0, offset);
+        ReadOnlySpan<byte> before = Bytes.AsSpan(0, offset);
         int line = before.Count((byte)'\n') + 1;
         int column = Encoding.UTF8.GetCharCount(before[(before.LastIndexOf((byte)'\n') + 1)..]) + 1;
         return new SourcePlace(file, line, column);
