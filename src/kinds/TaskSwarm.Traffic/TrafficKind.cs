@@ -142,6 +142,8 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
 /// <summary>The trips by name, for explanations.</summary>
 internal sealed class TrafficFacts(TrafficPlan plan) : IScenarioFacts
 {
+    public TrafficPlan Plan => plan;
+
     /// <inheritdoc/>
     public IReadOnlyList<AgentId> Workers { get; } =
         [.. Enumerable.Range(0, plan.Trips.Count).Select(plan.Agents.VehicleOf)];

@@ -69,7 +69,47 @@ internal sealed record CrossingSection(
     IReadOnlyList<IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>>> Phases,
     [Field("how many of the phases, from the first, the fixed program shows in turn; all if left out", Min = 1,
         Max = 100)]
-    int? Cycle);
+    int? Cycle,
+    [Field(
+        "the ways through it; if left out: from each road to all others but the one back, in the order of roads",
+        MaxItems = 1000, Default = "[]")]
+    IReadOnlyList<TurnSection> Turns,
+    [Field(
+        "what its signal shows in turn, instead of phases; one step with green for all is a crossing without a signal",
+        MaxItems = 100, Default = "[]")]
+    IReadOnlyList<StepSection> Program) : ICheckedSection
+{
+    public void Check(SectionProblems problems)
+    {
+        if (Program.Count > 0 && (Phases.Count > 0 || Cycle is not null))
+        {
+            problems.Add(nameof(Program), "a program, and phases or a cycle", "one of them");
+        }
+        else if (Program.Count > 0 && (Program.All(s => s.Clearing) || Program.All(s => s.For == SimDuration.Zero)))
+        {
+            problems.Add(nameof(Program), "no phase, or no time", "a step that is not clearing, and one that lasts");
+        }
+    }
+}
+
+/// <summary>An entry of <c>turns</c>.</summary>
+[Section("a turn")]
+internal sealed record TurnSection(
+    [Name("the road before the crossing")] Located<string> From,
+    [Name("the road behind it")] Located<string> To,
+    [Field("its direction, for the right of way; a U-turn is left")] Turn Turn,
+    [Field("the lanes from which it is taken, from the left; those for its direction if left out", Min = 1, Max = 20,
+        MaxItems = 20, Default = "[]")]
+    IReadOnlyList<int> Lanes);
+
+/// <summary>An entry of <c>program</c>.</summary>
+[Section("a step of a program")]
+internal sealed record StepSection(
+    [Field("how long it is shown", Max = "3650d")] SimDuration For,
+    [Field("the turns that have green, by their numbers from 1", Min = 1, Max = 1000, MaxItems = 1000, Default = "[]")]
+    IReadOnlyList<int> Green,
+    [Field("whether it only clears the crossing; controllers choose among the other steps", Default = false)]
+    bool Clearing);
 
 /// <summary>An entry of <c>exits</c>.</summary>
 [Section("an exit")]
@@ -105,7 +145,9 @@ internal sealed record SignalSection(
     [Field("yellow before each change", Min = "1s", Max = "1min", Default = "5s")] SimDuration Yellow,
     [Field("how often max-pressure and learned control decide", Min = "1s", Max = "1h", Default = "10s")]
     SimDuration Every,
-    [Field("whether vehicles may always turn right", Default = true)] bool RightOnRed);
+    [Field("whether vehicles may always turn right where a crossing has no program", Default = true)]
+    bool RightOnRed,
+    [Field("whether signals keep their programs; false gives them the usual phases", Default = true)] bool Programs);
 
 /// <summary>An entry of <c>vehicles</c>.</summary>
 [Section("vehicles")]

@@ -24,10 +24,11 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
         }
 
         ILookup<int, Road> roadsAt = RoadNetwork.ByJunction(_roads);
+        var builder = new CrossingBuilder(scenario);
         Crossing?[] crossings =
         [
             .. _junctions.Where(j => !j.IsExit)
-                .Select(j => CrossingAt(j, [.. roadsAt[j.Number]], _sections.Crossings.ElementAtOrDefault(j.Number))),
+                .Select(j => builder.At(j, [.. roadsAt[j.Number]], _sections.Crossings.ElementAtOrDefault(j.Number))),
         ];
         return crossings.Contains(null) ? null : new RoadNetwork(_junctions, _roads, crossings!);
     }
@@ -152,34 +153,6 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
         _roads.Add(road);
         return true;
     }
-
-    private Crossing? CrossingAt(Junction junction, Road[] roads, CrossingSection? section)
-    {
-        IReadOnlyList<Movement> movements = MovementRules.At(junction, roads);
-        if (movements.Count == 0)
-        {
-            scenario.Problem(
-                nameof(_sections.Roads), $"no way through {junction.Name}",
-                "roads to it and from it, with lanes for their turns");
-            return null;
-        }
-
-        if (section?.Phases is { Count: > 0 } given)
-        {
-            Phase[] phases = [.. given.Select(phase => PhaseOf(movements, phase))];
-            return new Crossing(junction, movements, phases, Math.Min(section.Cycle ?? phases.Length, phases.Length));
-        }
-
-        return UsualPhases.Of(junction, movements, _sections.Signals.RightOnRed);
-    }
-
-    private Phase PhaseOf(
-        IReadOnlyList<Movement> movements, IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>> green) =>
-        new(
-        [
-            .. movements.Select(m => (m.Turn == Turn.Right && _sections.Signals.RightOnRed)
-                || green.Any(g => g.Key == m.From.Name && g.Value.Contains(m.Turn))),
-        ]);
 }
 
 /// <summary>The ways through a crossing.</summary>

@@ -120,10 +120,23 @@ internal enum Turn
 /// <param name="Phases">The green phases.</param>
 /// <param name="Cycle">How many of the phases, from the first, the fixed program shows in turn.</param>
 internal sealed record Crossing(
-    Junction Junction, IReadOnlyList<Movement> Movements, IReadOnlyList<Phase> Phases, int Cycle);
+    Junction Junction, IReadOnlyList<Movement> Movements, IReadOnlyList<Phase> Phases, int Cycle)
+{
+    /// <summary>Its own fixed program; null if that shows the phases of the cycle with yellow between them.</summary>
+    public SignalProgram? Program { get; init; }
+
+    /// <summary>Whether controllers take it that a movement needs no phase: it has green in the whole program, or
+    /// without one is a right turn.</summary>
+    public bool IsFree(Movement movement) => Program?.IsAlwaysGreen[movement.Number] ?? movement.Turn == Turn.Right;
+}
 
 /// <summary>The way from one road to another at a crossing.</summary>
-internal sealed record Movement(int Number, Road From, Road To, Turn Turn);
+internal sealed record Movement(int Number, Road From, Road To, Turn Turn)
+{
+    /// <summary>The lanes from which it is taken, from the left and from 0: unless given, those for its turn.</summary>
+    public ImmutableArray<int> Lanes { get; init; } =
+        [.. Enumerable.Range(0, From.Lanes.Count).Where(lane => Turn.IsServedBy(From.Lanes[lane]))];
+}
 
 /// <summary>Movements that have green at the same time.</summary>
 /// <param name="IsGreen">For each movement of the crossing.</param>

@@ -69,7 +69,7 @@ internal sealed class SectionPlan
     /// <summary>For each phase the first and the last lane of each path that has green.</summary>
     public IReadOnlyList<IReadOnlyList<(int From, int To)>> Greens { get; }
 
-    /// <summary>For each phase the lanes that need it: those for right turns do not, since they have green in all
+    /// <summary>For each phase the lanes that need it: those for free turns do not, since they have green in all
     /// phases.</summary>
     public IReadOnlyList<ImmutableArray<int>> Waiting { get; }
 
@@ -172,7 +172,7 @@ internal sealed class SectionPlan
     private ImmutableArray<int> LanesOf(Phase phase, Func<Stretch, int> lane) =>
     [
         .. Stretches.Skip(LaneCount)
-            .Where(p => phase.IsGreen[p.Movement!.Number] && p.Movement.Turn != Turn.Right).Select(lane).Distinct(),
+            .Where(p => phase.IsGreen[p.Movement!.Number] && !Crossing.IsFree(p.Movement)).Select(lane).Distinct(),
     ];
 
     private (int From, int To)[] GreenPaths(Phase phase) =>
@@ -246,8 +246,7 @@ internal sealed record Neighbour(int Crossing, ImmutableArray<int> Entrances, Im
 internal static class LaneUses
 {
     /// <summary>Whether a lane serves a movement.</summary>
-    public static bool IsServedBy(this Movement movement, Stretch lane) =>
-        movement.Turn.IsServedBy(lane.Road!.Lanes[lane.Lane]);
+    public static bool IsServedBy(this Movement movement, Stretch lane) => movement.Lanes.Contains(lane.Lane);
 
     /// <summary>Whether a lane serves a turn.</summary>
     public static bool IsServedBy(this Turn turn, LaneUse use) => use switch

@@ -152,7 +152,7 @@ internal sealed class GreenAuction : SignalControl
     }
 
     /// <summary>What the vehicles of a phase bid for a second of green, at the length of green for which that is
-    /// most. Who has no room behind the crossing does not count, nor do those who wait behind.</summary>
+    /// most. Who has red or no room behind the crossing does not count, nor do those who wait behind.</summary>
     private double OfferOf(int phase, in TrafficReport report, bool isOn)
     {
         int now = report.Second;
@@ -165,7 +165,7 @@ internal sealed class GreenAuction : SignalControl
             double next = isOn ? 0 : _yellow + StartUp;
             foreach (GreenBid bid in _bids[lane])
             {
-                if (bid.Exit >= 0 && room[bid.Exit - Section.Incoming]-- <= 0)
+                if (bid.Exit >= 0 && (HasRed(bid, phase) || room[bid.Exit - Section.Incoming]-- <= 0))
                 {
                     break;
                 }
@@ -190,6 +190,11 @@ internal sealed class GreenAuction : SignalControl
 
         return best;
     }
+
+    /// <summary>Whether a vehicle has to wait in a phase that serves its lane: a program can give the turns of one lane
+    /// green at different times.</summary>
+    private bool HasRed(in GreenBid bid, int phase) =>
+        Section.Crossing.Program is not null && !Section.Greens[phase].Contains((bid.Lane, bid.Exit));
 
     /// <summary>Adds a bid at the time when its vehicle crosses the stop line.</summary>
     /// <returns>When the next one can.</returns>

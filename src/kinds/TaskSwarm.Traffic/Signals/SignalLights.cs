@@ -6,7 +6,7 @@ namespace TaskSwarm.Traffic.Signals;
 /// </summary>
 internal sealed class SignalLights
 {
-    /// <summary>Instead of a phase: yellow, with right turns only.</summary>
+    /// <summary>Instead of a phase: yellow, with free turns only.</summary>
     public const int Yellow = -1;
 
     private readonly bool[][] _greens;
@@ -14,6 +14,14 @@ internal sealed class SignalLights
     private readonly int _yellow;
     private readonly int _cycle;
     private readonly int _patience;
+
+    [Transient]
+    private readonly SignalProgram? _program;
+
+    /// <summary>The step of that program in this second; null while a controller decides.</summary>
+    [Transient]
+    private ProgramStep? _step;
+
     private int _ordered;
     private int _lastOrder;
     private int _next;
@@ -25,7 +33,9 @@ internal sealed class SignalLights
     /// <param name="patience">Seconds without an order after which the fixed program runs; 0 if it always runs.</param>
     public SignalLights(Crossing crossing, SignalSection signals, int patience)
     {
-        bool[] yellow = [.. crossing.Movements.Select(m => m.Turn == Turn.Right && signals.RightOnRed)];
+        _program = crossing.Program;
+        bool[] yellow =
+            [.. crossing.Movements.Select(m => crossing.IsFree(m) && (signals.RightOnRed || _program is not null))];
         bool[] dark = [.. crossing.Movements.Select(_ => true)];
         _greens = [yellow, .. crossing.Phases.Select(p => p.IsGreen.ToArray()), dark];
         (_green, _yellow) = ((int)signals.Green.Seconds, (int)signals.Yellow.Seconds);
@@ -42,7 +52,8 @@ internal sealed class SignalLights
     public bool IsDark { get; set; }
 
     /// <summary>For each movement whether it has green.</summary>
-    public ReadOnlySpan<bool> IsGreen => _greens[IsDark ? ^1 : Shown + 1];
+    public ReadOnlySpan<bool> IsGreen =>
+        IsDark ? _greens[^1] : _step is null ? _greens[Shown + 1] : _step.IsGreen.AsSpan();
 
     /// <summary>Takes an order of the controller.</summary>
     public void Order(int phase, int second) => (_ordered, _lastOrder) = (phase, second);
@@ -51,6 +62,14 @@ internal sealed class SignalLights
     public void Advance(int second)
     {
         IsAlone = _patience > 0 && second - _lastOrder > _patience;
+        _step = null;
+        if ((_patience == 0 || IsAlone) && _program is not null)
+        {
+            (_step, _next) = _program.At(second);
+            (Shown, _yellowLeft) = (_step.IsClearing ? Yellow : _next, 0);
+            return;
+        }
+
         if (_patience == 0 || IsAlone)
         {
             int at = second % (_cycle * (_green + _yellow));

@@ -1,0 +1,78 @@
+using System.Text.Json;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Traffic.Import;
+
+/// <summary>Reads flows of vehicles as <c>docs/source/flow.rst</c> of CityFlow describes them.</summary>
+internal sealed class FlowFile
+{
+    private const int MostFlows = 200_000;
+    private const double LongestRun = 3650 * 86_400.0;
+
+    private readonly RoadnetFile _roadnet;
+
+    public FlowFile(string text, string file, RoadnetFile roadnet)
+    {
+        (_roadnet, Json) = (roadnet, new JsonInstance(file));
+        Flows = [.. Json.RootList(text, MostFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
+    }
+
+    /// <summary>Collects problems.</summary>
+    public JsonInstance Json { get; }
+
+    public IReadOnlyList<Flow> Flows { get; }
+
+    private Flow FlowOf(JsonElement flow, string field)
+    {
+        JsonElement vehicle = JsonInstance.Find(flow, "vehicle") ?? flow;
+        string Value(string name) => ImportText.Number(Json.Number(vehicle, $"{field}.vehicle.{name}", 0.001, 100));
+        string type = $"length: {Value("length")}m, gap: {Value("minGap")}m, speed: {Value("maxSpeed")}m/s, "
+            + $"acceleration: {Value("maxPosAcc")}m/s2, braking: {Value("maxNegAcc")}m/s2, "
+            + $"usualAcceleration: {Value("usualPosAcc")}m/s2, usualBraking: {Value("usualNegAcc")}m/s2, "
+            + $"headway: {Value("headwayTime")}s";
+
+        double Time(string name, double usual) => JsonInstance.Find(flow, name) is { } time
+            ? Json.Value(time, $"{field}.{name}", -LongestRun, LongestRun)
+            : usual;
+        (double start, double end) = (Math.Max(0, Time("startTime", 0)), Time("endTime", Flow.Endless));
+        double interval = end != Flow.Endless && end <= start
+            ? LongestRun
+            : Json.Number(flow, field + ".interval", 0.001, LongestRun);
+        return new Flow(field, type, RouteOf(flow, field + ".route"), start, end, interval);
+    }
+
+    private List<RoadnetRoad> RouteOf(JsonElement flow, string field)
+    {
+        var route = new List<RoadnetRoad>();
+        foreach ((int i, JsonElement item) in Json.List(flow, field, 10_000).Index())
+        {
+            RoadnetRoad? road = _roadnet.RoadOf(item.ToString());
+            if (road is not null && !ReferenceEquals(road, route.LastOrDefault()))
+            {
+                route.Add(road);
+            }
+            else if (road is null && _roadnet.Json.Problems.Count == 0)
+            {
+                Json.Add(Invariant($"{field}[{i}]"), $"\"{item}\"", "the id of a road of the network");
+            }
+        }
+
+        return route;
+    }
+}
+
+/// <summary>A flow of CityFlow.</summary>
+/// <param name="Field">Where it stands in its file: <c>[3]</c>.</param>
+/// <param name="Type">Its vehicle, as the fields of an entry of <c>types</c>.</param>
+/// <param name="Route">Its roads; there may be gaps between them.</param>
+/// <param name="Start">When the first vehicle starts, s.</param>
+/// <param name="End">When the last one may, s, or <see cref="Endless"/>.</param>
+/// <param name="Interval">Time between two vehicles, s.</param>
+internal sealed record Flow(
+    string Field, string Type, IReadOnlyList<RoadnetRoad> Route, double Start, double End, double Interval)
+{
+    public const double Endless = -1;
+
+    /// <summary>Each two roads that follow one another.</summary>
+    public IEnumerable<(RoadnetRoad From, RoadnetRoad To)> Steps => Route.Zip(Route.Skip(1));
+}

@@ -1,0 +1,105 @@
+namespace TaskSwarm.Traffic.Roads;
+
+/// <summary>Makes the movements and phases of crossings.</summary>
+/// <param name="scenario">The scenario; receives problems.</param>
+internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
+{
+    private readonly SignalSection _signals = scenario.Sections.Signals;
+
+    /// <summary>The crossing at a junction; null if problems were reported.</summary>
+    /// <param name="junction">The junction.</param>
+    /// <param name="roads">The roads that begin or end there.</param>
+    /// <param name="section">Its entry in the scenario; null in a grid.</param>
+    public Crossing? At(Junction junction, Road[] roads, CrossingSection? section)
+    {
+        Movement?[] found = section?.Turns is [_, ..] turns
+            ? [.. turns.Select((turn, i) => MovementOf(i, turn, junction, roads))]
+            : [.. MovementRules.At(junction, roads)];
+        if (found.Length == 0)
+        {
+            scenario.Problem(
+                nameof(TrafficSections.Roads), $"no way through {junction.Name}",
+                "roads to it and from it, with lanes for their turns");
+        }
+
+        if (found.Length == 0 || found.Contains(null))
+        {
+            return null;
+        }
+
+        Movement[] movements = found!;
+        if (section?.Program is [_, ..] program && (_signals.Programs || program.Count == 1))
+        {
+            return WithProgram(junction, movements, program);
+        }
+
+        if (section?.Phases is { Count: > 0 } given)
+        {
+            Phase[] phases = [.. given.Select(phase => PhaseOf(movements, phase))];
+            return new Crossing(junction, movements, phases, Math.Min(section.Cycle ?? phases.Length, phases.Length));
+        }
+
+        return UsualPhases.Of(junction, movements, _signals.RightOnRed);
+    }
+
+    private Movement? MovementOf(int number, TurnSection turn, Junction junction, Road[] roads)
+    {
+        Road? Find(Located<string> name, Func<Road, Junction> end, string verb)
+        {
+            string[] known = [.. roads.Where(road => end(road) == junction).Select(road => road.Name)];
+            if (!known.Contains(name.Value))
+            {
+                scenario.Problem(name.Problem(
+                    $"\"{name.Value}\"", $"a road that {verb} at {junction.Name}: {string.Join(", ", known)}"));
+                return null;
+            }
+
+            return roads.First(road => road.Name == name.Value);
+        }
+
+        (Road? from, Road? to) = (Find(turn.From, r => r.To, "ends"), Find(turn.To, r => r.From, "begins"));
+        if (from is null || to is null)
+        {
+            return null;
+        }
+
+        var movement = new Movement(number, from, to, turn.Turn);
+        movement = turn.Lanes.Count == 0 ? movement : movement with { Lanes = [.. turn.Lanes.Select(l => l - 1)] };
+        if (movement.Lanes.IsEmpty || movement.Lanes.Max() >= from.Lanes.Count)
+        {
+            scenario.Problem(turn.From.Problem(
+                $"\"{from.Name}\" without a lane for this turn",
+                Invariant($"lanes, with numbers from 1 to {from.Lanes.Count}")));
+            return null;
+        }
+
+        return movement;
+    }
+
+    private Crossing? WithProgram(Junction junction, Movement[] movements, IReadOnlyList<StepSection> program)
+    {
+        int highest = program.SelectMany(step => step.Green).DefaultIfEmpty().Max();
+        if (highest > movements.Length)
+        {
+            scenario.Problem(
+                nameof(TrafficSections.Crossings), Invariant($"green for turn {highest} of {junction.Name}"),
+                Invariant($"one of its {movements.Length} turns"));
+            return null;
+        }
+
+        ProgramStep[] steps =
+        [
+            .. program.Select(step => new ProgramStep(
+                step.For, [.. movements.Select(m => step.Green.Contains(m.Number + 1))], step.Clearing)),
+        ];
+        Phase[] phases = [.. steps.Where(step => !step.IsClearing).Select(step => new Phase(step.IsGreen))];
+        return new Crossing(junction, movements, phases, phases.Length) { Program = new SignalProgram(steps) };
+    }
+
+    private Phase PhaseOf(Movement[] movements, IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>> green) =>
+        new(
+        [
+            .. movements.Select(m => (m.Turn == Turn.Right && _signals.RightOnRed)
+                || green.Any(g => g.Key == m.From.Name && g.Value.Contains(m.Turn))),
+        ]);
+}
