@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -42,6 +43,18 @@ public static partial class ClockCell
         return ClockTimes.ClockOf(text) is { } length ? Invariant($"{length.TotalSeconds}s")
             : TimeText.Parse(plain) is { Micros: >= 0 } ? plain : null;
     }
+
+    /// <summary>The instant that a number stands for: seconds or, where these would end after the year 5000, the
+    /// milliseconds, microseconds or nanoseconds since 1970. Null if it is negative or too large for all.</summary>
+    public static SimTime? Counted(double number) => number switch
+    {
+        < 0 => null,
+        < WritingHabits.MostSeconds => SimTime.FromSeconds(number),
+        < WritingHabits.MostMillis => SimTime.FromSeconds(number / 1000),
+        < WritingHabits.MostMillis * 1e3 => new SimTime((long)number),
+        < WritingHabits.MostMillis * 1e6 => new SimTime((long)Math.Round(number / 1000)),
+        _ => null,
+    };
 
     [GeneratedRegex(
         @"\A\s*([01]?[0-9]|2[0-4])(?:[:.]([0-5][0-9])(?::([0-5][0-9]))?)?\s*(?:([ap])\.?m\.?|uhr|h)?\s*\z",

@@ -38,7 +38,7 @@ internal static class TableFile
             return OpenWorkbook(path, () => File.OpenRead(path), problems);
         }
 
-        if (InstanceFile.ReadBytes(path, out Problem? error, MostBytes) is not { } bytes)
+        if (InstanceFile.ReadContent(path, out Problem? error, MostBytes) is not { } bytes)
         {
             problems.Add(error!);
             return null;

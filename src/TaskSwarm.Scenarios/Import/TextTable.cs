@@ -17,6 +17,7 @@ public sealed class TextTable
     internal const int TitleRows = 20;
 
     private static readonly string[] Separators = [",", ";", "\t", "|"];
+    private static readonly WritingHabits NoHabits = new(null, null);
 
     private readonly string _file;
     private readonly Func<IEnumerable<RawRow>> _rows;
@@ -34,7 +35,6 @@ public sealed class TextTable
         (_places, _names, _problems) = (places, names, problems);
         _serialDates = new bool?[places.Length];
         _width = rows().ElementAt(titles - 1).Cells.Length;
-        Habits = WritingHabits.Of(Records().SelectMany(r => ToRow(r).Cells));
     }
 
     /// <summary>The names of the columns, as they were asked for or as the file has them.</summary>
@@ -45,7 +45,14 @@ public sealed class TextTable
         Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Where(FitsNames).Select(ToRow);
 
     /// <summary>How numbers and dates are written.</summary>
-    internal WritingHabits Habits { get; }
+    internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
+
+    /// <summary>How numbers are written. The first cell that tells ends the search, which for dates may take the whole
+    /// table.</summary>
+    private WritingHabits NumberHabits => field ??= AllCells.Where(HasMarks).Select(cell => WritingHabits.Of([cell]))
+        .FirstOrDefault(habits => habits.HasDecimalComma is not null, NoHabits);
+
+    private IEnumerable<string> AllCells => Records().SelectMany(row => ToRow(row).Cells);
 
     /// <summary>A table with the columns of the first header that the file has; otherwise reports an error and returns
     /// null.</summary>
@@ -55,8 +62,19 @@ public sealed class TextTable
     /// <param name="expected">What would be right, for the error.</param>
     /// <param name="headers">The names of the columns; case does not matter.</param>
     public static TextTable? Open(
-        string file, string text, List<Problem> problems, string expected, params string[][] headers)
+        string file, string text, List<Problem> problems, string expected, params string[][] headers) =>
+        Open(file, () => new StringReader(text), problems, expected, headers);
+
+    /// <summary>The same for a text that is too long for a string. Its rows are read when they are asked for.</summary>
+    /// <param name="file">The file's name, for messages.</param>
+    /// <param name="text">Opens the text at its start; called several times.</param>
+    /// <param name="problems">Receives errors.</param>
+    /// <param name="expected">What would be right, for the error.</param>
+    /// <param name="headers">The names of the columns; case does not matter.</param>
+    public static TextTable? Open(
+        string file, Func<TextReader> text, List<Problem> problems, string expected, params string[][] headers)
     {
+        ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(problems);
         foreach (string separator in Separators)
         {
@@ -76,8 +94,16 @@ public sealed class TextTable
             }
         }
 
-        string first = text.Split('\n').FirstOrDefault(l => !string.IsNullOrWhiteSpace(l))?.TrimEnd() ?? "";
-        problems.Add(new Problem(new SourcePlace(file, 1, 1), "first line", InstanceText.Quoted(first), expected));
+        using TextReader lines = text();
+        string? first;
+        do
+        {
+            first = lines.ReadLine()?.TrimEnd();
+        }
+        while (first is "");
+
+        problems.Add(
+            new Problem(new SourcePlace(file, 1, 1), "first line", InstanceText.Quoted(first ?? ""), expected));
         return null;
     }
 
@@ -140,6 +166,19 @@ public sealed class TextTable
 
     private static bool HasText(string cell) => cell.Length > 0;
 
+    private static bool HasMarks(string cell) => cell.AsSpan().ContainsAny('.', ',');
+
+    /// <summary>The number in a cell; null if it is none, or may be two. Asks the table only if the cell leaves doubt.
+    /// </summary>
+    internal double? NumberIn(string cell, bool isWhole) =>
+        long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits) ? digits
+        : cell is [_, _, _, _, '-', _, _, '-', ..] ? null
+        : (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
+
+    /// <summary>The date in a cell; null if it is none, or may be two.</summary>
+    internal DateTimeOffset? DateIn(string cell) =>
+        (WritingHabits.IsDateInAnyOrder(cell) ? Habits : NoHabits).Date(cell);
+
     /// <summary>Reports an error in a cell.</summary>
     internal void Refuse(int line, int column, string found, string expected) => _problems.Add(
         new Problem(PlaceOf(line), _names[column], InstanceText.Quoted(found), expected));
@@ -155,7 +194,7 @@ public sealed class TextTable
     {
         IEnumerable<string> Cells() => Records().Select(row => ToRow(row).Cells[column]);
         return _serialDates[column] ??= Cells()
-            .All(cell => Habits.Number(cell, isWhole: false) is > 40_000 and < 50_000)
+            .All(cell => NumberIn(cell, isWhole: false) is > 40_000 and < 50_000)
             && Cells().Any(cell => cell.Length > "45000.000".Length);
     }
 
@@ -185,9 +224,12 @@ public sealed class TextTable
         return width <= _width;
     }
 
-    private static IEnumerable<RawRow> Parse(string text, string separator)
+    private static IEnumerable<RawRow> Parse(string text, string separator) =>
+        Parse(() => new StringReader(text), separator);
+
+    private static IEnumerable<RawRow> Parse(Func<TextReader> text, string separator)
     {
-        using var reader = new StringReader(text);
+        using TextReader reader = text();
         using var parser = new CsvParser(reader, new CsvConfiguration(CultureInfo.InvariantCulture)
         {
             Delimiter = separator,
@@ -219,6 +261,10 @@ internal readonly record struct RawRow(int Line, string[] Cells);
 /// <param name="Cells">The texts of the columns that were asked for; empty where the row is too short.</param>
 public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<string> Cells)
 {
+    /// <summary>Characters before the exponent of a long number that a spreadsheet has saved: <c>1.71539E+12</c>.
+    /// </summary>
+    private const int RoundedLength = 7;
+
     /// <summary>The number in a cell, from 0 to a maximum; otherwise reports an error and returns 0.</summary>
     public double Number(int column, double max) =>
         Read(column, max, isWhole: false, Invariant($"a number from 0 to {max}"));
@@ -246,19 +292,23 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
         return 0;
     }
 
-    /// <summary>The instant in a cell: a date with time, or a number of seconds or, since 1970, of milliseconds;
+    /// <summary>The instant in a cell: a date with time, or a number as <see cref="ClockCell.Counted"/> reads it;
     /// otherwise reports an error and returns zero.</summary>
     public SimTime Instant(int column)
     {
         string text = Cells[column];
-        if (Table.Habits.Number(text, isWhole: false) is double number and >= 0 and < WritingHabits.MostMillis)
+        if (Table.NumberIn(text, isWhole: false) is double number && ClockCell.Counted(number) is SimTime instant)
         {
             if (Table.HasSerialDates(column))
             {
                 Refuse(column, "a date with time: these numbers may be the days of a spreadsheet, or seconds");
             }
+            else if (number >= 1e9 && text.IndexOf("E+", StringComparison.Ordinal) is > 0 and <= RoundedLength)
+            {
+                Refuse(column, "all digits of the time: a spreadsheet has rounded it; format the column as a number");
+            }
 
-            return SimTime.FromSeconds(number < WritingHabits.MostSeconds ? number : number / 1000);
+            return instant;
         }
 
         return new SimTime(
@@ -268,7 +318,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     /// <summary>The date in a cell; otherwise reports an error and returns null.</summary>
     internal DateTimeOffset? Date(int column, string expected = "a date such as 2026-03-02")
     {
-        if (Table.Habits.Date(Cells[column]) is DateTimeOffset at)
+        if (Table.DateIn(Cells[column]) is DateTimeOffset at)
         {
             return at;
         }
@@ -284,7 +334,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
 
     private double Read(int column, double max, bool isWhole, string expected)
     {
-        if (Table.Habits.Number(Cells[column], isWhole) is double value && value >= 0 && value <= max)
+        if (Table.NumberIn(Cells[column], isWhole) is double value && value >= 0 && value <= max)
         {
             return value;
         }

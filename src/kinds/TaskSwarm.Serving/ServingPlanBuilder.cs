@@ -23,6 +23,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
     private readonly ServingSections _sections = scenario.Sections;
 
+    /// <summary>The requests of each stream with a trace, once read: a training takes them many times.</summary>
+    private readonly IReadOnlyList<Request>?[] _traces = new IReadOnlyList<Request>?[scenario.Sections.Requests.Count];
+
     /// <summary>The plan; null if problems were reported.</summary>
     public ServingPlan? Build()
     {
@@ -189,6 +192,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// <param name="ends">Receives their ends: after the arrivals there is as much time again for the answers.</param>
     private Request[]? Requests(int longest, int episodes, List<SimTime> ends)
     {
+        int most = episodes > 0 ? RequestReader.MostDrawn : RequestReader.Most;
         var all = new List<Request>();
         List<Request>? drawn = null;
         SimDuration begin = SimDuration.Zero;
@@ -213,13 +217,13 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             begin += ((last - SimTime.Zero) * 2) + 1.Seconds();
             ends.Add(SimTime.Zero + begin);
         }
-        while (ends.Count < episodes && all.Count is > 0 and <= RequestReader.Most);
+        while (ends.Count < episodes && all.Count > 0 && all.Count <= most);
 
-        if (all.Count is 0 or > RequestReader.Most)
+        if (all.Count == 0 || all.Count > most)
         {
             scenario.Problem(
                 nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
-                Invariant($"1 to {RequestReader.Most} in all{(episodes > 0 ? " episodes" : "")}"));
+                Invariant($"1 to {most} in all{(episodes > 0 ? " episodes" : "")}"));
             return null;
         }
 
@@ -252,7 +256,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             }
 
             IEnumerable<Request>? requests = section.Trace is { } trace
-                ? new RequestReader(scenario, trace, longest).Read(stream)
+                ? _traces[stream] ??= new RequestReader(scenario, trace, longest).Read(stream)
                 : ArrivalGenerator.Draw(section.Arrivals!, stream, longest, RandomOf(section, draw));
             if (requests is null)
             {
@@ -273,13 +277,14 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         (long requests, long segments) = (streams.Sum(s => (long)s.Arrivals!.Count), 0);
         using IEnumerator<int> lengths = streams.Where(s => s.Arrivals!.Turns > 1)
             .SelectMany(s => ArrivalGenerator.Lengths(s.Arrivals!, longest, RandomOf(s, draw))).GetEnumerator();
-        while (requests <= RequestReader.Most && segments <= MostSegments && lengths.MoveNext())
+        while (requests <= RequestReader.MostDrawn && segments <= MostSegments && lengths.MoveNext())
         {
             requests += lengths.Current - 1;
             segments += (long)lengths.Current * (lengths.Current + 1) / 2;
         }
 
-        return requests > RequestReader.Most ? ("more requests", Invariant($"1 to {RequestReader.Most} in all"))
+        return requests > RequestReader.MostDrawn
+            ? ("more requests", Invariant($"1 to {RequestReader.MostDrawn} in all"))
             : segments > MostSegments
                 ? ("longer conversations", Invariant($"at most {MostSegments} turns in all prompts together"))
                 : null;

@@ -1,135 +1,144 @@
-using System.Text.Json;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Requests;
 
 /// <summary>
-/// Reads traces of requests: CSV files as of Azure (Patel et al., Splitwise, ISCA 2024) and BurstGPT (Wang et al.,
-/// 2024), and JSON lines as of Mooncake (Qin et al., FAST 2025), whose prompts share blocks of tokens.
+/// Reads the requests that a scenario takes from a trace. A small trace travels whole with the scenario, into the store
+/// and to other nodes; of a large one only these requests do.
 /// </summary>
 /// <param name="scenario">Provides the file; receives problems.</param>
 /// <param name="section">The trace.</param>
 /// <param name="longest">The longest context that an instance can hold, tokens.</param>
 internal sealed class RequestReader(ScenarioReading scenario, TraceSection section, int longest)
 {
-    /// <summary>Most requests of a scenario.</summary>
-    public const int Most = 1_000_000;
+    /// <summary>Most requests of a scenario: BurstGPT's longest file has 5.3 million.</summary>
+    public const int Most = 10_000_000;
 
-    private const int MostBytes = 128 * 1024 * 1024;
-    private const int MostTokens = 1_000_000_000;
-    private const double MostSeconds = 1e9;
+    /// <summary>Most requests that are drawn at random, and most of a training.</summary>
+    public const int MostDrawn = 1_000_000;
 
-    private static readonly string[] Azure = ["TIMESTAMP", "ContextTokens", "GeneratedTokens"];
-    private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
+    /// <summary>Bytes of the largest trace that travels whole.</summary>
+    public const int SmallBytes = 16 * 1024 * 1024;
+
+    /// <summary>Bytes of the largest trace: what an array holds.</summary>
+    private const int MostBytes = 2_000_000_000;
+
+    /// <summary>Up to so many bytes, a trace is read to its end, whatever part is taken.</summary>
+    private const int ThoroughBytes = 128 * 1024 * 1024;
+
+    /// <summary>Requests that were taken at most by the versions that stored large traces whole.</summary>
+    private const int FormerMost = 1_000_000;
 
     private readonly List<Problem> _problems = [];
+
+    /// <summary>The name under which the part of a large trace is kept.</summary>
+    private string PartName => section.File
+        + Invariant($" (from {section.From.Micros} for {section.For?.Micros} most {section.Most} of {section.Block})");
 
     /// <summary>The requests in order of arrival, without numbers; null if problems were reported.</summary>
     public IReadOnlyList<Request>? Read(int stream)
     {
-        string? text = scenario.ReadText(section.File, out Problem? error, MostBytes)?.TrimStart('\uFEFF');
-        if (text is null)
-        {
-            scenario.Problem(error!);
-            return null;
-        }
-
-        Request[] all =
-        [
-            .. text.StartsWith('{')
-                ? Lines(text).TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Select(OfMooncake)
-                : TextTable.Open(
-                    section.File, text, _problems, $"{string.Join(',', Azure)}, or a JSON object", Azure, BurstGpt)
-                    ?.Rows.Select(OfTable) ?? [],
-        ];
+        List<TracedRequest> taken = Take();
+        _problems.AddRange(taken.Where(r => r.Prompt >= longest).Take(InstanceLimits.MaxErrors).Select(r => new Problem(
+            new SourcePlace(section.File, r.Line, 1), "request", Invariant($"a prompt of {r.Prompt} tokens"),
+            Invariant($"less than {longest}, the longest context that an instance holds"))));
         if (_problems.Count > 0)
         {
             _problems.ForEach(scenario.Problem);
             return null;
         }
 
-        SimTime start = all.Select(r => r.Arrival).DefaultIfEmpty().Min() + section.From;
-        return
-        [
-            .. all.Where(r => r.Arrival >= start && r.Output > 0).OrderBy(r => r.Arrival).Take(section.Most)
-                .Select(r => r with
-                {
-                    Stream = stream,
-                    Arrival = SimTime.FromSeconds((r.Arrival - start).Seconds / section.Load),
-                    AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)r.Number)),
-                }),
-        ];
-    }
-
-    private Request OfTable(TableRow row) =>
-        Checked(new Request(row.Line, 0, row.Instant(0), row.Whole(1, MostTokens), row.Whole(2, MostTokens)));
-
-    /// <summary>The lines of a text that are not blank, with their numbers.</summary>
-    private static IEnumerable<(int Number, string Text)> Lines(string text)
-    {
-        using var reader = new StringReader(text);
-        for (int number = 1; reader.ReadLine() is { } line; number++)
+        return taken.ConvertAll(r => new Request(r.Line, stream, ArrivalOf(r), Math.Max(1, r.Prompt), r.Output)
         {
-            if (!string.IsNullOrWhiteSpace(line))
-            {
-                yield return (number, line);
-            }
-        }
+            Prefix = r.Blocks is null ? [] : PrefixOf(r.Blocks, r.Prompt),
+            AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)r.Line)),
+        });
     }
 
-    private Request OfMooncake((int Number, string Text) line)
-    {
-        var json = new JsonInstance(section.File);
-        var request = new Request(line.Number, 0, SimTime.Zero, 1, 1);
-        if (json.Root(line.Text) is { } root)
-        {
-            int Tokens(string field) => (int)json.Number(root, field, 0, MostTokens);
-            var arrival = SimTime.FromSeconds(json.Number(root, "timestamp", 0, MostSeconds * 1000) / 1000);
-            request = new Request(line.Number, 0, arrival, Tokens("input_length"), Tokens("output_length"));
-            request = request with { Prefix = PrefixOf(json, root, request.Prompt) };
-        }
-
-        _problems.AddRange(json.Problems.Select(
-            p => p with { Place = new SourcePlace(section.File, line.Number, p.Place.Column) }));
-        return Checked(request);
-    }
+    private SimTime ArrivalOf(TracedRequest request) =>
+        SimTime.FromSeconds(new SimDuration(request.Micros).Seconds / section.Load);
 
     /// <summary>The blocks of a prompt, the last of which may be partial.</summary>
-    private ImmutableArray<PrefixSegment> PrefixOf(JsonInstance json, JsonElement root, int prompt)
+    private ImmutableArray<PrefixSegment> PrefixOf(long[] blocks, int prompt) =>
+        [.. blocks.Select((id, i) => new PrefixSegment(id, Math.Min(section.Block, prompt - (i * section.Block))))];
+
+    private List<TracedRequest> Take()
     {
-        if (!root.TryGetProperty("hash_ids", out JsonElement ids))
+        // A stored part comes first, as the file may have changed since. No file is read with a limit of 0.
+        if (scenario.ReadText(PartName, out _, most: 0) is null)
         {
+            if (scenario.ReadText(section.File, out Problem? error, SmallBytes)?.TrimStart('\uFEFF') is { } text)
+            {
+                return Select(() => new StringReader(text), text.Length > SmallBytes ? FormerMost : Most, false);
+            }
+
+            if (!HasContent(scenario.Resolve(section.File)))
+            {
+                _problems.Add(error!);
+                return [];
+            }
+        }
+
+        try
+        {
+            List<TracedRequest>? taken = null;
+            byte[] packed = scenario.ReadBytes(PartName, _ => TracePart.Pack(taken = TakeFromLarge()));
+            return taken ?? TracePart.Unpack(packed);
+        }
+        catch (InvalidDataException e)
+        {
+            _problems.Add(new Problem(new SourcePlace(section.File, 0, 0), "file", e.Message, "an undamaged store"));
+            return [];
+        }
+    }
+
+    /// <summary>Whether a path leads to a regular file that is not empty; a pipe may block for ever.</summary>
+    private static bool HasContent(string path) => File.Exists(path)
+        && (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path))
+            is FileInfo { Exists: true, Length: > 0 };
+
+    private List<TracedRequest> TakeFromLarge()
+    {
+        if (InstanceFile.ReadContent(scenario.Resolve(section.File), out Problem? error, MostBytes) is not { } bytes)
+        {
+            _problems.Add(error!);
             return [];
         }
 
-        int blocks = (prompt + section.Block - 1) / section.Block;
-        if (ids.ValueKind == JsonValueKind.Array && ids.GetArrayLength() == blocks
-            && ids.EnumerateArray().All(id => id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out _)))
+        List<TracedRequest> taken = Select(() => TextBytes.Reader(bytes), Most, bytes.Length > ThoroughBytes);
+        int late = taken.Count(r => ArrivalOf(r) >= scenario.End);
+        if (late > taken.Count / 2 && section is { For: null, Most: null })
         {
-            return
-            [
-                .. ids.EnumerateArray().Select((id, i) => new PrefixSegment(
-                    id.GetInt64(), Math.Min(section.Block, prompt - (i * section.Block)))),
-            ];
+            double needed = Math.Ceiling(scenario.End.Seconds * section.Load);
+            scenario.Note(Invariant($"{section.File}: {late} of {taken.Count} requests come after the end of the run; ")
+                + Invariant($"\"for: {needed}s\" in the trace saves their time and memory"));
         }
 
-        json.Add(
-            "hash_ids", InstanceText.Quoted(ids.GetRawText()),
-            Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
-        return [];
+        return taken;
     }
 
-    private Request Checked(Request request)
+    private List<TracedRequest> Select(Func<TextReader> text, int most, bool mayStopEarly)
     {
-        if (request.Prompt >= longest)
+        var file = new TraceFile(section, text, _problems);
+        var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly);
+        List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
+        if (file.HasUnixSeconds)
         {
-            _problems.Add(new Problem(
-                new SourcePlace(section.File, request.Number, 1), "request",
-                Invariant($"a prompt of {request.Prompt} tokens"),
-                Invariant($"less than {longest}, the longest context that an instance holds")));
+            scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
         }
 
-        return request with { Prompt = Math.Max(1, request.Prompt) };
+        if (part.LastLineRead is int line)
+        {
+            scenario.Note(Invariant(
+                $"{section.File}: read up to line {line}; it is in order of time so far, and the rest is taken to be"));
+        }
+
+        if (section.Most is null && taken.Count == most)
+        {
+            scenario.Note(Invariant($"{section.File}: only {most} requests are taken; from and for choose others"));
+        }
+
+        return taken;
     }
 }

@@ -43,13 +43,13 @@ internal sealed record StreamSection(
 [Section("a trace")]
 internal sealed record TraceSection(
     [Field(
-        "a CSV file with TIMESTAMP, ContextTokens and GeneratedTokens (Azure), or JSON lines with timestamp in ms, "
-        + "input_length, output_length and hash_ids (Mooncake), packed (.gz) or not")]
+        "a CSV file with TIMESTAMP, ContextTokens and GeneratedTokens (Azure) or as of BurstGPT, or JSON lines with "
+        + "timestamp in ms, input_length, output_length and hash_ids (Mooncake), packed (.gz) or not")]
     string File,
     [Field("tokens of a prompt for each of its hash_ids", Min = 1, Max = 1_000_000, Default = 512)] int Block,
-    [Field("the most requests that are taken", Min = 1, Max = RequestReader.Most, Default = RequestReader.Most)]
-    int Most,
+    [Field("the most requests that are taken; all if left out", Min = 1, Max = RequestReader.Most)] int? Most,
     [Field("where in the trace to begin", Max = "3650d", Default = "0s")] SimDuration From,
+    [Field("how much of the trace's time is taken; all if left out", Above = "0s", Max = "3650d")] SimDuration? For,
     [Field("factor on the load: gaps between arrivals are divided by it", Above = 0, Max = 1e6, Default = 1)]
     double Load);
 
@@ -57,7 +57,7 @@ internal sealed record TraceSection(
 [Section("arrivals")]
 internal sealed record ArrivalsSection(
     [Field("mean time between two of them", Above = "0s", Max = "3650d")] SimDuration Every,
-    [Field("how many there are; each may begin a conversation", Min = 1, Max = RequestReader.Most)] int Count,
+    [Field("how many there are; each may begin a conversation", Min = 1, Max = RequestReader.MostDrawn)] int Count,
     [Field("when they begin", Max = "3650d", Default = "0s")] SimDuration From,
     [Field("coefficient of variation of the gaps: 1 is Poisson, more comes in bursts", Min = 1, Max = 100, Default = 1)]
     double Burstiness,

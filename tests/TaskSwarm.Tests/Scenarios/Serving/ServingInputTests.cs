@@ -63,6 +63,8 @@ public sealed class ServingInputTests
     [InlineData(",", "5/30/2024 23:59:58", "5/31/2024 0:00:03", "1374", "2396")]
     [InlineData(",", "1715385598", "1715385603", "1374", "2396")]
     [InlineData(",", "1715385598000", "1715385603000", "1374", "2396")]
+    [InlineData(",", "1715385598000000", "1715385603000000", "1374", "2396")]
+    [InlineData(",", "1715385598000000000", "1715385603000000000", "1374", "2396")]
     public void A_table_is_read_however_it_was_saved(
         string separator, string first, string second, string prompt, string other)
     {
@@ -74,6 +76,25 @@ public sealed class ServingInputTests
         Read(text, "").Select(r => (r.Arrival.Micros, r.Prompt, r.Output))
             .ShouldBe([(0, 1374, 44), (5_000_000, 2396, 109)]);
     }
+
+    [Theory]
+    [InlineData("1715385598.5", "1715385601.5")]
+    [InlineData("1715385598000", "1715385601000")]
+    [InlineData("1715385598000000000", "1715385601000000000")]
+    public void Json_lines_may_count_unix_time_in_any_unit(string first, string second) =>
+        Read(
+            "\n" + Mooncake.Replace(": 0,", $": {first},", StringComparison.Ordinal)
+                .Replace("3000", second, StringComparison.Ordinal),
+            "").Select(r => r.Arrival.Micros).ShouldBe([0, 3_000_000]);
+
+    [Fact]
+    public void Times_that_a_spreadsheet_has_rounded_are_refused() =>
+        Load("TIMESTAMP,ContextTokens,GeneratedTokens\n1.71539E+12,1374,44", "").Problems
+            .ShouldHaveSingleItem().Expected.ShouldStartWith("all digits of the time");
+
+    [Fact]
+    public void A_prompt_that_is_too_long_matters_only_if_it_is_taken() =>
+        Read(Azure + "\n2023-11-16 18:17:07,200000,1", "for: 3s").Count.ShouldBe(3);
 
     [Fact]
     public void A_quotation_mark_that_is_never_closed_loses_no_rows_in_silence() =>

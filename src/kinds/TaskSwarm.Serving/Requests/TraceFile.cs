@@ -1,0 +1,103 @@
+using System.Text.Json;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Requests;
+
+/// <summary>
+/// The formats of traces: CSV files as of Azure (Patel et al., Splitwise, ISCA 2024) and BurstGPT (Wang et al., 2024),
+/// and JSON lines as of Mooncake (Qin et al., FAST 2025), whose prompts share blocks of tokens.
+/// </summary>
+/// <param name="section">The trace.</param>
+/// <param name="text">Opens its text.</param>
+/// <param name="problems">Receives errors.</param>
+internal sealed class TraceFile(TraceSection section, Func<TextReader> text, List<Problem> problems)
+{
+    private const int MostTokens = 1_000_000_000;
+
+    private static readonly string[] Azure = ["TIMESTAMP", "ContextTokens", "GeneratedTokens"];
+    private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
+
+    private static readonly string Expected =
+        $"the columns {string.Join(',', Azure)} or {string.Join(',', BurstGpt)}, or a JSON object";
+
+    private double? _firstTimestamp;
+
+    /// <summary>Whether JSON lines that were read count Unix seconds: they begin in the years 2001 to 2096, which as
+    /// milliseconds would be the twelfth day or later.</summary>
+    public bool HasUnixSeconds => _firstTimestamp is >= 1e9 and < 4e9;
+
+    /// <summary>Reads the requests in the order of the file, until there are too many errors.</summary>
+    public IEnumerable<TracedRequest> Requests() => Lines().FirstOrDefault().Text.AsSpan().TrimStart() is ['{', ..]
+        ? Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfMooncake)
+        : TextTable.Open(section.File, text, problems, Expected, Azure, BurstGpt)?.Rows.Select(OfTable) ?? [];
+
+    private static TracedRequest OfTable(TableRow row) =>
+        new(row.Line, row.Instant(0).Micros, row.Whole(1, MostTokens), row.Whole(2, MostTokens));
+
+    /// <summary>The lines that are not blank, with their numbers.</summary>
+    private IEnumerable<(int Number, string Text)> Lines()
+    {
+        using TextReader reader = text();
+        for (int number = 1; reader.ReadLine() is { } line; number++)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return (number, line);
+            }
+        }
+    }
+
+    private TracedRequest OfMooncake((int Number, string Text) line)
+    {
+        var json = new JsonInstance(section.File);
+        var request = new TracedRequest(line.Number, 0, 1, 1);
+        if (json.Root(line.Text) is { } root)
+        {
+            int Tokens(string field) => (int)json.Number(root, field, 0, MostTokens);
+            SimTime arrival = InstantOf(json.Number(root, "timestamp", 0, 1e19));
+            request = new TracedRequest(line.Number, arrival.Micros, Tokens("input_length"), Tokens("output_length"));
+            request = request with { Blocks = BlocksOf(json, root, request.Prompt) };
+        }
+
+        problems.AddRange(json.Problems.Select(
+            p => p with { Place = new SourcePlace(section.File, line.Number, p.Place.Column) }));
+        return request;
+    }
+
+    /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
+    private SimTime InstantOf(double timestamp)
+    {
+        _firstTimestamp ??= timestamp;
+        return HasUnixSeconds || timestamp >= 1e12
+            ? ClockCell.Counted(timestamp)!.Value
+            : SimTime.FromSeconds(timestamp / 1000);
+    }
+
+    private long[]? BlocksOf(JsonInstance json, JsonElement root, int prompt)
+    {
+        if (JsonInstance.Find(root, "hash_ids") is not { } ids)
+        {
+            return null;
+        }
+
+        int blocks = (prompt + section.Block - 1) / section.Block;
+        if (ids.ValueKind == JsonValueKind.Array && ids.GetArrayLength() == blocks
+            && ids.EnumerateArray().All(id => id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out _)))
+        {
+            return [.. ids.EnumerateArray().Select(id => id.GetInt64())];
+        }
+
+        json.Add(
+            "hash_ids", InstanceText.Quoted(ids.GetRawText()),
+            Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
+        return null;
+    }
+}
+
+/// <summary>A request as a trace has it.</summary>
+/// <param name="Line">Its line in the file.</param>
+/// <param name="Micros">When it arrives, microseconds.</param>
+/// <param name="Prompt">Tokens of its prompt.</param>
+/// <param name="Output">Tokens of its output; 0 if it failed.</param>
+/// <param name="Blocks">The ids of the blocks of its prompt; null if the trace has none.</param>
+internal readonly record struct TracedRequest(int Line, long Micros, int Prompt, int Output, long[]? Blocks = null);

@@ -1,0 +1,127 @@
+namespace TaskSwarm.Serving.Requests;
+
+/// <summary>Takes a part of a trace, with memory for that part alone. Requests without an output are left out.
+/// </summary>
+/// <param name="from">Where it begins, after the earliest request.</param>
+/// <param name="length">How long it is; null: to the end.</param>
+/// <param name="most">Most requests.</param>
+/// <param name="mayStopEarly">Whether a trace that is in order of time until well after the part is taken to stay so.
+/// </param>
+internal sealed class TracePart(SimDuration from, SimDuration? length, int most, bool mayStopEarly)
+{
+    /// <summary>So many requests after the part must be in order too.</summary>
+    public const int Margin = 100_000;
+
+    /// <summary>The line at which reading stopped early; null if all were read.</summary>
+    public int? LastLineRead { get; private set; }
+
+    /// <summary>The requests of the part in order of arrival, with times from its start.</summary>
+    /// <param name="read">Reads the trace: twice if its first request is not the earliest.</param>
+    /// <param name="isReadable">Whether the first reading found no errors, which a second would repeat.</param>
+    public List<TracedRequest> Of(Func<IEnumerable<TracedRequest>> read, Func<bool> isReadable)
+    {
+        long? origin = null;
+        List<TracedRequest> taken = Scan(read(), ref origin, out long earliest);
+        if (earliest < origin && isReadable())
+        {
+            origin = earliest;
+            taken = Scan(read(), ref origin, out _);
+        }
+
+        return taken;
+    }
+
+    /// <summary>A part as bytes: differences between neighbours, which are small, seven bits a byte.</summary>
+    public static byte[] Pack(List<TracedRequest> part)
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        TracedRequest before = default;
+        foreach (TracedRequest request in part)
+        {
+            writer.Write7BitEncodedInt(request.Line - before.Line);
+            writer.Write7BitEncodedInt64(request.Micros - before.Micros);
+            writer.Write7BitEncodedInt(request.Prompt);
+            writer.Write7BitEncodedInt(request.Output);
+            writer.Write7BitEncodedInt(request.Blocks?.Length ?? 0);
+            Array.ForEach(request.Blocks ?? [], writer.Write7BitEncodedInt64);
+            before = request;
+        }
+
+        return bytes.ToArray();
+    }
+
+    /// <summary>The part that <see cref="Pack"/> was given.</summary>
+    /// <exception cref="InvalidDataException">The bytes are damaged.</exception>
+    public static List<TracedRequest> Unpack(byte[] bytes)
+    {
+        using var reader = new BinaryReader(new MemoryStream(bytes));
+        var part = new List<TracedRequest>();
+        try
+        {
+            for (TracedRequest request = default; reader.BaseStream.Position < bytes.Length; part.Add(request))
+            {
+                request = new TracedRequest(
+                    request.Line + reader.Read7BitEncodedInt(), request.Micros + reader.Read7BitEncodedInt64(),
+                    reader.Read7BitEncodedInt(), reader.Read7BitEncodedInt(),
+                    Math.Min(reader.Read7BitEncodedInt(), bytes.Length) is int blocks and > 0
+                        ? [.. Enumerable.Range(0, blocks).Select(_ => reader.Read7BitEncodedInt64())]
+                        : null);
+            }
+        }
+        catch (Exception e) when (e is EndOfStreamException or FormatException)
+        {
+            throw new InvalidDataException("what is stored of it is damaged", e);
+        }
+
+        return part;
+    }
+
+    /// <summary>Reads the trace once.</summary>
+    /// <param name="requests">The trace.</param>
+    /// <param name="origin">When the trace begins; if null, receives the time of its first request.</param>
+    /// <param name="earliest">The earliest time that was read.</param>
+    private List<TracedRequest> Scan(IEnumerable<TracedRequest> requests, ref long? origin, out long earliest)
+    {
+        var taken = new List<TracedRequest>();
+        (earliest, long latest, long end) = (long.MaxValue, long.MinValue, length?.Micros ?? long.MaxValue);
+        (bool isInOrder, int beyond) = (true, 0);
+        foreach (TracedRequest request in requests)
+        {
+            origin ??= request.Micros;
+            isInOrder &= request.Micros >= latest;
+            (earliest, latest) = (Math.Min(earliest, request.Micros), request.Micros);
+            long at = request.Micros - origin.Value - from.Micros;
+            if (at >= end || (isInOrder && taken.Count >= most))
+            {
+                if (mayStopEarly && isInOrder && ++beyond > Margin)
+                {
+                    LastLineRead = request.Line;
+                    break;
+                }
+            }
+            else if (at >= 0 && request.Output > 0)
+            {
+                taken.Add(request with { Micros = at });
+                if (taken.Count >= 2 * most)
+                {
+                    KeepFirst(taken);
+                    end = taken[^1].Micros;
+                }
+            }
+        }
+
+        if (!isInOrder)
+        {
+            KeepFirst(taken);
+        }
+
+        return taken;
+    }
+
+    private void KeepFirst(List<TracedRequest> taken)
+    {
+        taken.Sort(static (a, b) => (a.Micros, a.Line).CompareTo((b.Micros, b.Line)));
+        taken.RemoveRange(Math.Min(most, taken.Count), Math.Max(0, taken.Count - most));
+    }
+}
