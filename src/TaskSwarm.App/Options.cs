@@ -196,7 +196,9 @@ internal static class TelemetryOptions
             TelemetryExport.SendTo(otlp);
         }
 
-        return TelemetryExport.Start(SettingsFor(instance ?? $"{Environment.MachineName}:{Environment.ProcessId}"));
+        return TelemetryExport.Start(
+            SettingsFor(instance ?? $"{Environment.MachineName}:{Environment.ProcessId}"),
+            static note => Console.Error.WriteLine($"note: {note}"));
     }
 
     /// <summary>Identifies this process in metrics and traces.</summary>

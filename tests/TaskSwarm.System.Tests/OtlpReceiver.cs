@@ -9,7 +9,7 @@ namespace TaskSwarm.System.Tests;
 internal sealed partial class OtlpReceiver : IDisposable
 {
     private readonly HttpListener _listener = new();
-    private readonly ConcurrentQueue<(string Path, string Type, string Body)> _posts = new();
+    private readonly ConcurrentQueue<(string Path, string Type, string? Key, string Body)> _posts = new();
 
     public OtlpReceiver()
     {
@@ -37,6 +37,9 @@ internal sealed partial class OtlpReceiver : IDisposable
     /// <summary>Content types of the posts.</summary>
     public IEnumerable<string> Types => _posts.Select(p => p.Type).Distinct();
 
+    /// <summary>The different paths of the posts, each with its header <c>key</c>.</summary>
+    public IEnumerable<(string Path, string? Key)> Requests => _posts.Select(p => (p.Path, p.Key)).Distinct();
+
     public void Dispose() => _listener.Close();
 
     private string All(string path) => string.Concat(_posts.Where(p => p.Path == path).Select(p => p.Body));
@@ -55,6 +58,7 @@ internal sealed partial class OtlpReceiver : IDisposable
                 await context.Request.InputStream.CopyToAsync(body);
                 _posts.Enqueue((
                     context.Request.Url!.AbsolutePath, context.Request.ContentType ?? "",
+                    context.Request.Headers["key"],
                     Encoding.Latin1.GetString(body.ToArray())));
                 context.Response.ContentType = "application/x-protobuf";
                 context.Response.Close();

@@ -1,4 +1,7 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using OpenTelemetry;
+using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
@@ -11,50 +14,43 @@ namespace TaskSwarm.Hosting.Telemetry;
 /// </summary>
 internal sealed class TelemetryExport : IDisposable
 {
-    private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
-    private const string Protocol = "OTEL_EXPORTER_OTLP_PROTOCOL";
     private const string QueueSize = "OTEL_BSP_MAX_QUEUE_SIZE";
-    private const int GrpcPort = 4317;
 
     // Queue size for bursts of spans; further ones are dropped.
     private const int MostWaiting = 32_768;
 
-    private readonly MeterProvider _meters;
-    private readonly TracerProvider _tracers;
+    private readonly MeterProvider? _meters;
+    private readonly TracerProvider? _tracers;
 
-    private TelemetryExport(MeterProvider meters, TracerProvider tracers) => (_meters, _tracers) = (meters, tracers);
+    private TelemetryExport(MeterProvider? meters, TracerProvider? tracers) => (_meters, _tracers) = (meters, tracers);
 
-    /// <summary>Whether the environment or <see cref="SendTo"/> specifies a collector.</summary>
-    private static bool HasCollector =>
-        ((string[])[Endpoint, "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT"])
-            .Any(name => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(name)));
-
-    /// <summary>Sets the collector for this process and its child processes.</summary>
-    /// <param name="url">Its address, such as <c>http://localhost:4318</c>; an empty path selects the default
-    /// paths.</param>
+    /// <summary>Sets the collector of all signals, for this process and its child processes.</summary>
+    /// <param name="url">Its address, such as <c>http://localhost:4318</c>; the paths of the signals are
+    /// appended.</param>
     public static void SendTo(Uri url)
     {
-        // The exporter appends the paths for traces and metrics only to an address from the environment.
-        Environment.SetEnvironmentVariable(Endpoint, url.AbsoluteUri);
+        Environment.SetEnvironmentVariable(OtlpSignal.CommonEndpoint, url.AbsoluteUri);
+        Environment.SetEnvironmentVariable(OtlpSignal.Traces.Endpoint, null);
+        Environment.SetEnvironmentVariable(OtlpSignal.Metrics.Endpoint, null);
     }
 
     /// <summary>Starts the export.</summary>
+    /// <param name="settings">Identifies the process.</param>
+    /// <param name="note">Told of variables with wrong values, which never stop a run.</param>
     /// <returns>The export, whose disposal sends the remaining data; null without a collector.</returns>
-    public static TelemetryExport? Start(TelemetrySettings settings)
+    public static TelemetryExport? Start(TelemetrySettings settings, Action<string> note)
     {
-        if (!HasCollector)
+        if (!OtlpSignal.Metrics.HasCollector && !OtlpSignal.Traces.HasCollector)
         {
             return null;
         }
 
-        if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(Protocol)))
-        {
-            bool isGrpc = Uri.TryCreate(Environment.GetEnvironmentVariable(Endpoint), UriKind.Absolute, out Uri? url)
-                && url.Port == GrpcPort;
-            Environment.SetEnvironmentVariable(Protocol, isGrpc ? "grpc" : "http/protobuf");
-        }
-
-        return new TelemetryExport(Meters(settings).AddOtlpExporter().Build(), Tracers(settings));
+        return new TelemetryExport(
+            OtlpSignal.Metrics.Start(note, (variables, direct) => Meters(settings)
+                .ConfigureServices(services => services.AddSingleton(variables))
+                .AddOtlpExporter(direct)
+                .Build()),
+            OtlpSignal.Traces.Start(note, (variables, direct) => Tracers(settings, variables, direct)));
     }
 
     /// <summary>The metrics of this process, without an exporter.</summary>
@@ -64,16 +60,20 @@ internal sealed class TelemetryExport : IDisposable
 
     public void Dispose()
     {
-        _tracers.Dispose();
-        _meters.Dispose();
+        _tracers?.Dispose();
+        _meters?.Dispose();
     }
 
-    private static TracerProvider Tracers(TelemetrySettings settings) => Sdk.CreateTracerProviderBuilder()
+    private static TracerProvider Tracers(
+        TelemetrySettings settings, IConfiguration variables, Action<OtlpExporterOptions> direct) => Sdk
+        .CreateTracerProviderBuilder()
+        .ConfigureServices(services => services.AddSingleton(variables))
         .ConfigureResource(resource => Describe(resource, settings))
         .AddSource(SwarmTelemetry.Name)
         .AddOtlpExporter(options =>
         {
-            if (Environment.GetEnvironmentVariable(QueueSize) is null)
+            direct(options);
+            if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(QueueSize)))
             {
                 options.BatchExportProcessorOptions.MaxQueueSize = MostWaiting;
             }
