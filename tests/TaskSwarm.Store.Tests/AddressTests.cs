@@ -28,8 +28,9 @@ public sealed class AddressTests : IDisposable
     [InlineData("postgresql://", "is not postgresql://USER")]
     [InlineData("postgresql://me:hunter2@db", "names no database")]
     [InlineData("postgresql://me:hunter2@db/swarm?nonsense=1", "has an option 'nonsense'")]
-    [InlineData("Host=db;Password=hunter2", "must give both Host= and Database=")]
-    [InlineData("Host=db;Nonsense=hunter2", "is not a list such as")]
+    [InlineData("Host=db;Password=hunter2", "names no database")]
+    [InlineData("Host=db;Nonsense=hunter2", "has an option 'nonsense'")]
+    [InlineData("Host=db;Password='hunter2", "is not a list such as")]
     [InlineData("/tmp/", "is a folder")]
     public void A_bad_address_is_explained_without_its_password(string text, string words)
     {
@@ -41,6 +42,11 @@ public sealed class AddressTests : IDisposable
     [Theory]
     [InlineData("# where\n\nstore = \"postgresql://me:hunter2@db/swarm\"\n", "postgresql://me@db:5432/swarm")]
     [InlineData("store=/var/runs.db", "sqlite:/var/runs.db")]
+    [InlineData("store = \"sqlite:/var/runs.db\"   # our \"runs\"", "sqlite:/var/runs.db")]
+    [InlineData("// where\r\nstore: '/var/run #1.db' // it's ours\r\n", "sqlite:/var/run #1.db")]
+    [InlineData("store = /var/bob's#1.db\t# his", "sqlite:/var/bob's#1.db")]
+    [InlineData("store = host=db password='a #b' dbname=swarm # ours", "postgresql://db:5432/swarm")]
+    [InlineData("store = \"Host=db;Password=\"a;b\";Database=swarm\"", "postgresql://db:5432/swarm")]
     public void An_address_may_stand_in_a_file(string text, string shown)
     {
         string path = Path.Combine(_folder.Root, "store.conf");
@@ -54,12 +60,29 @@ public sealed class AddressTests : IDisposable
     [InlineData("", "needs a line store = ADDRESS")]
     [InlineData("store /var/runs.db", ":1: 'store /var/runs.db' is not a setting")]
     [InlineData("# a\nplace = /var/runs.db", ":2: 'place' is not a setting")]
+    [InlineData("postgresql://me:hunter2@db/swarm", ":1: this line is not a setting")]
+    [InlineData("store = # none yet", "needs a line store = ADDRESS")]
+    [InlineData("store = \"runs.db", ":1: the address begins with a quote and does not end with one")]
+    [InlineData("\nstore = mysql://db/swarm", ":2: A store cannot be reached by 'mysql://'")]
     public void A_bad_file_is_explained(string text, string words)
     {
         string path = Path.Combine(_folder.Root, "store.conf");
         File.WriteAllText(path, text);
         Should.Throw<StoreException>(() => StoreAddress.Parse(path)).Message.ShouldContain(words);
     }
+
+    [Fact]
+    public void A_store_that_has_a_comment_in_its_name_is_still_found()
+    {
+        string path = Path.Combine(_folder.Root, "store.conf"), store = Path.Combine(_folder.Root, "runs.db # ours");
+        File.WriteAllText(path, $"store = {store}");
+        File.WriteAllText(store, "");
+        StoreAddress.Parse(path).SqlitePath.ShouldBe(store);
+    }
+
+    [Fact]
+    public void A_tilde_is_the_home_folder() => StoreAddress.Parse("sqlite:~/runs.db").SqlitePath
+        .ShouldBe(Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), "runs.db"));
 
     [Fact]
     public void A_file_that_is_not_there_is_named() =>

@@ -1,0 +1,209 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Npgsql;
+
+namespace TaskSwarm.Store.Addresses;
+
+/// <summary>Turns the options of an address, in libpq's words or in Npgsql's, into Npgsql's settings.</summary>
+internal sealed partial class PostgresOptions
+{
+    /// <summary>Seconds to connect: a hanging server must not block a writer much longer than a stopped one.</summary>
+    private const int DefaultTimeout = 5;
+
+    private const string Seconds = "a whole number of seconds";
+    private const string Preference = "disable, prefer or require";
+
+    /// <summary>libpq's keywords with Npgsql's, the values that they take, and their translation.</summary>
+    private static readonly Dictionary<string, Keyword> Keywords = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["dbname"] = new("Database"),
+        ["user"] = new("Username"),
+        ["application_name"] = new("Application Name"),
+        ["client_encoding"] = new("Client Encoding", Translate: static v => v == "auto" ? "UTF8" : v),
+        ["connect_timeout"] = new("Timeout", Seconds, static v =>
+            Math.Clamp(int.Parse(v, CultureInfo.InvariantCulture), 0, 1024).ToString(CultureInfo.InvariantCulture)),
+        ["sslmode"] = new("SSL Mode", "disable, allow, prefer, require, verify-ca or verify-full", static v =>
+            v.Replace("-", "", StringComparison.Ordinal)),
+        ["ssl"] = new("SSL Mode", "true", static v => v == "true" ? "require" : throw new FormatException()),
+        ["sslcert"] = new("SSL Certificate"),
+        ["sslrootcert"] = new("Root Certificate"),
+        ["channel_binding"] = new("Channel Binding", Preference),
+        ["gssencmode"] = new("GSS Encryption Mode", Preference),
+        ["require_auth"] = new("Require Auth", "password, md5, scram-sha-256, gss, sspi or none", static v =>
+            Regex.Replace(v, "[a-z0-9-]+", static method => method.Value switch
+            {
+                "scram-sha-256" => "ScramSHA256",
+                "password" => "Password",
+                "none" => "None",
+                string abbreviation => abbreviation.ToUpperInvariant(),
+            })),
+        ["target_session_attrs"] = new(
+            "Target Session Attributes", "any, read-write, read-only, primary, standby or prefer-standby"),
+        ["load_balance_hosts"] = new(
+            "Load Balance Hosts", "disable or random", static v => Flag(v, "random", "disable")),
+        ["keepalives"] = new("TCP Keepalive", "0 or 1", static v => Flag(v, "1", "0")),
+        ["keepalives_idle"] = new("TCP Keepalive Time", Seconds),
+        ["keepalives_interval"] = new("TCP Keepalive Interval", Seconds),
+    };
+
+    /// <summary>Keywords that Npgsql lacks and that change neither the server nor what is checked of it.</summary>
+    private static readonly string[] Dispensable =
+        ["keepalives_count", "tcp_user_timeout", "sslcompression", "sslsni", "fallback_application_name"];
+
+    private readonly List<string> _ignored = [];
+
+    /// <param name="options">The options in order; the last of a name counts, and empty ones do not.</param>
+    /// <exception cref="StoreException">An option is unknown or has a wrong value, or the database is not
+    /// named.</exception>
+    public PostgresOptions(IEnumerable<(string Name, string Value)> options)
+    {
+        var given = new OrderedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        foreach ((string name, string value) in Defaults().Concat(options).Where(o => o.Value.Length > 0))
+        {
+            given[name.Equals("server", StringComparison.OrdinalIgnoreCase) ? "host" : name] = value;
+        }
+
+        given.Remove("host", out string? hosts);
+        given.Remove("hostaddr", out string? numeric);
+        given.Remove("port", out string? ports);
+        foreach ((string name, string value) in given)
+        {
+            Set(name, value);
+        }
+
+        if (given.TryGetValue("sslrootcert", out string? root))
+        {
+            Trust(root);
+        }
+
+        // Npgsql checks a certificate against the name that it connects to.
+        if (hosts is not null && numeric is not null && Settings.SslMode == SslMode.VerifyFull)
+        {
+            _ignored.Add("hostaddr");
+            numeric = null;
+        }
+
+        Endpoints = (numeric ?? hosts) is string named
+            ? Pair(named, ports)
+            : Pair(Variable("PGHOST") ?? LocalServer(), ports ?? Variable("PGPORT"));
+        SetHosts();
+        if (string.IsNullOrEmpty(Settings.Database))
+        {
+            throw Wrong("names no database; add it after the host (postgresql://HOST/taskswarm), or to a list as "
+                + "dbname=taskswarm or Database=taskswarm");
+        }
+    }
+
+    public NpgsqlConnectionStringBuilder Settings { get; } =
+        new() { Timeout = DefaultTimeout, ApplicationName = "TaskSwarm" };
+
+    /// <summary>The options that have no effect.</summary>
+    public IReadOnlyList<string> Ignored => _ignored;
+
+    private (string Host, int Port)[] Endpoints { get; }
+
+    /// <summary>A URI with user, hosts and database, but without password and options.</summary>
+    public override string ToString() =>
+        $"postgresql://{(Settings.Username is { Length: > 0 } user ? Uri.EscapeDataString(user) + "@" : "")}"
+        + string.Join(',', Endpoints.Select(e => $"{(e.Host[0] == '[' ? e.Host : Uri.EscapeDataString(e.Host))}"
+            + $":{e.Port}"))
+        + $"/{Uri.EscapeDataString(Settings.Database!)}";
+
+    private void Set(string name, string value)
+    {
+        if (Dispensable.Contains(name))
+        {
+            _ignored.Add(name);
+            return;
+        }
+
+        Keyword keyword = Keywords.GetValueOrDefault(name) ?? new Keyword(name);
+        if (!Settings.ContainsKey(keyword.Npgsql))
+        {
+            throw Wrong($"has an option '{name}' that is unknown or not supported; those that are include host, port, "
+                + $"password, {string.Join(", ", Keywords.Keys.Order(StringComparer.Ordinal))}");
+        }
+
+        try
+        {
+            Settings[keyword.Npgsql] = keyword.Translate?.Invoke(value) ?? value;
+        }
+        catch (Exception e) when (e is ArgumentException or FormatException or InvalidCastException
+            or OverflowException)
+        {
+            throw Wrong($"has a wrong value for '{name}'{(keyword.Values is null ? "" : $"; give {keyword.Values}")}");
+        }
+    }
+
+    /// <summary>With a root certificate, libpq verifies the server even under <c>require</c>; Npgsql would not.
+    /// </summary>
+    private void Trust(string root)
+    {
+        if (root == "system")
+        {
+            (Settings.RootCertificate, Settings.SslMode) = (null, SslMode.VerifyFull);
+        }
+        else if (Settings.SslMode == SslMode.Require)
+        {
+            Settings.SslMode = SslMode.VerifyCA;
+        }
+    }
+
+    private void SetHosts()
+    {
+        if (Endpoints is [var only] && Settings.TargetSessionAttributes is null or "any")
+        {
+            (Settings.Host, Settings.Port) = only;
+            return;
+        }
+
+        // Npgsql checks the role of a server only if it has several to choose from.
+        (string Host, int Port)[] listed = Endpoints is [var one] ? [one, one] : Endpoints;
+        Settings.Host = string.Join(',', listed.Select(e => $"{e.Host}:{e.Port}"));
+    }
+
+    /// <summary>Gives each host its port: its own, that at its place in the list of ports, or the only one.</summary>
+    private static (string Host, int Port)[] Pair(string hostList, string? portList)
+    {
+        string[] hosts = hostList.Split(',', StringSplitOptions.TrimEntries);
+        string[] ports = (portList ?? "").Split(',', StringSplitOptions.TrimEntries);
+        if (ports.Length > 1 && ports.Length != hosts.Length)
+        {
+            throw Wrong($"has {ports.Length} ports for {hosts.Length} host(s); give one port, or one for each host");
+        }
+
+        return [.. hosts.Select((host, i) => HostWithPort().Match(host) is { Success: true } both
+            ? Endpoint(both.Groups["host"].Value, both.Groups["port"].Value)
+            : Endpoint(host, ports[ports.Length > 1 ? i : 0]))];
+    }
+
+    private static (string Host, int Port) Endpoint(string host, string port) => (
+        host.Length == 0 ? LocalServer()
+            : host[0] != '[' && Uri.CheckHostName(host) == UriHostNameType.IPv6 ? $"[{host}]"
+            : host,
+        port.Length == 0 ? NpgsqlConnection.DefaultPort
+            : ushort.TryParse(port, CultureInfo.InvariantCulture, out ushort number) && number > 0 ? number
+            : throw Wrong("has a wrong port; give a number from 1 to 65535"));
+
+    /// <summary>Where the packages of Linux distributions, or else PostgreSQL's own builds, put the socket.</summary>
+    private static string LocalServer() => OperatingSystem.IsWindows() ? "localhost"
+        : Directory.Exists("/var/run/postgresql") ? "/var/run/postgresql"
+        : "/tmp";
+
+    /// <summary>libpq's variables that Npgsql does not read.</summary>
+    private static (string Name, string Value)[] Defaults() =>
+        [("sslmode", Variable("PGSSLMODE") ?? ""), ("connect_timeout", Variable("PGCONNECT_TIMEOUT") ?? "")];
+
+    private static string? Variable(string name) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+
+    private static string Flag(string value, string on, string off) =>
+        value == on ? "true" : value == off ? "false" : throw new FormatException();
+
+    private static StoreException Wrong(string what) => new($"The store's PostgreSQL address {what}.");
+
+    [GeneratedRegex(@"^(?<host>\[.*\]|[^:]*):(?<port>[^:\\/]*)$")]
+    private static partial Regex HostWithPort();
+
+    private sealed record Keyword(string Npgsql, string? Values = null, Func<string, string>? Translate = null);
+}

@@ -1,0 +1,89 @@
+using System.Data.Common;
+using System.Text.RegularExpressions;
+using Option = (string Name, string Value);
+
+namespace TaskSwarm.Store.Addresses;
+
+/// <summary>
+/// Splits the address of a PostgreSQL database into its options. It is a URI or a list of keywords as in libpq
+/// (PostgreSQL manual, "Connection Strings"), or an Npgsql connection string.
+/// </summary>
+/// <remarks>The text may contain a password, so no message repeats it.</remarks>
+internal static partial class PostgresText
+{
+    private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    /// <summary>The options in order; null if the text is no address of PostgreSQL.</summary>
+    /// <exception cref="StoreException">The address is malformed.</exception>
+    public static List<Option>? Split(string text) =>
+        UriParts().Match(text) is { Success: true } uri ? OfUri(uri)
+        : NpgsqlList().IsMatch(text) ? OfNpgsql(text)
+        : LibpqList().IsMatch(text) ? OfLibpq(text)
+        : null;
+
+    private static List<Option> OfUri(Match uri)
+    {
+        string hosts = uri.Groups["hosts"].Value;
+        if (uri.Value.EndsWith("://", StringComparison.Ordinal) || !hosts.Split(',').All(Endpoint().IsMatch))
+        {
+            throw new StoreException("The store's PostgreSQL address is not "
+                + "postgresql://USER:PASSWORD@HOST:PORT/DATABASE; write characters such as @ and / in a password as "
+                + "%40 and %2F.");
+        }
+
+        string[] user = uri.Groups["user"].Value.Split(':', 2);
+        List<Option> options =
+        [
+            ("user", user[0]), ("password", user.ElementAtOrDefault(1) ?? ""), ("dbname", uri.Groups["name"].Value),
+            // Apart, since ?host= replaces the hosts and leaves their ports.
+            ("host", string.Join(',', hosts.Split(',').Select(h => Endpoint().Match(h).Groups["host"].Value))),
+            ("port", string.Join(',', hosts.Split(',').Select(h => Endpoint().Match(h).Groups["port"].Value))),
+            .. uri.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries)
+                .Select(option => option.Split('=', 2)).Select(parts => (parts[0], parts.ElementAtOrDefault(1) ?? "")),
+        ];
+        return [.. options.Select(o => (Uri.UnescapeDataString(o.Name), Uri.UnescapeDataString(o.Value)))];
+    }
+
+    private static List<Option> OfNpgsql(string text)
+    {
+        try
+        {
+            var list = new DbConnectionStringBuilder { ConnectionString = text };
+            return [.. list.Keys.Cast<string>().Select(key => (key, (string)list[key]))];
+        }
+        catch (ArgumentException e)
+        {
+            throw new StoreException("The store's PostgreSQL address is not a list such as "
+                + "Host=localhost;Database=taskswarm;Username=me;Password=secret.", e);
+        }
+    }
+
+    private static List<Option> OfLibpq(string text)
+    {
+        MatchCollection pairs = Pair().Matches(text);
+        return pairs.Sum(pair => pair.Length) == text.Length
+            ? [.. pairs.Select(p => (p.Groups["name"].Value, Escaped().Replace(p.Groups["value"].Value, "$1")))]
+            : throw new StoreException("The store's PostgreSQL address is not a list such as "
+                + "host=localhost dbname=taskswarm user=me; put a value with spaces in single quotes.");
+    }
+
+    // System.Uri takes neither several hosts, nor none, nor the folder of a socket.
+    [GeneratedRegex(
+        @"^postgres(?:ql)?://(?:(?<user>[^/]*)@)?(?<hosts>[^/?]*)/*(?<name>[^?#]*)(?:\?(?<query>[^#]*))?", AnyCase)]
+    private static partial Regex UriParts();
+
+    [GeneratedRegex(@"^(?<host>\[[^\]]+\]|[^:\[\]]*)(?::(?<port>[0-9]*))?$")]
+    private static partial Regex Endpoint();
+
+    [GeneratedRegex(@"^(?=[a-z_ ]+=[^=;]*;)(.*;\s*)?(host|server)\s*=", AnyCase)]
+    private static partial Regex NpgsqlList();
+
+    [GeneratedRegex(@"^(?=[a-z_]+\s*=)(.*\s)?(host|hostaddr|dbname|service)\s*=", AnyCase)]
+    private static partial Regex LibpqList();
+
+    [GeneratedRegex(@"\G\s*(?<name>\w+)\s*=\s*(?:'(?<value>(?:\\.|[^'\\])*)'|(?!')(?<value>(?:\\.|[^\s\\])*))\s*")]
+    private static partial Regex Pair();
+
+    [GeneratedRegex(@"\\(.)")]
+    private static partial Regex Escaped();
+}

@@ -1,0 +1,74 @@
+using System.Text.RegularExpressions;
+
+namespace TaskSwarm.Store.Addresses;
+
+/// <summary>Reads a file with a line <c>store = ADDRESS</c>. Quotes take no escapes, so that paths of Windows and
+/// passwords are written as they are.</summary>
+internal static partial class SettingsFile
+{
+    /// <summary>The address of the file's last setting, and the number of its line from 1.</summary>
+    /// <exception cref="StoreException">The file cannot be read, has another setting, or has no address.</exception>
+    public static (string Address, int Line) Read(string path)
+    {
+        string[] lines;
+        try
+        {
+            lines = File.ReadAllLines(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new StoreException($"The store's settings cannot be read from '{path}': {e.Message}", e);
+        }
+
+        (string Address, int Line) found = ("", 0);
+        for (int i = 0; i < lines.Length; i++)
+        {
+            string line = lines[i].Trim();
+            if (line.Length == 0 || CommentLine().IsMatch(line))
+            {
+                continue;
+            }
+
+            Match setting = Setting().Match(line);
+            string key = setting.Groups["key"].Value.ToLowerInvariant();
+            if (key != "store")
+            {
+                // An address without its key may contain a password.
+                string start = line.Split('=')[0].Trim();
+                string what = start.Contains('@', StringComparison.Ordinal) ? "this line" : $"'{start}'";
+                throw new StoreException(
+                    $"{path}:{i + 1}: {what} is not a setting of the store; the only one is store = ADDRESS.");
+            }
+
+            found = (ValueOf(setting.Groups["value"].Value) ?? throw new StoreException(
+                $"{path}:{i + 1}: the address begins with a quote and does not end with one; write "
+                + "store = \"ADDRESS\", and a # before a comment."), i + 1);
+        }
+
+        return found.Address.Length > 0
+            ? found
+            : throw new StoreException($"{path} does not say where the store is; it needs a line store = ADDRESS.");
+    }
+
+    /// <summary>A value without quotes and comment; null if its quote is not closed.</summary>
+    private static string? ValueOf(string text) =>
+        // Older versions took comments and single quotes for part of a file's name, and stored runs there.
+        File.Exists(text.StartsWith("sqlite:", StringComparison.OrdinalIgnoreCase) ? text["sqlite:".Length..] : text)
+            ? text
+            : Value().Match(text) is { Success: true } match ? match.Groups["value"].Value : null;
+
+    [GeneratedRegex("^(#|//|;)")]
+    private static partial Regex CommentLine();
+
+    [GeneratedRegex(@"^(?<key>\w+)\s*[=:]\s*(?<value>.*)$")]
+    private static partial Regex Setting();
+
+    [GeneratedRegex("""
+        ^(?: (?: "(?<value>.*?)" | '(?<value>.*?)' | [“„](?<value>.*?)[”“] ) (?: \s*(?:\#|//).* | \s+;.* )?
+           | \#.*
+           # Without quotes, a comment follows a space, and not within a quoted password.
+           | (?!["'“„]) (?<value> (?> =\s*'[^']*' | =\s*"[^"]*" | . )*? ) (?: \s+(?:\#|//).* )?
+        )$
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Value();
+}
