@@ -72,7 +72,7 @@ public sealed record RunRecord : RunDefinition
     /// <summary>Wall time of its start, UTC.</summary>
     public DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>Wall time of its last ending, UTC; null while it runs.</summary>
+    /// <summary>Wall time of its last ending, UTC; null while it runs, and if its writer died.</summary>
     public DateTimeOffset? EndedAt { get; init; }
 
     /// <summary>Its state. A run whose writer died is reported as <see cref="RunState.Interrupted"/>.</summary>
@@ -81,7 +81,8 @@ public sealed record RunRecord : RunDefinition
     /// <summary>Digest at its end, or after its last epoch if it was interrupted; empty while it runs.</summary>
     public string Digest { get; init; } = "";
 
-    /// <summary>Number of events at its end, including those shared with the parent; 0 while it runs.</summary>
+    /// <summary>Number of events at its end, or else after its last epoch, including those shared with the
+    /// parent.</summary>
     public long Events { get; init; }
 
     /// <summary>Number of the last committed epoch, including those shared with the parent.</summary>
@@ -90,7 +91,7 @@ public sealed record RunRecord : RunDefinition
     /// <summary>Stored size in bytes: epochs, snapshots, description and ending, after compression.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Simulated time at its end, in microseconds; 0 while it runs.</summary>
+    /// <summary>Simulated time at its end, or else after its last epoch, in microseconds.</summary>
     public long SimulatedMicros { get; init; }
 
     /// <summary>The caller's data stored at the run's end. Empty in lists, and while it runs.</summary>

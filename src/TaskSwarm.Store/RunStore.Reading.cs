@@ -49,7 +49,7 @@ public sealed partial class RunStore
                     EpochBlock block = Open(row, record, from, sum);
                     yield return block.Pieces is null
                         ? block
-                        : await ReadAsync(
+                        : await ReadMuchAsync(
                             "while a run was read", c => JoinAsync(c, row, block, cancellation), cancellation);
                     sum = record.Sum;
                     from++;
@@ -74,7 +74,7 @@ public sealed partial class RunStore
     public Task<SnapshotBlock?> LatestSnapshotAsync(
         string runId, long? atOrBeforeMicros = null, bool skipCorrupt = false, CancellationToken cancellation = default)
     {
-        return ReadAsync("while a snapshot was read", async connection =>
+        return ReadMuchAsync("while a snapshot was read", async connection =>
         {
             List<Stretch> stretches = await StretchesAsync(connection, runId, cancellation);
             stretches.Reverse();
@@ -119,7 +119,7 @@ public sealed partial class RunStore
         foreach ((Stretch stretch, SnapshotTable.Place place) in
             places.OrderBy(static p => p.Place.Sequence + p.Stretch.Row.Record.ForkEpoch))
         {
-            SnapshotBlock? block = await ReadAsync(
+            SnapshotBlock? block = await ReadMuchAsync(
                 "while a snapshot was read", c => OpenAsync(c, stretch, place, withContent: true, cancellation),
                 cancellation);
             if (block is not null)
@@ -149,7 +149,7 @@ public sealed partial class RunStore
             // Reading an epoch verifies it.
         }
 
-        await ReadAsync("while a run was checked", async connection =>
+        await ReadMuchAsync("while a run was checked", async connection =>
         {
             List<Stretch> stretches = await StretchesAsync(connection, run.Id, cancellation);
             foreach (Stretch stretch in withParents ? stretches : stretches.Where(s => s.Row.Record.Id == run.Id))
@@ -363,9 +363,8 @@ public sealed partial class RunStore
         (byte[] sum, long events) = await SumAtOwnAsync(connection, row, row.Record.Epochs, cancellation);
         if (own > 0)
         {
-            (byte[] before, _) = await SumAtOwnAsync(connection, row, row.Record.Epochs - 1, cancellation);
-            List<EpochRecord> last = await _journal.PageAsync(connection, row.Record.Id, own, own, cancellation);
-            if (Open(row, last[0], row.Record.Epochs, before) is { Pieces: not null } block)
+            (_, EpochBlock block) = await OwnEpochAsync(connection, row, row.Record.Epochs, cancellation);
+            if (block.Pieces is not null)
             {
                 await JoinAsync(connection, row, block, cancellation);
             }

@@ -204,8 +204,11 @@ public sealed partial class RunStore
         {
             try
             {
-                await using DbConnection connection = await _database.OpenAsync(cancellation);
-                return await action(connection);
+                return await _database.Watch.RunAsync(during, async () =>
+                {
+                    await using DbConnection connection = await _database.OpenAsync(cancellation);
+                    return await action(connection);
+                });
             }
             catch (Exception e) when (e is DbException or TimeoutException or IOException)
             {

@@ -53,11 +53,12 @@ public sealed partial class RunStore : IAsyncDisposable
         var store = new RunStore(database);
         try
         {
-            await store.GuardAsync("while it was opened", async () =>
+            const string During = "while it was opened";
+            await store.GuardAsync(During, () => database.Watch.RunAsync(During, async () =>
             {
                 await database.PrepareAsync(cancellation);
                 return true;
-            });
+            }));
             return store;
         }
         catch
@@ -84,11 +85,14 @@ public sealed partial class RunStore : IAsyncDisposable
                 all = await _runs.ListOneByOneAsync(connection, cancellation);
             }
 
+            var runs = new List<RunRecord>();
+            foreach (RunRecord run in all.Runs.Where((filter ?? new RunFilter()).Passes))
+            {
+                runs.Add(await WithProgressAsync(connection, run, cancellation));
+            }
+
             return new RunListing(
-                [
-                    .. all.Runs.Where((filter ?? new RunFilter()).Passes)
-                        .OrderBy(r => r.StartedAt).ThenBy(r => r.Id, StringComparer.Ordinal),
-                ],
+                [.. runs.OrderBy(r => r.StartedAt).ThenBy(r => r.Id, StringComparer.Ordinal)],
                 [.. all.Damaged.OrderBy(d => d.Id, StringComparer.Ordinal)]);
         }, cancellation);
 
@@ -115,7 +119,7 @@ public sealed partial class RunStore : IAsyncDisposable
         {
             string id = await ResolveAsync(connection, idOrPrefix, cancellation);
             RunRow row = await RequireAsync(connection, id, cancellation);
-            return row.Record with
+            return await WithProgressAsync(connection, row.Record, cancellation) with
             {
                 Description = await _runs.BlobAsync(connection, id, RunTable.Description, cancellation),
                 Ending = await _runs.BlobAsync(connection, id, RunTable.Ending, cancellation),
@@ -147,7 +151,7 @@ public sealed partial class RunStore : IAsyncDisposable
     /// <exception cref="StoreException">The run has forks; the message names them.</exception>
     public Task DeleteAsync(string runId, CancellationToken cancellation = default)
     {
-        return ReadAsync("while a run was deleted", async connection =>
+        return ReadMuchAsync("while a run was deleted", async connection =>
         {
             RunRow? row = await RowOrRuinAsync(connection, runId, cancellation);
             if (row?.OwnerAlive == true)
@@ -223,6 +227,10 @@ public sealed partial class RunStore : IAsyncDisposable
         string.Join(", ", ids.Take(5)) + (ids.Count > 5 ? $" and {ids.Count - 5} more" : "");
 
     private Task<T> ReadAsync<T>(string during, Func<DbConnection, Task<T>> read, CancellationToken cancellation) =>
+        _database.Watch.RunAsync(during, () => ReadMuchAsync(during, read, cancellation));
+
+    /// <summary>For what takes long with large runs, so that its time does not show that the database hangs.</summary>
+    private Task<T> ReadMuchAsync<T>(string during, Func<DbConnection, Task<T>> read, CancellationToken cancellation) =>
         GuardAsync(during, () => _database.ReadAsync(read, cancellation));
 
     /// <summary>Translates database exceptions into this store's exceptions.</summary>

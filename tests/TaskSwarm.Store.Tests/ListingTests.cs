@@ -71,6 +71,18 @@ public sealed class ListingTests : IDisposable
     }
 
     [Fact]
+    public async Task A_fork_without_epochs_of_its_own_has_come_as_far_as_the_past_that_it_shares()
+    {
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address);
+        await Some.RunAsync(store, 2, "parent");
+        await using RunWriter writer =
+            await store.CreateAsync(Some.Draft("fork") with { Parent = "parent", ForkEpoch = 1 });
+
+        RunRecord fork = (await store.ListAsync()).Runs.Single(run => run.Id == "fork");
+        (fork.State, fork.SimulatedMicros, fork.Events, fork.Digest).ShouldBe((RunState.Running, 1000L, 7L, ""));
+    }
+
+    [Fact]
     public async Task A_deleted_run_gives_its_space_back()
     {
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);

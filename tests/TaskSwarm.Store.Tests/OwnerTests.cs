@@ -31,7 +31,11 @@ public sealed class OwnerTests : IDisposable
         await victim.LineAsync();
         victim.Kill();
 
-        (await store.FindAsync("theirs")).State.ShouldBe(RunState.Interrupted);
+        RunRecord killed = (await store.ListAsync()).Runs.Single();
+        RunEnding last = Some.Ending(killed.Epochs, RunState.Interrupted);
+        (killed.State, killed.SimulatedMicros, killed.Events, killed.Digest)
+            .ShouldBe((last.State, last.SimulatedMicros, last.Events, last.Digest));
+        (await store.FindAsync("theirs")).SimulatedMicros.ShouldBe(last.SimulatedMicros);
         await using RunWriter writer = await store.ContinueAsync("theirs");
         writer.LastEpoch.ShouldBeGreaterThanOrEqualTo(46);
         await Some.WriteUpToAsync(writer, writer.LastEpoch + 5);

@@ -28,6 +28,13 @@ public sealed class PostgresServer : IDisposable
     /// <summary>The port on 127.0.0.1.</summary>
     public int Port { get; }
 
+    /// <summary>The folder of its socket.</summary>
+    public string SocketFolder => _root;
+
+    /// <summary>How often it was connected to, also to cancel a request.</summary>
+    public int Connections => File.ReadLines(Path.Combine(_root, "log"))
+        .Count(line => line.Contains("connection received", StringComparison.Ordinal));
+
     private string Data => Path.Combine(_root, "data");
 
     /// <summary>A running server, or null with the reason why there is none.</summary>
@@ -80,7 +87,8 @@ public sealed class PostgresServer : IDisposable
     /// <summary>Starts the server; returns when it accepts connections.</summary>
     public void Start() => RunAsOwner(
         "pg_ctl", "-D", Data, "-w", "-t", "30", "-l", Path.Combine(_root, "log"), "-o",
-        $"-p {PortText} -k {_root} -c listen_addresses=127.0.0.1 -c fsync=off -c max_connections=50", "start");
+        $"-p {PortText} -k {_root} -c listen_addresses=127.0.0.1 -c fsync=off -c max_connections=50 "
+        + "-c log_connections=on", "start");
 
     /// <summary>Stops the server as a crash would: connections break and nothing more is written.</summary>
     public void Crash() => RunAsOwner("pg_ctl", "-D", Data, "-w", "-m", "immediate", "stop");

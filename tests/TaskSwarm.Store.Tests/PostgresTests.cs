@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Npgsql;
 using Shouldly;
 using Xunit;
@@ -159,6 +161,64 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     [SkippableFact]
+    public async Task A_server_that_hangs_is_reported_and_so_is_its_answer()
+    {
+        var troubled = new Trouble();
+        var clock = new AlarmClock();
+        StoreAddress address = postgres.NewDatabase();
+        await using RunStore store = await RunStore.OpenAsync(address, troubled.Options() with { Clock = clock });
+        await using RunWriter writer = await store.CreateAsync(Some.Draft("hang"));
+        await using var other = new NpgsqlConnection(address.Postgres!.ConnectionString);
+        await other.OpenAsync();
+        Task ending;
+        await using (NpgsqlTransaction transaction = await other.BeginTransactionAsync())
+        {
+            await using var hold = new NpgsqlCommand("LOCK TABLE taskswarm_runs, taskswarm_journal", other);
+            await hold.ExecuteNonQueryAsync();
+            clock.RingsAtOnce = true;
+            ending = writer.CompleteAsync(Some.Ending(0));
+            await troubled.First;
+            clock.RingsAtOnce = false;
+        }
+
+        await ending;
+        troubled.Words.First().ShouldEndWith("has not answered for 5 s (while run hang was written).");
+        troubled.Words.ShouldContain(words => words.Contains("answers again after", StringComparison.Ordinal));
+    }
+
+    [SkippableFact]
+    public async Task Readers_do_not_notice_that_the_server_has_restarted_by_whichever_way_they_reach_it()
+    {
+        string name = postgres.NewDatabase().Postgres!.Database!;
+        PostgresServer server = postgres.Server;
+        using Socket closed = ClosedPort();
+        await using RunStore bySocket = await RunStore.OpenAsync(StoreAddress.Parse(
+            $"host={server.SocketFolder} port={server.Port} user=taskswarm dbname={name} "
+            + "target_session_attrs=primary"));
+        await using RunStore bySecondHost = await RunStore.OpenAsync(StoreAddress.Parse(
+            $"postgresql://taskswarm@{closed.LocalEndPoint},127.0.0.1:{server.Port}/{name}?connect_timeout=30"));
+        await Some.RunAsync(bySocket, 1, "kept");
+
+        server.Crash();
+        server.Start();
+
+        (await bySocket.FindAsync("kept")).Epochs.ShouldBe(1);
+        (await bySecondHost.FindAsync("kept")).Epochs.ShouldBe(1);
+    }
+
+    [SkippableFact]
+    public async Task Pages_of_epochs_are_read_over_the_connection_that_is_open()
+    {
+        await using RunStore store = await RunStore.OpenAsync(postgres.NewDatabase());
+        string run = await Some.RunAsync(store, 70);
+        int before = postgres.Server.Connections;
+
+        (await Some.CountAsync(store, run)).ShouldBe(70);
+
+        postgres.Server.Connections.ShouldBe(before);
+    }
+
+    [SkippableFact]
     public async Task A_writer_that_lost_its_run_can_add_nothing()
     {
         StoreAddress address = postgres.NewDatabase();
@@ -234,11 +294,20 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [Fact]
     public async Task A_server_that_is_not_there_is_named_without_the_password()
     {
-        StoreAddress address = StoreAddress.Parse("postgresql://me:secret@127.0.0.1:1/nothing");
+        using Socket closed = ClosedPort();
+        StoreAddress address = StoreAddress.Parse($"postgresql://me:secret@{closed.LocalEndPoint}/nothing");
         StoreException refused =
             await Should.ThrowAsync<StoreUnavailableException>(() => RunStore.OpenAsync(address));
-        refused.Message.ShouldContain("postgresql://me@127.0.0.1:1/nothing");
+        refused.Message.ShouldContain($"postgresql://me@{closed.LocalEndPoint}/nothing");
         refused.ToString().ShouldNotContain("secret");
+    }
+
+    /// <summary>A port that refuses connections, and that nobody else can take.</summary>
+    private static Socket ClosedPort()
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket;
     }
 
     private static async Task WriteAsync(RunWriter writer, long from, long to)
@@ -247,5 +316,14 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         {
             await writer.WriteAsync(Some.Epoch(number));
         }
+    }
+
+    /// <summary>A clock whose timers can be made to fire without waiting.</summary>
+    private sealed class AlarmClock : TimeProvider
+    {
+        public bool RingsAtOnce { get; set; }
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, RingsAtOnce ? TimeSpan.Zero : dueTime, period);
     }
 }

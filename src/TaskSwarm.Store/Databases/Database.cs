@@ -24,6 +24,8 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     public StoreOptions Options => options;
 
+    public HangWatch Watch { get; } = new(address, options);
+
     /// <summary>Akka.Persistence.Sql's connection options for this database.</summary>
     public abstract DataOptions DataOptions { get; }
 
@@ -47,6 +49,14 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         await using DbConnection connection = await OpenAsync(cancellation);
         return await read(connection);
     }
+
+    /// <summary>Sends a short request of a run's writer, and reports a database that hangs.</summary>
+    public Task<T> WriteAsync<T>(string run, Func<DbConnection, Task<T>> write, CancellationToken cancellation) =>
+        Watch.RunAsync($"while run {run} was written", async () =>
+        {
+            await using DbConnection connection = await OpenAsync(cancellation);
+            return await write(connection);
+        });
 
     /// <summary>
     /// Forces new connections, so that they see what other programs would see. False if the database is a server, whose

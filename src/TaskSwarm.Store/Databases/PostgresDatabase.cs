@@ -1,6 +1,9 @@
+using System.Data;
 using System.Data.Common;
 using System.Globalization;
 using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
 using LinqToDB;
 using Npgsql;
 
@@ -20,13 +23,24 @@ internal sealed class PostgresDatabase : Database
     {
         var builder = new NpgsqlConnectionStringBuilder(address.Postgres!.ConnectionString)
         {
-            ApplicationName = "TaskSwarm",
             IncludeErrorDetail = false,
         };
-        // A hanging server must not block a writer much longer than a stopped one.
-        builder.Timeout = Math.Min(builder.Timeout, 5);
         _connectionString = builder.ConnectionString;
-        _source = NpgsqlDataSource.Create(builder);
+        try
+        {
+            _source = NpgsqlDataSource.Create(builder);
+        }
+        catch (Exception e) when (e is ArgumentException or NotSupportedException)
+        {
+            throw new StoreException($"The options of the store {address} do not go together: {e.Message}", e);
+        }
+
+        if (address.IgnoredOptions.Count > 0)
+        {
+            options.OnTrouble?.Invoke(
+                $"note: the store {address} does without {string.Join(", ", address.IgnoredOptions)}.");
+        }
+
         DataOptions = new DataOptions().UseConnectionString(ProviderName, _connectionString);
     }
 
@@ -59,8 +73,39 @@ internal sealed class PostgresDatabase : Database
         await transaction.CommitAsync(cancellation);
     }
 
-    public override async Task<DbConnection> OpenAsync(CancellationToken cancellation) =>
-        await _source.OpenConnectionAsync(cancellation);
+    public override async Task<DbConnection> OpenAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            return await _source.OpenConnectionAsync(cancellation);
+        }
+        catch (NpgsqlException)
+        {
+            ForgetFailedHosts();
+            throw;
+        }
+    }
+
+    /// <summary>A pooled connection shows only at its next use that the server has restarted. The read is then
+    /// repeated on a new one.</summary>
+    public override async Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellation)
+    {
+        await using (DbConnection pooled = await OpenAsync(cancellation))
+        {
+            try
+            {
+                return await read(pooled);
+            }
+            catch (NpgsqlException e) when (pooled.State != ConnectionState.Open
+                && DatabaseError.Find<TimeoutException>(e) is null)
+            {
+                _source.Clear();
+                ForgetFailedHosts();
+            }
+        }
+
+        return await base.ReadAsync(read, cancellation);
+    }
 
     public override Task MakeDurableAsync(DbConnection connection, CancellationToken cancellation) =>
         Task.CompletedTask;
@@ -107,6 +152,9 @@ internal sealed class PostgresDatabase : Database
             SELECT c.relname::text FROM pg_class c WHERE c.relnamespace = to_regnamespace(current_schema())
             AND c.relkind IN ('r', 'v', 'm', 'p', 'f') AND c.relname LIKE 'taskswarm\_%'
             """).TextsAsync(cancellation);
+
+    /// <summary>Of several hosts, Npgsql leaves out one that failed for ten seconds, even if no other is up.</summary>
+    private void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
 }
 
 internal static class PostgresErrors
@@ -120,12 +168,35 @@ internal static class PostgresErrors
 
         if (DatabaseError.Find<SocketException>(exception) is SocketException socket)
         {
-            return new(DatabaseErrorKind.Transient, $"the server cannot be reached ({socket.Message})");
+            // This is how .NET reports that the file of a socket is missing.
+            string why = socket.SocketErrorCode == SocketError.AddressNotAvailable
+                ? "there is no such socket or address"
+                : socket.Message;
+            return new(DatabaseErrorKind.Transient, $"the server cannot be reached ({why})");
         }
 
-        return DatabaseError.Find<NpgsqlException>(exception) is NpgsqlException broken
-            ? new(DatabaseErrorKind.Transient, $"the connection broke ({broken.Message.TrimEnd('.')})")
-            : DatabaseError.General(exception);
+        if (DatabaseError.Find<TimeoutException>(exception) is TimeoutException timeout)
+        {
+            return DatabaseError.General(timeout);
+        }
+
+        Exception? tls = DatabaseError.Find<AuthenticationException>(exception)
+            ?? DatabaseError.Find<FileNotFoundException>(exception)
+            ?? DatabaseError.Find<DirectoryNotFoundException>(exception)
+            ?? (Exception?)DatabaseError.Find<CryptographicException>(exception);
+        if (tls is not null)
+        {
+            return new(DatabaseErrorKind.Transient, $"TLS failed ({tls.Message.TrimEnd('.')}); check sslmode, the "
+                + "files of sslrootcert, sslcert and sslkey, and that the server's certificate names this host");
+        }
+
+        return DatabaseError.Find<NpgsqlException>(exception) switch
+        {
+            null => DatabaseError.General(exception),
+            { Message: "No suitable host was found." } =>
+                new(DatabaseErrorKind.Transient, "no host is up and in the role that target_session_attrs asks for"),
+            var broken => new(DatabaseErrorKind.Transient, $"the connection broke ({broken.Message.TrimEnd('.')})"),
+        };
     }
 
     private static DatabaseError Explain(PostgresException answer)

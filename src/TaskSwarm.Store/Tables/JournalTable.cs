@@ -16,7 +16,7 @@ internal sealed class JournalTable(Database database)
     /// <param name="sequence">The next sequence number in this run's own journal.</param>
     /// <param name="record">The epoch.</param>
     /// <param name="cancellation">Cancels the writing.</param>
-    public static Task AddAsync(
+    public static Task<int> AddAsync(
         DbConnection connection, string run, long sequence, EpochRecord record, CancellationToken cancellation) =>
         connection.Command(
             """
@@ -69,8 +69,7 @@ internal sealed class JournalTable(Database database)
     public async Task<List<EpochRecord>> PageAsync(
         DbConnection connection, string run, long from, long to, CancellationToken cancellation)
     {
-        const int MostRows = 64;
-        const long MostBytes = 8 << 20;
+        int rows = from == to ? 1 : await RowsOfPageAsync(connection, run, from, to, cancellation);
         var page = new List<EpochRecord>();
         await using DbCommand command = connection.Command(
             """
@@ -78,18 +77,14 @@ internal sealed class JournalTable(Database database)
             WHERE persistence_id = @run AND sequence_number >= @from AND sequence_number <= @to
             ORDER BY sequence_number LIMIT @most
             """,
-            ("run", run), ("from", from), ("to", to), ("most", MostRows));
+            ("run", run), ("from", from), ("to", to), ("most", rows));
         await using DbDataReader reader =
             await command.ExecuteReaderAsync(System.Data.CommandBehavior.SequentialAccess, cancellation);
-        long bytes = 0;
-        while (bytes < MostBytes && await reader.ReadAsync(cancellation))
+        while (await reader.ReadAsync(cancellation))
         {
-            EpochRecord record = Read(reader, run, from + page.Count);
-            page.Add(record);
-            bytes += record.Bytes.Length;
+            page.Add(Read(reader, run, from + page.Count));
         }
 
-        command.Cancel();
         return page;
     }
 
@@ -102,6 +97,30 @@ internal sealed class JournalTable(Database database)
     public StoreCorruptException Corrupt(string run, long sequence, string what) => new(string.Create(
         CultureInfo.InvariantCulture,
         $"Run {run} in {database.Address} is damaged at row {sequence}: {what.TrimEnd('.')}."));
+
+    /// <summary>Asked beforehand: a server sends all rows of a query, and to cancel one costs a new connection.
+    /// </summary>
+    private static async Task<int> RowsOfPageAsync(
+        DbConnection connection, string run, long from, long to, CancellationToken cancellation)
+    {
+        const int MostRows = 64;
+        const long MostBytes = 8 << 20;
+        List<long> sizes = await connection.Command(
+            """
+            SELECT coalesce(length(message), 0) FROM taskswarm_journal
+            WHERE persistence_id = @run AND sequence_number >= @from AND sequence_number <= @to
+            ORDER BY sequence_number LIMIT @most
+            """,
+            ("run", run), ("from", from), ("to", to), ("most", MostRows))
+            .RowsAsync(static r => r.GetInt64(0), cancellation);
+        int rows = 0;
+        for (long bytes = 0; rows < sizes.Count && bytes < MostBytes; rows++)
+        {
+            bytes += sizes[rows];
+        }
+
+        return rows;
+    }
 
     private EpochRecord Read(DbDataReader reader, string run, long expected)
     {

@@ -97,11 +97,13 @@ internal sealed partial class JournalSupervisor
     {
         // An open connection would keep writing to a deleted file.
         Database.Reopen();
-        await using DbConnection connection = await Database.OpenAsync(CancellationToken.None);
-        bool isOwned = await _start.Runs.RenewAsync(connection, Id, _start.Owner.Token, CancellationToken.None);
-        return isOwned || await RunTable.OwnershipAsync(connection, Id, CancellationToken.None) is not null
-            ? isOwned
-            : throw Database.Lost(Id);
+        return await Database.WriteAsync(Id, async connection =>
+        {
+            bool isOwned = await _start.Runs.RenewAsync(connection, Id, _start.Owner.Token, CancellationToken.None);
+            return isOwned || await RunTable.OwnershipAsync(connection, Id, CancellationToken.None) is not null
+                ? isOwned
+                : throw Database.Lost(Id);
+        }, CancellationToken.None);
     }
 
     private async Task<RunOwnership> OwnershipAsync()
@@ -110,17 +112,14 @@ internal sealed partial class JournalSupervisor
         return await RunTable.OwnershipAsync(connection, Id, CancellationToken.None) ?? throw Database.Lost(Id);
     }
 
-    private async Task<bool> SealAsync(RunEnding? ending)
+    private Task<bool> SealAsync(RunEnding? ending)
     {
         byte[] sum = _committedSum;
-        await using DbConnection connection = await Database.OpenAsync(CancellationToken.None);
-        if (ending is null)
-        {
-            return await InterruptAsync(connection, CancellationToken.None);
-        }
-
-        return await _start.Runs.SealAsync(
-            connection, Id, _start.Owner.Token, ending, _endedAt!.Value, sum, CancellationToken.None);
+        return Database.WriteAsync(Id, connection => ending is null
+            ? InterruptAsync(connection, CancellationToken.None)
+            : _start.Runs.SealAsync(
+                connection, Id, _start.Owner.Token, ending, _endedAt!.Value, sum, CancellationToken.None),
+            CancellationToken.None);
     }
 
     /// <summary>Equal for all attempts, so that a retry recognises the seal of an earlier one.</summary>

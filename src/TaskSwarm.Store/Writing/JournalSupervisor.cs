@@ -14,6 +14,10 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
     /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
     private static readonly TimeSpan ShortestAttempt = TimeSpan.FromSeconds(45);
 
+    /// <summary>When a snapshot that is not stored yet makes the lease be renewed. The plugin writes snapshots, out of
+    /// sight of <see cref="HangWatch"/>; the renewal shows whether the database hangs.</summary>
+    private static readonly TimeSpan Probe = TimeSpan.FromSeconds(1);
+
     private readonly WriterStart _start;
     private readonly WriterLink _link;
     private readonly Queue<JournalCommand> _waiting = new();
@@ -124,6 +128,10 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
                 Timers.StartSingleTimer(nameof(Overdue), new Overdue(),
                     Options.Patience > ShortestAttempt ? Options.Patience : ShortestAttempt);
                 _journal.Tell(next);
+                if (next is StoreSnapshot)
+                {
+                    Timers.StartSingleTimer(nameof(Probe), new Beat(), Probe);
+                }
             }
         }
         else if (_finish is not null)
@@ -139,6 +147,7 @@ internal sealed partial class JournalSupervisor : ReceiveActor, IWithTimers
         _waiting.Dequeue();
         _sent = false;
         Timers.Cancel(nameof(Overdue));
+        Timers.Cancel(nameof(Probe));
         switch (command)
         {
             case StoreEpoch epoch:

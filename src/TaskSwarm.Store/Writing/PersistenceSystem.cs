@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Data.Common;
 using System.Globalization;
 using Akka.Actor;
 using Akka.Actor.Setup;
@@ -112,25 +111,22 @@ internal sealed class StoreJournal : SqlWriteJournal
         : base(journalConfig) => _database = DatabaseSetup.Of(Context.System);
 
     public override async Task<long> ReadHighestSequenceNrAsync(
-        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
-    {
-        await using DbConnection connection = await _database.OpenAsync(cancellationToken);
-        return await connection.Command(
+        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) =>
+        await _database.WriteAsync(persistenceId, connection => connection.Command(
             "SELECT max(sequence_number) FROM taskswarm_journal WHERE persistence_id = @run", ("run", persistenceId))
-            .NumberAsync(cancellationToken) ?? 0;
-    }
+            .NumberAsync(cancellationToken), cancellationToken) ?? 0;
 
     /// <summary>One statement, and so one commit, per event: each epoch is persisted alone.</summary>
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
-        await using DbConnection connection = await _database.OpenAsync(cancellationToken);
         foreach (AtomicWrite write in messages)
         {
             foreach (IPersistentRepresentation item in (IImmutableList<IPersistentRepresentation>)write.Payload)
             {
-                await JournalTable.AddAsync(
-                    connection, item.PersistenceId, item.SequenceNr, (EpochRecord)item.Payload, cancellationToken);
+                await _database.WriteAsync(item.PersistenceId, connection => JournalTable.AddAsync(
+                    connection, item.PersistenceId, item.SequenceNr, (EpochRecord)item.Payload, cancellationToken),
+                    cancellationToken);
             }
         }
 

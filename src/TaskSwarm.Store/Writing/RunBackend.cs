@@ -51,19 +51,7 @@ internal sealed class RunBackend(WriterStart start, Lazy<Task<PersistenceSystem>
     {
         try
         {
-            await using DbConnection connection = await start.Database.OpenAsync(CancellationToken.None);
-            byte[] sum = start.Sum;
-            long events = start.TotalEvents;
-            long sequence = start.OwnEpochs;
-            foreach (EpochBlock block in epochs)
-            {
-                EpochRecord record = EpochRecord.Of(block, start.Owner.Token, sum, events);
-                await JournalTable.AddAsync(connection, Id, ++sequence, record, CancellationToken.None);
-                (sum, events) = (record.Sum, record.TotalEvents);
-            }
-
-            if (!await start.Runs.SealAsync(
-                connection, Id, start.Owner.Token, ending, endedAt, sum, CancellationToken.None))
+            if (!await start.Database.WriteAsync(Id, c => WriteAsync(c, epochs, ending, endedAt), default))
             {
                 return false;
             }
@@ -82,6 +70,23 @@ internal sealed class RunBackend(WriterStart start, Lazy<Task<PersistenceSystem>
         LiveOwners.Remove(start.Owner);
         start.Link.Seal();
         return true;
+    }
+
+    private async Task<bool> WriteAsync(
+        DbConnection connection, IReadOnlyList<EpochBlock> epochs, RunEnding ending, DateTimeOffset endedAt)
+    {
+        byte[] sum = start.Sum;
+        long events = start.TotalEvents;
+        long sequence = start.OwnEpochs;
+        foreach (EpochBlock block in epochs)
+        {
+            EpochRecord record = EpochRecord.Of(block, start.Owner.Token, sum, events);
+            await JournalTable.AddAsync(connection, Id, ++sequence, record, CancellationToken.None);
+            (sum, events) = (record.Sum, record.TotalEvents);
+        }
+
+        return await start.Runs.SealAsync(
+            connection, Id, start.Owner.Token, ending, endedAt, sum, CancellationToken.None);
     }
 
     private void Forsake()
