@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using TaskSwarm.Scenarios.Format;
@@ -5,9 +6,13 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>A JSON instance: returns values and collects problems with them.</summary>
+/// <summary>A JSON instance: returns values and collects problems with them. Comments, trailing commas and numbers in
+/// quotes are read, as people and exporters write them.</summary>
 public sealed class JsonInstance(string file)
 {
+    private static readonly JsonDocumentOptions Lenient =
+        new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+
     private readonly List<Problem> problems = [];
     private JsonPlaces? places;
 
@@ -50,7 +55,7 @@ public sealed class JsonInstance(string file)
         {
             string bare = text.TrimStart('\uFEFF');
             places = new JsonPlaces(file, bare);
-            return JsonDocument.Parse(bare).RootElement;
+            return JsonDocument.Parse(bare, Lenient).RootElement;
         }
         catch (JsonException e)
         {
@@ -123,8 +128,11 @@ public sealed class JsonInstance(string file)
     /// <summary>A finite number within bounds; 0 and a problem if it is invalid.</summary>
     public double Value(JsonElement value, string field, double min, double max)
     {
-        if (value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number)
-            && number >= min && number <= max)
+        double number = 0;
+        bool isNumber = value.ValueKind == JsonValueKind.String
+            ? double.TryParse(value.GetString(), NumberStyles.Float, CultureInfo.InvariantCulture, out number)
+            : value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out number);
+        if (isNumber && number >= min && number <= max)
         {
             return number;
         }
@@ -158,7 +166,8 @@ internal sealed class JsonPlaces(string file, string text)
     /// <summary>The location of a value; if it is missing, of the innermost object or list on its path.</summary>
     public SourcePlace Find(string path)
     {
-        var reader = new Utf8JsonReader(Bytes);
+        var reader = new Utf8JsonReader(
+            Bytes, new JsonReaderOptions { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
         var way = new Stack<(string Path, int Index)>();
         long best = 0;
         int matched = -1;

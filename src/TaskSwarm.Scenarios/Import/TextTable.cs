@@ -18,12 +18,14 @@ public sealed class TextTable
 
     private static readonly string[] Separators = [",", ";", "\t", "|"];
     private static readonly WritingHabits NoHabits = new(null, null);
+    private static readonly WritingHabits DecimalComma = new(true, null);
 
     private readonly string _file;
     private readonly Func<IEnumerable<RawRow>> _rows;
     private readonly int _titles;
     private readonly int _width;
     private readonly bool?[] _serialDates;
+    private readonly bool?[] _pointsInThousands;
     private readonly int[] _places;
     private readonly string[] _names;
     private readonly List<Problem> _problems;
@@ -33,7 +35,7 @@ public sealed class TextTable
     {
         (_file, _rows, _titles) = (file, rows, titles);
         (_places, _names, _problems) = (places, names, problems);
-        _serialDates = new bool?[places.Length];
+        (_serialDates, _pointsInThousands) = (new bool?[places.Length], new bool?[places.Length]);
         _width = rows().ElementAt(titles - 1).Cells.Length;
     }
 
@@ -174,6 +176,15 @@ public sealed class TextTable
         long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits) ? digits
         : cell is [_, _, _, _, '-', _, _, '-', ..] ? null
         : (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
+
+    /// <summary>The whole number in a cell of a column that has only such; null if it is none. If no cell tells how
+    /// decimals are written, one such as <c>2.396</c> tells that the column has points between thousands.</summary>
+    internal double? WholeIn(string cell, int column) =>
+        cell.Contains('.', StringComparison.Ordinal) && NumberHabits.HasDecimalComma is null
+        && (_pointsInThousands[column] ??= Records().Select(row => ToRow(row).Cells[column]).Any(
+            other => NoHabits.Number(other, isWhole: true) is null && DecimalComma.Number(other, isWhole: true) > 0))
+            ? DecimalComma.Number(cell, isWhole: true)
+            : NumberIn(cell, isWhole: true);
 
     /// <summary>The date in a cell; null if it is none, or may be two.</summary>
     internal DateTimeOffset? DateIn(string cell) =>
@@ -334,7 +345,8 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
 
     private double Read(int column, double max, bool isWhole, string expected)
     {
-        if (Table.NumberIn(Cells[column], isWhole) is double value && value >= 0 && value <= max)
+        double? number = isWhole ? Table.WholeIn(Cells[column], column) : Table.NumberIn(Cells[column], isWhole);
+        if (number is double value && value >= 0 && value <= max)
         {
             return value;
         }

@@ -118,10 +118,10 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         return taken;
     }
 
-    private List<TracedRequest> Select(Func<TextReader> text, int most, bool mayStopEarly)
+    private List<TracedRequest> Select(Func<TextReader> text, int most, bool isHuge)
     {
-        var file = new TraceFile(section, text, _problems);
-        var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly);
+        var file = new TraceFile(section, text, isHuge, _problems);
+        var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
         List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
         if (file.HasUnixSeconds)
         {

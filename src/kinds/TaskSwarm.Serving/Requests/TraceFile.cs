@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
 
@@ -9,8 +10,9 @@ namespace TaskSwarm.Serving.Requests;
 /// </summary>
 /// <param name="section">The trace.</param>
 /// <param name="text">Opens its text.</param>
+/// <param name="isHuge">Whether that is too long to be parsed at once, as a JSON list would have to be.</param>
 /// <param name="problems">Receives errors.</param>
-internal sealed class TraceFile(TraceSection section, Func<TextReader> text, List<Problem> problems)
+internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
 {
     private const int MostTokens = 1_000_000_000;
 
@@ -18,7 +20,7 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
     private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
 
     private static readonly string Expected =
-        $"the columns {string.Join(',', Azure)} or {string.Join(',', BurstGpt)}, or a JSON object";
+        $"the columns {string.Join(',', Azure)} or {string.Join(',', BurstGpt)}, or a JSON object a line";
 
     private double? _firstTimestamp;
 
@@ -27,41 +29,58 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
     public bool HasUnixSeconds => _firstTimestamp is >= 1e9 and < 4e9;
 
     /// <summary>Reads the requests in the order of the file, until there are too many errors.</summary>
-    public IEnumerable<TracedRequest> Requests() => Lines().FirstOrDefault().Text.AsSpan().TrimStart() is ['{', ..]
-        ? Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfMooncake)
-        : TextTable.Open(section.File, text, problems, Expected, Azure, BurstGpt)?.Rows.Select(OfTable) ?? [];
+    public IEnumerable<TracedRequest> Requests() => Lines().FirstOrDefault().Text.AsSpan().TrimStart() switch
+    {
+        ['{', ..] => Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfLine),
+        ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
+        _ => TextTable.Open(section.File, text, problems, Expected, Azure, BurstGpt)?.Rows.Select(OfTable) ?? [],
+    };
 
     private static TracedRequest OfTable(TableRow row) =>
         new(row.Line, row.Instant(0).Micros, row.Whole(1, MostTokens), row.Whole(2, MostTokens));
 
-    /// <summary>The lines that are not blank, with their numbers.</summary>
+    /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
     private IEnumerable<(int Number, string Text)> Lines()
     {
         using TextReader reader = text();
         for (int number = 1; reader.ReadLine() is { } line; number++)
         {
-            if (!string.IsNullOrWhiteSpace(line))
+            if (line.AsSpan().TrimStart() is not ([] or ['/', '/', ..]))
             {
                 yield return (number, line);
             }
         }
     }
 
-    private TracedRequest OfMooncake((int Number, string Text) line)
+    private TracedRequest OfLine((int Number, string Text) line)
     {
         var json = new JsonInstance(section.File);
-        var request = new TracedRequest(line.Number, 0, 1, 1);
-        if (json.Root(line.Text) is { } root)
-        {
-            int Tokens(string field) => (int)json.Number(root, field, 0, MostTokens);
-            SimTime arrival = InstantOf(json.Number(root, "timestamp", 0, 1e19));
-            request = new TracedRequest(line.Number, arrival.Micros, Tokens("input_length"), Tokens("output_length"));
-            request = request with { Blocks = BlocksOf(json, root, request.Prompt) };
-        }
-
+        TracedRequest request = json.Root(line.Text) is { } root ? OfObject(json, root, "", line.Number) : default;
         problems.AddRange(json.Problems.Select(
             p => p with { Place = new SourcePlace(section.File, line.Number, p.Place.Column) }));
         return request;
+    }
+
+    /// <summary>The objects of one list, numbered as if each had a line.</summary>
+    private List<TracedRequest> OfList()
+    {
+        using TextReader reader = text();
+        var json = new JsonInstance(section.File);
+        List<TracedRequest> requests =
+        [
+            .. json.RootList(reader.ReadToEnd(), RequestReader.Most)
+                .Select((item, i) => OfObject(json, item, Invariant($"[{i}]."), i + 1)),
+        ];
+        problems.AddRange(json.Problems);
+        return requests;
+    }
+
+    private TracedRequest OfObject(JsonInstance json, JsonElement item, string path, int line)
+    {
+        SimTime arrival = InstantOf(json.Number(item, path + "timestamp", 0, 1e19));
+        int prompt = (int)json.Number(item, path + "input_length", 0, MostTokens);
+        int output = (int)json.Number(item, path + "output_length", 0, MostTokens);
+        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(json, item, path, prompt));
     }
 
     /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
@@ -73,25 +92,32 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
             : SimTime.FromSeconds(timestamp / 1000);
     }
 
-    private long[]? BlocksOf(JsonInstance json, JsonElement root, int prompt)
+    private long[]? BlocksOf(JsonInstance json, JsonElement item, string path, int prompt)
     {
-        if (JsonInstance.Find(root, "hash_ids") is not { } ids)
+        if (JsonInstance.Find(item, "hash_ids") is not { } ids)
         {
             return null;
         }
 
         int blocks = (prompt + section.Block - 1) / section.Block;
         if (ids.ValueKind == JsonValueKind.Array && ids.GetArrayLength() == blocks
-            && ids.EnumerateArray().All(id => id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out _)))
+            && ids.EnumerateArray().All(id => IdOf(id) is not null))
         {
-            return [.. ids.EnumerateArray().Select(id => id.GetInt64())];
+            return [.. ids.EnumerateArray().Select(id => IdOf(id)!.Value)];
         }
 
         json.Add(
-            "hash_ids", InstanceText.Quoted(ids.GetRawText()),
+            path + "hash_ids", InstanceText.Quoted(ids.GetRawText()),
             Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
         return null;
     }
+
+    /// <summary>A whole number, also as <c>7.0</c> or in quotes.</summary>
+    private static long? IdOf(JsonElement id) =>
+        (id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out long number))
+        || long.TryParse(id.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out number)
+            ? number
+            : null;
 }
 
 /// <summary>A request as a trace has it.</summary>

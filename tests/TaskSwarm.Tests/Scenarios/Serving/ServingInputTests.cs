@@ -58,6 +58,7 @@ public sealed class ServingInputTests
     [InlineData(",", "2024-05-10 23:59:58", "2024-05-11 00:00:03", "1374", "2396")]
     [InlineData(",", "2024-05-10 23:59:58", "2024-05-11 00:00:03", "\"1,374\"", "\"2,396\"")]
     [InlineData(";", "2024-05-10T23:59:58Z", "2024-05-11T00:00:03Z", "1374", "2.396,0")]
+    [InlineData(";", "2024-05-10T23:59:58Z", "2024-05-11T00:00:03Z", "1.374", "2.396")]
     [InlineData("\t", "10.05.2024 23:59:58", "11.05.2024 0:00:03", "1374.0", "2396.0")]
     [InlineData(",", "30/05/2024 23:59:58", "31/05/2024 00:00:03", "1374", "2396")]
     [InlineData(",", "5/30/2024 23:59:58", "5/31/2024 0:00:03", "1374", "2396")]
@@ -86,6 +87,16 @@ public sealed class ServingInputTests
             "\n" + Mooncake.Replace(": 0,", $": {first},", StringComparison.Ordinal)
                 .Replace("3000", second, StringComparison.Ordinal),
             "").Select(r => r.Arrival.Micros).ShouldBe([0, 3_000_000]);
+
+    [Fact]
+    public void Json_may_be_one_list_with_comments_and_numbers_in_any_form() =>
+        Read(
+            """
+            [
+              { "timestamp": "250", "input_length": 600.0, "output_length": "5", "hash_ids": ["3", 4.0] }, // the last
+            ]
+            """,
+            "").ShouldHaveSingleItem().Prefix.ShouldBe([new PrefixSegment(3, 512), new PrefixSegment(4, 88)]);
 
     [Fact]
     public void Times_that_a_spreadsheet_has_rounded_are_refused() =>
