@@ -21,10 +21,11 @@ internal static partial class ShellCommand
         "--seed", seed.ToString(CultureInfo.InvariantCulture), "--host", "sequential",
     ]);
 
-    /// <summary>The command that verifies a stored run.</summary>
+    /// <summary>The command that verifies a stored run. It has no password, since stores and reports keep it.</summary>
     /// <param name="run">Its id.</param>
     /// <param name="store">The store option; null for the user's default store.</param>
-    public static string Verify(string run, string? store) => Of(["replay", run, "--verify", .. Store(store)]);
+    public static string Verify(string run, string? store) =>
+        Of(["replay", run, "--verify", .. StoreWithoutPassword(store)]);
 
     /// <summary>How to resume a stored run, in lines.</summary>
     /// <param name="terminal">Knows how the program was started.</param>

@@ -32,7 +32,7 @@ internal static class TableSections
             string section = root.Entries.FirstOrDefault(entry => entry.Value == node)?.Key ?? "";
             string path = Path.Combine(folder, table.Text);
             var errors = new List<Problem>();
-            if (TableFile.Open(path, errors) is not { } rows)
+            if (TableFile.Open(path, errors, notes) is not { } rows)
             {
                 errors.ForEach(problems.Add);
                 return new ListNode(map.Place, []);

@@ -26,12 +26,13 @@ internal static class TableFile
     private static readonly string[] Endings = [".csv", ".tsv", ".xlsx", ".json", ".jsonl", ".ndjson", ".geojson"];
 
     /// <summary>Whether a file is a table by its name.</summary>
-    public static bool IsTable(string path) => Array.Exists(Endings, path.EndsWithIgnoringCase);
+    public static bool IsTable(string path) => Array.Exists(Endings, PackedFile.InnerName(path).EndsWithIgnoringCase);
 
     /// <summary>Reads a table with all its columns; null if errors were reported.</summary>
     /// <param name="path">The file.</param>
     /// <param name="problems">Receives errors.</param>
-    public static TextTable? Open(string path, List<Problem> problems)
+    /// <param name="notes">Receives a sentence if the encoding is a guess.</param>
+    public static TextTable? Open(string path, List<Problem> problems, ICollection<string> notes)
     {
         if (path.EndsWithIgnoringCase(".xlsx"))
         {
@@ -44,9 +45,11 @@ internal static class TableFile
             return null;
         }
 
-        return RecordCount.Of(bytes, MostRowsRead) > MostRowsRead
-            ? Refuse(path, "rows", MostRows, problems)
-            : Open(path, bytes, [], problems);
+        return PackedFile.InnerName(path).EndsWithIgnoringCase(".xlsx")
+            ? OpenWorkbook(path, () => new MemoryStream(bytes), problems)
+            : RecordCount.Of(bytes, MostRowsRead) > MostRowsRead
+                ? Refuse(path, "rows", MostRows, problems)
+                : OpenText(path, TextBytes.Decode(bytes, path, notes), [], problems);
     }
 
     /// <summary>Reads a table from the bytes of its file; null if errors were reported.</summary>
@@ -54,14 +57,13 @@ internal static class TableFile
     /// <param name="bytes">Its content.</param>
     /// <param name="unnamed">The columns of a text that begins with numbers; none if it must name them.</param>
     /// <param name="problems">Receives errors.</param>
-    public static TextTable? Open(string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems)
-    {
-        if (path.EndsWithIgnoringCase(".xlsx"))
-        {
-            return OpenWorkbook(path, () => new MemoryStream(bytes), problems);
-        }
+    public static TextTable? Open(string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems) =>
+        path.EndsWithIgnoringCase(".xlsx")
+            ? OpenWorkbook(path, () => new MemoryStream(bytes), problems)
+            : OpenText(path, TextBytes.Decode(bytes), unnamed, problems);
 
-        string text = TextBytes.Decode(bytes);
+    private static TextTable? OpenText(string path, string text, IReadOnlyList<string> unnamed, List<Problem> problems)
+    {
         char first = text.AsSpan().TrimStart() is [var c, ..] ? c : ' ';
         return first is '{' or '[' ? OpenJson(path, text, problems) : TextTable.OpenAny(path, text, problems, unnamed);
     }

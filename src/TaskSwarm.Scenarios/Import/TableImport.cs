@@ -26,7 +26,7 @@ public static partial class TableImport
     public static IReadOnlyList<JsonObject> Read(
         string path, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
         IDictionary<string, SourcePlace> rows) =>
-        Read(path, errors => TableFile.Open(path, errors), layout, problems, notes, rows);
+        Read(path, errors => TableFile.Open(path, errors, notes), layout, problems, notes, rows);
 
     /// <summary>The items that the bytes of a table describe.</summary>
     /// <param name="path">The file's name.</param>

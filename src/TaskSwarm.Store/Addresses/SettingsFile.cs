@@ -45,6 +45,12 @@ internal static partial class SettingsFile
                 + "store = \"ADDRESS\", and a # before a comment."), i + 1);
         }
 
+        // A guessed letter in a path would make a new, empty store.
+        if (found.Address.Contains('\uFFFD', StringComparison.Ordinal))
+        {
+            throw new StoreException($"{path}:{found.Line}: the address is not UTF-8; save the file as UTF-8.");
+        }
+
         return found.Address.Length > 0
             ? found
             : throw new StoreException($"{path} does not say where the store is; it needs a line store = ADDRESS.");

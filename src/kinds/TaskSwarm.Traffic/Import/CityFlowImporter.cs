@@ -9,9 +9,8 @@ namespace TaskSwarm.Traffic.Import;
 /// </summary>
 internal sealed class CityFlowImporter : IScenarioImporter
 {
-    /// <summary>Bytes of each file. The generator writes some 55 kB for a crossing, most of them points of paths.
-    /// </summary>
-    private const int MostBytes = 512 * 1024 * 1024;
+    /// <summary>The generator writes some 55 kB for a crossing, most of them points of paths.</summary>
+    public int MaxFileBytes => 512 * 1024 * 1024;
 
     public string Name => "cityflow";
 
@@ -21,15 +20,6 @@ internal sealed class CityFlowImporter : IScenarioImporter
 
     public ImportResult Import(string text, string file) => new(
         null, [new Problem(new SourcePlace(file, 1, 1), "flow", "no vehicles", "the option --flow FLOW.json")]);
-
-    public ImportResult ImportFile(string path, string? other = null)
-    {
-        string? text = InstanceFile.ReadText(path, out Problem? error, MostBytes);
-        string? flow = error is null && other is not null ? InstanceFile.ReadText(other, out error, MostBytes) : null;
-        return error is not null ? new ImportResult(null, [error])
-            : flow is null ? Import(text!, path)
-            : Import(text!, path, flow, other!);
-    }
 
     public ImportResult Import(string text, string file, string otherText, string otherFile)
     {

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text;
 using MiniExcelLibs;
 using Shouldly;
@@ -49,6 +50,25 @@ public sealed class TableTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, name), text);
 
         RequestsOf(Load(name)).ShouldBe(Order);
+    }
+
+    [Fact]
+    public void A_zipped_table_in_an_old_encoding_is_read_with_a_note()
+    {
+        string path = Path.Combine(_folder, "orders.zip");
+        using (ZipArchive zip = ZipFile.Open(path, ZipArchiveMode.Create))
+        {
+            using Stream entry = zip.CreateEntry("Montag.csv").Open();
+            entry.Write(Encoding.Latin1.GetBytes("Auftrag;Breitengrad;Längengrad;kg;Pakete;window;service\n"
+                + "SO-7/1;48,14143;11,56554;12,5;2;08:30-12:00;5\n"));
+        }
+
+        ScenarioResult loaded = Load("orders.zip");
+
+        TableImport.IsTable(path).ShouldBeTrue();
+        RequestsOf(loaded).ShouldBe(Order);
+        loaded.Notes.ShouldContain(
+            "orders.zip: not UTF-8, so read as Windows-1252; if \"Längengrad\" in line 1 is wrong, save it as UTF-8");
     }
 
     [Fact]
