@@ -1,5 +1,5 @@
-# Three nodes with stable names. The first is the seed; runs are asked for from a pod of the same image with the label
-# app=taskswarm-client.
+# Three nodes with stable names. All are seed nodes, so that any of them finds the others after a restart. Runs are asked
+# for from a pod of the same image with the label app=taskswarm-client.
 apiVersion: v1
 kind: Service
 metadata:
@@ -31,9 +31,13 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: node
+          # Built from deploy/Containerfile and loaded into the cluster; or name your registry and a version.
           image: taskswarm:latest
+          # With the tag "latest" the default is Always, which ignores a loaded image.
+          imagePullPolicy: IfNotPresent
           args: ["node", "--host", "$(POD).taskswarm", "--port", "4053",
-                 "--seed-nodes", "taskswarm-0.taskswarm:4053", "--join-timeout", "10min",
+                 "--seed-nodes", "taskswarm-0.taskswarm:4053,taskswarm-1.taskswarm:4053,taskswarm-2.taskswarm:4053",
+                 "--join-timeout", "10min",
                  "--config", "/app/config/cluster.conf", "--health-port", "8080", "--health-host", "*"]
           env:
             # Traces and metrics to a collector: name it here.
@@ -42,6 +46,8 @@ spec:
           ports:
             - { containerPort: 4053, name: remoting }
             - { containerPort: 8080, name: health }
+          # A node answers once its name resolves, for which it waits as long as --join-timeout says.
+          startupProbe: { httpGet: { path: /live, port: health }, periodSeconds: 5, failureThreshold: 130 }
           readinessProbe: { httpGet: { path: /ready, port: health } }
           livenessProbe: { httpGet: { path: /live, port: health }, periodSeconds: 20 }
           resources:

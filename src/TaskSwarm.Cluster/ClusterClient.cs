@@ -22,7 +22,7 @@ public sealed class ClusterClient : IAsyncDisposable
     private ClusterClient(ClusterSettings settings)
     {
         _settings = settings;
-        (_system, _coordinator) = Join(settings);
+        (_system, _coordinator) = Join(settings, isAgain: false);
     }
 
     private bool Joined => _settings.SeedNodes.Count > 0;
@@ -49,23 +49,24 @@ public sealed class ClusterClient : IAsyncDisposable
         string asked = Joined
             ? $"no node is up at {string.Join(" or ", _settings.SeedNodes)}, or its TLS settings differ"
             : "no node has joined this process";
+        var changes = new CoordinatorChanges();
         while (true)
         {
             var ended = new TaskCompletionSource<ClusterMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
-            Action<ClusterProgress> tell = status =>
+            Action<ClusterProgress, ActorPath> tell = (status, from) =>
             {
                 order = order with { HasBegun = order.HasBegun || status.Divisions > 0 };
-                _nodes = NodesNow();
-                progress(status);
+                _nodes = NodesNow() is { Length: > 0 } nodes ? nodes : _nodes;
+                progress(changes.Add(status, ClusterMember.At(from.Address), from.Uid));
             };
 
             IActorRef client = _system.ActorOf(Props.Create(
                 () => new ClientActor(_coordinator, asked, order, tell, ended, silence, stop)));
-            await Task.WhenAny(ended.Task, _system.WhenTerminated);
+            await WaitAsMemberAsync(ended.Task);
             if (ended.Task.IsCompleted)
             {
                 _system.Stop(client);
-                return OutcomeOf(await ended.Task);
+                return OutcomeOf(await ended.Task, changes.DivisionsBefore);
             }
 
             if (_isDisposed || !Joined)
@@ -74,9 +75,23 @@ public sealed class ClusterClient : IAsyncDisposable
                     default, "This process was cut off from the nodes, and has left them.", order.FailureOnceLost);
             }
 
-            // Removed on the smaller side of a partition; the run continues. Rejoin and ask for it again.
+            // The run continues on the other side of a partition, or on nodes that are restarted. Ask for it there.
             (_system, _coordinator) = Join(
-                _settings with { SeedNodes = [.. _settings.SeedNodes.Union(_nodes)] });
+                _settings with { SeedNodes = [.. _settings.SeedNodes.Union(_nodes)] }, isAgain: true);
+        }
+    }
+
+    /// <summary>Waits until a task has ended or this process is out of the cluster. It leaves a cluster that all nodes
+    /// have left: when they are back, they form another.</summary>
+    private async Task WaitAsMemberAsync(Task task)
+    {
+        Task over = Task.WhenAny(task, _system.WhenTerminated);
+        while (await Task.WhenAny(over, Task.Delay(AskTime)) != over)
+        {
+            if (Joined && Akka.Cluster.Cluster.Get(_system).IsUp && NodesNow().Length == 0 && _nodes.Count > 0)
+            {
+                await _system.Terminate();
+            }
         }
     }
 
@@ -212,20 +227,26 @@ public sealed class ClusterClient : IAsyncDisposable
             : _system.Terminate());
     }
 
-    private static (ActorSystem System, IActorRef Coordinator) Join(ClusterSettings settings)
+    private static (ActorSystem System, IActorRef Coordinator) Join(ClusterSettings settings, bool isAgain)
     {
-        ActorSystem system = ClusterSystem.Start(settings, isNode: false, static _ => { });
-        var cluster = Akka.Cluster.Cluster.Get(system);
-        if (settings.SeedNodes.Count == 0)
+        ActorSystem system = ClusterSystem.Start(settings, isNode: false, static _ => { }, checksSeeds: !isAgain);
+        try
         {
-            cluster.Join(cluster.SelfAddress);
+            ClusterSystem.Join(system, settings);
+            return (system, ClusterNode.ProxyOf(system));
         }
-
-        return (system, ClusterNode.ProxyOf(system));
+        catch (Exception e)
+        {
+            _ = system.Terminate();
+            throw ClusterSystem.Unusable(settings, e);
+        }
     }
 
-    private static ClusterRunOutcome OutcomeOf(ClusterMessage message) => message is RunEnded how
-        ? new ClusterRunOutcome(how.Ending, null, null) { Cost = how.Cost }
+    private static ClusterRunOutcome OutcomeOf(ClusterMessage message, int divisionsBefore) => message is RunEnded how
+        ? new ClusterRunOutcome(how.Ending, null, null)
+        {
+            Cost = how.Cost with { Divisions = divisionsBefore + how.Cost.Divisions },
+        }
         : new ClusterRunOutcome(default, ((RunFailed)message).Reason, ((RunFailed)message).Kind);
 
     private string[] NodesNow() =>

@@ -40,7 +40,11 @@ internal static class ClusterConfiguration
             batching.enabled = false
           }
           remote.use-passive-connections = on
+          # A restarted node is back within seconds. Its first attempt to join only has its predecessor removed.
+          remote.retry-gate-closed-for = 1s
           cluster {
+            seed-node-timeout = 1s
+            retry-unsuccessful-join-after = 3s
             min-nr-of-members = 1
             run-coordinated-shutdown-when-down = on
             gossip-interval = 300ms
@@ -134,8 +138,6 @@ internal static class ClusterConfiguration
             }))
             .WithFallback(Under("akka.cluster", new()
             {
-                ["seed-nodes"] = settings.SeedNodes.Select(
-                    s => $"{(isEncrypted ? "akka.ssl.tcp" : "akka.tcp")}://{SystemName}@{MemberAddress.Parse(s)}"),
                 ["roles"] = Roles(settings.Roles, isNode),
                 ["split-brain-resolver"] = new Values
                 {
@@ -159,13 +161,21 @@ internal static class ClusterConfiguration
             .WithFallback(ClusterSingleton.DefaultConfig());
     }
 
+    /// <summary>Every setting as it is without the user's.</summary>
+    public static Config Usual() => Of(new ClusterSettings(), isNode: true)
+        .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>(
+            "Akka.Cluster.Configuration.Cluster.conf"))
+        .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>(
+            "Akka.Remote.Configuration.Remote.conf"))
+        .WithFallback(ConfigurationFactory.Default());
+
     private static Config Read(ClusterSettings settings)
     {
         try
         {
             return HoconReader.Parse(settings.Configuration);
         }
-        catch (FormatException e)
+        catch (Exception e) when (e is not OutOfMemoryException)
         {
             throw new ClusterSetupException(
                 $"{settings.ConfigurationFile ?? "Akka settings"}: not HOCON ({e.Message})", e);

@@ -24,14 +24,13 @@ public sealed class ClusterNode : IAsyncDisposable
 
     private readonly ActorSystem _system;
     private readonly IActorRef _node;
-
+    private readonly NodeFate _fate;
     private readonly NodeMeter _meter;
-
     private readonly TaskCompletionSource _up = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private ClusterNode(ActorSystem system, IActorRef node, NodeObservation observation)
+    private ClusterNode(ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation)
     {
-        (_system, _node) = (system, node);
+        (_system, _node, _fate) = (system, node, fate);
         _meter = new NodeMeter(system, observation);
         Akka.Cluster.Cluster.Get(system).RegisterOnMemberUp(() => _up.TrySetResult());
     }
@@ -51,6 +50,16 @@ public sealed class ClusterNode : IAsyncDisposable
 
     /// <summary>Completes when the node has left the cluster or was removed from it.</summary>
     public Task Ended => _system.WhenTerminated;
+
+    /// <summary>Whether the node was asked to leave, by <see cref="Leave"/> or by a client.</summary>
+    public bool IsAskedToLeave => _fate.IsAskedToLeave;
+
+    /// <summary>Why the cluster has removed the node, as a clause for users; null if it has not.</summary>
+    public string? Removal => _fate.Removal;
+
+    /// <summary>The nodes, <c>HOST:PORT</c>, of a second cluster that was found by seed nodes and takes precedence: the
+    /// node leaves its own, and should be started again with these as its seed nodes. Empty if there is none.</summary>
+    public IReadOnlyList<string> OtherCluster => _fate.OtherCluster;
 
     /// <summary>Starts a node.</summary>
     /// <param name="settings">Cluster settings.</param>
@@ -83,8 +92,7 @@ public sealed class ClusterNode : IAsyncDisposable
         ActorSystem system, ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader,
         ILogger log, Action<Action>? arrive)
     {
-        var cluster = Akka.Cluster.Cluster.Get(system);
-        string me = cluster.SelfAddress.ToString();
+        string me = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
         var nodes = new AvailableNodes();
         var placement = new RegionPlacement(nodes, me);
         var current = new CurrentPart(load)
@@ -111,36 +119,62 @@ public sealed class ClusterNode : IAsyncDisposable
                 ClusterSingletonManagerSettings.Create(system).WithRole(Role)),
             CoordinatorName);
         IActorRef proxy = ProxyOf(system);
-        Action leave = () =>
-        {
-            // A node started for one run, or one that never joined, has no regions to hand over.
-            if (settings.EndsWithClients || cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Removed)
-            {
-                system.Terminate();
-            }
-            else
-            {
-                cluster.Leave(cluster.SelfAddress);
-            }
-        };
-
+        var fate = new NodeFate();
+        Action leave = () => LeaveNow(system, settings, fate);
         var singles = new SingleRuns(loader, log);
         node = system.ActorOf(
             Props.Create(() => new NodeActor(current, singles, nodes, proxy, leave, settings.EndsWithClients)),
             "node");
-        cluster.RegisterOnMemberRemoved(() => system.Terminate());
         // Before the node counts as ended, so that the exporter still receives its last spans.
         system.RegisterOnTermination(current.Observation.Dispose);
-        if (settings.SeedNodes.Count == 0)
+        Join(system, settings, fate, other =>
         {
-            cluster.Join(cluster.SelfAddress);
+            if (current.Part is null && fate.OtherCluster.Count == 0 && !fate.IsAskedToLeave)
+            {
+                fate.OtherCluster = other;
+                MessageFragment.Send(node, new LeaveCluster(), null);
+            }
+        });
+        return new ClusterNode(system, node, fate, current.Observation);
+    }
+
+    private static void Join(
+        ActorSystem system, ClusterSettings settings, NodeFate fate, Action<IReadOnlyList<string>> giveWay)
+    {
+        system.ActorOf(Props.Create(() => new RemovalActor(fate)));
+        Akka.Cluster.Cluster.Get(system).RegisterOnMemberRemoved(() => system.Terminate());
+        IReadOnlyList<Address> seeds = ClusterSystem.Join(system, settings);
+        if (!settings.EndsWithClients)
+        {
+            system.ActorOf(Props.Create(() => new SeedActor(seeds, giveWay)), SeedActor.Name);
+        }
+    }
+
+    private static void LeaveNow(ActorSystem system, ClusterSettings settings, NodeFate fate)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        if (fate.OtherCluster.Count == 0)
+        {
+            fate.IsAskedToLeave = true;
         }
 
-        return new ClusterNode(system, node, current.Observation);
+        // A node started for one run, or one that never joined, has no regions to hand over.
+        if (settings.EndsWithClients || cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Removed)
+        {
+            system.Terminate();
+        }
+        else
+        {
+            cluster.Leave(cluster.SelfAddress);
+        }
     }
 
     /// <summary>Hands the regions over to other nodes and leaves; then <see cref="Ended"/> completes.</summary>
-    public void Leave() => MessageFragment.Send(_node, new LeaveCluster(), null);
+    public void Leave()
+    {
+        _fate.IsAskedToLeave = true;
+        MessageFragment.Send(_node, new LeaveCluster(), null);
+    }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -12,6 +12,10 @@ public sealed record ClusterSettings
     /// <summary>Members to join, as <c>HOST:PORT</c>; if empty, this process starts a new cluster.</summary>
     public IReadOnlyList<string> SeedNodes { get; init; } = [];
 
+    /// <summary>How long the start waits for <see cref="Host"/>, and for one of the <see cref="SeedNodes"/>, to
+    /// resolve; by default not at all.</summary>
+    public TimeSpan NameTimeout { get; init; }
+
     /// <summary>Roles in addition to that of a node.</summary>
     public IReadOnlyList<string> Roles { get; init; } = [];
 

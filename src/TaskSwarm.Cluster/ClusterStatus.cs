@@ -27,6 +27,12 @@ public sealed record ClusterProgress(
     /// <summary>What the run waits for, such as further nodes; null while it goes on.</summary>
     public string? WaitsFor { get; init; }
 
+    /// <summary>The coordinator's node, <c>HOST:PORT</c>; known only to the client of the run, else null.</summary>
+    public string? Coordinator { get; init; }
+
+    /// <summary>How often the client of the run has seen another coordinator take it over.</summary>
+    public int Takeovers { get; init; }
+
     internal static ClusterProgress None { get; } = new(SimTime.Zero, 0, 0, 0, 0, 0, 0, []);
 }
 

@@ -3,7 +3,11 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Actor;
 using Akka.Actor.Setup;
+using Akka.Cluster.Sharding;
+using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
+using Akka.DistributedData;
+using Akka.Remote;
 using TaskSwarm.Cluster.Tls;
 
 namespace TaskSwarm.Cluster;
@@ -14,15 +18,18 @@ internal static class ClusterSystem
     private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan HandshakeTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>Starts the actor system, which then joins the seed nodes if there are any.</summary>
+    /// <summary>Starts the actor system; it is in no cluster until <see cref="Join"/>.</summary>
     /// <param name="settings">Cluster settings.</param>
     /// <param name="isNode">Whether it carries regions.</param>
-    /// <param name="warn">Receives refused connections.</param>
+    /// <param name="warn">Receives refused connections, and names that are waited for.</param>
+    /// <param name="checksSeeds">False if the seed nodes have worked before: their names may be gone a while.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
-    public static ActorSystem Start(ClusterSettings settings, bool isNode, Action<string> warn)
+    public static ActorSystem Start(ClusterSettings settings, bool isNode, Action<string> warn, bool checksSeeds = true)
     {
+        ActorSystem? system = null;
         try
         {
+            MemberAddress[] seeds = [.. settings.SeedNodes.Select(MemberAddress.Parse)];
             Config configuration = ClusterConfiguration.Of(settings, isNode);
             Config transport = configuration.GetConfig(ClusterConfiguration.Transport);
             CheckHost(transport);
@@ -33,19 +40,89 @@ internal static class ClusterSystem
                 setup = setup.And(new TlsSetup(credentials, warn));
             }
 
-            CheckSeedsAsync(settings.SeedNodes, credentials).GetAwaiter().GetResult();
-            return Create(setup, transport);
+            NameWait.Usual.Wait(
+                transport.GetString("hostname"), [.. seeds.Select(s => s.Host)], settings.NameTimeout, warn);
+            CheckSeedsAsync(checksSeeds ? seeds : [], credentials).GetAwaiter().GetResult();
+            system = Create(setup, transport);
+            ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
+            return system;
         }
         catch (Exception e) when (e is not ClusterSetupException)
         {
+            _ = system?.Terminate();
             throw Unusable(settings, e);
         }
     }
 
+    /// <summary>Keeps asking the other seed nodes to let this process in; without seed nodes, forms a
+    /// cluster.</summary>
+    /// <returns>The addresses of the seed nodes, each once, perhaps with this process.</returns>
+    public static IReadOnlyList<Address> Join(ActorSystem system, ClusterSettings settings)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        Address me = cluster.SelfAddress;
+        Address[] seeds =
+        [
+            .. settings.SeedNodes.Select(s => Address.Parse($"{me.Protocol}://{me.System}@{MemberAddress.Parse(s)}"))
+                .Distinct(),
+        ];
+        if (seeds.Length == 0)
+        {
+            cluster.Join(me);
+        }
+        else if (cluster.Settings.SeedNodes.Count > 0)
+        {
+            // Akka is joining the seed nodes of the user's settings, which take precedence.
+            return [];
+        }
+        else
+        {
+            cluster.JoinSeedNodes(seeds.Where(seed => seed != me));
+        }
+
+        return seeds;
+    }
+
     /// <summary>The error for an exception from the start of Akka or one of its modules, each of which parses its
     /// settings then and throws exceptions of its own types.</summary>
-    public static ClusterSetupException Unusable(ClusterSettings settings, Exception e) =>
-        new($"{settings.ConfigurationFile ?? "the Akka settings"}: cannot be used ({Innermost(e).Message})", e);
+    public static ClusterSetupException Unusable(ClusterSettings settings, Exception e)
+    {
+        string complaint = Innermost(e).Message;
+        string wrong = WrongSetting.Describe(settings.Configuration, ClusterConfiguration.Usual(), complaint)
+            ?? $"cannot be used ({complaint})";
+        return new($"{settings.ConfigurationFile ?? "the Akka settings"}: {wrong}", e);
+    }
+
+    /// <summary>Reads the settings that Akka would read later and inside its actors, where a wrong value ends the
+    /// process without a word, or only its failure detection.</summary>
+    /// <param name="system">The system.</param>
+    /// <param name="ofNodes">Whether this process is a node, or passes its settings to nodes.</param>
+    private static void ReadSettings(ActorSystem system, bool ofNodes)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        Config ofTransport = system.Settings.Config.GetConfig("akka.remote.transport-failure-detector");
+        Config resolver = system.Settings.Config.GetConfig("akka.cluster.split-brain-resolver");
+        if (resolver.GetString("active-strategy") == "static-quorum"
+            && resolver.GetString("static-quorum.quorum-size") == "undefined")
+        {
+            throw new ConfigurationException("\"static-quorum\" needs a line such as static-quorum.quorum-size = 2");
+        }
+
+        _ = CoordinatedShutdown.Get(system);
+        _ = cluster.DowningProvider.DowningActorProps;
+        _ = FailureDetectorLoader.Load(
+            cluster.Settings.FailureDetectorImplementationClass, cluster.Settings.FailureDetectorConfig, system);
+        _ = FailureDetectorLoader.Load(ofTransport.GetString("implementation-class"), ofTransport, system);
+        _ = ClusterSingletonProxySettings.Create(system);
+        if (ofNodes)
+        {
+            _ = ClusterSingletonManagerSettings.Create(system);
+            _ = ClusterShardingSettings.Create(system);
+            _ = ReplicatorSettings.Create(
+                system.Settings.Config.GetConfig("akka.cluster.sharding.distributed-data")
+                    .WithFallback(system.Settings.Config.GetConfig("akka.cluster.distributed-data")));
+        }
+    }
 
     private static void CheckHost(Config transport)
     {
@@ -87,11 +164,10 @@ internal static class ClusterSystem
 
     /// <summary>Throws if no seed node can ever be joined. A seed node that does not answer may still start
     /// later.</summary>
-    private static async Task CheckSeedsAsync(IReadOnlyList<string> seeds, TlsCredentials? credentials)
+    private static async Task CheckSeedsAsync(MemberAddress[] seeds, TlsCredentials? credentials)
     {
-        string?[] obstacles = await Task.WhenAll(
-            seeds.Select(s => ObstacleAsync(MemberAddress.Parse(s), credentials)));
-        if (seeds.Count > 0 && Array.TrueForAll(obstacles, static o => o is not null))
+        string?[] obstacles = await Task.WhenAll(seeds.Select(s => ObstacleAsync(s, credentials)));
+        if (seeds.Length > 0 && Array.TrueForAll(obstacles, static o => o is not null))
         {
             throw new ClusterSetupException("cannot join " + string.Join("; ", obstacles));
         }

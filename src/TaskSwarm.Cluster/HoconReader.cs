@@ -16,6 +16,9 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
     private const string Quotes = "a text with special characters needs quotes, and a backslash in it another";
 
     private readonly string _text = text;
+    private readonly List<string> _path = [];
+    private string? _wanted;
+    private int _wantedLine = 1;
 
     /// <summary>Reads a configuration.</summary>
     /// <exception cref="FormatException">The text is not HOCON; the message names the error and its line.</exception>
@@ -26,6 +29,15 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
         return RefersToItself(configuration.Root, NewSet(), NewSet())
             ? throw new FormatException("a ${...} refers to itself")
             : configuration;
+    }
+
+    /// <summary>The line, from 1, in which a key such as <c>akka.loglevel</c> gets its last value.</summary>
+    /// <exception cref="FormatException">The text is not HOCON.</exception>
+    public static int LineOf(string text, string key)
+    {
+        var reader = new HoconReader(text) { _wanted = key };
+        reader.ReadAll();
+        return reader._wantedLine;
     }
 
     /// <summary>Whether a value contains a cyclic reference, which would never resolve.</summary>
@@ -89,7 +101,9 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
                 return;
             }
 
+            int depth = _path.Count;
             ReadField(level);
+            _path.RemoveRange(depth, _path.Count - depth);
         }
     }
 
@@ -102,17 +116,20 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
 
         while (true)
         {
-            if (Pull(PullNext).Type != TokenType.Key)
+            Token name = Pull(PullNext);
+            if (name.Type != TokenType.Key)
             {
                 throw Wrong("a name was expected");
             }
 
+            _path.Add(name.Value);
             switch (Pull(PullNext).Type)
             {
                 case TokenType.Dot:
                     CheckLevel(++level);
                     continue;
                 case TokenType.Assign:
+                    _wantedLine = _wanted is not null && _wanted == string.Join('.', _path) ? Line() : _wantedLine;
                     ReadValue(level);
                     return;
                 case TokenType.ObjectStart:
@@ -189,15 +206,20 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
         }
     }
 
-    private FormatException Wrong(string what)
+    private FormatException Wrong(string what) => new($"line {Line()}: {what}");
+
+    /// <summary>The tokenizer does not tell its position, so the characters after it are counted.</summary>
+    private int Line()
     {
         int left = 0;
+        Push();
         while (!EoF)
         {
             Take();
             left++;
         }
 
-        return new FormatException($"line {1 + _text.AsSpan(..^left).Count('\n')}: {what}");
+        Pop();
+        return 1 + _text.AsSpan(..^left).Count('\n');
     }
 }

@@ -98,6 +98,31 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
     public void Settings_that_Akka_cannot_use_are_refused(string text) =>
         Refusal(new() { Configuration = text, ConfigurationFile = "x.conf" }).ShouldStartWith("x.conf: ");
 
+    [Theory]
+    [InlineData("cluster.split-brain-resolver.stable-after", "soon", "; expected a duration, such as")]
+    [InlineData("cluster.failure-detector.acceptable-heartbeat-pause", "4 sec.", "; expected a duration, such as")]
+    [InlineData("cluster.sharding.handoff-timeout", "long", "; expected a duration, such as")]
+    [InlineData("remote.dot-netty.tcp.maximum-frame-size", "100b", ", which cannot be used (maximum-frame-size must")]
+    [InlineData("cluster.min-nr-of-members", "three", "; expected a whole number")]
+    [InlineData("remote.dot-netty.tcp.maximum-frame-size", "big", "; expected a size, such as")]
+    [InlineData("remote.dot-netty.tcp.enable-ssl", "perhaps", "; expected on or off")]
+    public void A_wrong_value_is_refused_with_its_line_and_key_also_by_a_client(string key, string value, string rest)
+    {
+        var settings = new ClusterSettings
+        {
+            Configuration = $"akka {{\n  loglevel = OFF\n\n  {key} = {value}\n}}\n",
+            ConfigurationFile = "x.conf",
+        };
+
+        Should.Throw<ClusterSetupException>(() => ClusterClient.Start(settings))
+            .Message.ShouldStartWith($"x.conf: line 4: akka.{key}: found \"{value}\"{rest}");
+    }
+
+    [Fact]
+    public void An_unknown_strategy_is_refused_with_those_that_exist() =>
+        Refusal(new() { Configuration = "akka.cluster.split-brain-resolver.active-strategy = keep-most" })
+            .ShouldMatch("line 1: akka.cluster.split-brain-resolver.active-strategy: found .keep-most.*keep-majority");
+
     [Fact]
     public void A_certificate_that_cannot_be_used_is_refused()
     {

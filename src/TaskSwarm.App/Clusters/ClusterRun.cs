@@ -124,10 +124,20 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
     private sealed class NodeChanges(Terminal terminal, ClusterRunSettings settings, string run)
     {
         private int _divisions;
+        private int _takeovers;
+        private string? _coordinator;
         private string? _waitsFor;
 
         public void Report(ClusterProgress far)
         {
+            if (far.Takeovers > _takeovers)
+            {
+                terminal.Error.WriteLine(
+                    $"{run} has lost its coordinator on {_coordinator}; {far.Coordinator} takes over.");
+            }
+
+            (_takeovers, _coordinator) = (far.Takeovers, far.Coordinator);
+
             // Do not report that this machine's own nodes are still starting.
             if (far.WaitsFor != _waitsFor && (settings.JoinsCluster || _divisions > 0))
             {

@@ -25,10 +25,10 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         "--port", 65535, "The TCP port for other nodes; any that is free if not given.");
 
     private readonly ClusterOptions _cluster = new(
-        "Members of the cluster to join; without them a cluster begins here.");
+        "Members of the cluster to join, best the same list on all nodes; without them a cluster begins here.");
 
     private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "How long to ask the seed nodes before giving up; 1min if not given.");
+        "How long to wait for host names to resolve, and then for the seed nodes to answer; 1min if not given.");
 
     private readonly Option<string?> _roles = Options.Text(
         "--roles", "a,b", "Roles of this node beside that of carrying regions.");
@@ -49,8 +49,8 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     public Command Build() => new DocumentedCommand(
         "node", "Be a node of a cluster, which carries a part of each of its runs.",
-        "node --host 10.0.0.1 --port 4053 --config config/cluster.conf",
-        "node --host 10.0.0.2 --port 4053 --seed-nodes 10.0.0.1:4053 --config config/cluster.conf",
+        "node --host 10.0.0.1 --port 4053 --seed-nodes 10.0.0.1:4053,10.0.0.2:4053 --config config/cluster.conf",
+        "node --host 10.0.0.2 --port 4053 --seed-nodes 10.0.0.1:4053,10.0.0.2:4053 --config config/cluster.conf",
         "node status --seed-nodes 10.0.0.1:4053")
     {
         _host, _port, _cluster.SeedNodes, _joinTimeout, _roles, _cluster.Config, _health, _healthHost, _otlp, _once,
@@ -65,6 +65,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             Port = parsed.GetValue(_port) ?? 0,
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),
+            NameTimeout = JoinTimeout(parsed),
         };
         using Logger log = RunLog.Open(_log.Read(parsed), terminal.Error);
         try
@@ -78,22 +79,24 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         }
     }
 
+    private TimeSpan JoinTimeout(ParseResult parsed) => parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout;
+
     private async Task<int> ServeAsync(ClusterSettings settings, ParseResult parsed, Logger log)
     {
-        await using ClusterNode node = ClusterNode.Start(settings, catalog.Loader, log);
+        await using var serving = new ServingNode(settings, other => ClusterNode.Start(other, catalog.Loader, log));
         await using HealthEndpoint? health = parsed.GetValue(_health) is int port
             ? await HealthEndpoint.StartAsync(
-                parsed.GetValue(_healthHost) ?? "localhost", port, () => !node.Ended.IsCompleted, () => node.IsUp,
-                TelemetryOptions.SettingsFor(node.Seed))
+                parsed.GetValue(_healthHost) ?? "localhost", port, () => !serving.Node.Ended.IsCompleted,
+                () => serving.Node.IsUp, TelemetryOptions.SettingsFor(serving.Node.Seed))
             : null;
-        using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp), node.Seed);
+        using TelemetryExport? export = TelemetryOptions.Start(parsed.GetValue(_otlp), serving.Node.Seed);
         void Leave(PosixSignalContext context)
         {
             context.Cancel = true;
             // Ctrl-C reaches all processes of the terminal; a node started for one run is stopped by its parent.
             if (context.Signal != PosixSignal.SIGINT || !settings.EndsWithClients)
             {
-                node.Leave();
+                serving.Leave();
             }
         }
 
@@ -102,22 +105,46 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             _ = Task.Run(() =>
             {
                 Console.In.ReadToEnd();
-                node.Leave();
+                serving.Leave();
             });
         }
 
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Leave);
         using var end = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Leave);
-        await JoinAsync(node, settings, parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout);
-        // Not IsUp: Akka publishes the event slightly before it updates its own cluster state.
-        if (node.Up.IsCompleted)
+        while (true)
         {
-            terminal.Out.WriteLine($"node {node.Address}{IsUp}");
-        }
+            ClusterNode node = serving.Node;
+            await JoinAsync(node, serving.Settings, JoinTimeout(parsed));
+            // Not IsUp: Akka publishes the event slightly before it updates its own cluster state.
+            if (node.Up.IsCompleted)
+            {
+                terminal.Out.WriteLine($"node {node.Address}{IsUp}");
+            }
 
-        await node.Ended;
-        return ExitCode.Done;
+            await node.Ended;
+            if (node.IsAskedToLeave || node.OtherCluster.Count == 0)
+            {
+                return node.IsAskedToLeave ? ExitCode.Done : throw Unasked(node, settings);
+            }
+
+            terminal.Error.WriteLine(
+                $"There is a second cluster, of {string.Join(" and ", node.OtherCluster)}; this node has left its own "
+                + "and joins that one.");
+            await serving.MoveAsync();
+        }
     }
+
+    /// <summary>The error of a node that has ended without being asked to: its exit code has a supervisor start it
+    /// again.</summary>
+    private static ClusterException Unasked(ClusterNode node, ClusterSettings settings) =>
+        node.Removal is null && !node.Up.IsCompleted && settings.ConfigurationFile is string file
+            ? new ClusterException($"{file}: cannot be used (Akka's cluster stops with these settings)")
+            {
+                Code = ExitCode.Usage,
+            }
+            : new ClusterException(
+                $"Node {node.Seed} was removed from its cluster{(node.Removal is string why ? ": " + why : "")}."
+                + (settings.EndsWithClients ? "" : " Start it again to have it join as a new member."));
 
     /// <summary>Waits until the node has joined the cluster or is shutting down.</summary>
     /// <exception cref="ClusterException">The node could not join before the timeout.</exception>

@@ -7,7 +7,7 @@ namespace TaskSwarm.Cluster.Members;
 
 /// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes.</summary>
 internal sealed class ClientActor(
-    IActorRef coordinator, string expected, RunOrder order, Action<ClusterProgress> progress,
+    IActorRef coordinator, string expected, RunOrder order, Action<ClusterProgress, ActorPath> progress,
     TaskCompletionSource<ClusterMessage> ended, Action<TimeSpan> silent, CancellationToken stop) : ClusterActor
 {
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(300);
@@ -35,7 +35,7 @@ internal sealed class ClientActor(
                 _isKnown = true;
                 _waits = status.Progress.WaitsFor is not null;
                 _order = _order with { HasBegun = _order.HasBegun || status.Progress.Divisions > 0 };
-                progress(status.Progress);
+                progress(status.Progress, Sender.Path);
                 break;
             case RunUnknown unknown when unknown.RunId == _order.RunId:
                 // A new coordinator has replaced the former one.

@@ -10,7 +10,7 @@ namespace TaskSwarm.Cluster.Members;
 /// </summary>
 /// <remarks>
 /// While the node carries a part, it repeatedly asks the coordinator about the run, so that a new coordinator learns
-/// which run to resume.
+/// which run to resume. A coordinator that leaves ends all parts, so then the node asks until the run has ended.
 /// </remarks>
 internal sealed class NodeActor : ClusterActor
 {
@@ -25,6 +25,8 @@ internal sealed class NodeActor : ClusterActor
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly bool _endsWithClients;
     private bool _departing;
+    private RunOrder? _handedOver;
+    private long? _brokenDivision;
 
     public NodeActor(
         CurrentPart current, SingleRuns singles, AvailableNodes nodes, IActorRef coordinator, Action leave,
@@ -33,12 +35,15 @@ internal sealed class NodeActor : ClusterActor
         (_current, _singles, _nodes, _coordinator, _leave) = (current, singles, nodes, coordinator, leave);
         _endsWithClients = endsWithClients;
         Receive<ClusterEvent.MemberUp>(e => Note(e.Member, isUp: true));
-        Receive<ClusterEvent.MemberLeft>(e => Note(e.Member, isUp: true));
+        Receive<ClusterEvent.MemberLeft>(e => NoteLeaving(e.Member));
         Receive<ClusterEvent.MemberRemoved>(e => Note(e.Member, isUp: false));
         Receive<ClusterEvent.IMemberEvent>(_ => { });
     }
 
     private string Address => _cluster.SelfAddress.ToString();
+
+    /// <summary>The run that a new coordinator must hear of; null for none.</summary>
+    private RunOrder? Unfinished => _current.Part is { Me: > 0 } part ? part.Order : _handedOver;
 
     public static string PathOf(string address) => address + "/user/node";
 
@@ -75,8 +80,16 @@ internal sealed class NodeActor : ClusterActor
             case DropPart drop:
                 _current.Drop("the division is over", drop.Division);
                 break;
-            case RunUnknown unknown when _current.Part is { Me: > 0 } mine && mine.Order.RunId == unknown.RunId:
-                Send(_coordinator, new EnsureRun(mine.Order));
+            case RunUnknown unknown when Unfinished is RunOrder mine && mine.RunId == unknown.RunId:
+                Send(_coordinator, new EnsureRun(mine));
+                break;
+            case RunEnded or RunFailed:
+                _handedOver = null;
+                DropBrokenPart();
+                break;
+            case RunStatus when _departing:
+                // The coordinator knows the run, and will give this node no other part.
+                DropBrokenPart();
                 break;
             case MakeRun order when !_departing:
                 (IActorRef client, IActorRef self) = (Sender, Self);
@@ -145,6 +158,15 @@ internal sealed class NodeActor : ClusterActor
             objection => MessageFragment.Send(coordinator, new PartTaken(part.Division, part.Me, objection), self));
     }
 
+    private void NoteLeaving(Member member)
+    {
+        Note(member, isUp: true);
+        if (_current.Part is { Me: > 0, Order.Store: not null } part && part.Nodes[0].Node == member.Address.ToString())
+        {
+            _handedOver = part.Order;
+        }
+    }
+
     private void Note(Member member, bool isUp)
     {
         if (!member.HasRole(ClusterNode.Role))
@@ -164,7 +186,17 @@ internal sealed class NodeActor : ClusterActor
         _nodes.Remove(node);
         if (_current.Part is TakePart part && part.Me != 0 && part.Nodes.Any(s => s.Node == node))
         {
+            _brokenDivision = part.Division;
             _current.Break($"node {node} is gone");
+        }
+    }
+
+    /// <summary>A lost coordinator cannot say that its division is over.</summary>
+    private void DropBrokenPart()
+    {
+        if (_brokenDivision is long division && _current.Part?.Division == division)
+        {
+            _current.Drop("the division is over", division);
         }
     }
 
@@ -173,7 +205,8 @@ internal sealed class NodeActor : ClusterActor
         _current.Exchange?.Remind();
         _current.Links?.Offer();
         _singles.DropForgotten();
-        if (_departing && _current.Part is null)
+        // The coordinator's node keeps a part without regions. Its successor needs a store to go on from.
+        if (_departing && _current.Part is null or { Me: 0, MyRegions: [], Order.Store: not null })
         {
             _leave();
         }
@@ -181,9 +214,9 @@ internal sealed class NodeActor : ClusterActor
 
     private void Remind()
     {
-        if (_current.Part is { Me: > 0 } part)
+        if (Unfinished is RunOrder order)
         {
-            Send(_coordinator, new AskRun(part.Order.RunId));
+            Send(_coordinator, new AskRun(order.RunId));
         }
 
         if (_departing)

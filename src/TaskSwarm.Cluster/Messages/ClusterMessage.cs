@@ -57,6 +57,12 @@ internal sealed record LeaveCluster : ClusterMessage;
 /// <summary>A node to the coordinator: it is leaving; move its regions to other nodes.</summary>
 internal sealed record Depart(string Node) : ClusterMessage;
 
+/// <summary>Between a node and a seed node outside its cluster: which cluster the sender is in.</summary>
+/// <param name="Node">The sender: <c>HOST:PORT</c>.</param>
+/// <param name="Nodes">The nodes of its cluster; empty if it is in none.</param>
+/// <param name="IsQuestion">Whether the receiver should answer with its own.</param>
+internal sealed record SeedReport(string Node, IReadOnlyList<string> Nodes, bool IsQuestion) : ClusterMessage;
+
 /// <summary>To a node: its status?</summary>
 internal sealed record AskNode : ClusterMessage;
 

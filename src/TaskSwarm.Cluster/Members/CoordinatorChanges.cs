@@ -1,0 +1,30 @@
+namespace TaskSwarm.Cluster.Members;
+
+/// <summary>Joins the progress that the coordinators of one run report: each counts its divisions from 0.</summary>
+internal sealed class CoordinatorChanges
+{
+    private string? _coordinator;
+    private ClusterProgress _last = ClusterProgress.None;
+
+    /// <summary>The divisions that former coordinators have reported.</summary>
+    public int DivisionsBefore { get; private set; }
+
+    /// <summary>The progress of the whole run.</summary>
+    /// <param name="progress">A coordinator's report.</param>
+    /// <param name="node">The coordinator's node: <c>HOST:PORT</c>.</param>
+    /// <param name="incarnation">Tells it from a former coordinator at the same address.</param>
+    public ClusterProgress Add(ClusterProgress progress, string node, long incarnation)
+    {
+        string coordinator = FormattableString.Invariant($"{node}#{incarnation}");
+        bool isTakenOver = coordinator != _coordinator && _last.Divisions > 0;
+        DivisionsBefore = isTakenOver ? _last.Divisions : DivisionsBefore;
+        _coordinator = coordinator;
+        _last = progress with
+        {
+            Divisions = DivisionsBefore + progress.Divisions,
+            Coordinator = node,
+            Takeovers = _last.Takeovers + (isTakenOver ? 1 : 0),
+        };
+        return _last;
+    }
+}

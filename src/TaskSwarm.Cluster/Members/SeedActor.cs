@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using Akka.Actor;
+using Akka.Cluster;
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.Cluster.Members;
+
+/// <summary>
+/// Asks the seed nodes outside this node's cluster which cluster they are in. By their answers it forms a cluster if
+/// there is none, and finds a second one; see <see cref="SeedRules"/>.
+/// </summary>
+/// <remarks>
+/// Akka would let only the first seed node form a cluster, also beside a running one that is slow to answer or cut off,
+/// and never looks for the other cluster again.
+/// </remarks>
+/// <param name="seeds">The seed nodes in the user's order, perhaps with this node.</param>
+/// <param name="giveWay">Receives the nodes of a cluster that this node should join instead of its own.</param>
+internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyList<string>> giveWay) : ClusterActor
+{
+    public const string Name = "seeds";
+
+    private static readonly TimeSpan AskTime = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long the answer of a seed node counts.</summary>
+    private static readonly TimeSpan AnswerLife = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long seed nodes must be silent before a cluster is formed without them.</summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
+
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
+    private readonly string[] _seeds = [.. seeds.Select(ClusterMember.At)];
+    private readonly Dictionary<string, long> _waiting = [];
+    private long _heardOfCluster = Stopwatch.GetTimestamp();
+    private bool _hasJoined;
+
+    private string Me => ClusterMember.At(_cluster.SelfAddress);
+
+    protected override void PreStart()
+    {
+        Ask();
+        Every(AskTime, Ask);
+    }
+
+    protected override void OnMessage(ClusterMessage message)
+    {
+        if (message is not SeedReport report)
+        {
+            return;
+        }
+
+        string[] nodes = Nodes();
+        if (report.IsQuestion)
+        {
+            Answer(new SeedReport(Me, nodes, IsQuestion: false));
+        }
+
+        if (_seeds.Contains(report.Node))
+        {
+            Note(report);
+        }
+
+        // A client would be left behind, with its run or sweep.
+        if (SeedRules.GivesWay(nodes, report.Nodes) && _cluster.State.Members.All(IsNode))
+        {
+            giveWay(report.Nodes);
+        }
+    }
+
+    private void Note(SeedReport report)
+    {
+        if (report.Nodes.Count > 0)
+        {
+            _waiting.Remove(report.Node);
+            _heardOfCluster = Stopwatch.GetTimestamp();
+        }
+        else
+        {
+            _waiting[report.Node] = Stopwatch.GetTimestamp();
+            FormIfDue();
+        }
+    }
+
+    private void Ask()
+    {
+        string[] nodes = Nodes();
+        foreach (Address seed in seeds.Where(s => s != _cluster.SelfAddress && !nodes.Contains(ClusterMember.At(s))))
+        {
+            Send(Context.ActorSelection($"{seed}/user/{Name}"), new SeedReport(Me, nodes, IsQuestion: true));
+        }
+
+        FormIfDue();
+    }
+
+    private void FormIfDue()
+    {
+        _hasJoined |= _cluster.State.Members.Count > 0;
+        bool IsWaiting(string seed) =>
+            _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLife;
+        TimeSpan quiet = Stopwatch.GetElapsedTime(_heardOfCluster);
+        bool isOverdue = quiet > Silence && quiet > _cluster.Settings.SeedNodeTimeout;
+        if (!_hasJoined && SeedRules.Forms(Me, _seeds, IsWaiting, isOverdue))
+        {
+            _hasJoined = true;
+            _cluster.Join(_cluster.SelfAddress);
+        }
+    }
+
+    private string[] Nodes() => [.. _cluster.State.Members.Where(IsNode).Select(m => ClusterMember.At(m.Address))];
+
+    private static bool IsNode(Member member) => member.HasRole(ClusterNode.Role);
+}
+
+/// <summary>Which node forms a cluster, and which of two clusters stays. Nodes are named <c>HOST:PORT</c>.</summary>
+internal static class SeedRules
+{
+    /// <summary>Whether a node that is in no cluster forms one. The first of the waiting seed nodes does: at once if
+    /// all are waiting; else, when overdue, if it is the first of all or most are waiting.</summary>
+    /// <param name="me">The node.</param>
+    /// <param name="seeds">Its seed nodes, each once.</param>
+    /// <param name="isWaiting">Whether another seed node has just said that it is in no cluster.</param>
+    /// <param name="isOverdue">Whether no seed node has told of a cluster for a long time.</param>
+    public static bool Forms(string me, IReadOnlyList<string> seeds, Func<string, bool> isWaiting, bool isOverdue)
+    {
+        string[] waiting = [.. seeds.Where(seed => seed == me || isWaiting(seed))];
+        return waiting.FirstOrDefault() == me
+            && (waiting.Length == seeds.Count || (isOverdue && (seeds[0] == me || 2 * waiting.Length > seeds.Count)));
+    }
+
+    /// <summary>Whether the nodes of one cluster should join another: a larger one, or one as large with the lowest
+    /// address. Lists with a common node are two views of one cluster.</summary>
+    public static bool GivesWay(IReadOnlyList<string> own, IReadOnlyList<string> other) =>
+        own.Count > 0 && !own.Intersect(other).Any()
+        && (other.Count == own.Count
+            ? string.CompareOrdinal(other.Min(StringComparer.Ordinal), own.Min(StringComparer.Ordinal)) < 0
+            : other.Count > own.Count);
+}

@@ -1,0 +1,73 @@
+using System.Globalization;
+using Akka.Configuration;
+using Akka.Configuration.Hocon;
+
+namespace TaskSwarm.Cluster;
+
+/// <summary>Finds the setting that made Akka fail: its exceptions name a value or a key, seldom both, and no
+/// line.</summary>
+internal static class WrongSetting
+{
+    /// <summary>A setting is of the first kind that reads its default. A bare number is a duration and a size
+    /// too.</summary>
+    private static readonly (string Expected, Action<HoconValue> Read)[] Kinds =
+    [
+        ("on or off", static value => value.GetBoolean()),
+        ("a whole number", static value => value.GetLong()),
+        ("a number", static value => value.GetDouble()),
+        ("a duration, such as 500ms, 3s or 2m", static value => value.GetTimeSpan()),
+        ("a size, such as 400000b or 2MiB", static value => value.GetByteSize()),
+    ];
+
+    /// <summary>Line, key and value of the wrong setting, and what was expected; null if none stands out.</summary>
+    /// <param name="text">The user's settings, valid HOCON.</param>
+    /// <param name="defaults">The settings that apply without them.</param>
+    /// <param name="complaint">The message of Akka's exception.</param>
+    public static string? Describe(string text, Config defaults, string complaint)
+    {
+        bool Names(string word) => word.Length > 0 && Array.Exists(
+            [$"'{word}'", $"[{word}]", $"\"{word}\"", $".{word}", $"{word} must"],
+            quoted => complaint.Contains(quoted, StringComparison.OrdinalIgnoreCase));
+
+        var suspects =
+            from setting in ValuesOf(HoconReader.Parse(text).Root, "")
+            let found = setting.Value.GetString() ?? ""
+            let expected = Expected(setting.Value, defaults.GetValue(setting.Key))
+            let isNamed = Names(found) || Names(setting.Key[(setting.Key.LastIndexOf('.') + 1)..])
+            // Some settings take a duration or "off", whichever their default is.
+            let isSenseless = expected is not null && !Array.Exists(Kinds, k => Reads(k.Read, setting.Value))
+            where isNamed || isSenseless
+            orderby isNamed && expected is not null descending, isNamed descending
+            select string.Create(
+                CultureInfo.InvariantCulture,
+                $"line {HoconReader.LineOf(text, setting.Key)}: {setting.Key}: found \"{found}\"")
+                + (expected is null ? $", which cannot be used ({complaint})" : $"; expected {expected}");
+        return suspects.FirstOrDefault();
+    }
+
+    /// <summary>The kind of the default, if the value is of another.</summary>
+    private static string? Expected(HoconValue value, HoconValue? usual) =>
+        usual?.IsString() == true && usual.GetString() is { Length: > 0 }
+        && Array.Find(Kinds, k => Reads(k.Read, usual)) is { Read: not null } kind && !Reads(kind.Read, value)
+            ? kind.Expected
+            : null;
+
+    private static bool Reads(Action<HoconValue> read, HoconValue value)
+    {
+        try
+        {
+            read(value);
+            return true;
+        }
+        catch (Exception e) when (e is FormatException or OverflowException or NotSupportedException
+            or ArgumentException)
+        {
+            return false;
+        }
+    }
+
+    private static IEnumerable<(string Key, HoconValue Value)> ValuesOf(HoconValue value, string key) =>
+        value.IsObject()
+            ? value.GetObject().Items.SelectMany(f => ValuesOf(f.Value, key.Length == 0 ? f.Key : $"{key}.{f.Key}"))
+            : value.IsString() ? [(key, value)] : [];
+}
