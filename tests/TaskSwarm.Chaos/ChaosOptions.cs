@@ -10,7 +10,10 @@ internal sealed class ChaosOptions(string[] args)
     public const string Usage = """
         Usage: dotnet run -c Release --project tests/TaskSwarm.Chaos -- [--network loopback|namespaces] [--program DLL]
           [--runs N] [--minutes M] [--seed S] [--scenario FILE]   storms: runs while nodes and the network fail
+          [--duration T]                                          each run ends after so much simulated time
           --cut-coordinator [--runs N]                            the coordinator's node is cut off, each time
+          --restart-nodes [--runs N]                              each node is restarted in turn, on loopback
+          --kill-majority [--runs N]                              two of three nodes are killed and come back, there too
           --digests [--nodes 1,2,3,5] [--scenario FILE,...]       every shipped scenario on so many nodes
         """;
 
@@ -27,8 +30,12 @@ internal sealed class ChaosOptions(string[] args)
     public string Program => Path.GetFullPath(
         Text("--program", "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll"));
 
-    /// <summary>Scenario of the runs under faults.</summary>
-    public string Scenario => Text("--scenario", "scenarios/logistics/city-couriers.yaml");
+    /// <summary>Scenario of the runs under faults, with its options for <c>run</c>.</summary>
+    public IReadOnlyList<string> Scenario =>
+    [
+        Text("--scenario", "scenarios/logistics/city-couriers.yaml"),
+        .. Text("--duration", "") is { Length: > 0 } duration ? ["--duration", duration] : Array.Empty<string>(),
+    ];
 
     /// <summary>Scenarios whose digests are compared; by default, all whose data are built in.</summary>
     public IReadOnlyList<string> Scenarios => Text("--scenario", "") is { Length: > 0 } given
@@ -47,15 +54,18 @@ internal sealed class ChaosOptions(string[] args)
     /// <summary>Whether to compare digests.</summary>
     public bool ComparesDigests => args.Contains("--digests");
 
-    /// <summary>Whether to isolate the coordinator's node instead of injecting random faults.</summary>
-    public bool CutsCoordinator => args.Contains("--cut-coordinator");
+    /// <summary>The faults of each run.</summary>
+    public Faults Faults => args.Contains("--cut-coordinator") ? Faults.CutCoordinator
+        : args.Contains("--restart-nodes") ? Faults.RestartNodes
+        : args.Contains("--kill-majority") ? Faults.KillMajority
+        : Faults.Random;
 
     /// <summary>Prints the requested network type and returns its factory; null if it is unsupported.</summary>
     public Func<Random, INetwork>? Network()
     {
-        string asked = Text("--network", "");
+        string asked = Faults is Faults.RestartNodes or Faults.KillMajority ? "loopback" : Text("--network", "");
         string? obstacle = asked == "loopback" ? null : NamespaceNetwork.Obstacle();
-        if (asked == "loopback" || (asked.Length == 0 && obstacle is not null && !CutsCoordinator))
+        if (asked == "loopback" || (asked.Length == 0 && obstacle is not null && Faults != Faults.CutCoordinator))
         {
             Console.WriteLine($"processes on loopback{(obstacle is null ? "" : $": {obstacle}")}");
             return static _ => new LoopbackNetwork();
@@ -81,4 +91,20 @@ internal sealed class ChaosOptions(string[] args)
         int at = Array.IndexOf(args, option);
         return at >= 0 && at + 1 < args.Length ? args[at + 1] : otherwise;
     }
+}
+
+/// <summary>The faults of a run.</summary>
+internal enum Faults
+{
+    /// <summary>Any, at random times.</summary>
+    Random,
+
+    /// <summary>The coordinator's node is cut off.</summary>
+    CutCoordinator,
+
+    /// <summary>Each node is restarted in turn.</summary>
+    RestartNodes,
+
+    /// <summary>Two of three nodes are killed, and all are started again.</summary>
+    KillMajority,
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using TaskSwarm.Chaos.Networks;
@@ -9,6 +10,7 @@ internal sealed class Node : IDisposable
 {
     private readonly Process _process;
     private readonly TaskCompletionSource _up = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ConcurrentQueue<string> _errors = new();
     private readonly long _started = Stopwatch.GetTimestamp();
 
     private Node(Process process, Place place) => (_process, Place) = (process, place);
@@ -31,10 +33,16 @@ internal sealed class Node : IDisposable
     /// <summary>Whether the process is running.</summary>
     public bool IsAlive => !_process.HasExited;
 
+    /// <summary>The exit code, once it has ended.</summary>
+    public int ExitCode => _process.ExitCode;
+
+    /// <summary>The last lines of its standard error.</summary>
+    public string LastError => string.Join(' ', _errors.TakeLast(5));
+
     /// <summary>Starts a node.</summary>
-    public static Node Start(Launcher launcher, Place place, IEnumerable<Node> seeds)
+    public static Node Start(Launcher launcher, Place place, IEnumerable<Place> seeds)
     {
-        string members = string.Join(',', seeds.Select(s => s.Place.Address));
+        string members = string.Join(',', seeds.Select(s => s.Address));
         Process process = launcher.Start(
             place,
             [
@@ -46,6 +54,7 @@ internal sealed class Node : IDisposable
         {
             if (line.Data is null || line.Data.EndsWith("is up", StringComparison.Ordinal))
             {
+                Storm.Tell($"{place.Address}: {line.Data ?? "ends"}");
                 node._up.TrySetResult();
             }
         };
@@ -53,6 +62,7 @@ internal sealed class Node : IDisposable
         {
             if (line.Data is not null)
             {
+                node._errors.Enqueue(line.Data);
                 Storm.Tell($"{place.Address}: {line.Data}");
             }
         };

@@ -56,7 +56,7 @@ async Task<int> StormAsync()
 {
     var until = DateTime.UtcNow + options.Time;
     (string Digest, long Events) right = RunReport.Read(launcher.Say(
-        "run", options.Scenario, "--host", "sequential", "--store", "none", "--format", "json"));
+        ["run", .. options.Scenario, "--host", "sequential", "--store", "none", "--format", "json"]));
     int good = 0;
     int made = 0;
     for (; made < options.Runs && DateTime.UtcNow < until; made++)
@@ -64,7 +64,7 @@ async Task<int> StormAsync()
         var random = new Random(options.Seed + made);
         using INetwork between = network(random);
         using var storm = new Storm(launcher, options.Scenario, between, random);
-        Outcome outcome = await storm.RunAsync(options.CutsCoordinator, interrupt.Token);
+        Outcome outcome = await storm.RunAsync(options.Faults, interrupt.Token);
         string? wrong = outcome.WrongAgainst(right);
         good += wrong is null ? 1 : 0;
         Console.WriteLine(string.Create(

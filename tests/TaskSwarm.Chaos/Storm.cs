@@ -15,7 +15,7 @@ internal sealed class Storm : IDisposable
     private static readonly bool IsVerbose = Environment.GetEnvironmentVariable("CHAOS_VERBOSE") is not null;
 
     private readonly Launcher _launcher;
-    private readonly string _scenario;
+    private readonly IReadOnlyList<string> _scenario;
     private readonly INetwork _network;
     private readonly Random _random;
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-chaos-").FullName;
@@ -24,7 +24,7 @@ internal sealed class Storm : IDisposable
     private int? _cut;
 
     /// <summary>Prepares a run without starting it.</summary>
-    public Storm(Launcher launcher, string scenario, INetwork network, Random random)
+    public Storm(Launcher launcher, IReadOnlyList<string> scenario, INetwork network, Random random)
     {
         (_launcher, _scenario, _network, _random) = (launcher, scenario, network, random);
         _strikes = new Strikes(launcher, network, random);
@@ -43,18 +43,19 @@ internal sealed class Storm : IDisposable
     }
 
     /// <summary>Executes the run.</summary>
-    /// <param name="cutsCoordinator">Whether the only fault is the isolation of the coordinator's node.</param>
+    /// <param name="faults">Its faults.</param>
     /// <param name="interrupt">Cancels the run.</param>
-    public async Task<Outcome> RunAsync(bool cutsCoordinator, CancellationToken interrupt)
+    public async Task<Outcome> RunAsync(Faults faults, CancellationToken interrupt)
     {
         var clock = Stopwatch.StartNew();
-        await _strikes.BeginAsync(FirstNodes);
+        bool restarts = faults is Faults.RestartNodes or Faults.KillMajority;
+        await (restarts ? _strikes.BeginAsSeedsAsync(FirstNodes) : _strikes.BeginAsync(FirstNodes));
         Place starter = _network.Add();
         _strikes.Starter = starter;
         using Process run = _launcher.Start(
             starter,
             [
-                "run", _scenario, "--store", Store, "--format", "json", "--nodes", "2", "--seed-nodes",
+                "run", .. _scenario, "--store", Store, "--format", "json", "--nodes", "2", "--seed-nodes",
                 _strikes.Seeds, .. Launcher.AddressOf(starter, _folder),
             ]);
         Task<string> output = run.StandardOutput.ReadToEndAsync(CancellationToken.None);
@@ -64,12 +65,19 @@ internal sealed class Storm : IDisposable
         Task look = LookAsync(run);
         try
         {
-            await (cutsCoordinator ? CutCoordinatorAsync(run, over.Token) : RageAsync(run, over.Token));
+            await UntilEpochsAsync(restarts ? 1 : 0, run, over.Token);
+            await (faults switch
+            {
+                Faults.CutCoordinator => CutCoordinatorAsync(run, over.Token),
+                Faults.RestartNodes => _strikes.RestartInTurnAsync(run, over.Token),
+                Faults.KillMajority => _strikes.KillMajorityAsync(run, over.Token),
+                _ => RageAsync(run, over.Token),
+            });
             await run.WaitForExitAsync(over.Token);
         }
         catch (OperationCanceledException) when (!interrupt.IsCancellationRequested)
         {
-            _strikes.Deeds.Add("the run did not end");
+            _strikes.Expect(false, "the run or a node did not end, or a node did not come up");
         }
         finally
         {
@@ -78,7 +86,13 @@ internal sealed class Storm : IDisposable
 
         await run.WaitForExitAsync(CancellationToken.None);
         await look;
-        Outcome outcome = Judge(await output, $"{_strikes.Fault}{await error}", clock.Elapsed.TotalSeconds);
+        string said = await error;
+        Tell($"the run's process said: {said}");
+        _strikes.Expect(
+            faults == Faults.Random || _writers.Coordinators() < 2
+            || said.Contains("has lost its coordinator", StringComparison.Ordinal),
+            "the loss of the coordinator was not reported");
+        Outcome outcome = Judge(await output, $"{_strikes.Fault}{said}", clock.Elapsed.TotalSeconds);
         if (Environment.GetEnvironmentVariable("CHAOS_KEEP") is { Length: > 0 } kept)
         {
             File.Copy(Store, Path.Combine(kept, Path.GetFileName(_folder) + ".db"));
@@ -126,16 +140,19 @@ internal sealed class Storm : IDisposable
     /// <summary>After some epochs, isolates the coordinator's node until that node has shut itself down.</summary>
     private async Task CutCoordinatorAsync(Process run, CancellationToken over)
     {
-        int epochs = _random.Next(2, 9);
-        while (!run.HasExited && _writers.Epochs() < epochs)
-        {
-            await Moments.EndOrAfterAsync(run, LookTime, over);
-        }
-
+        await UntilEpochsAsync(_random.Next(2, 9), run, over);
         if (_writers.Current() is int coordinator)
         {
             _cut = coordinator;
             await _strikes.CutOffAsync(coordinator, over);
+        }
+    }
+
+    private async Task UntilEpochsAsync(int epochs, Process run, CancellationToken over)
+    {
+        while (!run.HasExited && _writers.Epochs() < epochs)
+        {
+            await Moments.EndOrAfterAsync(run, LookTime, over);
         }
     }
 

@@ -8,7 +8,7 @@ namespace TaskSwarm.Chaos;
 /// <param name="launcher">Starts nodes.</param>
 /// <param name="network">The nodes' network.</param>
 /// <param name="random">Random numbers for the faults.</param>
-internal sealed class Strikes(Launcher launcher, INetwork network, Random random) : IDisposable
+internal sealed partial class Strikes(Launcher launcher, INetwork network, Random random) : IDisposable
 {
     private const int FewestNodes = 3;
     private const int MostNodes = 5;
@@ -94,12 +94,20 @@ internal sealed class Strikes(Launcher launcher, INetwork network, Random random
         if (_nodes.Find(n => n.Id == process) is Node node)
         {
             await CutAsync([node], null, null, over);
+            if (!node.IsAlive)
+            {
+                await node.Ended;
+                ExpectRemoved(node);
+            }
         }
     }
 
+    /// <summary>Adds to <see cref="Fault"/> unless something holds.</summary>
+    public void Expect(bool holds, string otherwise) => Fault = holds ? Fault : $"! {otherwise}. {Fault}";
+
     public void Dispose() => _nodes.ForEach(static n => n.Dispose());
 
-    private void Join() => _nodes.Add(Node.Start(launcher, network.Add(), Alive));
+    private void Join() => _nodes.Add(Node.Start(launcher, network.Add(), Alive.Select(static n => n.Place)));
 
     private Task SignalAsync(string deed, string signal, Node victim)
     {
@@ -179,7 +187,7 @@ internal sealed class Strikes(Launcher launcher, INetwork network, Random random
             Deeds.Add(string.Create(
                 CultureInfo.InvariantCulture,
                 $"cut {who} for good (ended after {Stopwatch.GetElapsedTime(begun).TotalSeconds:0} s)"));
-            Fault = ended || over.IsCancellationRequested ? Fault : $"! a node that was cut off did not end. {Fault}";
+            Expect(ended || over.IsCancellationRequested, "a node that was cut off did not end");
         }
 
         network.Wire.Weather = Weather.Fair;

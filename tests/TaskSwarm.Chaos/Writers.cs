@@ -43,6 +43,9 @@ internal sealed class Writers
         return rows.Count > 0 ? int.Parse(rows[0].Process, CultureInfo.InvariantCulture) : null;
     }
 
+    /// <summary>Number of processes that <see cref="Current"/> has seen own the run.</summary>
+    public int Coordinators() => _processes.Values.Distinct().Count();
+
     /// <summary>Number of committed epochs.</summary>
     public long Epochs() =>
         Read("SELECT count(*) FROM taskswarm_journal", static r => r.GetInt64(0)).FirstOrDefault();
