@@ -107,7 +107,7 @@ public sealed class ProcessTests : IDisposable
     }
 
     [Fact]
-    public void A_node_that_cannot_start_is_not_replaced_and_ends_the_run_with_its_error()
+    public void A_wrong_setting_for_nodes_ends_the_run_with_2_and_its_line()
     {
         string settings = Path.Combine(_folder, "nodes.conf");
         File.WriteAllText(settings, "akka.cluster.sharding.retry-interval = soon");
@@ -115,11 +115,9 @@ public sealed class ProcessTests : IDisposable
         TaskSwarmProcess.Ended ended = TaskSwarmProcess.Run(
             "run", Flight, "--nodes", "1", "--config", settings, "--store", "none");
 
-        ended.Code.ShouldBe(1, ended.Error);
-        string[] lines = ended.Error.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
-        lines.Length.ShouldBe(2, ended.Error);
-        lines[0].ShouldStartWith($"{settings}: cannot be used");
-        lines[1].ShouldBe("A node could not start (exit code 2).");
+        ended.Code.ShouldBe(2, ended.Error);
+        ended.Error.TrimEnd().ShouldBe($"{settings}: line 1: akka.cluster.sharding.retry-interval: found \"soon\"; "
+            + "expected a duration, such as 500ms, 3s or 2m");
     }
 
     [Fact]

@@ -14,7 +14,7 @@ internal static partial class YamlMistakes
     [
         ("flow sequence", "close the [ with ], and put commas between its items"),
         ("flow mapping", "close the { with }, put commas between its fields, and texts with a colon in quotes"),
-        ("escape", @"put a path in single quotes: 'C:\data\orders.csv'"),
+        ("escape", @"put a path in single quotes: 'data\orders.csv'"),
         ("quoted scalar", "close the quotes"),
         ("block mapping", "indent the fields of one section alike"),
         ("block collection", "indent the items of one list alike, each with its dash"),
@@ -151,7 +151,7 @@ internal static partial class YamlMistakes
     [GeneratedRegex(@"\s+(?:#.*)?\z", RegexOptions.NonBacktracking)]
     private static partial Regex Comment();
 
-    /// <summary>Not a drive or an address: <c>C:\data</c>, <c>https://</c>.</summary>
+    /// <summary>Not the colon of a drive, or of an address such as <c>https://</c>.</summary>
     [GeneratedRegex(@"\A\p{L}[\w-]{0,63}:(?=[^\s/\\])")]
     private static partial Regex TightColon();
 

@@ -67,7 +67,8 @@ public static class TextBytes
         int from = bytes[..at].LastIndexOfAny(WordEnds) + 1;
         int to = bytes[at..].IndexOfAny(WordEnds) is int end and >= 0 ? at + end : bytes.Length;
         string word = ScalarNode.Shorten(Windows1252.GetString(bytes[Math.Max(from, at - 30)..Math.Min(to, at + 30)]));
-        return Invariant($"not UTF-8, so read as Windows-1252; if \"{word}\" in line {line} is wrong, save it as UTF-8");
+        return Invariant(
+            $"not UTF-8, so read as Windows-1252; if \"{word}\" in line {line} is wrong, save it as UTF-8");
     }
 
     /// <summary>The encoding of a file whose characters take two or four bytes; null for any other.</summary>

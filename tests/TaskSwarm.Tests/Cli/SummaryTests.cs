@@ -66,7 +66,7 @@ public sealed class SummaryTests : CommandLineTest
     [Theory]
     [InlineData("postgresql://me:secret@db/runs", "postgresql://me@db:5432/runs")]
     [InlineData("Host=db;Database=runs;Username=me;Password=secret", "postgresql://me@db:5432/runs")]
-    [InlineData("postgresql://me@db:5433/runs?sslmode=require", "postgresql://me@db:5433/runs?sslmode=require")]
+    [InlineData("postgresql://me@db:5433/runs?sslmode=require", "'postgresql://me@db:5433/runs?sslmode=require'")]
     public void A_suggested_or_stored_command_has_no_password(string store, string shown) =>
         ShellCommand.Verify("k7f2", store).ShouldBe($"taskswarm replay k7f2 --verify --store {shown}");
 

@@ -45,7 +45,7 @@ public sealed class TypedYamlTests
     [InlineData("turn: 22,5deg\n", "write decimals with a point: 22.5deg")]
     [InlineData("points: [[1,5km, 0, 0]]\n", "1,5km is read as two items; write 1.5km for one, or 1, 5km for two")]
     [InlineData("```\n", "f:6:1: found the fence of a code block; expected only YAML; delete the lines with ```")]
-    [InlineData("description: \"C:\\data\"\n", "put a path in single quotes")]
+    [InlineData("description: \"my\\data\"\n", "put a path in single quotes")]
     public void A_slip_is_named_with_what_to_type(string text, string message) =>
         Load(text).Problems.ShouldHaveSingleItem().ToString().ShouldContain(message);
 

@@ -127,7 +127,7 @@ public sealed class FlightInputTests
         + "wind: { mean: [3, 0, 0], gust: strong }\n"
         + "control: { law: flocking }",
         "test.yaml:6:32: wind.gust: found \"strong\"; expected a speed from 0m/s to 60m/s, such as 8m/s "
-        + "or 50km/h; units are m/s, km/h")]
+        + "or 50km/h; units are m/s, km/h, mph, kt")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "formations: { l: { shape: line } }\n"

@@ -73,7 +73,7 @@ public sealed class GraphImporterTests
             "long_long_long_long_long_long_long_long_long_long-3",
             "a-task-with--signs-4-2",
             "instance-5",
-            "instance-6",
+            "\u00e4",
             "instance-7",
             "a-task-with--signs-4",
         ]);
