@@ -59,6 +59,9 @@ public interface IScenarioKind
     /// them and selects the best strategy by them, and the summary of a run shows the first ones.</summary>
     IReadOnlyList<MetricGoal> MetricGoals => [];
 
+    /// <summary>The figures that tell at a glance how a run is going, most telling first.</summary>
+    IReadOnlyList<KeyFigure> KeyFigures => KeyFigure.Usual;
+
     /// <summary>Builds the simulation, usually by <see cref="ScenarioReading.Assemble"/>. Called only if all fields are
     /// valid; further problems are reported to <paramref name="scenario"/>.</summary>
     /// <returns>The simulation; null if problems were reported.</returns>

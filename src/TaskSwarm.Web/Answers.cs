@@ -4,7 +4,6 @@ using TaskSwarm.Hosting.Differences;
 using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Web;
 
@@ -52,13 +51,7 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
                 : null,
             first.Metrics.Keys.Union(second.Metrics.Keys).Order(StringComparer.Ordinal).Select(name =>
                 new MetricPair(
-                    name, MetricUnit.Of(name) ?? "", ValueOf(first, name), ValueOf(second, name),
-                    goals.Find(name)?.Direction switch
-                    {
-                        MetricDirection.Lower => "lower",
-                        MetricDirection.Higher => "higher",
-                        _ => null,
-                    })));
+                    name, MetricUnit.Of(name) ?? "", ValueOf(first, name), ValueOf(second, name), goals.Better(name))));
     }
 }
 

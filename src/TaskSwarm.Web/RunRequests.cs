@@ -37,6 +37,8 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
             r.Context, await own.Runs.DifferenceAsync(r.Run, r.Text("to") ?? "", r.Gone)),
         ["GET /api/runs/{run}/scenario"] = async (own, r) => await WriteAsync(
             r.Context, await own.Runs.ScenarioAsync(r.Run, r.Gone)),
+        ["GET /api/runs/{run}/report"] = async (own, r) => await WriteAsync(
+            r.Context, "application/octet-stream", await own.Runs.ReportAsync(r.Run, r.Text("with"), r.Gone)),
         ["POST /api/runs/{run}/forks"] = (own, r) => own.ForkAsync(r),
     };
 

@@ -125,6 +125,14 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             kind?.StrategiesFrom(catalog.Strategies).Select(s => s.Name) ?? []);
     }
 
+    /// <summary>The file that <c>report</c> writes of a run, or of two.</summary>
+    public async Task<string> ReportAsync(string id, string? other, CancellationToken cancellation)
+    {
+        PersistedRun first = (await OpenAsync(id, cancellation)).Run;
+        PersistedRun[] runs = other is null ? [first] : [first, (await OpenAsync(other, cancellation)).Run];
+        return await Task.Run(() => new ReportFile(archive).WriteAsync(runs));
+    }
+
     /// <summary>Forks a run, and returns the new run's id once it can be watched.</summary>
     public async Task<string> ForkAsync(string id, ForkRequest request)
     {

@@ -10,15 +10,15 @@ using Xunit;
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>The page on which runs are watched, in a browser.</summary>
-public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStore>
+public sealed class RunPageTests(WatchedStore store) : PageTest(store)
 {
     private const string Time = "taskswarm.session.time";
 
     [SkippableFact]
     public async Task A_run_can_be_played_dragged_and_asked_about()
     {
-        IPage page = await store.OpenAsync();
-        await using PageServer server = await store.ServeAsync(store.Run);
+        IPage page = await Store.OpenAsync();
+        await using PageServer server = await Store.ServeAsync(Store.Run);
         List<string> problems = Listen(page);
         await page.GotoAsync(server.Address.AbsoluteUri);
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "city-couriers" })).ToBeVisibleAsync();
@@ -45,8 +45,8 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
     [SkippableFact]
     public async Task A_fork_with_a_fault_appears_beside_its_run_with_the_first_difference()
     {
-        IPage page = await store.OpenAsync();
-        await using PageServer server = await store.ServeAsync(store.Run);
+        IPage page = await Store.OpenAsync();
+        await using PageServer server = await Store.ServeAsync(Store.Run);
         await page.GotoAsync($"{server.Address}#t=1200&agent=van-1");
         await page.GetByRole(AriaRole.Tab, new() { Name = "What if" }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Add: Crash" }).ClickAsync();
@@ -63,16 +63,16 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
     [Trait("Category", "Long")]
     public async Task A_run_that_goes_on_is_followed_to_its_end()
     {
-        IPage page = await store.OpenAsync();
+        IPage page = await Store.OpenAsync();
         string id = RunStore.NewId();
         var mayGoOn = new TaskCompletionSource();
-        Task<RecordedRun> run = store.MakeAsync(id, mayGoOn.Task);
-        while ((await store.Archive.Store.ListAsync()).Runs.All(r => r.Id != id || r.Epochs == 0))
+        Task<RecordedRun> run = Store.MakeAsync(id, mayGoOn.Task);
+        while ((await Store.Archive.Store.ListAsync()).Runs.All(r => r.Id != id || r.Epochs == 0))
         {
             // Each look reads the store.
         }
 
-        await using PageServer server = await store.ServeAsync(id);
+        await using PageServer server = await Store.ServeAsync(id);
         await page.GotoAsync(server.Address.AbsoluteUri);
         await Assertions.Expect(page.GetByText("running", new() { Exact = true })).ToBeVisibleAsync();
         double soFar = await page.EvaluateAsync<double>("taskswarm.session.end");
@@ -80,17 +80,17 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
 
         await Assertions.Expect(page.GetByText("completed", new() { Exact = true })).ToBeVisibleAsync();
         (await page.EvaluateAsync<double>("taskswarm.session.end")).ShouldBeGreaterThan(soFar);
-        (await run).Result.Digest.ShouldBe((await store.Archive.FindAsync(store.Run)).Record.Digest);
+        (await run).Result.Digest.ShouldBe((await Store.Archive.FindAsync(Store.Run)).Record.Digest);
     }
 
     [SkippableFact]
     [Trait("Category", "Long")]
     public async Task A_report_opens_from_disk_and_asks_the_network_for_nothing()
     {
-        IPage page = await store.OpenAsync(offline: true);
+        IPage page = await Store.OpenAsync(offline: true);
         string file = Path.Combine(Directory.CreateTempSubdirectory("taskswarm-report-").FullName, "run.html");
-        PersistedRun run = await store.Archive.FindAsync(store.Run);
-        await File.WriteAllTextAsync(file, await new ReportFile(store.Archive).WriteAsync([run]));
+        PersistedRun run = await Store.Archive.FindAsync(Store.Run);
+        await File.WriteAllTextAsync(file, await new ReportFile(Store.Archive).WriteAsync([run]));
         var requests = new List<string>();
         page.Request += (_, request) => requests.Add(request.Url);
         List<string> problems = Listen(page);
@@ -108,8 +108,8 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
     [Trait("Category", "Long")]
     public async Task Other_pages_in_the_same_browser_learn_nothing()
     {
-        IPage page = await store.OpenAsync();
-        await using PageServer server = await store.ServeAsync(store.Run);
+        IPage page = await Store.OpenAsync();
+        await using PageServer server = await Store.ServeAsync(Store.Run);
         await page.RouteAsync("http://elsewhere.example/", route => route.FulfillAsync(new()
         {
             ContentType = "text/html",
@@ -123,7 +123,7 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
             string answer = await page.EvaluateAsync<string>(
                 "([url, mode]) => fetch(url, { mode }).then(r => r.text(), e => 'refused')",
                 new[] { $"{server.Address}api/runs", mode });
-            answer.ShouldNotContain(store.Run);
+            answer.ShouldNotContain(Store.Run);
         }
 
         IAPIResponse wrong = await page.Context.APIRequest.GetAsync(new Uri(server.Address, "/0123/").AbsoluteUri);
@@ -134,7 +134,7 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
     [Trait("Category", "Long")]
     public async Task A_run_is_watched_while_it_is_made_and_the_page_says_when_the_program_was_killed()
     {
-        IPage page = await store.OpenAsync();
+        IPage page = await Store.OpenAsync();
         using var process = TaskSwarmProcess.Start("run", WatchedStore.Scenario, "--view");
         process.UntilSaid("Press Ctrl-C");
         await page.GotoAsync(Regex.Match(process.Said(), @"http://\S+").Value);
@@ -153,18 +153,18 @@ public sealed class RunPageTests(WatchedStore store) : IClassFixture<WatchedStor
     public async Task Watching_a_run_does_not_change_it(int pages)
     {
         string id = RunStore.NewId();
-        await using PageServer server = await store.ServeAsync(id);
+        await using PageServer server = await Store.ServeAsync(id);
         var mayGoOn = new TaskCompletionSource();
-        Task<RecordedRun> run = store.MakeAsync(id, mayGoOn.Task);
+        Task<RecordedRun> run = Store.MakeAsync(id, mayGoOn.Task);
         for (int i = 0; i < pages; i++)
         {
-            IPage page = await store.OpenAsync();
+            IPage page = await Store.OpenAsync();
             await page.GotoAsync(server.Address.AbsoluteUri);
             await page.WaitForFunctionAsync("() => taskswarm.session.runs.length === 1");
         }
 
         mayGoOn.SetResult();
-        (await run).Result.Digest.ShouldBe((await store.Archive.FindAsync(store.Run)).Record.Digest);
+        (await run).Result.Digest.ShouldBe((await Store.Archive.FindAsync(Store.Run)).Record.Digest);
     }
 
     /// <summary>Errors and warnings of the page, such as violations of its content policy.</summary>

@@ -16,14 +16,23 @@ public sealed class WatchedStore : IAsyncLifetime
 {
     public const string Scenario = "scenarios/logistics/city-couriers.yaml";
 
+    /// <summary>The width of a phone, in pixels.</summary>
+    public const int Phone = 390;
+
     private const string Chromium = "/usr/bin/chromium";
 
     // Far above any expected duration; it only ends a hang.
     private const int PatienceMs = 60_000;
 
+    private static readonly Dictionary<int, int> Heights = new() { [1280] = 800, [1920] = 1080, [Phone] = 844 };
+
+    private readonly Dictionary<string, string> _made = [];
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-browser-").FullName;
     private IPlaywright? _playwright;
     private IBrowser? _browser;
+
+    /// <summary>The widths of a laptop, a desktop and a phone, in pixels.</summary>
+    public static TheoryData<int> Sizes => [1280, 1920, Phone];
 
     internal RunArchive Archive { get; private set; } = null!;
 
@@ -66,17 +75,46 @@ public sealed class WatchedStore : IAsyncLifetime
 
     /// <summary>An empty page; skips the test if there is no browser.</summary>
     /// <param name="offline">Whether it has no network.</param>
-    public async Task<IPage> OpenAsync(bool offline = false)
+    /// <param name="width">Pixels; one of <see cref="Sizes"/>. The smallest is a phone with a touch screen.</param>
+    /// <param name="moves">Whether its user allows motion, so that runs play at once.</param>
+    public async Task<IPage> OpenAsync(bool offline = false, int width = 1280, bool moves = false)
     {
         Skip.If(_browser is null, $"There is no {Chromium}.");
         IBrowserContext context = await _browser.NewContextAsync(new BrowserNewContextOptions
         {
             Offline = offline,
-            ReducedMotion = ReducedMotion.Reduce,
-            ViewportSize = new ViewportSize { Width = 1280, Height = 800 },
+            ReducedMotion = moves ? ReducedMotion.NoPreference : ReducedMotion.Reduce,
+            ViewportSize = new ViewportSize { Width = width, Height = Heights[width] },
+            HasTouch = width == Phone,
         });
         context.SetDefaultTimeout(PatienceMs);
         return await context.NewPageAsync();
+    }
+
+    /// <summary>Closes all pages: one that plays on would take the processor from later tests.</summary>
+    public Task ClosePagesAsync() => Task.WhenAll(_browser?.Contexts.ToList().Select(c => c.CloseAsync()) ?? []);
+
+    /// <summary>The id of a run of a shipped scenario, which is made once.</summary>
+    /// <param name="scenario">Its kind and name, such as <c>workflow/montage</c>.</param>
+    /// <param name="set">Changes, as for <c>--set</c>.</param>
+    public async Task<string> RunOfAsync(string scenario, params string[] set)
+    {
+        Skip.If(_browser is null, $"There is no {Chromium}.");
+        string key = string.Join('\n', [scenario, .. set]);
+        if (!_made.TryGetValue(key, out string? id))
+        {
+            ScenarioResult loaded = Shipped.Loader.LoadFile(
+                Path.Combine(Repository.Root, "scenarios", scenario + ".yaml"), new ScenarioOverrides { Set = set });
+            var request = new RunRequest
+            {
+                Id = _made[key] = id = RunStore.NewId(),
+                Host = new HostSettings(HostKind.Sequential, 1, 1),
+                Version = "test",
+            };
+            await Task.Run(() => Archive.RunAsync(loaded, request));
+        }
+
+        return id;
     }
 
     /// <summary>Serves runs of the store.</summary>

@@ -12,12 +12,9 @@ public sealed class PageTests
     [Fact]
     public void The_page_was_built_from_its_present_sources()
     {
-        string[] inputs =
-        [
-            "package-lock.json", "styles.css", "panels.css",
-            .. Directory.GetFiles(Path.Combine(Page, "source")).Select(f => $"source/{Path.GetFileName(f)}")
-                .Order(StringComparer.Ordinal),
-        ];
+        static IEnumerable<string> FilesIn(string folder) =>
+            Directory.GetFiles(Path.Combine(Page, folder)).Order(StringComparer.Ordinal);
+        string[] inputs = ["package-lock.json", .. FilesIn("styles"), .. FilesIn("source")];
         byte[] content = [.. inputs.SelectMany(name => File.ReadAllBytes(Path.Combine(Page, name)))];
 
         File.ReadLines(Path.Combine(Page, "built", "page.js")).First().ShouldBe(

@@ -58,6 +58,15 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
     public MetricGoal? Find(string name) => Array.Find(
         _goals, goal => FileSystemName.MatchesSimpleExpression(goal.Pattern, name, ignoreCase: false));
 
+    /// <summary>The direction in which a metric improves, <c>lower</c> or <c>higher</c>; null if it is unknown.
+    /// </summary>
+    public string? Better(string name) => Find(name)?.Direction switch
+    {
+        MetricDirection.Lower => "lower",
+        MetricDirection.Higher => "higher",
+        _ => null,
+    };
+
     /// <summary>The default selection from the metrics of some runs, in display order.</summary>
     public IReadOnlyList<string> Choose(IEnumerable<string> names) =>
     [
@@ -80,7 +89,8 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 /// <summary>Units of metrics, derived from the last words of their names.</summary>
 internal static class MetricUnit
 {
-    private const string ShareOfOne = "1";
+    /// <summary>The unit of a share from 0 to 1.</summary>
+    public const string ShareOfOne = "1";
 
     private static readonly string[] Statistics = [".mean", ".p50", ".p95", ".p99", ".max", ".min"];
 

@@ -10,6 +10,9 @@ namespace TaskSwarm.Hosting.Playback;
 /// <param name="simulation">The simulation.</param>
 internal sealed class MetricCurves(Simulation simulation)
 {
+    /// <summary>The column with the ticks of all curves.</summary>
+    public const string Times = "curve.time";
+
     private const int MostPoints = 256;
     private const int FewPoints = 64;
     private const int FirstPeriods = 1 << 17;
@@ -91,10 +94,11 @@ internal sealed class MetricCurves(Simulation simulation)
         string[] names =
         [
             .. points.SelectMany(p => p.Metrics.Keys).Distinct(StringComparer.Ordinal)
-                .OrderBy(n => _catalog.Find(n) is null).ThenBy(n => n, StringComparer.Ordinal)
+                .OrderBy(n => simulation.KeyFigures.All(figure => figure.Metric != n))
+                .ThenBy(n => _catalog.Find(n) is null).ThenBy(n => n, StringComparer.Ordinal)
                 .Take(limit).Order(StringComparer.Ordinal),
         ];
-        file.Add("curve.time", points.Select(p => clock.Of(p.At)));
+        file.Add(Times, points.Select(p => clock.Of(p.At)));
         return
         [
             .. names.Select((name, i) =>

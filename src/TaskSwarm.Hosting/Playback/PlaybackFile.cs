@@ -136,6 +136,8 @@ internal sealed record PlaybackHeader
 
     public IReadOnlyList<PlaybackMetric> Metrics { get; init; } = [];
 
+    public IReadOnlyList<PlaybackFigure> Figures { get; init; } = [];
+
     public PlaybackDensity? Density { get; init; }
 
     public IReadOnlyDictionary<string, PlaybackColumn> Columns { get; init; } =
@@ -147,6 +149,9 @@ internal sealed record PlaybackRun(
     string Id, string Name, string Kind, string Strategy, string Seed, string State, string EndReason, string Reproduce,
     PlaybackFork? Fork)
 {
+    /// <summary>What the scenario is about; empty if it does not say.</summary>
+    public string Description { get; init; } = "";
+
     /// <summary>What it did not achieve, in a few words; empty if it did everything, or still runs.</summary>
     public string Shortfall { get; init; } = "";
 

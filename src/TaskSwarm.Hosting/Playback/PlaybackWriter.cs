@@ -83,8 +83,10 @@ internal sealed class PlaybackWriter
         }
 
         PlaybackMetric[] metrics = _run.Curves.Write(_file, _run.Clock, (_now, _facts.Metrics), _limits.Metrics);
+        PlaybackFigure[] figures = FigureColumns.Write(_file, _run, metrics);
         return _file.ToBytes(HeaderOf(stage, state) with
         {
+            Figures = figures,
             MomentKinds = momentKinds,
             Texts = texts,
             Metrics = metrics,
@@ -102,6 +104,7 @@ internal sealed class PlaybackWriter
                 FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
                 _facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
             {
+                Description = simulation.Description,
                 Shortfall = state.Shortfall?.Text ?? "",
                 Undone = [.. state.Shortfall?.Undone.Select(u => new PlaybackUndone(u.Reason, u.Tasks.Count)) ?? []],
             },

@@ -16,6 +16,9 @@ public sealed record Simulation
     /// <summary>The scenario's name.</summary>
     public required string Name { get; init; }
 
+    /// <summary>What the scenario is about, in a sentence; empty if it does not say.</summary>
+    public string Description { get; init; } = "";
+
     /// <summary>The scenario's kind, such as <c>logistics</c>.</summary>
     public required string Kind { get; init; }
 
@@ -64,6 +67,9 @@ public sealed record Simulation
 
     /// <summary>Desired directions of the kind's own metrics.</summary>
     public IReadOnlyList<MetricGoal> MetricGoals { get; init; } = [];
+
+    /// <summary>The figures that tell at a glance how the run is going.</summary>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; init; } = KeyFigure.Usual;
 
     /// <summary>Makes the readers of one run: metrics, monitors of the kind, plots, plans.</summary>
     public Func<IReadOnlyList<IRunReader>> CreateReaders { get; init; } = static () => [];

@@ -182,7 +182,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
         var source = new ScenarioContext(kind, known, found, problems, companions, setting);
         return kind.Build(((IScenarioFields)read).ReadFrom(source)) is { } simulation
-            ? simulation with { MetricGoals = kind.MetricGoals }
+            ? simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures }
             : null;
     }
 

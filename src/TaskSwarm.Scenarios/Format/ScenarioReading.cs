@@ -208,6 +208,7 @@ public abstract class ScenarioReading
         return new Simulation
         {
             Name = Name,
+            Description = common.Description ?? "",
             Kind = context.Kind.Name,
             Strategy = Allocation.Strategy.Name,
             Seed = Seed,

@@ -4,9 +4,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { context } from 'esbuild';
 
 // PageTests compares this hash with the sources: whoever changes them has to build again.
-const inputs = [
-  'package-lock.json', 'styles.css', 'panels.css', ...readdirSync('source').sort().map((name) => `source/${name}`),
-];
+const filesIn = (folder) => readdirSync(folder).sort().map((name) => `${folder}/${name}`);
+const inputs = ['package-lock.json', ...filesIn('styles'), ...filesIn('source')];
 const hash = createHash('sha256');
 for (const name of inputs) {
   hash.update(readFileSync(name));
@@ -15,7 +14,7 @@ for (const name of inputs) {
 const licence = (library) => `${library}\n${readFileSync(`node_modules/${library}/LICENSE`, 'utf8').trim()}`;
 
 const build = await context({
-  entryPoints: { page: 'source/main.ts', styles: 'styles.css' },
+  entryPoints: { page: 'source/main.ts', styles: 'styles/all.css' },
   outdir: 'built',
   bundle: true,
   minify: true,

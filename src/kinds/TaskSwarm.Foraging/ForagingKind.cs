@@ -41,6 +41,13 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     ];
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        new("episodes", "foraging.episodes"), new("loads collected", "foraging.loads.collected.share"),
+        new("mean return", "foraging.return.mean"), new("steps per episode", "foraging.steps.mean"),
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } = [.. ForagingLog.Goals, .. LearningLog.Goals];
 
     /// <inheritdoc/>

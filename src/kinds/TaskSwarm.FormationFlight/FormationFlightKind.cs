@@ -30,6 +30,14 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     }
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        new("targets found", "search.targets.found"), new("formation error", "formation.rmse.final.m"),
+        new("alignment", "order.phi.corr.final") { IsShare = true }, new("collisions", "collisions"),
+        new("least separation", "separation.smallest.m"), new("flight", "distance.km"), KeyFigure.Faults,
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true },

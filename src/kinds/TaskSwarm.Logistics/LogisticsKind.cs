@@ -42,6 +42,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     }
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, new("cost", "cost.total"),
+        KeyFigure.Faults, new("driving", "distance.km"),
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("requests.served", MetricDirection.Higher),

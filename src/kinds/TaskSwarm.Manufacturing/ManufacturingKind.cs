@@ -19,6 +19,14 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        KeyFigure.Done("jobs") with { Metric = "jobs.done" }, KeyFigure.Late("jobs") with { Metric = "jobs.late" },
+        new("mean flow time", "jobs.flow.seconds.mean"), new("machine use", "machines.busy.share"), KeyFigure.Faults,
+        new("makespan", "tasks.makespan.seconds"),
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("jobs.tardiness.weighted", MetricDirection.Lower) { GainsByUndoneTasks = true },

@@ -28,6 +28,19 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        new("accuracy", "model.accuracy") { IsShare = true },
+        new("mean accuracy", "model.accuracy.mean") { IsShare = true },
+        new("right answers", "serving.accuracy") { IsShare = true }, new("loss", "model.loss"),
+        new("rounds", "learning.rounds"), new("cases decided", "serving.cases.decided"),
+        new("mean latency", "serving.latency.seconds.mean"), new("cache hits", "delivery.hit.ratio") { IsShare = true },
+        new("mean latency", "delivery.latency.seconds.mean"), new("data from the origin", "delivery.origin.bytes"),
+        new("items missing", "sharing.missing"), KeyFigure.Faults, new("messages", "network.messages"),
+        new("data sent", "network.bytes"),
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("delivery.latency.*", MetricDirection.Lower) { GainsByUndoneTasks = true },

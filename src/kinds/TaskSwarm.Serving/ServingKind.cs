@@ -25,6 +25,13 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     public IReadOnlyList<IFileCommand> Commands { get; } = [new FitCommand()];
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        KeyFigure.Done("requests"), KeyFigure.Late("requests"), new("mean time to first token", "ttft.seconds.mean"),
+        new("USD of cost", "cost.usd"), KeyFigure.Faults,
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("requests.within.level.share", MetricDirection.Higher),

@@ -37,6 +37,14 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
     }
 
     /// <inheritdoc/>
+    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    [
+        KeyFigure.Done("trips"), new("mean travel time", "traffic.travel.seconds.mean"),
+        new("mean delay", "traffic.delay.seconds.mean"), new("stops per trip", "traffic.stops.mean"),
+        new("kg of CO₂", "traffic.co2.kg"),
+    ];
+
+    /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
         new("traffic.travel.seconds.mean", MetricDirection.Lower),

@@ -68,6 +68,9 @@ export interface Backend {
   /** The run's scenario, for the paths that a fork can change. */
   scenario(run: string): Promise<{ document: unknown; strategies: string[] }>;
 
+  /** The file that plays one or two runs from disk. */
+  report(runs: string[]): Promise<Blob>;
+
   /** Forks a run with changes such as `network.loss=1%` or `faults[]={ at: 2h, crash: van-2 }`; gives the new id. */
   fork(run: string, at: number, set: string[]): Promise<string>;
 }
@@ -103,6 +106,10 @@ export class ServerBackend implements Backend {
 
   scenario(run: string): Promise<{ document: unknown; strategies: string[] }> {
     return this.json(`api/runs/${run}/scenario`);
+  }
+
+  async report([run, other]: string[]): Promise<Blob> {
+    return (await this.ask(`api/runs/${run}/report${other === undefined ? '' : `?with=${other}`}`)).blob();
   }
 
   async fork(run: string, at: number, set: string[]): Promise<string> {
@@ -199,6 +206,10 @@ export class FileBackend implements Backend {
 
   async scenario(): Promise<never> {
     throw new BackendError(['This file does not contain the scenario.']);
+  }
+
+  async report(): Promise<never> {
+    throw new BackendError(['This file is the report.']);
   }
 
   async fork(): Promise<never> {

@@ -1,13 +1,22 @@
 import type { PanelEntry } from './panels';
 import { ALL_CHANGES, type Change } from './session';
 
+/** Screens that have room for one row of tabs only; as in layout.css. */
+const PHONE = '(max-width: 700px)';
+
 /** The places of panels: tabs below and at the side, and dialogs. Tells only visible panels of changes. */
 export class Docks {
+  /** Whether all tabs are below the world. */
+  readonly isSingle = matchMedia(PHONE).matches;
   private readonly shown = new Map<HTMLElement, PanelEntry>();
 
   constructor(private readonly entries: PanelEntry[], actions: HTMLElement, private readonly moved: () => void) {
+    const at = (place: string) => entries.filter((entry) => entry.place === place);
+    const [first, ...others] = at('below');
+    const tabs = this.isSingle ? { side: [], below: [first!, ...at('side'), ...others] }
+      : { side: at('side'), below: at('below') };
     for (const place of ['side', 'below'] as const) {
-      this.addTabs(place, entries.filter((entry) => entry.place === place));
+      this.addTabs(place, tabs[place]);
       addSplitter(place, moved);
     }
 
@@ -18,7 +27,7 @@ export class Docks {
 
   /** The tab shown below, for the address. */
   get current(): string | null {
-    return [...this.shown.values()].find((entry) => entry.place === 'below')?.id ?? null;
+    return this.shown.get(document.getElementById('below')!)?.id ?? null;
   }
 
   /** Shows a panel by name: its tab, or its dialog. */
@@ -60,6 +69,7 @@ export class Docks {
         button.tabIndex = other === index ? 0 : -1;
         entries[other]!.panel.element.hidden = other !== index;
       });
+      buttons[index]!.scrollIntoView({ block: 'nearest', inline: 'nearest' });
       this.shown.set(dock, entries[index]!);
       entries[index]!.panel.update(ALL_CHANGES);
       this.moved();

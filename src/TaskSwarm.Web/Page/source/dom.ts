@@ -40,3 +40,16 @@ export function fitCanvas(canvas: HTMLCanvasElement, width: number, height: numb
   context.clearRect(0, 0, width, height);
   return context;
 }
+
+const written = new WeakMap<HTMLElement, string>();
+
+/** Changes a text only if it differs: the browser then has nothing to lay out. */
+export function write(element: HTMLElement, text: string): boolean {
+  const isNew = written.get(element) !== text;
+  if (isNew) {
+    element.textContent = text;
+    written.set(element, text);
+  }
+
+  return isNew;
+}

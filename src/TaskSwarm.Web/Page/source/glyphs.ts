@@ -187,7 +187,7 @@ function drawTasks(
 /** Turns of a circle for callers that draw rings. */
 export const CIRCLE = Array.from({ length: 49 }, (_, i) => [Math.cos(i * TAU / 48), Math.sin(i * TAU / 48)] as const);
 
-/** Signs as they stand in the legend, with their colours in styles.css. */
+/** Signs as they stand in the legend, with their colours in page.css. */
 const LEGEND: Record<string, [path: string, isHollow: boolean, detail: string]> = {
   'agent-busy': [STANDING[0]!, false, ''],
   'agent-idle': [STANDING[0]!, true, ''],

@@ -1,3 +1,4 @@
+import { write } from './dom';
 import { formatNumber, formatTime } from './format';
 import { legendSign } from './glyphs';
 import type { Picture } from './picture';
@@ -172,17 +173,4 @@ function add(parent: HTMLElement | null, tag: string, className: string): HTMLEl
   element.className = className;
   parent?.append(element);
   return element;
-}
-
-const written = new WeakMap<HTMLElement, string>();
-
-/** Changes a text only if it differs: the browser then has nothing to lay out. */
-function write(element: HTMLElement, text: string): boolean {
-  const isNew = written.get(element) !== text;
-  if (isNew) {
-    element.textContent = text;
-    written.set(element, text);
-  }
-
-  return isNew;
 }

@@ -55,8 +55,13 @@ export class Keys {
     }
 
     this.help = makeDialog('Keys', list);
+    // A button that was clicked keeps the focus, but the space bar is then meant for the player.
+    let clicked: Element | null = null;
+    document.addEventListener('pointerdown', ({ target }) => (clicked = (target as Element).closest('button')));
     document.addEventListener('keydown', (event) => {
-      if (!event.ctrlKey && !event.metaKey && !event.altKey && !isTaken(event)) {
+      const isLeftOver = event.key === ' ' && (event.target === clicked || (event.target as Element).role === 'tab');
+      clicked = event.key === 'Tab' ? null : clicked;
+      if (!event.ctrlKey && !event.metaKey && !event.altKey && !isTaken(event, isLeftOver)) {
         const arrow = event.shiftKey ? ARROWS[event.key] : undefined;
         const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
         const action = this.actions.find(({ on }) => on.includes(key));
@@ -83,9 +88,9 @@ const ARROWS: Record<string, [number, number]> = {
 };
 
 /** Whether the focused element needs the key itself: text fields, lists, and space on a button. */
-function isTaken(event: KeyboardEvent): boolean {
+function isTaken(event: KeyboardEvent, isLeftOver: boolean): boolean {
   const target = event.target as HTMLElement;
   return event.defaultPrevented || document.querySelector('dialog[open]') !== null
     || target.closest('input, textarea, select, [contenteditable]') !== null
-    || ((event.key === ' ' || event.key === 'Enter') && target.closest('button, a, summary, [role=option]') !== null);
+    || (!isLeftOver && [' ', 'Enter'].includes(event.key) && target.closest('button, a, summary, [role=option]') !== null);
 }

@@ -3,8 +3,11 @@ import { openBackend } from './backend';
 import { barsOf } from './bars';
 import { Docks } from './docks';
 import { Keys } from './keys';
+import { Lead } from './lead';
 import { Loader } from './loader';
 import { createPanels } from './panels';
+import { printAsReport } from './paper';
+import { saveMenu } from './saving';
 import { Session } from './session';
 import { LETTERS } from './subjects';
 import { toggleTheme, watchTheme } from './theme';
@@ -21,6 +24,7 @@ const bar = new TimeBar(session);
 const docks = new Docks(createPanels(session), element('actions'), () => session.changed('layout'));
 const address = new Address(session, () => docks.current, (id) => docks.show(id));
 const keys = new Keys(session, bar, world);
+const lead = new Lead(session, session.backend.isServer ? () => docks.show('what-if') : null);
 const notice = element('notice');
 let problem = '';
 /** Says something for a while; a problem stays until it is over. */
@@ -43,13 +47,15 @@ const loader = new Loader(session, {
     // Another run starts at its beginning, or at its end while it goes on, unless the address says otherwise.
     session.setSpeed(bar.sensibleSpeed);
     session.isLive ? session.follow() : session.seek(0);
+    session.play(session.isLive || !matchMedia('(prefers-reduced-motion: reduce)').matches);
     if (isFirst) {
       isFirst = false;
       // A flock has no tasks and no faults to chart, but it has metrics.
       const run = session.runs[0]!;
       docks.show(run.taskCount > 0 || barsOf(run).from.length > 0 ? 'gantt' : 'curves');
-      address.apply();
     }
+
+    address.apply();
   },
   ended(ended) {
     const { run } = ended.header;
@@ -64,12 +70,22 @@ session.listen((changes) => {
     showTop(session);
   }
 
+  // On a phone the story is behind a tab, but it is what a tap on an agent asks for.
+  if (docks.isSingle && changes.has('selection') && session.selection !== null && docks.current !== 'what-if') {
+    docks.show('story');
+  }
+
+  lead.update(changes);
   world.update(changes);
   bar.update(changes);
   docks.update(changes);
   address.update();
 });
 
+element('copy').before(saveMenu(session, world, say));
+// The path of a file on this machine is no link for anybody else.
+element('copy').hidden = location.protocol === 'file:';
+printAsReport(session, world);
 element('theme').addEventListener('click', toggleTheme);
 element('help').addEventListener('click', () => keys.show());
 element('copy').addEventListener('click', () => {

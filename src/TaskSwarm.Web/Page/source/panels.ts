@@ -6,6 +6,7 @@ import { RunsPanel } from './runs';
 import type { Panel, Session } from './session';
 import { StoryPanel } from './story';
 import { SummaryPanel } from './summary';
+import { TablePanel } from './table';
 import { WhatIfPanel } from './whatif';
 
 /** A panel and its place on the page. */
@@ -25,6 +26,7 @@ export function createPanels(session: Session): PanelEntry[] {
     { id: 'events', title: 'Events', place: 'side', panel: new EventsPanel(session) },
     { id: 'gantt', title: 'Gantt chart', place: 'below', panel: new GanttPanel(session) },
     { id: 'curves', title: 'Curves', place: 'below', panel: new CurvesPanel(session) },
+    { id: 'table', title: 'Table', place: 'below', panel: new TablePanel(session) },
     { id: 'summary', title: 'Summary', place: 'below', panel: new SummaryPanel(session) },
     { id: 'difference', title: 'Difference', place: 'below', panel: new DifferencePanel(session) },
   ];

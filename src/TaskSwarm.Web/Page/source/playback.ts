@@ -18,10 +18,26 @@ const TYPES = {
   u8: Uint8Array, u16: Uint16Array, u32: Uint32Array, i32: Int32Array, f32: Float32Array, f64: Float64Array,
 };
 
+/** A figure that tells at a glance how a run is going: a step function of time. */
+export interface Figure {
+  /** What follows the number: `late orders`. */
+  label: string;
+  role: 'measure' | 'done' | 'late' | 'faults';
+  unit: string;
+  /** Its two columns. */
+  times: string;
+  values: string;
+  better: 'lower' | 'higher' | null;
+  /** All tasks, for the figure of those that are done. */
+  total: number | null;
+}
+
 export interface Header {
   run: {
     id: string;
     name: string;
+    /** What the scenario is about; empty if it does not say. */
+    description: string;
     kind: string;
     strategy: string;
     seed: string;
@@ -75,6 +91,7 @@ export interface Header {
   /** Messages of the run; the columns hold at most a part of them. */
   messageTotal: number;
   metrics: { name: string; unit: string; column: string }[];
+  figures: Figure[];
   /** Grids that show how many agents are where, if they are too many to show singly. */
   density: { width: number; height: number; most: number } | null;
   columns: Record<string, { type: keyof typeof TYPES; offset: number; length: number }>;

@@ -1,11 +1,11 @@
-/** Colours of styles.css for canvases, which cannot read variables. Forgotten when the theme changes. */
+/** Colours of the styles for canvases, which cannot read variables. Forgotten when the theme changes. */
 const known = new Map<string, string>();
 
 /** A colour such as `--ink`, as `rgb(...)`. Call it when drawing, not once: the theme can change. */
 export function colour(name: string): string {
   let value = known.get(name);
   if (value === undefined) {
-    // Variables are registered as colours in styles.css: that makes the browser resolve light-dark().
+    // Variables are registered as colours in page.css: that makes the browser resolve light-dark().
     value = getComputedStyle(document.documentElement).getPropertyValue(name).trim();
     known.set(name, value);
   }
@@ -30,8 +30,21 @@ export function watchTheme(changed: () => void): void {
   }
 }
 
+/** Draws in the colours of paper. The caller draws the screen again afterwards. */
+export function inLightTheme(draw: () => void): void {
+  const { style } = document.documentElement;
+  style.colorScheme = 'light';
+  known.clear();
+  try {
+    draw();
+  } finally {
+    style.colorScheme = '';
+    known.clear();
+  }
+}
+
 export function isDark(): boolean {
-  const chosen = document.documentElement.dataset['theme'];
+  const chosen = document.documentElement.style.colorScheme || document.documentElement.dataset['theme'];
   return chosen === undefined ? matchMedia('(prefers-color-scheme: dark)').matches : chosen === 'dark';
 }
 

@@ -26,6 +26,12 @@ export function troublesOf(run: Playback): Trouble[] {
   return troubles;
 }
 
+/** A trouble as a sentence without links. */
+export function tellTrouble({ kind, names, reason }: Trouble): string {
+  const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
+  return `${names.slice(0, 3).join(', ')}${more} ${{ crash: 'crashed', loss: 'lost', late: 'late' }[kind]}${reason}`;
+}
+
 function listTroubles(run: Playback): Trouble[] {
   const troubles: Trouble[] = [];
   const last = new Map<string, Trouble>();

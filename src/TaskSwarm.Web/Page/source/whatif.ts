@@ -5,7 +5,7 @@ import { button, create } from './dom';
 import { formatInstant, runChoice } from './links';
 import { messagesOf } from './loader';
 import type { Playback } from './playback';
-import type { Change, Panel, Selection, Session } from './session';
+import { ALL_CHANGES, type Change, type Panel, type Selection, type Session } from './session';
 import { selectedSubject } from './subjects';
 
 /** Names beyond these are not listed, but can be written. */
@@ -37,6 +37,8 @@ export class WhatIfPanel implements Panel {
   private items: Item[] = [];
   private run = 0;
   private readFor = '';
+  /** The instant of the fork, in simulated seconds. */
+  private at = 0;
   private instant = '';
   private seen: Selection | null = null;
   private scenario: Pick<Choices, 'settings' | 'tasks' | 'strategies'> = { settings: [], tasks: [], strategies: [] };
@@ -50,7 +52,13 @@ export class WhatIfPanel implements Panel {
   }
 
   update(changes: ReadonlySet<Change>): void {
-    const instant = formatInstant(this.session, this.session.time);
+    // The instant stands while it is thought about: opening the panel pauses, and playing on does not move it.
+    if (changes === ALL_CHANGES) {
+      this.session.play(false);
+    }
+
+    this.at = this.session.isPlaying ? this.at : this.session.time;
+    const instant = formatInstant(this.session, this.at);
     if (this.instant !== instant) {
       this.instant = instant;
       this.title.textContent = `What if, at ${instant}`;
@@ -165,12 +173,12 @@ export class WhatIfPanel implements Panel {
     if (this.parent !== undefined && this.details.open) {
       const set = this.items.flatMap(({ edit }) => {
         try {
-          return edit.lines(this.session.time);
+          return edit.lines(this.at);
         } catch {
           return [];
         }
       });
-      this.command.textContent = commandOf(this.parent.header.run.id, this.session.time, set);
+      this.command.textContent = commandOf(this.parent.header.run.id, this.at, set);
     }
   }
 
@@ -181,7 +189,7 @@ export class WhatIfPanel implements Panel {
 
   private async fork(): Promise<void> {
     const run = this.parent;
-    const at = this.session.time;
+    const { at } = this;
     const lines = this.collect(at);
     if (run === undefined || lines === null) {
       return;
@@ -193,6 +201,7 @@ export class WhatIfPanel implements Panel {
       const id = await this.session.backend.fork(run.header.run.id, at, lines.flat());
       this.run = 0;
       this.session.open([run.header.run.id, id]);
+      this.session.seek(at);
       this.session.play(true);
     } catch (error) {
       this.showProblems(messagesOf(error), lines);

@@ -25,6 +25,13 @@ interface Pane {
   density: Density | null;
 }
 
+/** A picture for paper: its size in pixels, and its instant. */
+interface Still {
+  width: number;
+  height: number;
+  time: number;
+}
+
 /** The world in which agents move: one run, or two in step beside each other under the same camera. */
 export class World implements Panel {
   readonly element = document.getElementById('world')!;
@@ -44,6 +51,7 @@ export class World implements Panel {
   private panes: Pane[] = [];
   private shape = '';
   private hovered: { run: number; item: Item } | null = null;
+  private still: Still | null = null;
   private frame = 0;
   private lastDraw = 0;
 
@@ -94,11 +102,37 @@ export class World implements Panel {
     this.redraw();
   }
 
+  /** A copy of what is shown, or of the whole world at another size and instant. */
+  copy(still: Still | null = null): HTMLCanvasElement {
+    const canvas = document.createElement('canvas');
+    if (this.renderer === null) {
+      return canvas;
+    }
+
+    const { mode } = this.camera;
+    this.still = still;
+    this.camera.mode = still !== null && mode === 'free' ? 'world' : mode;
+    this.resize();
+    this.draw();
+    // The browser clears what was drawn as soon as it has shown it.
+    const drawn = this.renderer.domElement;
+    [canvas.width, canvas.height] = [drawn.width, drawn.height];
+    canvas.getContext('2d')!.drawImage(drawn, 0, 0);
+    this.still = null;
+    return canvas;
+  }
+
+  private get wholeSize(): { width: number; height: number } {
+    return this.still ?? { width: this.element.clientWidth, height: this.element.clientHeight };
+  }
+
+  private get time(): number {
+    return this.still?.time ?? this.session.time;
+  }
+
   private get paneSize(): { width: number; height: number } {
-    return {
-      width: Math.max(this.element.clientWidth / Math.max(this.panes.length, 1), 1),
-      height: Math.max(this.element.clientHeight, 1),
-    };
+    const { width, height } = this.wholeSize;
+    return { width: Math.max(width / Math.max(this.panes.length, 1), 1), height: Math.max(height, 1) };
   }
 
   /** Draws in the next frame, if nothing else does. */
@@ -228,9 +262,9 @@ export class World implements Panel {
   private resize(): void {
     const { width, height } = this.paneSize;
     const renderer = this.renderer!;
-    const pixel = Math.min(devicePixelRatio, 2);
+    const pixel = this.still === null ? Math.min(devicePixelRatio, 2) : 2;
     renderer.setPixelRatio(pixel);
-    renderer.setSize(this.element.clientWidth, this.element.clientHeight);
+    renderer.setSize(this.wholeSize.width, this.wholeSize.height);
     this.surface.pixel.value = pixel;
     this.surface.extent.value.set(width * pixel / 2, height * pixel / 2);
     this.surface.paper.value = [...parseColour(colour('--paper'))];
@@ -252,9 +286,9 @@ export class World implements Panel {
       ...this.paneSize,
       scale: this.camera.scale,
       stretch: this.camera.stretch,
-      time: session.time,
+      time: this.time,
       speed: session.speed,
-      isPlaying: session.isPlaying,
+      isPlaying: session.isPlaying && this.still === null,
       now: performance.now(),
       selected: this.selectedIn(run),
       hovered: this.hovered?.run === run ? this.hovered.item : null,
@@ -285,7 +319,7 @@ export class World implements Panel {
     renderer.setScissorTest(false);
     renderer.setClearColor(clearColour.fromArray(this.surface.paper.value));
     renderer.clear();
-    this.panes.forEach(({ picture }) => picture.world.moveTo(Math.min(session.time, picture.run.header.end)));
+    this.panes.forEach(({ picture }) => picture.world.moveTo(Math.min(this.time, picture.run.header.end)));
     this.aim();
     this.panes.forEach(({ picture, density, hud }, index) => {
       const view = this.viewOf(index);
@@ -306,7 +340,7 @@ export class World implements Panel {
   private aim(): void {
     const { camera, session } = this;
     const now = performance.now();
-    const seconds = session.isPlaying ? (now - this.lastDraw) / 1000 : Infinity;
+    const seconds = session.isPlaying && this.still === null ? (now - this.lastDraw) / 1000 : Infinity;
     this.lastDraw = now;
     if (camera.mode === 'world') {
       camera.fit(new Vector3(0, 0, this.size.z / 2), this.size);

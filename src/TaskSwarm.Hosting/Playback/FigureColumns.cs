@@ -1,0 +1,83 @@
+using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Hosting.Explain;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Hosting.Playback;
+
+/// <summary>A key figure of a playback: a step function of time.</summary>
+/// <param name="Label">What follows the number.</param>
+/// <param name="Role">A <see cref="FigureRole"/> in lower case.</param>
+/// <param name="Unit">As of a metric; empty for a count.</param>
+/// <param name="Times">The column with the ticks at which it changes.</param>
+/// <param name="Values">The column with its values from then on.</param>
+/// <param name="Better">The direction of improvement, <c>lower</c> or <c>higher</c>; null if it is unknown.</param>
+/// <param name="Total">The number of all tasks, for the figure of those that are done; otherwise null.</param>
+internal sealed record PlaybackFigure(
+    string Label, string Role, string Unit, string Times, string Values, string? Better, int? Total);
+
+/// <summary>Writes the key figures of a run. They count all its tasks, also those that the file leaves out.</summary>
+internal static class FigureColumns
+{
+    private const int MostFigures = 5;
+    private const int MostSteps = 2000;
+
+    /// <summary>The first figures of the run's kind that apply to it.</summary>
+    /// <param name="file">Receives the columns of counts.</param>
+    /// <param name="run">What was collected.</param>
+    /// <param name="metrics">The curves that the file has.</param>
+    public static PlaybackFigure[] Write(PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics)
+    {
+        var goals = new MetricCatalog(run.Simulation.MetricGoals);
+        TaskLife[] tasks = [.. run.Account.Lives.Values.Where(task => task.End is not TaskCancelled)];
+        bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
+        PlaybackFigure? Of(KeyFigure figure, int number)
+        {
+            string role = figure.Role.ToString().ToLowerInvariant();
+            if (!hasDueTimes && (figure.Role == FigureRole.Late || figure == KeyFigure.Delay))
+            {
+                return null;
+            }
+
+            if (figure.Metric is string name)
+            {
+                return Array.Find(metrics, metric => metric.Name == name) is { } curve
+                    ? new PlaybackFigure(
+                        figure.Label, role, figure.IsShare ? MetricUnit.ShareOfOne : curve.Unit, MetricCurves.Times,
+                        curve.Column, goals.Better(name), null)
+                    : null;
+            }
+
+            if (tasks.Length == 0 && figure.Role != FigureRole.Faults)
+            {
+                return null;
+            }
+
+            string column = FormattableString.Invariant($"figure.{number}");
+            Count(file, column, [.. InstantsOf(figure.Role, tasks, run.Account.Outages).Select(run.Clock.Of).Order()]);
+            bool isDone = figure.Role == FigureRole.Done;
+            return new PlaybackFigure(
+                figure.Label, role, "", $"{column}.time", column, isDone ? "higher" : "lower",
+                isDone ? tasks.Length : null);
+        }
+
+        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(MostFigures)];
+    }
+
+    private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, Outages outages) =>
+        role == FigureRole.Faults
+            ? outages.All.Where(one => one.Outage.Start is AgentCrashed).Select(one => one.Outage.From)
+            : tasks.Where(task => task.End is TaskCompleted && (role != FigureRole.Late || task.Late.Micros > 0))
+                .Select(task => task.Changes[^1].At);
+
+    /// <summary>Writes how many instants have passed: 0 at the start, and a step for each, or for every few.</summary>
+    private static void Count(PlaybackFile file, string column, uint[] ticks)
+    {
+        int steps = Math.Min(ticks.Length, MostSteps);
+        uint[] counts = [0, .. Enumerable.Range(1, steps).Select(step => (uint)((long)step * ticks.Length / steps))];
+        file.Add($"{column}.time", counts.Select(count => count == 0 ? 0 : ticks[count - 1]));
+        file.Add(column, counts);
+    }
+}

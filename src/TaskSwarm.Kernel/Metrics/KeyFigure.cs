@@ -1,0 +1,52 @@
+namespace TaskSwarm.Kernel.Metrics;
+
+/// <summary>A figure that tells at a glance how a run is going. The page shows the first five that a run has, in large
+/// type, and words its verdict with them.</summary>
+/// <param name="Label">What follows the number, in the plural if it is a count: <c>late orders</c>, <c>delay</c>.
+/// </param>
+/// <param name="Metric">The metric's name; null for a figure that is counted by its <see cref="Role"/>.</param>
+public sealed record KeyFigure(string Label, string? Metric)
+{
+    /// <summary>Crashes of agents.</summary>
+    public static KeyFigure Faults { get; } = new("faults", null) { Role = FigureRole.Faults };
+
+    /// <summary>The sum of the times by which tasks were late.</summary>
+    public static KeyFigure Delay { get; } = new("delay", "tasks.tardiness.total.seconds");
+
+    /// <summary>The figures of a kind that names none.</summary>
+    public static IReadOnlyList<KeyFigure> Usual { get; } =
+    [
+        Done("tasks"), Late("tasks"), new("makespan", "tasks.makespan.seconds"),
+        new("mean response time", "tasks.response.seconds.mean"), Faults,
+    ];
+
+    /// <summary>What the figure means for the verdict.</summary>
+    public FigureRole Role { get; init; }
+
+    /// <summary>Whether the metric is a share from 0 to 1, although its name does not say so.</summary>
+    public bool IsShare { get; init; }
+
+    /// <summary>Completed tasks.</summary>
+    /// <param name="tasks">What the kind calls its tasks, such as <c>orders</c>.</param>
+    public static KeyFigure Done(string tasks) => new($"{tasks} done", null) { Role = FigureRole.Done };
+
+    /// <summary>Tasks that were completed late; left out of a run in which no task is due.</summary>
+    /// <inheritdoc cref="Done" path="/param"/>
+    public static KeyFigure Late(string tasks) => new($"late {tasks}", null) { Role = FigureRole.Late };
+}
+
+/// <summary>What a <see cref="KeyFigure"/> means for the verdict on a run.</summary>
+public enum FigureRole
+{
+    /// <summary>A measure such as a cost.</summary>
+    Measure,
+
+    /// <summary>How much of the work is done.</summary>
+    Done,
+
+    /// <summary>How much of that was late.</summary>
+    Late,
+
+    /// <summary>How often agents crashed.</summary>
+    Faults,
+}
