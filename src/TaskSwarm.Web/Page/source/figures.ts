@@ -56,7 +56,8 @@ export function verdictOf(run: Playback): Verdict | null {
     return { sentence: facts === '' ? `${capital(endReason)}.` : `Ended with ${facts}.`, tone: 'same' };
   }
 
-  const lateness = count(late) > 0 ? `, ${formatNumber(count(late))} of them late` : late === undefined ? '' : ' in time';
+  const lateness = count(late) > 0 ? `, ${formatNumber(count(late))} of them late`
+    : late === undefined ? '' : ' in time';
   const despite = count(faults) > 0 ? `, ${count(late) > 0 ? 'with' : 'despite'} ${say(faults!)}` : '';
   return {
     sentence: `${count(done) === 1 ? '' : 'All '}${say(done)}${lateness}${despite}.`,

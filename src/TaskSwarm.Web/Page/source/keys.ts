@@ -92,5 +92,6 @@ function isTaken(event: KeyboardEvent, isLeftOver: boolean): boolean {
   const target = event.target as HTMLElement;
   return event.defaultPrevented || document.querySelector('dialog[open]') !== null
     || target.closest('input, textarea, select, [contenteditable]') !== null
-    || (!isLeftOver && [' ', 'Enter'].includes(event.key) && target.closest('button, a, summary, [role=option]') !== null);
+    || (!isLeftOver && [' ', 'Enter'].includes(event.key)
+      && target.closest('button, a, summary, [role=option]') !== null);
 }

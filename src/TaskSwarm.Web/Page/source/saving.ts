@@ -28,7 +28,7 @@ export function saveMenu(session: Session, world: World, say: (text: string) => 
       say(messagesOf(error).join(' '));
     }
   }));
-  add('Save picture', (run) => captioned(session, world).toBlob((picture) => picture && download(picture, run, '.png')));
+  add('Save picture', (run) => captioned(session, world).toBlob((file) => file && download(file, run, '.png')));
   if (session.backend.isServer) {
     add('Save report', async (run) => {
       say('Writing the report…');

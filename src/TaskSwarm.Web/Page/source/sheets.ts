@@ -32,17 +32,18 @@ export function taskSheet(run: Playback): Sheet {
     const late = ended !== null && dueAt !== null && ended > dueAt ? ended - dueAt : null;
     const state = late !== null ? 'late' : STATES[last?.kind ?? 'announced'] ?? last!.kind;
     return [
-      name, state, last === null || last.agent < 0 ? null : agentName(run, last.agent), when(steps.indexOf('announced')),
-      when(steps.lastIndexOf('started')), ended, dueAt, late, steps.filter((step) => step === 'reannounced').length,
+      name, state, last === null || last.agent < 0 ? null : agentName(run, last.agent),
+      when(steps.indexOf('announced')), when(steps.lastIndexOf('started')), ended, dueAt, late,
+      steps.filter((step) => step === 'reannounced').length,
       state === 'not done' ? reasons.get(task) ?? null : null,
     ];
   });
   return {
     columns: [
       { title: 'task', type: 'text' }, { title: 'state', type: 'text' }, { title: 'agent', type: 'text' },
-      { title: 'announced', type: 'instant' }, { title: 'started', type: 'instant' }, { title: 'done', type: 'instant' },
-      { title: 'due', type: 'instant' }, { title: 'late by', type: 'span' }, { title: 'taken back', type: 'count' },
-      { title: 'reason', type: 'text' },
+      { title: 'announced', type: 'instant' }, { title: 'started', type: 'instant' },
+      { title: 'done', type: 'instant' }, { title: 'due', type: 'instant' }, { title: 'late by', type: 'span' },
+      { title: 'taken back', type: 'count' }, { title: 'reason', type: 'text' },
     ],
     rows,
   };
@@ -71,7 +72,8 @@ export function agentSheet(run: Playback): Sheet {
       }
     }
 
-    return [name, squads[run.column('squad')[agent]!] ?? null, done[agent]!, busy, end > 0 ? busy / end : 0, faults, down];
+    const squad = squads[run.column('squad')[agent]!] ?? null;
+    return [name, squad, done[agent]!, busy, end > 0 ? busy / end : 0, faults, down];
   });
   return {
     columns: [
@@ -83,7 +85,7 @@ export function agentSheet(run: Playback): Sheet {
   };
 }
 
-/** Rows as CSV (RFC 4180) with the units in the titles. A text that a spreadsheet would take for a formula stays text. */
+/** Rows as CSV (RFC 4180) with units in the titles. A text that a spreadsheet would take for a formula stays text. */
 export function toCsv(columns: Sheet['columns'], rows: Cell[][]): string {
   const field = (cell: Cell) => {
     if (typeof cell !== 'string') {

@@ -34,7 +34,8 @@ export class TablePanel implements Panel {
   constructor(private readonly session: Session) {
     this.element = create(
       'section', { class: 'sheet', 'aria-label': 'Table' },
-      create('div', { class: 'bar-of-tools' }, this.kinds, this.choice, this.filter, button('Save CSV', () => this.save())),
+      create(
+        'div', { class: 'bar-of-tools' }, this.kinds, this.choice, this.filter, button('Save CSV', () => this.save())),
       create('div', { class: 'rows', tabindex: 0 }, this.table, this.note));
   }
 
@@ -92,11 +93,13 @@ export class TablePanel implements Panel {
       create('thead', {}, create('tr', {}, ...used.map((column) => this.makeTitle(column)))),
       create('tbody', {}, ...found.slice(0, MOST_ROWS).map((index) => create(
         'tr', {}, create('th', { scope: 'row' }, button(
-          String(rows[index]![0]), () => this.session.select({ run: this.run, kind: this.kind, index }), { class: 'link' })),
+          String(rows[index]![0]), () => this.session.select({ run: this.run, kind: this.kind, index }),
+          { class: 'link' })),
         ...used.slice(1).map((column) => create(
           'td', { class: columns[column]!.type }, this.format(rows[index]![column] ?? null, column)))))));
     this.note.textContent = found.length === 0 ? `No ${this.kind} ${rows.length === 0 ? 'to list' : 'matches'}.`
-      : found.length > MOST_ROWS ? `${formatNumber(found.length - MOST_ROWS)} more rows: filter, sort or save them.` : '';
+      : found.length <= MOST_ROWS ? ''
+      : `${formatNumber(found.length - MOST_ROWS)} more rows: filter, sort or save them.`;
   }
 
   private makeTitle(column: number): HTMLElement {
