@@ -44,7 +44,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
         new("episodes", "foraging.episodes"), new("loads collected", "foraging.loads.collected.share"),
-        new("mean return", "foraging.return.mean"), new("steps per episode", "foraging.steps.mean"),
+        new("mean return", "foraging.return.mean"), new("steps per episode", "foraging.steps.mean"), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>

@@ -32,9 +32,10 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        new("targets found", "search.targets.found"), new("formation error", "formation.rmse.final.m"),
-        new("alignment", "order.phi.corr.final") { IsShare = true }, new("collisions", "collisions"),
-        new("least separation", "separation.smallest.m"), new("flight", "distance.km"), KeyFigure.Faults,
+        new("targets found", "search.targets.found"), new("area searched", "search.coverage") { IsShare = true },
+        new("mean formation error", "formation.rmse.m.mean"), new("collisions", "collisions"),
+        new("alignment", "order.phi.corr.final") { IsShare = true }, new("least separation", "separation.smallest.m"),
+        KeyFigure.Faults, new("flown", "distance.km"),
     ];
 
     /// <inheritdoc/>

@@ -45,7 +45,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
         KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, new("cost", "cost.total"),
-        KeyFigure.Faults, new("driving", "distance.km"),
+        KeyFigure.Faults, new("driven", "distance.km"),
     ];
 
     /// <inheritdoc/>

@@ -21,7 +21,7 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures { get; } =
     [
-        KeyFigure.Done("jobs") with { Metric = "jobs.done" }, KeyFigure.Late("jobs") with { Metric = "jobs.late" },
+        KeyFigure.Done("jobs") with { Metric = "jobs.done" }, KeyFigure.Late("jobs"),
         new("mean flow time", "jobs.flow.seconds.mean"), new("machine use", "machines.busy.share"), KeyFigure.Faults,
         new("makespan", "tasks.makespan.seconds"),
     ];

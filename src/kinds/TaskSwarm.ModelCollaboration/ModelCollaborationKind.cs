@@ -32,12 +32,15 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     [
         new("accuracy", "model.accuracy") { IsShare = true },
         new("mean accuracy", "model.accuracy.mean") { IsShare = true },
-        new("right answers", "serving.accuracy") { IsShare = true }, new("loss", "model.loss"),
-        new("rounds", "learning.rounds"), new("cases decided", "serving.cases.decided"),
-        new("mean latency", "serving.latency.seconds.mean"), new("cache hits", "delivery.hit.ratio") { IsShare = true },
-        new("mean latency", "delivery.latency.seconds.mean"), new("data from the origin", "delivery.origin.bytes"),
-        new("items missing", "sharing.missing"), KeyFigure.Faults, new("messages", "network.messages"),
-        new("data sent", "network.bytes"),
+        new("mean accuracy alone", "model.accuracy.alone.mean") { IsShare = true },
+        new("right answers", "serving.accuracy") { IsShare = true },
+        new("cache hits", "delivery.hit.ratio") { IsShare = true },
+        new("requests answered", "delivery.requests.answered"), new("cases decided", "serving.cases.decided"),
+        new("mean latency", "serving.latency.seconds.mean"), new("mean latency", "delivery.latency.mean.seconds"),
+        new("data from the origin", "delivery.origin.bytes"), new("loss", "model.loss"),
+        new("rounds", "learning.rounds"), new("rounds", "fusion.rounds"), new("exchanges", "gossip.exchanges"),
+        new("steps", "consensus.steps"), new("records copied", "sharing.taken"), KeyFigure.Faults,
+        new("dropouts", "learning.dropouts"), new("cases offloaded", "serving.offloaded.ratio") { IsShare = true },
     ];
 
     /// <inheritdoc/>

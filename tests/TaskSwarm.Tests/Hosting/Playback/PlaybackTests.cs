@@ -125,6 +125,17 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
             read.Column<float>(metric.Column)[^1]
                 .ShouldBe((float)(history.Result.Metrics.Find(metric.Name) ?? double.NaN), metric.Name);
         }
+
+        read.Header.Figures.Count.ShouldBeInRange(4, 5);
+        foreach (PlaybackFigure counted in read.Header.Figures.Where(figure => figure.Times != MetricCurves.Times))
+        {
+            ((double)read.Column<uint>(counted.Values)[^1]).ShouldBe(counted.Role switch
+            {
+                "done" => history.Result.Ledger.Done,
+                "late" => history.Result.Metrics.Values["tasks.deadline.misses"],
+                _ => history.Result.Metrics.Values["failures.total"],
+            }, counted.Label);
+        }
     }
 
     [Fact]
