@@ -54,10 +54,22 @@ internal static partial class Readable
         };
     }
 
+    /// <summary>A duration as the page writes it (<c>format.ts</c>): as by <see cref="Time"/>, but with minutes and
+    /// hours from the first on, <c>1 min 16 s</c>. Summaries of stored runs keep the form that they were released with.
+    /// </summary>
+    public static string Span(double seconds) => Math.Abs(seconds) switch
+    {
+        >= Minute - 0.005 and < Hour - 0.5 => Pair(seconds, Minute, "min", 1, "s"),
+        >= Hour - 0.5 and < 2 * Hour => Pair(seconds, Hour, "h", Minute, "min"),
+        _ => Time(seconds),
+    };
+
+    /// <summary>A sentence with its seconds written as by <see cref="Span"/>.</summary>
+    public static string Spans(string sentence) => Reword(sentence, Span);
+
     /// <summary>A sentence with its seconds written as by <see cref="Time"/>: <c>at 200s</c> becomes <c>at 3 min 20
     /// s</c>.</summary>
-    public static string Times(string sentence) => Seconds().Replace(
-        sentence, seconds => Time(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
+    public static string Times(string sentence) => Reword(sentence, Time);
 
     /// <summary>A number with at most four significant digits; whole numbers keep all digits.</summary>
     public static string Digits(double value)
@@ -75,6 +87,9 @@ internal static partial class Readable
         string text = value.ToString(format, CultureInfo.InvariantCulture);
         return text == "-0" ? "0" : text;
     }
+
+    private static string Reword(string sentence, Func<double, string> write) => Seconds().Replace(
+        sentence, seconds => write(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
 
     private static string Pair(double seconds, double large, string largeUnit, double small, string smallUnit)
     {

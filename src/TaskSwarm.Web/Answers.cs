@@ -11,8 +11,8 @@ namespace TaskSwarm.Web;
 internal sealed record RunEntry(
     string Id, string Name, string Kind, string Strategy, string Seed, string State, DateTimeOffset Started);
 
-/// <summary>A committed event as text.</summary>
-internal sealed record EventLine(double At, string Agent, string Text);
+/// <summary>A committed event: its name and fields, and a sentence for people.</summary>
+internal sealed record EventLine(double At, string Agent, string Text, string Sentence);
 
 /// <summary>A run's scenario, with the strategies that its kind can use.</summary>
 internal sealed record ScenarioAnswer(JsonElement Document, IEnumerable<string> Strategies);
@@ -26,8 +26,9 @@ internal sealed record Story(string Subject, IEnumerable<StoryLine> Lines, strin
     public static Story Of(RunFacts facts, Explanation explanation) => new(
         explanation.Subject,
         explanation.Lines.Select(line => new StoryLine(
-            line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent), line.Text)),
-        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Text);
+            line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent),
+            PlainWords.WithoutScript(line.Text))),
+        Word(explanation.Conclusion.Outcome), PlainWords.Conclusion(explanation.Conclusion.Text));
 
     /// <summary>An enumeration's value as the page writes it, such as <c>not-done</c>.</summary>
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
@@ -47,7 +48,9 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
         var goals = new MetricCatalog(first.Simulation.MetricGoals);
         return new Difference(
             difference.Event is EventDifference e
-                ? new FirstDifference(e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text)
+                ? new FirstDifference(
+                    e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text, e.First?.Sentence,
+                    e.Second?.Sentence)
                 : null,
             first.Metrics.Keys.Union(second.Metrics.Keys).Order(StringComparer.Ordinal).Select(name =>
                 new MetricPair(
@@ -56,7 +59,8 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
 }
 
 /// <summary>The first event that differs between two runs; null where a run has none.</summary>
-internal sealed record FirstDifference(double At, string Agent, string? First, string? Second);
+internal sealed record FirstDifference(
+    double At, string Agent, string? First, string? Second, string? FirstSentence, string? SecondSentence);
 
 /// <summary>A metric of two runs; null where a run has none. <c>Better</c> is the direction of improvement, if it is
 /// known: <c>lower</c> or <c>higher</c>.</summary>

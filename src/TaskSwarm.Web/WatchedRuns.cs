@@ -78,7 +78,9 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             : run.Events.AfterAsync(at, count, cancellation));
         RunFacts facts = RunFacts.Of(run.Run);
         var text = new EventText(facts);
-        return events.Select(e => new EventLine(e.Time.Seconds, facts.NameOf(e.Agent), text.Briefly(e.Event)));
+        var sentences = new EventSentences(facts, run.Run.Ending?.Result.Ledger);
+        return events.ConvertAll(
+            e => new EventLine(e.Time.Seconds, facts.NameOf(e.Agent), text.Briefly(e.Event), sentences.Of(e)));
     }
 
     /// <summary>The history of an agent or of a task.</summary>

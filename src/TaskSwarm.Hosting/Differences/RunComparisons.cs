@@ -1,3 +1,4 @@
+using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -75,7 +76,7 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
 
     private static CommittedEvent Describe(RunFacts facts, (long Window, EventRecord Record) found) => new(
         found.Window, found.Record.Time, facts.NameOf(found.Record.Agent),
-        new EventText(facts).Exactly(found.Record.Event));
+        new EventText(facts).Exactly(found.Record.Event), new EventSentences(facts).Of(found.Record));
 
     private static bool AreEqual(in EventRecord a, in EventRecord b) =>
         a.Time == b.Time && a.Agent == b.Agent && a.Ordinal == b.Ordinal

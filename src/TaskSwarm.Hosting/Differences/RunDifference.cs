@@ -139,8 +139,8 @@ internal sealed record RunDifference(
 internal sealed record EventDifference(
     SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
 
-/// <summary>An event as text, with the window in which it was committed.</summary>
-internal sealed record CommittedEvent(long Window, SimTime At, string Agent, string Text);
+/// <summary>An event with all its fields and as a sentence, and the window in which it was committed.</summary>
+internal sealed record CommittedEvent(long Window, SimTime At, string Agent, string Text, string Sentence);
 
 /// <summary>A field of an event with its value in each run.</summary>
 internal sealed record FieldDifference(string Name, string First, string Second);

@@ -23,7 +23,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
     /// <summary>Adds what an event of the agent says of a task.</summary>
     public void Add(SimTime at, EventExplanation told, string task) =>
-        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {told.Text}");
+        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {PlainWords.Within(told.Text, facts.NameOf(agent))}");
 
     /// <summary>The entry kind for an event's own explanation.</summary>
     public static EntryKind EntryOf(ExplanationKind kind) => kind switch
@@ -60,8 +60,8 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         string text = string.Create(
             CultureInfo.InvariantCulture,
             $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), "task")}, bid for "
-            + $"{parts.Count(p => p.HasBid)}, won {parts.Count(p => p.HasWon)} and did {done}; it worked {busy:P0} of "
-            + $"the time and was idle {idle:P0}");
+            + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did {done:N0}; it worked "
+            + $"{busy:P0} of the time and was idle {idle:P0}");
         text += down.Micros > 0
             ? string.Create(CultureInfo.InvariantCulture, $", down {down.Micros / span:P0}")
             : "";
@@ -70,7 +70,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             .. parts.Select(p => p.Lost).Where(c => c != Cause.None).CountBy(c => c)
                 .OrderByDescending(c => c.Value).ThenBy(c => c.Key),
         ];
-        string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({c.Value})"));
+        string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({Readable.Count(c.Value)})"));
         return new Conclusion(
             ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
             text + (why.Length > 0 ? $". What it did not get: {why}." : "."));
@@ -201,11 +201,12 @@ internal sealed class AgentTaskTimeline(
 
     private void AddAward(Timeline timeline, AwardRecord award)
     {
-        timeline.Add(award.At, EntryKind.Award, agent, $"wins {_name} at {Number(award.Cost)} (award {award.Attempt})");
+        timeline.Add(award.At, EntryKind.Award, agent,
+            award.IsDirect ? $"is assigned {_name}" : $"wins {_name} for {Number(award.Cost)}");
         if (award.Message.IsLost)
         {
             timeline.Add(award.Message.SentAt, EntryKind.Loss, agent, outages.FateOf(
-                facts, "is not told so: the award", award.Initiator, agent, award.Message.SentAt).Text);
+                facts, "is not told so: the assignment", award.Initiator, agent, award.Message.SentAt).Text);
         }
 
         if (award.StartedAt < SimTime.Never)
@@ -216,11 +217,12 @@ internal sealed class AgentTaskTimeline(
         if (award.GivenUp is Reason reason)
         {
             timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
-                $"cannot do {_name} after all: {reason}");
+                $"cannot do {_name} after all: {PlainWords.Of(reason, "it")}");
         }
         else if (award.Reason is Reason taken)
         {
-            timeline.Add(award.OverAt, EntryKind.Reannouncement, agent, $"loses {_name} again: {taken}");
+            timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
+                $"{_name} is taken back: {PlainWords.Of(taken, facts.NameOf(agent))}");
         }
 
         if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)

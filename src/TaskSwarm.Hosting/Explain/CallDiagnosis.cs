@@ -66,9 +66,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 
         if (furthest.FirstOrDefault(e => e.Answer is { IsBid: true }) is Exchange lost)
         {
-            return outages.FateOf(
-                facts, $"the bid of {facts.NameOf(lost.Agent)} ({Number(lost.Answer!.Cost)})", lost.Agent,
-                lost.Round.Initiator, lost.Answered.SentAt);
+            // Without separators of thousands: route sheets export this sentence.
+            string bid = FormattableString.Invariant(
+                $"the bid of {facts.NameOf(lost.Agent)} ({lost.Answer!.Cost:0.###})");
+            return outages.FateOf(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
         }
 
         Exchange[] unheard = [.. furthest.Where(e => e.Call.IsLost)];

@@ -219,12 +219,12 @@ internal static class LedgerExplainer
         if (record.FirstAwardAt < SimTime.Never)
         {
             timeline.Add(record.FirstAwardAt, EntryKind.Award, AgentId.None,
-                record.Attempts == 1 && holder is not null ? $"awarded to {holder}" : "awarded for the first time");
+                record.Attempts == 1 && holder is not null ? $"assigned to {holder}" : "assigned for the first time");
         }
 
         if (record.StartedAt < SimTime.Never)
         {
-            timeline.Add(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last holder"} begins");
+            timeline.Add(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
         }
 
         timeline.Add(
@@ -267,9 +267,9 @@ internal static class LedgerExplainer
     private static string End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
     {
         TaskState.Done => $"done by {holder}",
-        TaskState.Failed => $"given up: {task.Reason}",
-        TaskState.Expired => "expired: its deadline passed",
-        TaskState.Cancelled => $"cancelled: {task.Reason}",
+        TaskState.Failed => $"not done: {PlainWords.Within(task.Reason ?? "", holder)}",
+        TaskState.Expired => "not done: the deadline passed",
+        TaskState.Cancelled => $"cancelled: {PlainWords.Within(task.Reason ?? "", holder)}",
         _ => $"not done yet ({facts.EndReason})",
     };
 

@@ -29,7 +29,7 @@ internal static class ExplanationText
     };
 
     /// <summary>A cost or score, formatted for display.</summary>
-    public static string Number(double value) => value.ToString("0.###", CultureInfo.InvariantCulture);
+    public static string Number(double value) => value.ToString("#,0.###", CultureInfo.InvariantCulture);
 
     /// <summary>A task's release time, if it differs from its announcement, and its deadline, if it has one.</summary>
     public static string Times(SimTime announced, SimTime release, SimTime due) =>

@@ -18,7 +18,8 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     public SimTime Until { get; set; } = SimTime.Never;
 
     public string ToText() =>
-        $"crashes: {Cause}{(Until < SimTime.Never ? $", up again at {Until}" : ", and does not come back")}";
+        $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and "
+        + (Until < SimTime.Never ? $"is down until {Until}" : "does not come back");
 }
 
 /// <summary>The outages of all agents.</summary>

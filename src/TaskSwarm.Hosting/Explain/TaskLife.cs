@@ -66,6 +66,12 @@ internal sealed partial class TaskLife(TaskId id)
     /// <summary>An award by its number; null if it is unknown.</summary>
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
 
+    /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
+    /// <param name="at">The instant.</param>
+    /// <param name="reason">Why the task was announced again; null if it ended.</param>
+    public AgentId? LostBy(SimTime at, Reason? reason) =>
+        Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
+
     /// <summary>When agents held the task: from each award to the next change, but for starts.</summary>
     public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Held => Since(TaskChangeKind.Awarded);
 

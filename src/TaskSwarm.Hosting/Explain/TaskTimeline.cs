@@ -45,15 +45,19 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
         foreach ((SimTime at, Reason reason) in task.Reannouncements)
         {
-            _timeline.Add(at, EntryKind.Reannouncement, AgentId.None, $"announced again: {reason}");
+            string? holder = NameOf(task.LostBy(at, reason));
+            _timeline.Add(at, EntryKind.Reannouncement, AgentId.None,
+                $"{(holder is null ? "still waiting" : "taken back")}: {PlainWords.Of(reason, holder)}");
         }
 
         AddEnd();
         return _timeline.Entries;
     }
 
-    private void Note(HistoryEntry note) =>
-        _timeline.Add(note.At, note.Kind, note.Agent, $"{facts.NameOf(note.Agent)} {note.Text}");
+    private string? NameOf(AgentId? agent) => agent is AgentId known ? facts.NameOf(known) : null;
+
+    private void Note(HistoryEntry note) => _timeline.Add(
+        note.At, note.Kind, note.Agent, PlainWords.Within($"{NameOf(note.Agent)} {note.Text}", "it"));
 
     private string TimesOfTask() => Times(task.AnnouncedAt, task.Release, task.Due)
         + (task.Spec is { Deadline: var deadline } && deadline < SimTime.Never ? $", worthless after {deadline}" : "");
@@ -103,7 +107,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         {
             _timeline.Add(
                 bidders.Max(b => b.Answered.SentAt), EntryKind.Bid, AgentId.None,
-                $"and {bidders.Length - MostBids} others bid more");
+                $"and {Readable.Of(bidders.Length - MostBids, "worse bid")}");
         }
 
         foreach (IGrouping<string, Exchange> refusals in round.Exchanges
@@ -131,9 +135,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         AwardRecord? before = task.Awards.TakeWhile(a => a != award).LastOrDefault();
         string what = award.IsDirect && before is { Reason: null, GivenUp: null }
             ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
-            : award.IsDirect ? $"given to {name}" : $"awarded to {name} at {Number(award.Cost)}";
-        _timeline.Add(
-            award.At, EntryKind.Award, award.Winner, $"{what} (award {award.Attempt}){Margin(award, round)}");
+            : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
+        _timeline.Add(award.At, EntryKind.Award, award.Winner, what + Margin(award, round));
         if (round is not null)
         {
             AddDefeats(award, round);
@@ -141,7 +144,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
         if (award.Message.IsLost)
         {
-            AddLoss($"the award to {name}", award.Initiator, award.Winner, award.Message.SentAt, award.Winner);
+            AddLoss($"the assignment to {name}", award.Initiator, award.Winner, award.Message.SentAt, award.Winner);
         }
 
         if (award.StartedAt < SimTime.Never)
@@ -153,7 +156,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         if (award.GivenUp is Reason reason)
         {
             _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, award.Winner,
-                $"{name} cannot do it after all: {reason}");
+                $"{name} cannot do it after all: {PlainWords.Of(reason, "it")}");
         }
 
         if (award.Report.IsLost)
@@ -222,12 +225,13 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     private void AddEnd()
     {
         string late = task.Late.Micros > 0 ? $", {task.Late} late" : "";
+        string? holder = NameOf(task.LostBy(task.EndedAt, null));
         (AgentId by, string how) = task.End switch
         {
             TaskCompleted completed => (completed.By, $"done by {facts.NameOf(completed.By)}{late}"),
-            TaskFailed failed => (AgentId.None, $"given up: {failed.Reason}"),
-            TaskExpired => (AgentId.None, "expired: its deadline passed"),
-            TaskCancelled cancelled => (AgentId.None, $"cancelled: {cancelled.Reason}"),
+            TaskFailed failed => (AgentId.None, $"not done: {PlainWords.Of(failed.Reason, holder)}"),
+            TaskExpired => (AgentId.None, "not done: the deadline passed"),
+            TaskCancelled cancelled => (AgentId.None, $"cancelled: {PlainWords.Of(cancelled.Reason, holder)}"),
             _ => (AgentId.None, facts.IsRunning ? "the run goes on" : $"the run ends ({facts.EndReason})"),
         };
         _timeline.Add(task.End is null ? facts.SimulatedTime : task.EndedAt, EntryKind.End, by, how);

@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Explain;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
@@ -8,7 +9,8 @@ namespace TaskSwarm.Hosting.Playback;
 
 /// <summary>An event that is marked on the bar of time.</summary>
 /// <param name="At">Its time.</param>
-/// <param name="Kind">Its kind, as a word.</param>
+/// <param name="Kind">Its kind, as a word. A task is taken back from its agent (<c>return</c>), finds none
+/// (<c>wait</c>), or is given up (<c>loss</c>).</param>
 /// <param name="Agent">The agent's number; -1 for none.</param>
 /// <param name="Task">The task; null for none.</param>
 /// <param name="Text">The cause, the delay of a late task, or a note that continues the agent's name; empty for
@@ -34,33 +36,34 @@ internal sealed class MomentLog(RunAccount account)
                 _awards.Add(new Moment(at, "award", awarded.Winner.Index, awarded.Task, ""));
                 break;
             case AgentCrashed crashed:
-                _faults.Add(new Moment(at, "crash", agent, null, crashed.Cause));
+                _faults.Add(new Moment(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)));
                 break;
             case AgentRestarted:
                 _faults.Add(new Moment(at, "recovery", agent, null, ""));
                 break;
             case AgentStopped stopped:
-                _faults.Add(new Moment(at, "stop", agent, null, stopped.Reason));
+                _faults.Add(new Moment(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
                 break;
             case FailureDetected detected:
                 _faults.Add(new Moment(at, "detection", detected.Failed.Index, null, ""));
                 break;
             case TaskReannounced again:
-                AddLoss(at, again.Task, again.Reason.Text);
+                AgentId? holder = account.Find(again.Task)?.LostBy(at, again.Reason);
+                AddSetback(at, holder is null ? "wait" : "return", again.Task, again.Reason, holder);
                 break;
             case TaskFailed failed:
-                AddLoss(at, failed.Task, failed.Reason.Text);
+                AddSetback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null));
                 break;
             case TaskExpired expired:
-                AddLoss(at, expired.Task, "deadline passed");
+                AddSetback(at, "loss", expired.Task, "deadline passed", null);
                 break;
             case TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late:
                 _faults.Add(new Moment(
-                    late.Changes[^1].At, "late", -1, late.Id, Readable.Time(late.Late.Seconds)));
+                    late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)));
                 break;
             case INotableEvent notable when notable.Note is EventNote note:
                 (note.IsFault ? _faults : _notes).Add(new Moment(
-                    at, note.IsFault ? "fault" : "note", agent, note.Task, note.Text));
+                    at, note.IsFault ? "fault" : "note", agent, note.Task, Readable.Spans(note.Text)));
                 break;
             default:
                 break;
@@ -71,5 +74,8 @@ internal sealed class MomentLog(RunAccount account)
     public IEnumerable<Moment> Take(PlaybackLimits limits) => _awards.Take(limits.Awards)
         .Concat(_notes.Take(limits.Awards)).Concat(_faults.Take(limits.Faults)).OrderBy(m => m.At);
 
-    private void AddLoss(SimTime at, TaskId task, string text) => _faults.Add(new Moment(at, "loss", -1, task, text));
+    /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
+    /// their names while the run goes on.</summary>
+    private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) => _faults.Add(
+        new Moment(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
 }

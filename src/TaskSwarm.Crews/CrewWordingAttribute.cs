@@ -1,0 +1,30 @@
+using TaskSwarm.Crews;
+
+[assembly: CrewWording]
+
+namespace TaskSwarm.Crews;
+
+/// <summary>Words for the events of crews.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class CrewWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        WorkBegan { Team.Count: > 1 } e => $"starts work on {e.Task} in a team of {e.Team.Count}",
+        WorkBegan e => $"starts work on {e.Task}",
+        WorkCommitted e => $"works on {e.Task} from {e.Start} to {e.End}",
+        WorkStopped e => $"stops work on {e.Task}: {e.Reason}",
+        ConditionMeasured { IsMaintained: false } e => $"is inspected: {100 * e.Degradation} % worn",
+        AgentUnblocked e => $"goes on, having had no room for its output since {e.Since}",
+        TravelBegan e => $"sets off or sets up for {e.Task}, until {e.Until}",
+        InputMoved e => $"gets an input, which takes {new SimDuration(e.Micros)}",
+        SplitJudged e => $"has all {e.Parts} parts of {e.Task}; agents were idle {100 * e.IdleShare} % of the time",
+        AuctionRoundDecided e => $"ends auction round {e.Round}: {e.Awarded} of {e.Offered} tasks assigned",
+        AuctionBidCameLate e => $"gets the bids of {CrewAgents.AgentOf(e.Agent)} for round {e.Round} too late",
+        BundleClaimed e => $"agrees with the others on its share of the tasks: {e.Items.Count}",
+        ConsensusReached e => $"hears what the agents agreed: {e.Claimed} of {e.Offered} tasks are taken",
+        ReauctionDecided { Moved: 0 } => $"holds a re-auction, in which no task moves",
+        ReauctionOvertaken => $"drops the result of a re-auction, which is out of date",
+        _ => null,
+    };
+}

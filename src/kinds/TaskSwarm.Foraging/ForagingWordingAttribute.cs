@@ -1,0 +1,18 @@
+using TaskSwarm.Foraging;
+
+[assembly: ForagingWording]
+
+namespace TaskSwarm.Foraging;
+
+/// <summary>Words for the events of a game.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class ForagingWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        EpisodeEnded e => $"ends episode {e.Episode} in step {e.Steps}: {e.Collected} of {e.Loads} loads collected",
+        PlayerMoved e => $"moves to {e.To}",
+        LoadCollected e => $"sees {e.Players} collect a load of level {e.Level} in step {e.Step}",
+        _ => null,
+    };
+}

@@ -1,0 +1,21 @@
+using System.Globalization;
+using TaskSwarm.FormationFlight;
+
+[assembly: FlightWording]
+
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>Words for the events of a flight.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class FlightWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        DroneSampled e => $"is at a height of {e.Position.Z} m, moving at {e.Velocity.Length} m/s",
+        LegEnded e => $"ends leg {e.Leg + 1}",
+        DroneLanded { IsEmergency: false } e => $"lands {e.FromHome} m from home",
+        LightChanged { Rgb: 0 } => $"turns its light off",
+        LightChanged e => $"sets its light to #{e.Rgb.ToString("x6", CultureInfo.InvariantCulture)}",
+        _ => null,
+    };
+}

@@ -1,0 +1,22 @@
+using TaskSwarm.Logistics;
+
+[assembly: LogisticsWording]
+
+namespace TaskSwarm.Logistics;
+
+/// <summary>Words for the events of a fleet.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class LogisticsWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        LegDriven e => $"arrives after {e.Millimetres / 1e6} km, {e.LoadPermille / 10.0} % loaded",
+        BreakBegan e => $"takes a break until {e.Until}",
+        VehicleCharged e => $"has charged for another {e.Millimetres / 1e6} km",
+        TourBegan => $"leaves its depot",
+        TourEnded e => $"is back at its depot after {e.Millimetres / 1e6} km",
+        BrokeDownOnTour e => $"is repaired where it broke down; loads aboard: {e.Aboard}",
+        ReauctionEnded { Improvements: 0 } => $"ends a re-auction that finds no better plan",
+        _ => null,
+    };
+}

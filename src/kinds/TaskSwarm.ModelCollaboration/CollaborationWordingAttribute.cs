@@ -1,0 +1,56 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.ModelCollaboration;
+using TaskSwarm.ModelCollaboration.Consensus;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
+using TaskSwarm.ModelCollaboration.DataSharing;
+using TaskSwarm.ModelCollaboration.Federated;
+using TaskSwarm.ModelCollaboration.Fusion;
+using TaskSwarm.ModelCollaboration.Gossip;
+using TaskSwarm.ModelCollaboration.Serving;
+using TaskSwarm.ModelCollaboration.ShardTraining;
+
+[assembly: CollaborationWording]
+
+namespace TaskSwarm.ModelCollaboration;
+
+/// <summary>Words for the events of members and their servers.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class CollaborationWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        ModelMoved e => $"takes step {e.Step} towards its neighbours, having heard {e.Heard} of them",
+        CacheBegan => $"starts with an empty cache",
+        HitsServed e => $"answers requests from its cache: {e.Count} in a row",
+        RequestMissed e => $"lacks content {e.Content}, so a client waits",
+        RequestAnswered e => $"hands over content {e.Content} from {e.From} after a wait of {e.Waited}",
+        FetchTimedOut e => $"gets no answer from {e.From}, and asks for content {e.Content} again",
+        ContentServed e => $"sends content {e.Content} to {e.To}",
+        ContentStored e => $"stores content {e.Content}",
+        ContentEvicted e => $"drops content {e.Content} from its cache",
+        AuctionBegan e => $"opens auction {e.Auction}",
+        ContentAwarded e => $"assigns content {e.Content} to {e.Cache}",
+        AwardMissed e => $"gets no confirmation from {e.Cache} for content {e.Content}",
+        AuctionEnded e => $"ends auction {e.Auction}; contents assigned: {e.Awards}",
+        RecordsCollected e => $"collects new records: {e.Count}",
+        RecordsTaken e => $"gets records of {e.Origin} from {e.From}: {e.Count}",
+        RecordsRefused e => $"refuses the records of {e.Origin}, whose format is too new",
+        RecordsCounted e => $"counts its records before training: {e.Records}",
+        EdgeAveraged e => $"averages its members' models of round {e.Round}; updates: {e.Updates}",
+        SumUnmasked e => $"unmasks the sum of {e.Members.Count} updates in round {e.Round}",
+        OpinionJudged e => $"finds {e.Member} right in {100 * e.Accuracy} %, and gives it the weight {e.Weight}",
+        ModelStands => $"has a model to exchange",
+        ModelAveraged e => $"averages its model with that of {e.With}",
+        ExchangeRefused e => $"cannot exchange models with {e.With}: one of them is busy",
+        ServerReady e => $"is ready to answer, and right in {100 * e.Accuracy} %",
+        CaseCame e => $"receives case {e.Case}",
+        OpinionGiven e => $"answers {e.Task} with class {e.Said}",
+        CaseDecided e => $"decides case {e.Case} {(e.IsRight ? "rightly" : "wrongly")}, {100 * e.Confidence} % sure",
+        ShardMoved e => $"sends the images of shard {e.Shard} to {e.To}",
+        ShardTaken e => $"accepts the model that {e.By} trained on shard {e.Shard} in round {e.Round}",
+        ModelDrawn => $"draws the first model at random",
+        RoundBegan e => $"begins round {e.Round}; members asked: {e.Members}",
+        ModelTrained e => $"has trained on {e.Examples} examples in round {e.Round}, with a loss of {e.Loss}",
+        _ => null,
+    };
+}

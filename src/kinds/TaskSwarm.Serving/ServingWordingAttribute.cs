@@ -1,0 +1,17 @@
+using TaskSwarm.Serving;
+using TaskSwarm.Serving.Agents;
+
+[assembly: ServingWording]
+
+namespace TaskSwarm.Serving;
+
+/// <summary>Words for the events of instances.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class ServingWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        EngineWorked e => $"has computed from {e.From} to {e.Until}",
+        _ => null,
+    };
+}
