@@ -1,13 +1,17 @@
 import type { Difference } from './backend';
 import { create } from './dom';
-import { formatNumber } from './format';
-import { linkedText, subjectLink, timeLink } from './links';
+import { tellForkChange } from './forks';
+import { formatCount, formatNumber } from './format';
+import { linkedText, timeLink } from './links';
 import { messagesOf } from './loader';
 import type { Change, Panel, Session } from './session';
 import { LETTERS } from './subjects';
 import { formatValue, metricTitle } from './values';
 
 type Metric = Difference['metrics'][number];
+
+/** The first event that differs as the program sends it; `first` and `second` have its name and fields. */
+type Parting = NonNullable<Difference['event']> & { firstSentence?: string | null; secondSentence?: string | null };
 
 /** Changes below this share of the value are rounding. */
 const LEAST_CHANGE = 1e-9;
@@ -79,45 +83,54 @@ export class DifferencePanel implements Panel {
     }
 
     this.messages = [];
-    const open = this.element.querySelector('details')?.open ?? false;
+    const isOpen = (part: string) => this.element.querySelector(`.${part} details[open]`) !== null;
     this.element.replaceChildren(
-      create('div', { class: 'parting' }, ...this.describeChanges(), ...this.describeEvent(difference)),
-      this.listMetrics(difference.metrics, open));
-  }
-
-  private describeChanges(): Node[] {
-    const [first, second] = this.session.runs;
-    const forked = [first!, second!].find(({ header }) => header.run.fork !== null)?.header.run;
-    if (forked?.fork == null) {
-      return [];
-    }
-
-    const { at, changes, parent } = forked.fork;
-    return [
-      create('h3', {}, `${forked.id} is a fork of ${parent}`),
       create(
-        'p', {}, 'changed at ', timeLink(this.session, at),
-        changes.length === 0 ? ': nothing' : ''),
-      create('ul', { class: 'changes' }, ...changes.map(({ path, before, after }) => create(
-        'li', {}, create('code', {}, path), ' ',
-        ...(before === null ? [] : [create('del', {}, before), ' → ']), create('ins', {}, after ?? 'removed')))),
-    ];
+        'div', { class: 'parting' }, ...this.describeChanges(), ...this.describeEvent(difference, isOpen('parting'))),
+      this.listMetrics(difference.metrics, isOpen('metrics')));
   }
 
-  private describeEvent({ event }: Difference): Node[] {
+  /** Of a run and its fork only the fork is told; of two forks each. */
+  private describeChanges(): Node[] {
+    const runs = this.session.runs.map(({ header }) => header.run);
+    return runs.flatMap(({ id, fork }, run) => {
+      const other = runs[1 - run]!;
+      if (fork === null || other.fork?.parent === id) {
+        return [];
+      }
+
+      const parent = fork.parent === other.id ? LETTERS[1 - run] : `run ${fork.parent}`;
+      return [
+        create('h3', {}, `What was changed in ${LETTERS[run]}`),
+        create('ul', { class: 'changes' }, ...fork.changes.map((change) => create(
+          'li', { title: `${change.path}=${change.after}` },
+          ...linkedText(this.session, run, tellForkChange(change))))),
+        create(
+          'p', { class: 'faint' }, fork.changes.length === 0 ? 'Nothing. ' : '', 'Until ',
+          timeLink(this.session, fork.at), ` it is the same as ${parent}.`),
+      ];
+    });
+  }
+
+  private describeEvent({ event }: Difference, isOpen: boolean): Node[] {
     if (event === null) {
       return [create('h3', {}, 'No event differs'), create(
         'p', {}, this.session.isLive ? 'The two runs are alike so far.' : 'The two runs are alike from start to end.')];
     }
 
-    const line = (run: number, text: string | null) => [
-      create('dt', {}, LETTERS[run]!),
-      create('dd', {}, ...(text === null ? ['nothing at this instant'] : linkedText(this.session, run, text))),
-    ];
+    const { at, first, second, firstSentence, secondSentence }: Parting = event;
+    const told = [firstSentence ?? first, secondSentence ?? second].map((sentence, run) => create(
+      'dd', { class: sentence === null ? 'faint' : null },
+      ...(sentence === null ? ['this does not happen'] : linkedText(this.session, run, sentence))));
+    const lines = (texts: HTMLElement[]) => create(
+      'dl', {}, ...texts.flatMap((text, run) => [create('dt', {}, LETTERS[run]!), text]));
+    // Sentences are rounded and leave fields out: then only the record shows what differs.
+    const isAlike = told[0]!.textContent === told[1]!.textContent;
     return [
-      create('h3', {}, 'First difference'),
-      create('p', {}, 'at ', timeLink(this.session, event.at), ', ', subjectLink(this.session, 0, event.agent)),
-      create('dl', {}, ...line(0, event.first), ...line(1, event.second)),
+      create('h3', {}, 'First difference, at ', timeLink(this.session, at)), lines(told),
+      create(
+        'details', { open: isAlike || isOpen }, create('summary', {}, isAlike ? 'They differ in a detail' : 'Raw'),
+        lines([first, second].map((text) => create('dd', {}, create('code', {}, text ?? '–'))))),
     ];
   }
 
@@ -133,7 +146,7 @@ export class DifferencePanel implements Panel {
         'th', { scope: 'col', title: `Run ${header.run.id}` }, LETTERS[index]!)),
       create('th', { scope: 'col' }, 'change'), create('th', { scope: 'col' }, '')));
     const details = create(
-      'details', { open: isOpen }, create('summary', {}, `${equal.length} equal metrics`),
+      'details', { open: isOpen }, create('summary', {}, formatCount(equal.length, 'equal metric')),
       create('ul', { class: 'equal' }, ...equal.map(({ name, unit, first: value }) => create(
         'li', { title: name }, `${metricTitle(name)} `, create('span', {}, formatValue(value, unit))))));
     return create(
@@ -155,13 +168,18 @@ export function changeOf({ first, second }: Metric): number {
     : first === 0 ? Math.sign(change) * Infinity : change / Math.abs(first);
 }
 
+/** A change needs no more digits than tell that there is one. */
+function formatShare(share: number): string {
+  return share < 1e-3 ? '<0.1 %' : `${formatNumber(Math.round(1000 * share) / 10)} %`;
+}
+
 function metricRow(metric: Metric): HTMLElement {
   const { name, unit, first, second, better } = metric;
   const change = changeOf(metric);
   const isHigher = change > 0;
   const verdict = better == null || first === null || second === null ? ''
     : (better === 'higher') === isHigher ? 'better' : 'worse';
-  const share = Number.isFinite(change) ? `${isHigher ? '+' : '−'}${formatNumber(Math.abs(100 * change))} %`
+  const share = Number.isFinite(change) ? `${isHigher ? '+' : '−'}${formatShare(Math.abs(change))}`
     : first === null ? 'new' : second === null ? 'gone' : `from 0`;
   return create(
     'tr', { class: verdict }, create('th', { scope: 'row', title: name }, metricTitle(name)),

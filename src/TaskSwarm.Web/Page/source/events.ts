@@ -1,20 +1,31 @@
 import type { EventLine } from './backend';
-import { create } from './dom';
-import { fitTimes, linkedText, runChoice, subjectLink } from './links';
+import { button, create } from './dom';
+import { fitTimes, linkedText, runChoice } from './links';
 import { messagesOf } from './loader';
+import { momentsOf } from './moments';
 import type { Change, Panel, Session } from './session';
 import { Timeline } from './timeline';
+import { tellMoment } from './troubles';
 
 /** How many events are read at once on each side of the cursor. */
 const SIDE = 40;
 const PAUSE = 250;
 
-/** Committed events around the cursor as text. */
+const TITLE = 'Events around the cursor';
+
+/** An event as the program sends it; `text` has its name and fields. */
+type ToldEvent = EventLine & { sentence?: string };
+
+/** Committed events around the cursor in sentences, or as they are recorded. */
 export class EventsPanel implements Panel {
   readonly element: HTMLElement;
   private readonly choice = create('div', {});
+  private readonly raw = button('Raw', () => this.toggleRaw(), {
+    class: 'toggle', title: 'Show the names and fields of events as they are recorded', 'aria-pressed': 'false',
+  });
   private readonly timeline: Timeline;
 
+  private events: ToldEvent[] = [];
   private run = 0;
   /** The part of time whose events are shown. */
   private covered: [from: number, to: number] | null = null;
@@ -28,9 +39,10 @@ export class EventsPanel implements Panel {
       'section', { class: 'events', 'aria-label': 'Events' },
       create(
         'div', { class: 'bar-of-tools' },
-        create('span', {}, create('kbd', {}, ','), ' ', create('kbd', {}, '.'), ' step from event to event'),
-        this.choice),
+        create('span', { class: 'steps' }, create('kbd', {}, ','), ' ', create('kbd', {}, '.'), ' step by event'),
+        this.choice, this.raw),
       this.timeline.element);
+    this.raw.hidden = !session.backend.isServer;
   }
 
   update(changes: ReadonlySet<Change>): void {
@@ -70,6 +82,11 @@ export class EventsPanel implements Panel {
       return;
     }
 
+    if (!this.session.backend.isServer) {
+      this.showMoments();
+      return;
+    }
+
     this.isAsking = true;
     const { time } = this.session;
     const { id } = this.session.runs[this.run]!.header.run;
@@ -97,17 +114,42 @@ export class EventsPanel implements Panel {
     // A run that goes on has no events yet after its end so far.
     const end = header.run.state === 'running' ? header.end + 1e-6 : Infinity;
     this.covered = [isFromStart ? 0 : events[0]!.at, isToEnd ? end : events.at(-1)!.at];
+    this.events = events;
     if (events.length === 0) {
       this.timeline.say('The run has no events here.');
       return;
     }
 
-    this.timeline.show('Events around the cursor', events.map(({ at, agent, text }) => ({
-      at, kind: 'event', describe: () => [
-        subjectLink(this.session, this.run, agent), ' ', create('strong', {}, text.split(' ', 1)[0]!),
-        ...linkedText(this.session, this.run, text.replace(/^\S+/, ''), agent),
-      ],
-    })));
+    this.list();
+  }
+
+  private list(): void {
+    const isRaw = this.raw.ariaPressed === 'true';
+    this.timeline.show(TITLE, this.events.map(({ at, agent, text, sentence }) => isRaw || sentence === undefined
+      ? { at, kind: 'event raw', describe: () => [`${agent}  ${text}`] }
+      : { at, kind: 'event', title: text, describe: () => linkedText(this.session, this.run, sentence) }));
     this.timeline.follow(true);
+  }
+
+  private toggleRaw(): void {
+    this.raw.ariaPressed = String(this.raw.ariaPressed !== 'true');
+    if (this.events.length > 0) {
+      this.list();
+    }
+  }
+
+  /** A report has no log, only the moments that matter. */
+  private showMoments(): void {
+    const run = this.session.runs[this.run]!;
+    const moments = momentsOf(run);
+    this.covered = [-Infinity, Infinity];
+    if (moments.length === 0) {
+      this.timeline.say('A report keeps assignments, faults and milestones, and this run has none.');
+      return;
+    }
+
+    this.timeline.show(TITLE, moments.map((moment) => ({
+      at: moment.time, kind: 'event', describe: () => linkedText(this.session, this.run, tellMoment(run, moment)),
+    })));
   }
 }

@@ -3,13 +3,18 @@ import { type Clock, formatDay, formatTimeOfDay, isLaterDay } from './clock';
 /** Seconds from which on an instant has no date: such ones stand for windows that never close. */
 const ENDLESS = 1e10;
 
+const MINUTE = 60;
+const HOUR = 3600;
+const DAY = 86400;
+
 /** The number of decimals that tells instants apart which are `step` seconds from each other. */
 function decimalsFor(step: number): number {
   return step >= 1 ? 0 : Math.min(Math.ceil(-Math.log10(step)), 6);
 }
 
 /**
- * A simulated time as clocks show it: `4.250 s` up to a minute, then `12:04`, `1:23:04.5`, `2 d 03:10:00`.
+ * An instant in the units of a length of time, so that none is mistaken for another: `4.250 s`, `12 min 04 s`,
+ * `1 h 20 min`, `2 d 03 h`. Zeros at the end are left out only if it is exactly so: a running clock keeps its width.
  * @param step seconds between instants that have to be told apart
  * @param clock makes it the local time: `08:41:07`, `08:41` if minutes are enough, `3 Mar 08:41` after the first day
  */
@@ -26,32 +31,53 @@ export function formatTime(seconds: number, step = 1, clock?: Clock): string {
 
   const unit = 10 ** decimals;
   const whole = Math.floor(Math.max(seconds, 0) * unit + 1e-6) / unit;
-  if (whole < 60) {
+  if (whole < MINUTE) {
     return `${whole.toFixed(decimals)} s`;
   }
 
-  const days = Math.floor(whole / 86400);
-  const hours = Math.floor(whole / 3600) % 24;
-  const minutes = Math.floor(whole / 60) % 60;
-  const rest = (whole % 60).toFixed(decimals).padStart(decimals === 0 ? 2 : decimals + 3, '0');
-  const two = (value: number) => String(value).padStart(2, '0');
-  return days > 0 ? `${days} d ${two(hours)}:${two(minutes)}:${rest}`
-    : hours > 0 ? `${hours}:${two(minutes)}:${rest}`
-    : `${minutes}:${rest}`;
+  const days = whole < 2 * DAY ? 0 : Math.floor(whole / DAY);
+  const fields: [count: number, size: number, name: string][] = [
+    [days, DAY, 'd'], [Math.floor(whole / HOUR) - 24 * days, HOUR, 'h'],
+    [Math.floor(whole / MINUTE) % 60, MINUTE, 'min'], [whole % MINUTE, 1, 's'],
+  ];
+  const last = fields.findIndex(([, size]) => size === 1 || (size === MINUTE && step >= MINUTE)
+    || (seconds % size === 0 && (size < DAY || days > 0)));
+  return fields.slice(fields.findIndex(([count]) => count > 0), last + 1).map(([count, size, name], at) => {
+    const places = size === 1 ? decimals : 0;
+    return `${count.toFixed(places).padStart(at === 0 ? 1 : places === 0 ? 2 : places + 3, '0')} ${name}`;
+  }).join(' ');
 }
 
-/** A length of simulated time in its natural unit: `350 ms`, `4.2 s`, `12 min`, `3.5 h`. */
+/** A length of time as `Readable.Span` writes it: `350 ms`, `4.25 s`, `1 min 16 s`, `2 h 05 min`. */
 export function formatSpan(seconds: number): string {
-  const units: [number, string][] = [[86400, 'd'], [3600, 'h'], [60, 'min'], [1, 's'], [1e-3, 'ms'], [1e-6, 'µs']];
-  const [size, name] = units.find(([unit]) => seconds >= unit) ?? [1, 's'];
-  return `${formatNumber(seconds / size)} ${name}`;
+  return seconds < 0 ? `-${formatSpan(-seconds)}`
+    : seconds === 0 ? '0 s'
+    : seconds < 1e-3 ? `${formatNumber(seconds * 1e6)} µs`
+    : seconds < 1 ? `${formatNumber(seconds * 1e3)} ms`
+    : seconds < MINUTE - 0.005 ? `${formatNumber(seconds)} s`
+    : seconds < HOUR - 0.5 ? formatPair(seconds, 60, 'min', 's')
+    : seconds < 2 * DAY ? formatPair(seconds / MINUTE, 60, 'h', 'min')
+    : formatPair(seconds / HOUR, 24, 'd', 'h');
 }
 
-/** A number with about three significant digits and thin spaces between thousands. */
+function formatPair(count: number, inLarge: number, large: string, small: string): string {
+  const [head, rest] = [Math.floor(Math.round(count) / inLarge), Math.round(count) % inLarge];
+  return rest === 0 ? `${head} ${large}` : `${head} ${large} ${String(rest).padStart(2, '0')} ${small}`;
+}
+
+/** A number as `Readable.Digits` writes it in the terminal: at most four digits that matter, `31.42`, `3,142`. */
 export function formatNumber(value: number): string {
   const size = Math.abs(value);
-  const decimals = size === 0 || size >= 100 || Number.isInteger(value) ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;
-  const [whole, part] = value.toFixed(decimals).split('.');
-  const grouped = whole!.replace(/\B(?=(\d{3})+$)/g, '\u2009');
-  return part === undefined || /^0*$/.test(part) ? grouped : `${grouped}.${part}`;
+  if (size >= 1e15 || (size > 0 && size < 1e-3)) {
+    return value.toExponential(size < 1 ? 2 : 3).replace(/\.?0+e/, 'e');
+  }
+
+  const decimals = size >= 1000 ? 0 : size >= 100 ? 1 : size >= 10 ? 2 : 3;
+  const [whole, part] = String(Number(value.toFixed(decimals))).split('.');
+  return whole!.replace(/\B(?=(\d{3})+$)/g, ',') + (part === undefined ? '' : `.${part}`);
+}
+
+/** A count and its noun: `1 task`, `1,200 tasks`. */
+export function formatCount(count: number, noun: string): string {
+  return `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,12 +1,15 @@
 import { write } from './dom';
-import { formatNumber, formatTime } from './format';
+import { formatCount, formatNumber, formatTime } from './format';
 import { legendSign } from './glyphs';
+import { formatInstant } from './links';
+import { marksOf, type Moment } from './moments';
 import type { Picture } from './picture';
-import { marksOf, tell, type Moment } from './moments';
 import { Status, type Playback } from './playback';
 import type { Session } from './session';
 import { hasWork, type TaskState } from './snapshot';
+import { AGENT_WORDS, TASK_WORDS } from './states';
 import { LETTERS } from './subjects';
+import { groupsOf, tellTrouble, troubleOf } from './troubles';
 import type { Item, View } from './view';
 
 const AGENTS = [Status.Busy, Status.Idle, Status.Down] as const;
@@ -29,19 +32,20 @@ export class Hud {
   private readonly letter = add(this.legend, 'b', 'letter');
   /** Says that the cursor is beyond what has been simulated. */
   private readonly behind = add(null, 'div', 'behind');
-  private shown = '';
+  /** The marks of which the lines tell: the first that is too old, and the last. */
+  private shown = { marks: [] as Moment[], old: -1, last: -1 };
 
   constructor(pane: HTMLElement, private readonly session: Session, private readonly run: number) {
     pane.append(this.legend, this.lines, this.scale, this.hint, this.behind);
     const isWork = hasWork(session.runs[run]!);
     for (const status of AGENTS) {
       // Those of a flock are never busy: it is enough that they are up.
-      const name = status === Status.Busy ? 'busy' : status === Status.Down ? 'down' : isWork ? 'idle' : 'up';
+      const name = status === Status.Idle && !isWork ? 'up' : AGENT_WORDS[status]!;
       this.counts.set(status, this.addCount(`agent-${name}`, name));
     }
 
     for (const state of TASKS) {
-      this.counts.set(state, this.addCount(`task-${state}`, state));
+      this.counts.set(state, this.addCount(`task-${state}`, TASK_WORDS[state]));
     }
   }
 
@@ -92,35 +96,37 @@ export class Hud {
     }
   }
 
-  /** The last faults and losses before the cursor; a click selects whom they concern. */
+  /** The last faults and setbacks before the cursor; a click selects whom they concern. */
   private updateLines({ run }: Picture, view: View): void {
     const marks = marksOf(run);
-    const since = view.time - LINE_SECONDS * view.speed;
-    const lines: { mark: Moment; count: number }[] = [];
-    for (let at = lastMark(marks, view.time); at >= 0 && marks[at]!.time > since; at--) {
-      const mark = marks[at]!;
-      // Tasks that are lost together or late one after another are one line.
-      const same = lines.find((line) => mark.task >= 0 && line.mark.kind === mark.kind
-        && (line.mark.time - mark.time < 0.1 * view.speed || mark.kind === 'late'));
-      if (same !== undefined) {
-        same.count++;
-      } else if (lines.length < LINES) {
-        lines.push({ mark, count: 1 });
+    const [old, last] = [lastMark(marks, view.time - LINE_SECONDS * view.speed), lastMark(marks, view.time)];
+    if (marks === this.shown.marks && old === this.shown.old && last === this.shown.last) {
+      return;
+    }
+
+    this.shown = { marks, old, last };
+    const groups = new Set<Moment[]>();
+    for (let at = last; at > old && groups.size < LINES; at--) {
+      const group = groupsOf(run).get(marks[at]!);
+      if (group !== undefined) {
+        groups.add(group);
       }
     }
 
-    const key = lines.map(({ mark, count }) => `${mark.time}${mark.kind}${mark.agent}x${count}`).join();
-    if (key !== this.shown) {
-      this.shown = key;
-      this.lines.replaceChildren(...lines.map(({ mark, count }) => this.makeLine(run, mark, count)));
-    }
+    const lines = [...groups].map((group) => this.makeLine(run, group.filter(({ time }) => time <= view.time)));
+    // A line that stays must stay the same element, or a click on it would be lost.
+    this.lines.replaceChildren(...lines.map(
+      (line) => [...this.lines.children].find((before) => before.isEqualNode(line)) ?? line));
   }
 
-  private makeLine(run: Playback, mark: Moment, count: number): HTMLElement {
+  private makeLine(run: Playback, group: Moment[]): HTMLElement {
+    const mark = group[0]!;
+    const trouble = troubleOf(run, group);
     const line = add(null, 'button', mark.kind) as HTMLButtonElement;
     line.type = 'button';
-    add(line, 'time', '').textContent = formatTime(mark.time, run.header.planned / 1000, this.session.clock);
-    line.append(` ${tell(run, mark, count)}`);
+    line.title = tellTrouble(trouble);
+    add(line, 'time', '').textContent = formatInstant(this.session, mark.time);
+    line.append(` ${tellTrouble(trouble, true)}`);
     line.addEventListener('click', () => this.session.select(mark.task >= 0
       ? { run: this.run, kind: 'task', index: mark.task } : { run: this.run, kind: 'agent', index: mark.agent }));
     return line;
@@ -143,17 +149,17 @@ function describe({ run, world }: Picture, { kind, index }: Item): string {
   const { header } = run;
   if (kind === 'task') {
     const state = world.taskStates[index]!;
-    return `${header.tasks[index]} · ${state === 'future' ? 'not yet announced' : state}`;
+    return `${header.tasks[index]} · ${TASK_WORDS[state]}`;
   }
 
   const squad = header.squads[run.column('squad')[index] ?? -1];
-  const status = ['idle', 'busy', 'down', 'gone'][world.status[index]!]!;
+  const status = AGENT_WORDS[world.status[index]!]!;
   const held = world.held[index]!;
   return [
     header.agents[index] ?? `agent ${index + 1}`,
     header.squads.length > 1 ? squad : '',
     world.isWork || status !== 'idle' ? status : '',
-    held > 0 ? `${held} ${held === 1 ? 'task' : 'tasks'}` : '',
+    held > 0 ? formatCount(held, 'task') : '',
   ].filter((part) => part).join(' · ');
 }
 

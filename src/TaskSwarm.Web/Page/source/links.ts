@@ -1,26 +1,31 @@
 import { isLaterDay } from './clock';
 import { button, create } from './dom';
-import { formatSpan, formatTime } from './format';
+import { formatNumber, formatSpan, formatTime } from './format';
 import type { Playback } from './playback';
 import type { Session } from './session';
 import { findSubject, LETTERS } from './subjects';
 
-/** Names, with what kinds of scenarios put between their parts, and times in seconds. */
-const WORDS = /\d+(?:\.\d+)?s\b|[A-Za-z0-9_][\w./#:-]*/g;
+/** Names, with what kinds of scenarios put between their parts, times in seconds, and shares. */
+const WORDS = /\d+(?:\.\d+)?(?:s\b|%)|[A-Za-z0-9_][\w./#:-]*/g;
 
 /** Words after which a time is an instant of the run, not a length of time. */
-const INSTANT = /(?:\b(?:at|until|from|to|release|due|arrived|began|departed|since) |(?:At|Until|From|Release|Due)=)$/;
+const INSTANT = new RegExp(
+  '(?:\\b(?:at|until|from|[\\d.]+s to|release|due|arrived|began|departed|since|reply-by time|worthless after'
+  + '|assignment of) |(?:At|Until|From|Release|Due)=)$');
+
+const DAYS = 2 * 86_400;
 
 /** An instant as exactly as people read it: late in a long run no fractions of a second. */
-export function formatInstant(session: Session, at: number): string {
-  const step = at < 60 && session.clock === undefined ? 0.001 : session.end > 3600 ? 1 : 0.1;
-  return formatTime(at, step, session.clock).replace(/\.?0+(?= s$)/, '');
+export function formatInstant({ clock, end }: Pick<Session, 'clock' | 'end'>, at: number): string {
+  const step = clock === undefined && at < 60 ? 0.001 : clock === undefined && at >= DAYS ? 60 : end > 3600 ? 1 : 0.1;
+  return formatTime(at, step, clock).replace(/\.0+(?= s$)|(?<=\.\d*[1-9])0+(?= s$)/, '')
+    .replace(/( 00 (h|min|s))+$/, '');
 }
 
 /** Gives lists the width that their times need. */
 export function fitTimes(element: HTMLElement, session: Session): void {
   const { clock, end } = session;
-  const pixels = clock === undefined ? (end >= 86_400 ? 88 : end >= 3600 ? 54 : 46)
+  const pixels = clock === undefined ? (end >= 36_000 ? 96 : end > 3600 ? 88 : end >= 60 ? 76 : 52)
     : (isLaterDay(clock, end) ? 104 : 60) + (end > 3600 ? 0 : 12);
   element.style.setProperty('--times', `${pixels}px`);
 }
@@ -30,7 +35,7 @@ export function timeLink(session: Session, at: number): HTMLButtonElement {
   return button(formatInstant(session, at), () => {
     session.play(false);
     session.seek(at);
-  }, { class: 'link time', title: `Go to ${at} s` });
+  }, { class: 'link time', title: 'Go to this instant' });
 }
 
 /** The name of an agent or a task as a link that selects it. */
@@ -50,8 +55,7 @@ export function linkedText(session: Session, run: number, text: string, own = ''
     const word = match[0];
     const before = text.slice(0, match.index);
     const name = playback === undefined ? null : knownName(playback, word);
-    const node = /^\d/.test(word) && word.endsWith('s') && name === null
-      ? timeIn(session, before, Number(word.slice(0, -1)))
+    const node = /^\d.*[s%]$/.test(word) && name === null ? quantityIn(session, before, word)
       : name === null || name === own ? null : subjectLink(session, run, name);
     if (node !== null) {
       parts.push(text.slice(last, match.index), node);
@@ -63,10 +67,12 @@ export function linkedText(session: Session, run: number, text: string, own = ''
   return parts;
 }
 
-function timeIn(session: Session, before: string, seconds: number): Node | null {
-  return Number.isNaN(seconds) ? null
-    : INSTANT.test(before) ? timeLink(session, seconds)
-    : document.createTextNode(formatSpan(seconds));
+function quantityIn(session: Session, before: string, word: string): Node | null {
+  const value = Number(word.slice(0, -1));
+  return Number.isNaN(value) ? null
+    : word.endsWith('%') ? document.createTextNode(`${formatNumber(value)} %`)
+    : INSTANT.test(before) ? timeLink(session, value)
+    : document.createTextNode(formatSpan(value));
 }
 
 /** The longest beginning of a word that names something: a full stop may end the sentence instead of the name. */

@@ -1,23 +1,22 @@
 import type { Story } from './backend';
-import type { Clock } from './clock';
 import { button, create } from './dom';
-import { formatTime } from './format';
-import { fitTimes, linkedText, runChoice, subjectLink } from './links';
+import { formatCount, formatNumber } from './format';
+import { fitTimes, formatInstant, linkedText, runChoice, subjectLink } from './links';
 import { messagesOf } from './loader';
-import { Status, type Playback } from './playback';
+import type { Playback } from './playback';
 import type { Change, Panel, Session } from './session';
+import { AGENT_WORDS, stateWord, TASK_WORDS } from './states';
 import { agentName, indexIn, LETTERS, selectedSubject } from './subjects';
 import { Timeline } from './timeline';
-import { troublesOf, type Trouble } from './troubles';
+import { partsOf, troublesOf, type Trouble } from './troubles';
 
 const MOST_FOUND = 12;
-const MOST_NAMES = 3;
 
 /** Entries of negotiations, which are most of an agent's history. */
 const BIDDING = new Set(['call', 'bid', 'refusal', 'defeat']);
 
 const OUTCOMES: Record<string, string> = {
-  done: 'done in time', late: 'late', 'not-done': 'not done', unknown: 'unknown', agent: '',
+  done: 'done', late: 'late', 'not-done': 'not done', unknown: 'unknown', agent: '',
 };
 
 /** The history of the selected agent or task, with the conclusion on top; the entry at the cursor is marked. */
@@ -74,7 +73,7 @@ export class StoryPanel implements Panel {
     const names = wanted === '' || run === undefined ? []
       : [...run.header.agents, ...run.header.tasks].filter((name) => name.toLowerCase().includes(wanted));
     names.sort((a, b) => Number(b.toLowerCase().startsWith(wanted)) - Number(a.toLowerCase().startsWith(wanted)));
-    const note = names.length > MOST_FOUND ? `and ${names.length - MOST_FOUND} more`
+    const note = names.length > MOST_FOUND ? `and ${formatNumber(names.length - MOST_FOUND)} more`
       : wanted !== '' && names.length === 0 ? 'No agent or task has this name.' : null;
     this.found.replaceChildren(
       ...names.slice(0, MOST_FOUND).map((name) => create('li', {}, subjectLink(this.session, 0, name))),
@@ -154,7 +153,8 @@ export class StoryPanel implements Panel {
 
     const { run, story: { subject, lines, outcome, conclusion } } = this.story;
     const link = (text: string) => linkedText(this.session, run, text, subject);
-    const word = OUTCOMES[outcome] ?? outcome;
+    const isInTime = outcome === 'done' && hasDueTime(this.session.runs[run], subject);
+    const word = isInTime ? 'done in time' : OUTCOMES[outcome] ?? outcome;
     this.top.replaceChildren(create(
       'p', { class: `conclusion ${outcome}` }, ...(word === '' ? [] : [create('strong', {}, word)]),
       create('span', {}, ...link(conclusion))));
@@ -173,8 +173,7 @@ export class StoryPanel implements Panel {
     }
 
     const { run, selection: { kind, index } } = selected;
-    const { time, clock } = this.session;
-    const text = kind === 'agent' ? agentState(run, index, time) : taskState(run, index, time, clock);
+    const text = kind === 'agent' ? agentState(run, index, this.session.time) : taskState(run, index, this.session);
     if (this.state.textContent !== text) {
       this.state.textContent = text;
     }
@@ -186,19 +185,19 @@ export class StoryPanel implements Panel {
     const title = 'What went wrong';
     this.story = null;
     this.top.replaceChildren(
-      create('p', { class: 'empty' }, 'Select an agent or a task to read its history, in the world or the chart.'),
+      create('p', { class: 'empty' }, 'Select an agent or a task in the world or the chart to read its story.'),
       ...(troubles.length === 0 ? [] : [create('h3', {}, title)]));
     this.timeline.show(title, troubles.map((trouble) => ({
       at: trouble.at, kind: trouble.kind, describe: () => this.describeTrouble(trouble),
     })));
   }
 
-  private describeTrouble({ kind, names, reason, run, isShared }: SeenTrouble): (Node | string)[] {
-    const links = names.slice(0, MOST_NAMES).flatMap((name, index) => [
-      index === 0 ? '' : ', ', subjectLink(this.session, run, name),
-    ]);
-    const others = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} others` : '';
-    return [isShared ? '' : `${LETTERS[run]}: `, ...links, others, ' ', create('strong', {}, TROUBLES[kind]), reason];
+  private describeTrouble(trouble: SeenTrouble): (Node | string)[] {
+    const [who, verb, rest] = partsOf(trouble);
+    const link = (text: string) => linkedText(this.session, trouble.run, text);
+    // A name may contain spaces, and is then not found within a text.
+    const subject = trouble.names.length === 1 ? [subjectLink(this.session, trouble.run, who)] : link(who);
+    return [trouble.isShared ? '' : `${LETTERS[trouble.run]}: `, ...subject, create('strong', {}, verb), ...link(rest)];
   }
 }
 
@@ -218,23 +217,22 @@ function listTroubles(runs: Playback[]): SeenTrouble[] {
   return [...found.values()].sort((a, b) => a.at - b.at);
 }
 
-const TROUBLES: Record<Trouble['kind'], string> = { crash: 'crashed', loss: 'lost', late: 'late' };
-
-const STATUS: Record<Status, string> = {
-  [Status.Idle]: 'idle', [Status.Busy]: 'at work', [Status.Down]: 'down', [Status.Gone]: 'gone',
-};
+function hasDueTime(run: Playback | undefined, task: string): boolean {
+  const due = run?.column('task.due')[run.header.tasks.indexOf(task)];
+  return due !== undefined && Number.isFinite(run!.seconds(due));
+}
 
 function agentState(run: Playback, agent: number, time: number): string {
   const { status, held } = run.statusAt(agent, time);
-  return `now ${STATUS[status]}${held === 0 ? '' : `, holds ${held} ${held === 1 ? 'task' : 'tasks'}`}`;
+  return `now ${AGENT_WORDS[status]}${held === 0 ? '' : `, with ${formatCount(held, 'task')}`}`;
 }
 
-function taskState(run: Playback, task: number, time: number, clock?: Clock): string {
-  const change = run.taskAt(task, time);
+function taskState(run: Playback, task: number, session: Session): string {
+  const change = run.taskAt(task, session.time);
   if (change === null) {
-    return 'not announced yet';
+    return TASK_WORDS.future;
   }
 
-  const agent = change.agent < 0 ? '' : `, ${agentName(run, change.agent)}`;
-  return `now ${change.kind}${agent}, since ${formatTime(change.since, 1, clock)}`;
+  const agent = change.agent < 0 ? '' : ` (${agentName(run, change.agent)})`;
+  return `now ${stateWord(change.kind)}${agent}, since ${formatInstant(session, change.since)}`;
 }

@@ -1,6 +1,6 @@
 import { type Clock, formatDate } from './clock';
 import { create } from './dom';
-import { formatSpan, formatTime } from './format';
+import { formatCount, formatNumber, formatSpan, formatTime } from './format';
 import type { Header, Playback } from './playback';
 import type { Change, Panel, Session } from './session';
 import { LETTERS } from './subjects';
@@ -33,13 +33,15 @@ function describeRun({ header }: Playback, prefix: string): HTMLElement {
   const facts: [string, string][] = [
     ['run', run.id], ['kind', run.kind], ['strategy', run.strategy], ['seed', run.seed],
     ...(header.clock === undefined ? [] : [['local time', localTimes(header.clock, end)] as [string, string]]),
-    ['simulated', `${formatTime(end)} of ${formatSpan(header.planned)}`],
-    [run.state === 'completed' && run.shortfall !== '' ? 'ended' : run.state, run.endReason || 'so far'], ['agents', String(header.agentCount)],
+    ['simulated', `${formatSpan(end)} of ${formatSpan(header.planned)}`],
+    [run.state === 'completed' && run.shortfall !== '' ? 'ended' : run.state, run.endReason || 'so far'],
+    ['agents', formatNumber(header.agentCount)],
   ];
   return create(
     'div', { class: 'facts' }, create('h3', {}, prefix + run.name),
     ...(run.shortfall === '' ? [] : [create('p', { class: 'shortfall' }, create('strong', {}, run.shortfall)),
-      create('ul', {}, ...run.undone.map(({ reason, count }) => create('li', {}, `${count} ${reason}`)))]),
+      create('ul', {}, ...run.undone.map(({ reason, count }) => create(
+        'li', {}, `${formatCount(count, 'task')}: ${reason}`)))]),
     create('dl', {}, ...facts.flatMap(([name, text]) => [create('dt', {}, name), create('dd', {}, text)])),
     ...(run.reproduce === '' ? [] : [create('p', { class: 'faint' }, 'The command that repeats it:'),
       create('code', {}, run.reproduce)]));

@@ -1,4 +1,5 @@
 import { button, create } from './dom';
+import { formatNumber } from './format';
 import { timeLink } from './links';
 import { lastUpTo } from './playback';
 import type { Session } from './session';
@@ -8,6 +9,8 @@ export interface Entry {
   at: number;
   /** A word for its looks, such as `award`. */
   kind: string;
+  /** Shown when the pointer rests on it. */
+  title?: string;
   /** Makes its text: links, names and words. */
   describe(): (Node | string)[];
 }
@@ -84,10 +87,11 @@ export class Timeline {
   private make(from: number): void {
     this.from = Math.max(Math.min(from, this.entries.length - MOST), 0);
     const to = Math.min(this.from + MOST, this.entries.length);
-    this.lines = this.entries.slice(this.from, to).map(({ at, kind, describe }) => create(
-      'li', { class: `entry ${kind}` }, timeLink(this.session, at), create('span', {}, ...describe())));
+    this.lines = this.entries.slice(this.from, to).map(({ at, kind, title, describe }) => create(
+      'li', { class: `entry ${kind}` }, timeLink(this.session, at),
+      create('span', { title: title ?? null }, ...describe())));
     const more = (count: number, text: string, next: number) => (count <= 0 ? [] : [button(
-      `${count} ${text} entries`, () => this.make(next), { class: 'link more' })]);
+      `Show ${text} ones (${formatNumber(count)})`, () => this.make(next), { class: 'link more' })]);
     this.element.replaceChildren(
       ...more(this.from, 'earlier', this.from - MOST / 2),
       create('ol', { class: 'entries', 'aria-label': this.label }, ...this.lines),

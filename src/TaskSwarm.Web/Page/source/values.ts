@@ -31,7 +31,9 @@ export function formatValue(value: number | null | undefined, unit: string | nul
 
   switch (unit) {
     case 's':
-      return value < 0 ? `-${formatSpan(-value)}` : formatSpan(value);
+      return formatSpan(value);
+    case 'h':
+      return formatSpan(3600 * value);
     case '1':
       return `${formatNumber(100 * value)} %`;
     case 'B':
@@ -49,7 +51,7 @@ export function formatShort(value: number, unit: string | null, step: number): s
   return unit === 's' && value >= 60 && step % 60 !== 0 ? formatTime(value, step)
     : unit === 's' || unit === '1' || unit === 'B' ? formatValue(value, unit)
     : Math.abs(value) >= 10_000 ? formatScaled(value, ['', 'k', 'M', 'G', 'T']).replace(' ', '')
-    : String(Number(value.toPrecision(6)));
+    : value.toLocaleString('en-US', { maximumSignificantDigits: 6 });
 }
 
 function formatScaled(value: number, units: string[]): string {

@@ -140,7 +140,7 @@ test('Metrics have titles without their unit, and values with it', () => {
   assert.equal(page.metricTitle('tasks.response.seconds.p95'), 'tasks response, 95 %');
   assert.equal(page.metricTitle('distance.km'), 'distance');
   assert.equal(page.formatValue(0.25, '1'), '25 %');
-  assert.equal(page.formatValue(2_500_000, 'B'), '2.50 MB');
+  assert.equal(page.formatValue(2_500_000, 'B'), '2.5 MB');
   assert.equal(page.formatValue(Number.NaN, 's'), '–');
 });
 

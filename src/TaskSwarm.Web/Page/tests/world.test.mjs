@@ -116,10 +116,10 @@ test('An agent that crashed for good stays as a wreck, one that left does not', 
   assert.deepEqual(page.marksOf(run).map((mark) => page.tell(run, mark)), ['one crashed: breakdown', 'two left']);
 });
 
-test('Times are written as clocks show them', () => {
+test('Instants are written with their units', () => {
   assert.deepEqual(
     [4.25, 59.999, 724, 4984.5, 183000].map((time) => page.formatTime(time, time === 4.25 ? 0.01 : 1)),
-    ['4.25 s', '59 s', '12:04', '1:23:04', '2 d 02:50:00']);
+    ['4.25 s', '59 s', '12 min 04 s', '1 h 23 min 04 s', '2 d 02 h 50 min']);
 });
 
 test('a light is dark before its first change, and then has the colour of its last one', () => {
