@@ -60,7 +60,7 @@ export function groupsOf(run: Playback): Map<Moment, Moment[]> {
 
     const before = open.get(key);
     const isNear = before !== undefined
-      && time - before[0]!.time <= (TOGETHER[kind] ?? TOGETHER_OTHERWISE) * run.header.planned;
+      && time - before[0]!.time <= (TOGETHER[kind] ?? TOGETHER_OTHERWISE) * run.header.end;
     const group = isNear ? before : [];
     group.push(mark);
     open.set(key, group);

@@ -20,7 +20,7 @@ function troublesWith(moments) {
   const columns = ['time', 'kind', 'agent', 'task', 'text'].map((name) => `moment.${name}`);
   const run = {
     header: {
-      planned: 10_000, agents: ['van', 'bike', 'car'], tasks: [...'abcdef'],
+      end: 10_000, agents: ['van', 'bike', 'car'], tasks: [...'abcdef'],
       momentKinds: moments.map((moment) => moment[1]), texts: moments.map((moment) => moment[4]),
     },
     seconds: (tick) => tick,
