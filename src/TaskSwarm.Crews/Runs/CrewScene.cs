@@ -18,6 +18,7 @@ internal static class CrewScene
             return Graph(tasks) with
             {
                 Space = SceneSpace.Map,
+                CreateReader = () => new Travelling(),
                 Agents =
                 [
                     .. whole.Agents
@@ -55,5 +56,18 @@ internal static class CrewScene
         int columns = (int)Math.Ceiling(Math.Sqrt(tasks.Plan.Whole.Tasks.Count * Aspect));
         return Numbered(tasks)
             .Select((task, t) => new TaskPlace(task.Id, new Vec3(t % columns, -(t / columns), 0)));
+    }
+
+    /// <summary>Agents on their way to a task are busy.</summary>
+    private sealed class Travelling : ISceneReader
+    {
+        public void OnEvent(in EventRecord record, ISceneChanges changes)
+        {
+            if (record.Event is TravelBegan travel)
+            {
+                changes.SetActivity(record.Agent, record.Time, AgentActivity.Busy);
+                changes.SetActivity(record.Agent, travel.Until, AgentActivity.None);
+            }
+        }
     }
 }

@@ -15,6 +15,7 @@ internal sealed class PlaybackBuilder
 {
     private const int MostInstants = 200_000;
 
+    private readonly HashSet<AgentId> _coordinators;
     private long _lastInstant = -1;
 
     public PlaybackBuilder(Simulation simulation)
@@ -22,7 +23,7 @@ internal sealed class PlaybackBuilder
         Simulation = simulation;
         Scene = simulation.Scene();
         Clock = new PlaybackClock(simulation.End);
-        Lights = new LightLog(Clock);
+        Changes = new SceneLog(Scene, Clock);
         Work = new WorkLog(Account);
         Moments = new MomentLog(Account);
         Messages = new MessageLog(simulation.Network);
@@ -35,6 +36,12 @@ internal sealed class PlaybackBuilder
         ]);
         bool isMap = !Movement.Extent.IsEmpty || Scene.Agents.Count + Scene.Marks.Count + Scene.Areas.Count > 0;
         Tasks = new TaskLog(Scene, Account, isMap);
+        _coordinators =
+        [
+            .. Scene.Coordinators ?? (simulation.Facts is { Workers.Count: > 0 } facts
+                ? Enumerable.Range(0, AgentCount).Select(a => new AgentId(a)).Except(facts.Workers)
+                : []),
+        ];
     }
 
     public Simulation Simulation { get; }
@@ -45,7 +52,7 @@ internal sealed class PlaybackBuilder
 
     public MovementLog Movement { get; } = new();
 
-    public LightLog Lights { get; }
+    public SceneLog Changes { get; }
 
     public RunAccount Account { get; } = new();
 
@@ -68,6 +75,9 @@ internal sealed class PlaybackBuilder
     /// <summary>The ticks at which events occurred; null if there are too many to step from one to the next.</summary>
     public List<uint>? Instants { get; private set; } = [];
 
+    /// <summary>Whether an agent only directs others, as a dispatcher does.</summary>
+    public bool Coordinates(int agent) => _coordinators.Contains(new AgentId(agent));
+
     /// <summary>Adds the next window as it was stored, and decodes only what is needed of it.</summary>
     public void Add(PersistedRun run, ReadOnlyMemory<byte> window) => Add(run.Read(
         window, Curves.NeedMessages || Messages.Wants(WindowCodec.ReadBounds(window).Start)));
@@ -80,7 +90,7 @@ internal sealed class PlaybackBuilder
             AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
             AddInstant(record.Time);
             Movement.OnEvent(record);
-            Lights.OnEvent(record);
+            Changes.OnEvent(record);
             Account.OnEvent(record);
             Work.OnEvent(record);
             Moments.OnEvent(record);
@@ -96,6 +106,7 @@ internal sealed class PlaybackBuilder
         foreach (MessageRecord message in window.Messages)
         {
             Messages.OnMessage(message);
+            Changes.OnMessage(message);
             Tasks.OnMessage(message.Message);
         }
 

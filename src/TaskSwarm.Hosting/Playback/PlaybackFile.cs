@@ -114,6 +114,8 @@ internal sealed record PlaybackHeader
 
     public IReadOnlyList<PlaybackArea> Areas { get; init; } = [];
 
+    public PlaybackScenery? Scenery { get; init; }
+
     public required int AgentCount { get; init; }
 
     public IReadOnlyList<string> Agents { get; init; } = [];
@@ -173,6 +175,11 @@ internal sealed record PlaybackArea(string Name, string Form, double[] Low, doub
 {
     /// <summary>East and north of each corner of a polygon; null for other forms.</summary>
     public double[][]? Corners { get; init; }
+
+    /// <summary>From and until when it is there, s; null for always.</summary>
+    public double[]? During { get; init; }
+
+    public bool IsWalled { get; init; }
 }
 
 internal sealed record PlaybackMetric(string Name, string Unit, string Column);

@@ -49,6 +49,12 @@ internal sealed record PlaybackLimits
     /// <summary>The largest number of instants of events; if there are more, none are written.</summary>
     public int Instants { get; init; } = 200_000;
 
+    /// <summary>The largest number of points of the lines below a map.</summary>
+    public int OutlinePoints { get; init; } = 20_000;
+
+    /// <summary>Whether there is room for a picture below a map.</summary>
+    public bool HasPicture { get; init; } = true;
+
     /// <summary>The same with half the detail. Agents and tasks are kept as long as other things can be left
     /// out.</summary>
     public PlaybackLimits Halved() => this with
@@ -63,5 +69,7 @@ internal sealed record PlaybackLimits
         Faults = Messages < 1_000 ? Faults / 2 : Faults,
         Metrics = Messages < 1_000 ? Metrics / 2 : Metrics,
         Instants = Instants / 2,
+        OutlinePoints = Messages < 1_000 ? OutlinePoints / 2 : OutlinePoints,
+        HasPicture = HasPicture && Messages >= 500,
     };
 }

@@ -32,10 +32,11 @@ internal sealed class PlaybackStage
         _places = run.Scene.Agents.GroupBy(a => a.Agent.Index).ToDictionary(a => a.Key, a => a.First());
         Extent taken = run.Tasks.Extent.With(run.Movement.Extent.Corners)
             .With(run.Scene.Marks.Select(m => m.At)).With(run.Scene.Areas.SelectMany(a => new[] { a.Low, a.High }))
-            .With(_places.Values.Select(p => p.At));
+            .With(_places.Values.Select(p => p.At)).With(run.Scene.Roads.SelectMany(r => r.Line));
         int[] homeless =
         [
-            .. Enumerable.Range(0, run.AgentCount).Where(a => !_places.ContainsKey(a) && !run.Movement.Has(a)),
+            .. Enumerable.Range(0, run.AgentCount).Where(
+                a => !_places.ContainsKey(a) && !run.Movement.Has(a) && !run.Changes.ComesAndGoes(a)),
         ];
         _layout = SceneLayout.Of(homeless, run.Scene, taken);
         Areas = [.. run.Scene.Areas, .. _layout.Areas];

@@ -86,6 +86,7 @@ internal sealed class PlaybackWriter
         PlaybackFigure[] figures = FigureColumns.Write(_file, _run, metrics);
         return _file.ToBytes(HeaderOf(stage, state) with
         {
+            Scenery = SceneColumns.Write(_file, _run, stage.Grid, _limits),
             Figures = figures,
             MomentKinds = momentKinds,
             Texts = texts,
@@ -125,6 +126,8 @@ internal sealed class PlaybackWriter
                     a.Name, WordOf(a.Form), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
                 {
                     Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
+                    During = a.During is var (from, until) ? [from.Seconds, until.Seconds] : null,
+                    IsWalled = a.IsWalled,
                 }),
             ],
             AgentCount = _run.AgentCount,
@@ -176,7 +179,7 @@ internal sealed class PlaybackWriter
         _file.Add("status.time", status.Time);
         _file.Add("status.value", status.Value);
         _file.Add("status.held", status.Held);
-        _run.Lights.Write(_file, _run.AgentCount, 4 * _limits.Bars);
+        _run.Changes.WriteAgents(_file, _run.AgentCount, 4 * _limits.Bars);
     }
 
     private void WriteTasks(PlaybackStage stage)

@@ -23,6 +23,7 @@ internal sealed class StatusColumns
         _step = step;
         ILookup<int, (AgentId Agent, SimTime From, SimTime Until)> held =
             run.Account.Lives.Values.SelectMany(task => task.Held).ToLookup(h => h.Agent.Index);
+        bool hasWork = run.Account.Lives.Count > 0 || run.Changes.HasWork;
         int bar = 0;
         for (int agent = 0; agent < run.AgentCount; agent++)
         {
@@ -30,6 +31,12 @@ internal sealed class StatusColumns
             for (; bar < bars.Length && bars[bar].Agent <= agent; bar++)
             {
                 AddBar(run.Clock, bars[bar]);
+            }
+
+            AddActivities(run.Changes.WorkOf(agent));
+            if (hasWork && run.Coordinates(agent))
+            {
+                _changes.Add((0, 1, 0, 0, 0));
             }
 
             foreach ((_, SimTime from, SimTime until) in held[agent])
@@ -79,6 +86,16 @@ internal sealed class StatusColumns
         (int busy, int down) = bar.Kind == WorkLog.Down ? (0, 1) : (1, 0);
         _changes.Add((from, busy, down, 0, 0));
         _changes.Add((to, -busy, -down, 0, 0));
+    }
+
+    private void AddActivities(IReadOnlyList<(uint Tick, int Value)> work)
+    {
+        int before = 0;
+        foreach ((uint tick, int busy) in work)
+        {
+            _changes.Add((tick, busy - before, 0, 0, 0));
+            before = busy;
+        }
     }
 
     private void Write()

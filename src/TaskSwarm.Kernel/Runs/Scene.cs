@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -34,12 +35,38 @@ public sealed record Scene
     /// <summary>Places of tasks, such as where a load is picked up.</summary>
     public IReadOnlyList<TaskPlace> Tasks { get; init; } = [];
 
+    /// <summary>Words for the two places of a task that ends elsewhere than it begins.</summary>
+    public (string At, string To) TaskEnds { get; init; } = ("start", "end");
+
     /// <summary>The precedences between tasks: edges of their graph. Where agents form <see cref="Groups"/>, the graph
     /// is not drawn, but what tasks produce is seen passing from agent to agent.</summary>
     public IReadOnlyList<TaskPrecedence> Precedences { get; init; } = [];
 
     /// <summary>Parts of tasks that may be split: they are shown where the whole task is.</summary>
     public IReadOnlyList<TaskPart> Parts { get; init; } = [];
+
+    /// <summary>Roads on a map. Where they are drawn, <see cref="Links"/> are not.</summary>
+    public IReadOnlyList<SceneRoad> Roads { get; init; } = [];
+
+    /// <summary>Sorts of agents that look different, such as cars and buses. The first is the ordinary one, and also
+    /// that of agents without a role.</summary>
+    public IReadOnlyList<AgentRole> Roles { get; init; } = [];
+
+    /// <summary>Whether each agent that moves has a colour of its own, which its tasks share.</summary>
+    public bool ColoursAgents { get; init; }
+
+    /// <summary>Agents that only direct others, and so are neither idle nor counted among those that work; null for all
+    /// but the <see cref="IScenarioFacts.Workers"/>.</summary>
+    public IReadOnlyList<AgentId>? Coordinators { get; init; }
+
+    /// <summary>A picture below a map; null for none.</summary>
+    public ScenePicture? Picture { get; init; }
+
+    /// <summary>Lines below a map, such as streets and borders, each of at least two points in metres.</summary>
+    public IReadOnlyList<IReadOnlyList<Vec3>> Outlines { get; init; } = [];
+
+    /// <summary>Creates the reader that tells what changes; null if nothing does but agents and tasks.</summary>
+    public Func<ISceneReader>? CreateReader { get; init; }
 }
 
 /// <summary>How a scene is drawn.</summary>
@@ -65,6 +92,13 @@ public sealed record SceneArea(string Name, AreaForm Form, Vec3 Low, Vec3 High, 
 {
     /// <summary>The corners of a <see cref="AreaForm.Polygon"/> in order; their heights do not count.</summary>
     public IReadOnlyList<Vec3> Corners { get; init; } = [];
+
+    /// <summary>When it is there, such as a traffic jam: the first instant, and the first after; null for always.
+    /// </summary>
+    public (SimTime From, SimTime Until)? During { get; init; }
+
+    /// <summary>Whether its outline is a wall that keeps agents inside.</summary>
+    public bool IsWalled { get; init; }
 
     /// <summary>A polygon on the ground with upright walls.</summary>
     /// <param name="name">Display name.</param>
@@ -106,6 +140,31 @@ public readonly record struct AgentPlace(AgentId Agent, Vec3 At, double? Speed =
 /// <param name="Name">Display name.</param>
 /// <param name="Agents">Its agents, in the order in which they are shown.</param>
 public sealed record AgentGroup(string Name, IReadOnlyList<AgentId> Agents);
+
+/// <summary>A sort of agents with a look of its own.</summary>
+/// <param name="Name">Display name.</param>
+/// <param name="Agents">Its agents.</param>
+public sealed record AgentRole(string Name, IReadOnlyList<AgentId> Agents)
+{
+    /// <summary>Whether they must be seen among many others, as ambulances must.</summary>
+    public bool IsProminent { get; init; }
+}
+
+/// <summary>The lanes of a road in one direction.</summary>
+/// <param name="Line">Its left edge in the direction of travel, m; at least two points.</param>
+/// <param name="Lanes">Number of lanes, at least 1.</param>
+/// <param name="LaneWidth">Width of a lane, m.</param>
+public sealed record SceneRoad(IReadOnlyList<Vec3> Line, int Lanes, double LaneWidth)
+{
+    /// <summary>Distance from its signals to the end of the line, m.</summary>
+    public double StopLine { get; init; }
+}
+
+/// <summary>A picture below a map, with north at the top.</summary>
+/// <param name="File">A PNG, JPEG or WebP file.</param>
+/// <param name="Low">Its lower left corner, m.</param>
+/// <param name="High">Its upper right corner, m.</param>
+public sealed record ScenePicture(ReadOnlyMemory<byte> File, Vec3 Low, Vec3 High);
 
 /// <summary>Two connected agents.</summary>
 public readonly record struct AgentLink(AgentId First, AgentId Second);

@@ -14,6 +14,8 @@ internal static class EarthPlaces
     /// <summary>The field with the place that has the coordinates (0, 0).</summary>
     public const string OriginKey = "origin";
 
+    private const string BackgroundKey = "background";
+
     private static readonly string[] Latitude = ["lat", "latitude"];
     private static readonly string[] Longitude = ["lon", "lng", "long", "longitude"];
     private static readonly string[] Altitude = ["alt", "altitude"];
@@ -28,7 +30,8 @@ internal static class EarthPlaces
         var places = new List<GeoPoint>();
         foreach (MapEntry entry in root.Entries.Where(entry => entry.Key != OriginKey))
         {
-            Collect(entry.Value, NodePath.Root.Field(entry.Key), places, problems);
+            // The corners of a picture must not move the origin, and with it every distance.
+            Collect(entry.Value, NodePath.Root.Field(entry.Key), entry.Key == BackgroundKey ? [] : places, problems);
         }
 
         GeoPoint? origin = root.Find(OriginKey)?.Value is { } written

@@ -145,6 +145,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
+        var background = Background.Read(scenario, scenario.Sections.Background);
         return scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan))) with
         {
             Facts = new FleetFacts(plan),
@@ -155,7 +156,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
                 },
             ],
-            Scene = () => LogisticsScene.Of(plan, scenario.Sections),
+            Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
     }
 

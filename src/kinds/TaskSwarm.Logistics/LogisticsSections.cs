@@ -29,7 +29,9 @@ internal sealed record LogisticsSections(
         Max = "20000km", Dimensions = 2)]
     IReadOnlyList<KeyValuePair<string, Vec3>>? Chargers,
     [Field("on how many days in a row vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
-    [Field("false: a request that nobody can serve in its window stays undone", Default = true)] bool LateService)
+    [Field("false: a request that nobody can serve in its window stays undone", Default = true)] bool LateService,
+    [Field("a picture or GeoJSON below the map on which a run is watched; it changes no result")]
+    BackgroundSection? Background)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

@@ -32,13 +32,42 @@ internal static class ForagingScene
                     name, AreaForm.Box, plan.PlaceOf(field, plan.Rules.Size, 0) + new Vec3(-0.5, 0.5, 0),
                     plan.PlaceOf(field, 0, plan.Rules.Size) + new Vec3(-0.5, 0.5, 0))),
             ],
-            Agents =
-            [
-                .. fields.Select((_, field) => new AgentPlace(plan.FieldAt(field), plan.PlaceOf(field, -1, -1))),
-            ],
+            Coordinators = plan.Learning?.Learner is null ? [] : [new AgentId(0)],
+            CreateReader = () => new Playing(plan),
             Marks = hasTasks ? [] : [.. loads.Select(load => new Mark("", load.At, MarkKind.Pickup))],
             Tasks = hasTasks ? [.. loads.Select(load => new TaskPlace(load.Task, load.At))] : [],
         };
+    }
+
+    /// <summary>Players are busy as long as their field has episodes: walking to a load is work, too.</summary>
+    private sealed class Playing(ForagingPlan plan) : ISceneReader
+    {
+        public void OnStart(ISceneChanges changes)
+        {
+            for (int field = 0; field < plan.Fields; field++)
+            {
+                changes.SetActivity(plan.FieldAt(field), SimTime.Zero, AgentActivity.Absent);
+                SetPlayers(field, SimTime.Zero, AgentActivity.Busy, changes);
+            }
+        }
+
+        public void OnEvent(in EventRecord record, ISceneChanges changes)
+        {
+            if (record.Event is EpisodeEnded ended && ended.Episode == plan.Episodes - 1)
+            {
+                AgentId agent = record.Agent;
+                int field = Enumerable.Range(0, plan.Fields).First(f => plan.FieldAt(f) == agent);
+                SetPlayers(field, record.Time, AgentActivity.None, changes);
+            }
+        }
+
+        private void SetPlayers(int field, SimTime from, AgentActivity activity, ISceneChanges changes)
+        {
+            for (int player = 0; player < plan.Rules.Players; player++)
+            {
+                changes.SetActivity(plan.PlayerAt(field, player), from, activity);
+            }
+        }
     }
 }
 

@@ -11,9 +11,12 @@ internal static class FlightScene
     {
         Space = SceneSpace.Volume,
         Marks = [.. MarksOf(plan)],
-        Areas = [.. plan.Obstacles.Select(AreaOf), .. PolygonsOf(plan)],
+        Areas = [.. plan.Obstacles.Select(AreaOf), .. PolygonsOf(plan), .. WallsOf(plan)],
         Agents = plan.Ground == AgentId.None ? [] : [new AgentPlace(plan.Ground, plan.Station)],
         Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
+        Coordinators = plan.Ground == AgentId.None ? [] : [plan.Ground],
+        // A flock has no work at all, so none of its drones is called idle.
+        CreateReader = plan.IsFlock ? null : () => new Flying(),
     };
 
     /// <summary>Waypoints, and the targets of a search.</summary>
@@ -49,6 +52,17 @@ internal static class FlightScene
         ];
     }
 
+    /// <summary>The arena, at the height of the flock: walls from the ground would turn its map into a volume.
+    /// </summary>
+    private static IEnumerable<SceneArea> WallsOf(FlightPlan plan)
+    {
+        if (plan.Arena is { Centre: var centre, Side: var side })
+        {
+            (Vec3 middle, Vec3 half) = (centre with { Z = plan.Flock.Height }, new Vec3(side / 2, side / 2, 0));
+            yield return new SceneArea("walls", AreaForm.Box, middle - half, middle + half) { IsWalled = true };
+        }
+    }
+
     private static SceneArea AreaOf(SolidObstacle obstacle) => obstacle switch
     {
         SphereObstacle sphere => Round(
@@ -61,4 +75,21 @@ internal static class FlightScene
 
     private static SceneArea Round(string name, AreaForm form, Vec3 at, double radius, double down, double up) => new(
         name, form, at + new Vec3(-radius, -radius, down), at + new Vec3(radius, radius, up), IsObstacle: true);
+
+    /// <summary>Drones in the air are busy, also between two slots and on their way home.</summary>
+    private sealed class Flying : ISceneReader
+    {
+        /// <summary>Height above which a drone flies, m.</summary>
+        private const double Airborne = 0.5;
+
+        public void OnEvent(in EventRecord record, ISceneChanges changes)
+        {
+            if (record.Event is DroneSampled or DroneLanded or DroneFell)
+            {
+                changes.SetActivity(
+                    record.Agent, record.Time,
+                    record.Event is DroneSampled { Position.Z: > Airborne } ? AgentActivity.Busy : AgentActivity.None);
+            }
+        }
+    }
 }

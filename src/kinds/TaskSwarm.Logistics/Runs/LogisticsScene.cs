@@ -1,13 +1,17 @@
 namespace TaskSwarm.Logistics.Runs;
 
-/// <summary>The map on which the vehicles of a run are animated: depots, pickups, deliveries and congested
-/// circles.</summary>
+/// <summary>The map on which the vehicles of a run are animated: depots, pickups, deliveries, traffic jams and the
+/// background.</summary>
 internal static class LogisticsScene
 {
-    public static Scene Of(FleetPlan plan, LogisticsSections sections) => new()
+    public static Scene Of(FleetPlan plan, LogisticsSections sections, Background background) => new()
     {
+        ColoursAgents = true,
+        TaskEnds = ("pickup", "delivery"),
+        Picture = background.Picture,
+        Outlines = background.Lines,
         Marks = [.. DepotsOf(plan, [.. sections.Depots ?? [], .. sections.Chargers ?? []])],
-        Areas = [.. plan.Traffic.Jams.Where(j => j.Centre is not null).Select(AreaOf)],
+        Areas = [.. plan.Traffic.Jams.Select(jam => AreaOf(jam, plan))],
         Tasks =
         [
             .. plan.Requests.Select(r => r.Pickup is { } pickup
@@ -21,12 +25,29 @@ internal static class LogisticsScene
             ? depots.Select(d => new Mark(d.Key, d.Value, MarkKind.Depot))
             : plan.Fleet.Select(v => v.Depot).Distinct().Select(at => new Mark("depot", at, MarkKind.Depot));
 
-    private static SceneArea AreaOf(TrafficJam jam)
+    private static SceneArea AreaOf(TrafficJam jam, FleetPlan plan)
     {
         var reach = new Vec3(jam.RadiusMetres, jam.RadiusMetres, 0);
         string name = Invariant(
             $"traffic at {jam.Factor:0%}, {Clock(jam.FromMicros):h\\:mm} to {Clock(jam.UntilMicros):h\\:mm}");
-        return new SceneArea(name, AreaForm.Cylinder, jam.Centre!.Value - reach, jam.Centre.Value + reach);
+        SceneArea area = jam.Centre is Vec3 centre
+            ? new SceneArea(name, AreaForm.Cylinder, centre - reach, centre + reach)
+            : Everywhere(name, plan);
+        return area with { During = (new SimTime(jam.FromMicros), new SimTime(jam.UntilMicros)) };
+    }
+
+    private static SceneArea Everywhere(string name, FleetPlan plan)
+    {
+        const double Border = 0.03;
+        Vec3[] places =
+        [
+            .. plan.Fleet.Select(v => v.Depot),
+            .. plan.Requests.SelectMany(r => new[] { r.Pickup?.Place ?? r.Delivery.Place, r.Delivery.Place }),
+        ];
+        var low = new Vec3(places.Min(p => p.X), places.Min(p => p.Y), 0);
+        var high = new Vec3(places.Max(p => p.X), places.Max(p => p.Y), 0);
+        Vec3 border = new Vec3(1, 1, 0) * Math.Max(1, Border * low.DistanceTo(high));
+        return new SceneArea(name, AreaForm.Box, low - border, high + border);
     }
 
     private static TimeSpan Clock(long micros) => TimeSpan.FromMicroseconds(micros);

@@ -1,17 +1,34 @@
+using TaskSwarm.Traffic.Agents;
+using TaskSwarm.Traffic.Signals;
+
 namespace TaskSwarm.Traffic.Runs;
 
-/// <summary>The map on which the vehicles of a run are animated.</summary>
-internal static class TrafficScene
+/// <summary>The map on which the vehicles of a run are animated, with its signals and the speeds on its roads.
+/// </summary>
+internal sealed class TrafficScene : ISceneReader
 {
+    private readonly TrafficPlan _plan;
+    private readonly Dictionary<AgentId, int> _crossings;
+
+    /// <summary>For each crossing the phase that it shows, and the last one that was not yellow.</summary>
+    private readonly (int Shown, int Green)[] _phases;
+
+    private readonly SimTime[] _counted;
+
+    private TrafficScene(TrafficPlan plan)
+    {
+        _plan = plan;
+        _crossings = Enumerable.Range(0, plan.Sections.Count).ToDictionary(plan.Agents.RoadsOf);
+        _phases = new (int, int)[plan.Sections.Count];
+        _counted = new SimTime[plan.Sections.Count];
+    }
+
     public static Scene Of(TrafficPlan plan) => new()
     {
         Agents =
         [
-            .. plan.Sections.Select(s => s.Crossing.Junction).SelectMany(j => new[]
-            {
-                new AgentPlace(plan.Agents.SignalOf(j.Number), j.At),
-                new AgentPlace(plan.Agents.RoadsOf(j.Number), j.At),
-            }),
+            .. plan.Sections.Select(s => s.Crossing.Junction)
+                .Select(j => new AgentPlace(plan.Agents.SignalOf(j.Number), j.At)),
         ],
         Marks =
         [
@@ -23,5 +40,104 @@ internal static class TrafficScene
                 .Select(r => new AgentLink(
                     plan.Agents.SignalOf(r.From.Number), plan.Agents.SignalOf(r.To.Number))).Distinct(),
         ],
+        Roads =
+        [
+            .. plan.Network.Roads.Select(
+                r => new SceneRoad([r.From.At, .. r.Shape.Bends, r.To.At], r.Lanes.Count, r.Shape.LaneWidth)
+                {
+                    StopLine = r.To.Width,
+                }),
+        ],
+        Roles = [.. RolesOf(plan)],
+        CreateReader = () => new TrafficScene(plan),
     };
+
+    public void OnStart(ISceneChanges changes)
+    {
+        for (int vehicle = 0; vehicle < _plan.Trips.Count; vehicle++)
+        {
+            changes.SetActivity(_plan.Agents.VehicleOf(vehicle), SimTime.Zero, AgentActivity.Absent);
+        }
+
+        for (int crossing = 0; crossing < _plan.Sections.Count; crossing++)
+        {
+            changes.SetActivity(_plan.Agents.RoadsOf(crossing), SimTime.Zero, AgentActivity.Absent);
+            ShowSignals(crossing, SimTime.Zero, changes);
+        }
+    }
+
+    public void OnEvent(in EventRecord record, ISceneChanges changes)
+    {
+        switch (record.Event)
+        {
+            // Vehicles that stand in a queue are on their trip, too.
+            case TaskStarted:
+                changes.SetActivity(record.Agent, record.Time, AgentActivity.Busy);
+                break;
+            case VehicleArrived:
+                changes.SetActivity(record.Agent, record.Time, AgentActivity.Absent);
+                break;
+            case PhaseShown { Phase: var phase }:
+                int crossing = _crossings[record.Agent];
+                _phases[crossing] = (phase, phase == SignalLights.Yellow ? _phases[crossing].Green : phase);
+                ShowSignals(crossing, record.Time, changes);
+                break;
+            case IncidentNoted:
+                ShowSignals(_crossings[record.Agent], record.Time, changes);
+                break;
+            case TrafficCounted counted:
+                ShowSpeeds(_crossings[record.Agent], record.Time, counted, changes);
+                break;
+        }
+    }
+
+    /// <summary>The types that drive, by priority; the highest stands out, unless all have the same.</summary>
+    private static IEnumerable<AgentRole> RolesOf(TrafficPlan plan)
+    {
+        IGrouping<int, int>[] types =
+        [
+            .. Enumerable.Range(0, plan.Trips.Count).GroupBy(trip => plan.Trips[trip].Type)
+                .OrderBy(type => plan.Types[type.Key].Priority).ThenByDescending(type => type.Count()),
+        ];
+        double PriorityOf(IGrouping<int, int> type) => plan.Types[type.Key].Priority;
+        return types.Select(type => new AgentRole(plan.Types[type.Key].Name, [.. type.Select(plan.Agents.VehicleOf)])
+        {
+            IsProminent = PriorityOf(type) >= PriorityOf(types[^1]) && PriorityOf(type) > PriorityOf(types[0]),
+        });
+    }
+
+    /// <summary>A lane for several turns shows the signal of the one with the right of way.</summary>
+    private void ShowSignals(int number, SimTime at, ISceneChanges changes)
+    {
+        Crossing crossing = _plan.Network.Crossings[number];
+        (int shown, int green) = _phases[number];
+        int second = (int)at.Seconds % _plan.EpisodeSeconds;
+        bool isDark = _plan.IncidentsAt(number).Any(i => i is Incident.DarkSignal && i.IsOn(second));
+        foreach (IGrouping<(int Road, int Lane), Movement> lane in crossing.Movements
+            .SelectMany(m => m.Lanes, (m, lane) => (m, lane)).GroupBy(l => (l.m.From.Number, l.lane), l => l.m))
+        {
+            Movement main = lane.MaxBy(m => m.Turn)!;
+            bool isFree = crossing.IsFree(main) && (_plan.Signals.RightOnRed || crossing.Program is not null);
+            changes.SetSignal(
+                lane.Key.Road, lane.Key.Lane, at,
+                isDark ? SignalAspect.Dark
+                : isFree ? SignalAspect.Green
+                : !crossing.Phases[green].IsGreen[main.Number] ? SignalAspect.Red
+                : shown == SignalLights.Yellow ? SignalAspect.Yellow : SignalAspect.Green);
+        }
+    }
+
+    /// <summary>A count tells of the time since the one before: see <see cref="RoadsAgent.CountEvery"/>.</summary>
+    private void ShowSpeeds(int crossing, SimTime at, TrafficCounted counted, ISceneChanges changes)
+    {
+        foreach (Road road in _plan.Sections[crossing].OwnRoads)
+        {
+            RoadCount count = counted.Roads.FirstOrDefault(c => c.Road == road.Number);
+            changes.SetSpeed(
+                road.Number, _counted[crossing],
+                count.Vehicles == 0 ? null : count.Metres / count.Vehicles / road.Limit);
+        }
+
+        _counted[crossing] = at;
+    }
 }
