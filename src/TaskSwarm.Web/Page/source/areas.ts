@@ -3,58 +3,74 @@ import {
   PlaneGeometry, Shape, ShapeGeometry, SphereGeometry, Vector2, type BufferGeometry, type Scene,
 } from 'three';
 import { mergeGeometries } from 'three/examples/jsm/utils/BufferGeometryUtils.js';
-import type { Rgb, Strokes } from './batches';
+import type { Strokes } from './batches';
 import type { Header } from './playback';
+import type { Palette } from './view';
 
 type Area = Header['areas'][number];
 type Place = readonly [number, number, number];
 
+/** Whether an area is there at a time in seconds. */
+export function isThere({ during }: Area, time: number): boolean {
+  return !during || (during[0] <= time && time < during[1]);
+}
+
+/** Areas that are drawn alike and at the same times. */
+interface Batch {
+  like: Area;
+  mesh: Mesh<BufferGeometry, MeshBasicMaterial>;
+  edges: ArrayLike<number>[];
+}
+
 /** Obstacles and named areas: faintly filled, with outlines; solids where the world has heights. */
 export class Areas {
-  private readonly fills: { mesh: Mesh<BufferGeometry, MeshBasicMaterial>; isObstacle: boolean }[] = [];
-  private readonly edges: { places: ArrayLike<number>; isObstacle: boolean }[] = [];
+  private readonly batches: Batch[];
 
   constructor(areas: Area[], isFlat: boolean, middle: Place, scene: Scene) {
-    for (const isObstacle of [false, true]) {
-      const shapes = areas.filter((area) => area.isObstacle === isObstacle)
-        .map((area) => shapeOf(area, isFlat, middle));
-      if (shapes.length === 0) {
-        continue;
-      }
+    const alike = new Map<string, Area[]>();
+    for (const area of areas) {
+      const key = [area.isObstacle, area.isWalled, area.during].join();
+      alike.get(key)?.push(area) ?? alike.set(key, [area]);
+    }
 
+    this.batches = [...alike.values()].map((members) => {
+      const like = members[0]!;
+      const shapes = members.map((area) => shapeOf(area, isFlat, middle));
       const material = new MeshBasicMaterial({
-        transparent: true, opacity: isObstacle ? 0.16 : 0.05, depthTest: false, depthWrite: false, side: DoubleSide,
+        transparent: true, opacity: like.isObstacle ? 0.16 : like.during ? 0.08 : 0.05, depthTest: false,
+        depthWrite: false, side: DoubleSide,
       });
       // Only geometries of one kind can be merged, and an extruded one has no index.
       const mesh = new Mesh(
         mergeGeometries(shapes.map((shape) => shape.index ? shape.toNonIndexed() : shape)), material);
       mesh.renderOrder = -1;
       scene.add(mesh);
-      this.fills.push({ mesh, isObstacle });
-      for (const shape of shapes) {
-        const outline = new EdgesGeometry(shape, 12);
-        this.edges.push({ places: outline.getAttribute('position').array, isObstacle });
-        outline.dispose();
-        shape.dispose();
-      }
-    }
+      return { like, mesh, edges: shapes.map((shape) => new EdgesGeometry(shape, 12).getAttribute('position').array) };
+    });
   }
 
-  draw(strokes: Strokes, faint: Rgb): void {
-    for (const { mesh } of this.fills) {
-      mesh.material.color.setRGB(...faint);
-    }
+  /** Differs between two times if other areas are there. */
+  stateAt(time: number): string {
+    return this.batches.map(({ like }) => Number(isThere(like, time))).join('');
+  }
 
-    for (const { places: p, isObstacle } of this.edges) {
-      for (let at = 0; at < p.length; at += 6) {
-        strokes.add(p[at]!, p[at + 1]!, p[at + 2]!, p[at + 3]!, p[at + 4]!, p[at + 5]!, faint, 1.2,
-          isObstacle ? 0.8 : 0.4);
+  draw(strokes: Strokes, time: number, palette: Palette): void {
+    for (const { like, mesh, edges } of this.batches) {
+      const tint = like.during ? palette.warn : palette.faint;
+      // Filling a whole arena would only cost frames.
+      mesh.visible = isThere(like, time) && !like.isWalled;
+      mesh.material.color.setRGB(...tint);
+      for (const p of isThere(like, time) ? edges : []) {
+        for (let at = 0; at < p.length; at += 6) {
+          strokes.add(p[at]!, p[at + 1]!, p[at + 2]!, p[at + 3]!, p[at + 4]!, p[at + 5]!, tint,
+            like.isWalled ? 3 : 1.2, like.isObstacle || like.isWalled ? 0.8 : 0.4);
+        }
       }
     }
   }
 
   dispose(): void {
-    this.fills.forEach(({ mesh }) => mesh.geometry.dispose());
+    this.batches.forEach(({ mesh }) => mesh.geometry.dispose());
   }
 }
 

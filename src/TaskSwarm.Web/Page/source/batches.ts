@@ -275,7 +275,7 @@ const TEXT_HEIGHT = 18;
 const TEXT_WIDTH = 250;
 const TEXT_ROWS = 42;
 const TEXT_COLUMNS = 4;
-const TEXT_FONT = '500 11.5px system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
+export const TEXT_FONT = '500 11.5px system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
 
 /** Names beside agents and tasks, drawn once into a texture and then moved as a whole. */
 export class Names {

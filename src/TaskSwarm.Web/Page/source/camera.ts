@@ -2,10 +2,12 @@ import { OrthographicCamera, PerspectiveCamera, Vector3 } from 'three';
 import { Status, type Playback } from './playback';
 import type { Snapshot } from './snapshot';
 
-/** Pixels around the world that belong to texts: above, below, and at the sides. */
-const ABOVE = 48;
-const BELOW = 52;
-const BESIDE = 60;
+/** Pixels around the world that belong to texts. */
+export interface Margins {
+  above: number;
+  below: number;
+  beside: number;
+}
 
 /** From where a volume is seen at first: from the front, above. */
 const DIRECTION = new Vector3(-0.28, -0.8, 0.55).normalize();
@@ -45,6 +47,7 @@ export class Camera {
   readonly depth = { value: 0 };
   /** How much wider than high a unit is: graphs have no shape of their own and fill the pane. */
   stretch = 1;
+  margins: Margins = { above: 0, below: 0, beside: 0 };
   /** The most that the world may be stretched. */
   private elasticity = 1;
   private width = 1;
@@ -87,9 +90,10 @@ export class Camera {
   fit(centre: Vector3, size: Vector3, share = 1): void {
     const { object, target } = this;
     if (object instanceof OrthographicCamera) {
-      const [across, up] = [Math.max(this.width - 2 * BESIDE, 50), Math.max(this.height - ABOVE - BELOW, 50)];
+      const { above, below, beside } = this.margins;
+      const [across, up] = [Math.max(this.width - 2 * beside, 50), Math.max(this.height - above - below, 50)];
       const [x, y] = [across / Math.max(size.x, 1e-6), up / Math.max(size.y, 1e-6)];
-      const stretch = Math.min(Math.max(x / y, 1), this.elasticity);
+      const stretch = Math.min(Math.max(x / y, 1 / this.elasticity), this.elasticity);
       if (stretch !== this.stretch) {
         this.stretch = stretch;
         this.resize(this.width, this.height);
@@ -97,8 +101,9 @@ export class Camera {
 
       const zoom = Math.min(x / stretch, y);
       object.zoom *= (zoom / object.zoom) ** share;
-      target.lerp(new Vector3(centre.x, centre.y + (ABOVE - BELOW) / 2 / object.zoom, 0), share);
+      target.lerp(new Vector3(centre.x, centre.y + (above - below) / 2 / object.zoom, 0), share);
       object.position.set(target.x, target.y, 1e6);
+      object.quaternion.identity();
     } else {
       const arm = this.mode === 'world' ? DIRECTION.clone() : object.position.clone().sub(target).normalize();
       const before = object.position.distanceTo(target);

@@ -32,6 +32,7 @@ export const Glyph = {
   plain: -1,
   down: 20, dot: 21, shadow: 22, place: 23, halo: 24,
   point: 31, taskOpen: 25, taskAwarded: 26, taskStarted: 27, taskDone: 28, taskLost: 29, taskCancelled: 30,
+  stop: 240, wait: 241, go: 242, prominent: 243, origin: 244, destination: 245,
 } as const;
 
 /** The sign of an agent: filled if it is busy, hollow if it is idle. */
@@ -51,11 +52,39 @@ export function countGlyph(count: number): number {
 
 export const GLYPH_GRID = COLUMNS;
 
-/** Draws all signs; their sizes are those of the largest use, smaller ones come from mip levels. */
+let sheet: HTMLCanvasElement | null = null;
+
+/** All signs for the graphics card. */
 export function drawGlyphs(): CanvasTexture {
+  const texture = new CanvasTexture(sheet ??= drawSheet());
+  texture.colorSpace = NoColorSpace;
+  texture.premultiplyAlpha = true;
+  texture.flipY = false;
+  texture.minFilter = LinearMipmapNearestFilter;
+  texture.magFilter = LinearFilter;
+  return texture;
+}
+
+/** One sign in its colours, from 0 to 1, as the graphics card draws it. */
+export function paintGlyph(glyph: number, tint: readonly number[], paper: readonly number[]): HTMLCanvasElement {
+  const image = (sheet ??= drawSheet()).getContext('2d')!
+    .getImageData(glyph % COLUMNS * CELL, Math.floor(glyph / COLUMNS) * CELL, CELL, CELL);
+  const { data } = image;
+  for (let at = 0; at < data.length; at += 4) {
+    data.set(tint.map((value, channel) => data[at]! * value + data[at + 1]! * paper[channel]!), at);
+  }
+
+  const canvas = document.createElement('canvas');
+  canvas.width = canvas.height = CELL;
+  canvas.getContext('2d')!.putImageData(image, 0, 0);
+  return canvas;
+}
+
+/** Draws all signs; their sizes are those of the largest use, smaller ones come from mip levels. */
+function drawSheet(): HTMLCanvasElement {
   const canvas = document.createElement('canvas');
   canvas.width = canvas.height = CELL * COLUMNS;
-  const context = canvas.getContext('2d')!;
+  const context = canvas.getContext('2d', { willReadFrequently: true })!;
   const draw = (cell: number, paint: () => void) => {
     context.save();
     context.translate((cell % COLUMNS + 0.5) * CELL, (Math.floor(cell / COLUMNS) + 0.5) * CELL);
@@ -117,6 +146,7 @@ export function drawGlyphs(): CanvasTexture {
     fill(new Path2D('M.25 0A.25.25 0 0 1-.25 0 .25.25 0 0 1 .25 0Z'));
   });
   drawTasks(draw, fill, stroke);
+  drawRoadSigns(draw, fill, stroke);
   const write = (count: number, size: number) => {
     // Browsers do not draw fonts below a pixel: the text is drawn large and scaled down.
     context.scale(0.1, 0.1);
@@ -137,22 +167,32 @@ export function drawGlyphs(): CanvasTexture {
     });
   }
 
-  const texture = new CanvasTexture(canvas);
-  texture.colorSpace = NoColorSpace;
-  texture.premultiplyAlpha = true;
-  texture.flipY = false;
-  texture.minFilter = LinearMipmapNearestFilter;
-  texture.magFilter = LinearFilter;
-  return texture;
+  return canvas;
 }
 
-type Paint = (path: Path2D, isBack?: boolean) => void;
+type Draw = (cell: number, paint: () => void) => void;
+type Fill = (path: Path2D, isBack?: boolean) => void;
+type Stroke = (path: Path2D, width: number, isBack?: boolean) => void;
+
+/** Discs with a figure, so that their colour is not all that tells them apart. */
+function drawRoadSigns(draw: Draw, fill: Fill, stroke: Stroke): void {
+  const disc = new Path2D(STANDING[0]);
+  const figures = [
+    [Glyph.stop, 'M-.4 0H.4'], [Glyph.wait, 'M0 0V.01'], [Glyph.go, 'M-.32.14 0-.24.32.14'],
+    [Glyph.prominent, 'M-.42 0H.42M0-.42V.42'], [Glyph.origin, 'M0 .42V-.38M-.32-.08 0-.42.32-.08'],
+    [Glyph.destination, 'M0-.42V.38M-.32.08 0 .42.32.08'],
+  ] as const;
+  for (const [glyph, figure] of figures) {
+    draw(glyph, () => {
+      stroke(disc, 0.4, true);
+      fill(disc);
+      stroke(new Path2D(figure), glyph === Glyph.prominent ? 0.3 : 0.22, true);
+    });
+  }
+}
 
 /** Tasks are squares: hollow while nobody has them, half full once awarded, full while somebody works. */
-function drawTasks(
-  draw: (cell: number, paint: () => void) => void,
-  fill: Paint,
-  stroke: (path: Path2D, width: number, isBack?: boolean) => void): void {
+function drawTasks(draw: Draw, fill: Fill, stroke: Stroke): void {
   const square = new Path2D(SQUARE);
   const frame = () => {
     stroke(square, 0.45, true);

@@ -1,5 +1,6 @@
 import type { Scene } from 'three';
 import { Areas } from './areas';
+import { Backdrop } from './backdrop';
 import { Strokes, type Surface } from './batches';
 import type { Header } from './playback';
 import type { Snapshot } from './snapshot';
@@ -8,17 +9,20 @@ import { gridStep, type Palette, type View } from './view';
 /** With more precedences than this, each is a straight line. */
 const CURVES_MOST = 3000;
 
-/** What does not move: a grid, areas, and precedences of tasks. It is drawn anew only when the view changes. */
+/** What does not move: a grid or background, areas, and precedences of tasks. Drawn anew only if it changes. */
 export class Ground {
   readonly strokes: Strokes;
+  readonly backdrop: Backdrop;
   private readonly areas: Areas;
   private drawn = '';
 
-  constructor(private readonly world: Snapshot, surface: Surface, scene: Scene) {
+  /** @param before the ground of the same run when it was shorter */
+  constructor(private readonly world: Snapshot, surface: Surface, scene: Scene, before: Ground | null) {
     const { header } = world.run;
     // Marks with an extent are areas in all but name.
     const areas = [...header.areas ?? [], ...header.marks.filter(({ radius }) => radius > 0).map(areaOf)];
     this.areas = new Areas(areas, world.run.space !== 'volume', world.middle, scene);
+    this.backdrop = new Backdrop(world, surface, scene, before?.backdrop ?? null);
     this.strokes = new Strokes(surface);
   }
 
@@ -29,6 +33,7 @@ export class Ground {
 
   dispose(): void {
     this.areas.dispose();
+    this.backdrop.dispose();
     this.strokes.object.geometry.dispose();
   }
 
@@ -37,15 +42,17 @@ export class Ground {
     const m = view.matrix.elements;
     const selected = view.selected?.kind === 'task' ? view.selected.index : -1;
     const place = space === 'map' ? [view.scale, m[12], m[13], view.width, view.height] : [];
-    const key = [selected, ...place].join();
+    const key = [selected, this.areas.stateAt(view.time), ...place].join();
+    this.backdrop.update(palette);
     if (key !== this.drawn) {
       this.drawn = key;
       this.strokes.clear();
-      if (space !== 'graph') {
+      // Streets give a map its bearings; a grid would be taken for more of them.
+      if (space !== 'graph' && this.backdrop.isEmpty && this.world.run.column('road.x').length === 0) {
         this.drawGrid(view, palette);
       }
 
-      this.areas.draw(this.strokes, palette.faint);
+      this.areas.draw(this.strokes, view.time, palette);
       this.drawPrecedences(selected, palette);
       this.strokes.send();
     }
@@ -78,7 +85,8 @@ export class Ground {
     const places = this.world.taskPositions;
     const pieces = from.length > CURVES_MOST ? 1 : 12;
     const usual = from.length > 400 ? 0.2 : 0.45;
-    for (let edge = 0; edge < from.length; edge++) {
+    // Tasks in queues have their places only for a while.
+    for (let edge = 0; edge < from.length && this.world.placedTasks.length > 0; edge++) {
       const isOwn = from[edge] === selected || to[edge] === selected;
       const [a, b] = [3 * from[edge]!, 3 * to[edge]!];
       if (Number.isNaN(places[a]! + places[b]!)) {

@@ -1,6 +1,9 @@
+import { isThere } from './areas';
 import { NAME_HEIGHT, type Names, type Rgb } from './batches';
+import type { Looks } from './looks';
+import type { Piles } from './piles';
 import { Status } from './playback';
-import type { Snapshot } from './snapshot';
+import type { Place, Snapshot } from './snapshot';
 import { project, type Item, type Palette, type View } from './view';
 
 /** As many names as people still read. */
@@ -12,15 +15,36 @@ const TRIES_MOST = 400;
 /** Side of the squares, in pixels, by which names find out what is covered. */
 const CELL = 6;
 
-/** Heights of the rows of texts above and below the world, in pixels. */
-const TOP = 28;
-const BOTTOM = 34;
+/** Where a name may stand, in the order of trying: beside a sign, below it if a queue is beside it, at a corner. */
+const BESIDE = [0, 1, 2, 3];
+const BELOW = [2, 0, 3];
+const INSIDE = [4, 5];
+const OUTSIDE = [5, 4];
+
+/** On roads, ordinary vehicles have names only if so few signs are on the pane. */
+const FEW = 25;
 
 /** What covers a square. */
 const SIGN = 1;
 const NAME = 100;
 
-type Named = Item | { kind: 'mark'; index: number };
+type Named = Item | { kind: 'mark' | 'note'; index: number };
+
+/** A text at a place of the world. */
+export interface Note {
+  text: string;
+  at: Place;
+}
+
+/** What decides, beside the world itself, which names there are. */
+interface Setting {
+  looks: Looks;
+  piles: Piles;
+  /** What is shown of the selected task. */
+  tasks: { notes: Note[]; carrier: number };
+  hasRoads: boolean;
+  hasQueues: boolean;
+}
 
 /**
  * Names beside what they name, where there is room for them: first of what is selected or down, then those that were
@@ -38,7 +62,8 @@ export class Labels {
   private rows = 0;
 
   /** @param before the labels of the same run when it was shorter */
-  constructor(private readonly world: Snapshot, readonly names: Names, before: Labels | null) {
+  constructor(
+    private readonly world: Snapshot, private readonly setting: Setting, readonly names: Names, before: Labels | null) {
     const { marks, areas = [] } = world.run.header;
     this.shown = before?.shown ?? this.shown;
     this.marks = [...marks, ...areas].map(({ name }) => name);
@@ -56,7 +81,7 @@ export class Labels {
   /** @param size of agents' signs in pixels */
   update(view: View, palette: Palette, size: number): void {
     const { world } = this;
-    const { space, header: { agents } } = world.run;
+    const { space, header: { agents, marks, areas } } = world.run;
     const before = this.shown;
     this.shown = new Map();
     this.names.clear();
@@ -68,10 +93,17 @@ export class Labels {
         this.place(item, view, size, tint, isForced, before.get(`${item.kind} ${item.index}`));
       }
     };
-    if (view.selected !== null) {
+    const { looks, piles, tasks: { notes, carrier }, hasRoads } = this.setting;
+    notes.forEach((_, index) => place({ kind: 'note', index }, palette.ink, true));
+    if (view.selected !== null && notes.length === 0) {
       place(view.selected, palette.ink, true);
     }
 
+    if (carrier >= 0) {
+      place({ kind: 'agent', index: carrier }, palette.ink, true);
+    }
+
+    looks.prominent.forEach((index) => place({ kind: 'agent', index }, palette.prominent, this.shown.size < FEW));
     // In a large graph, only tasks at work have names.
     const isNamed = (task: number) => visible <= 2 * MOST || world.taskStates[task] === 'started';
     const down = world.status.reduce((count, status) => count + (status === Status.Down ? 1 : 0), 0);
@@ -82,23 +114,29 @@ export class Labels {
       }
     }
 
-    this.marks.forEach((_, index) => place({ kind: 'mark', index }, palette.faint));
-    // Names would hide the figure that many lights draw.
-    if (world.run.hasLights && agents.length > MOST) {
+    this.marks.forEach((_, index) => {
+      const area = areas[index - marks.length];
+      const isPile = (piles.counts[index] ?? 0) > 0;
+      if (area === undefined || isThere(area, view.time)) {
+        place({ kind: 'mark', index }, isPile ? palette.ink : palette.faint, isPile && marks.length < most);
+      }
+    });
+    // Names would hide the figure that many lights draw, and the queues on roads.
+    if ((world.run.hasLights && agents.length > MOST) || (hasRoads && visible > FEW)) {
       this.names.send();
       return;
     }
 
     for (const key of before.keys()) {
       const [kind, index] = key.split(' ') as [Named['kind'], string];
-      if (kind === 'agent' || (kind === 'task' && isNamed(Number(index)))) {
+      if ((kind === 'agent' && !piles.has(Number(index))) || (kind === 'task' && isNamed(Number(index)))) {
         place({ kind, index: Number(index) }, kind === 'agent' ? palette.ink : palette.faint);
       }
     }
 
     this.tries = 0;
     for (let index = 0; index < agents.length && this.shown.size < most && this.tries < TRIES_MOST; index++) {
-      if (world.status[index]! < Status.Gone) {
+      if (world.status[index]! < Status.Gone && !piles.has(index)) {
         place({ kind: 'agent', index }, palette.ink);
       }
     }
@@ -121,8 +159,7 @@ export class Labels {
     }
 
     this.covered.fill(0);
-    this.cover(0, 0, view.width, TOP, NAME);
-    this.cover(0, view.height - BOTTOM, view.width, BOTTOM, NAME);
+    view.texts.forEach((rectangle) => this.cover(...rectangle, NAME));
     let visible = 0;
     const cover = (places: Float32Array, index: number) => {
       const at = project(places, index, view);
@@ -142,13 +179,10 @@ export class Labels {
 
   private place(
     item: Named, view: View, size: number, tint: Rgb, isForced: boolean, previous: number | undefined): void {
-    const { world, shown } = this;
-    const { agents, tasks } = world.run.header;
-    const [texts, places] = item.kind === 'agent' ? [agents, world.positions]
-      : item.kind === 'task' ? [tasks, world.taskPositions] : [this.marks, this.markPositions];
+    const { shown } = this;
     const key = `${item.kind} ${item.index}`;
-    const text = texts[item.index] ?? '';
-    const at = shown.has(key) || text === '' ? null : project(places, item.index, view);
+    const text = this.textOf(item);
+    const at = shown.has(key) || text === '' ? null : this.locate(item, view);
     if (at === null || at.x < 0 || at.y < 0 || at.x > view.width || at.y > view.height) {
       return;
     }
@@ -156,12 +190,13 @@ export class Labels {
     this.tries++;
 
     const width = this.names.measure(text);
-    const gap = 0.5 * size + 1;
+    const gap = 0.5 * (isForced ? Math.max(size, 22) : size) + 1;
     const sides = [
       [at.x + gap, at.y - NAME_HEIGHT / 2], [at.x - gap - width, at.y - NAME_HEIGHT / 2],
       [at.x - width / 2, at.y + gap - 2], [at.x - width / 2, at.y - gap - NAME_HEIGHT + 2],
+      [at.x + 3, at.y + 2], [at.x - 2, at.y - NAME_HEIGHT],
     ] as const;
-    const tries = previous === undefined ? [0, 1, 2, 3] : [previous, 0, 1, 2, 3];
+    const tries = previous === undefined ? this.sidesOf(item) : [previous, ...this.sidesOf(item)];
     for (const side of tries) {
       const [left, top] = sides[side]!;
       // A name stays where it was although a sign passes below it.
@@ -173,6 +208,32 @@ export class Labels {
         return;
       }
     }
+  }
+
+  private textOf({ kind, index }: Named): string {
+    const { header } = this.world.run;
+    const pile = kind === 'mark' ? this.setting.piles.counts[index] ?? 0 : 0;
+    return (kind === 'agent' ? header.agents[index] : kind === 'task' ? header.tasks[index]
+      : kind === 'note' ? this.setting.tasks.notes[index]!.text
+      : pile > 0 ? `${this.marks[index]}: ${pile}` : this.marks[index]) ?? '';
+  }
+
+  private locate({ kind, index }: Named, view: View): { x: number; y: number } | null {
+    const { positions, taskPositions } = this.world;
+    return kind === 'note' ? project(Float32Array.from(this.setting.tasks.notes[index]!.at), 0, view)
+      : project(kind === 'agent' ? positions : kind === 'task' ? taskPositions : this.markPositions, index, view);
+  }
+
+  private sidesOf({ kind, index }: Named): number[] {
+    const { header: { marks, areas }, space } = this.world.run;
+    if (kind === 'mark' && marks[index]?.kind === 'exit') {
+      // Away from the middle, where its road leads.
+      const [x, y] = [0, 1].map((axis) => this.markPositions[3 * index + axis]! / this.world.size[axis]!);
+      return [Math.abs(x!) > Math.abs(y!) ? x! > 0 ? 0 : 1 : y! > 0 ? 3 : 2, ...BESIDE];
+    }
+
+    const isBox = kind === 'mark' && space !== 'volume' && areas[index - marks.length]?.form === 'box';
+    return isBox ? space === 'graph' ? INSIDE : OUTSIDE : this.setting.hasQueues ? BELOW : BESIDE;
   }
 
   private cover(left: number, top: number, width: number, height: number, value: number): void {

@@ -73,7 +73,22 @@ export interface Header {
     low: [number, number, number];
     high: [number, number, number];
     isObstacle: boolean;
+    /** From and until when it is there, in seconds; null for always. */
+    during?: [number, number] | null;
+    /** Whether its outline is a wall. */
+    isWalled?: boolean;
   }[];
+  /** What makes the world look like its subject, beside the columns `road`, `speed`, `signal` and `outline`. */
+  scenery?: {
+    /** Sorts of agents, by the column `role`; the first is the ordinary one. */
+    roles: { name: string; isProminent: boolean }[];
+    /** Whether each agent has a colour of its own. */
+    coloursAgents: boolean;
+    /** Words for where a task begins and where it ends. */
+    taskEnds: [string, string];
+    /** Corners of the picture below a map, whose file is the column `picture`. */
+    picture: Header['box'] | null;
+  };
   /** Number of agents; `agents` has their names, or is empty if there are too many to show singly. */
   agentCount: number;
   agents: string[];
@@ -97,7 +112,7 @@ export interface Header {
   columns: Record<string, { type: keyof typeof TYPES; offset: number; length: number }>;
 }
 
-/** Whether an agent works, waits, is down or has left the run; the values of the column `status.value`. */
+/** Whether an agent works, waits, is down, or is not yet or no longer there; the values of the column `status.value`. */
 export enum Status {
   Idle = 0,
   Busy = 1,
@@ -112,10 +127,12 @@ export class PlaybackError extends Error {}
 export class Playback {
   private readonly pathHints: Uint32Array;
   private readonly statusHints: Uint32Array;
+  private readonly hasAbsences: boolean;
 
   private constructor(readonly header: Header, private readonly columns: Map<string, Column>) {
     this.pathHints = new Uint32Array(header.agentCount);
     this.statusHints = new Uint32Array(header.agentCount);
+    this.hasAbsences = columns.has('absent.first');
   }
 
   /** @throws PlaybackError */
@@ -206,7 +223,7 @@ export class Playback {
   /**
    * Writes the position of every agent at a time as x, y, z; NaN for an agent without one. Positions between two rows
    * are interpolated; times that move on a little at each call are found at once. `directions`, if given, gets where
-   * each agent is heading, as a vector of any length; an agent that stands keeps the one it had.
+   * each agent is heading, as a vector of any length; an agent that stands, the one in which it came.
    */
   positionsAt(time: number, target: Float32Array, directions?: Float32Array): void {
     const first = this.column<Uint32Array>('path.first');
@@ -232,19 +249,25 @@ export class Playback {
       }
 
       if (directions !== undefined) {
-        this.headingAt(row, next, axes, directions, 3 * agent);
+        const isSet = this.headingAt(row, next, axes, directions, 3 * agent)
+          || (row > from && this.headingAt(row - 1, row, axes, directions, 3 * agent));
+        if (!isSet && next + 1 < to) {
+          this.headingAt(next, next + 1, axes, directions, 3 * agent);
+        }
       }
     }
   }
 
-  private headingAt(row: number, next: number, axes: Column[], directions: Float32Array, at: number): void {
-    if (axes.some((values) => values.length > 0 && values[row] !== values[next])) {
-      for (let axis = 0; axis < 3; axis++) {
-        const values = axes[axis]!;
-        directions[at + axis] = values.length === 0 ? 0
-          : this.place(values[next]!, axis as 0 | 1 | 2) - this.place(values[row]!, axis as 0 | 1 | 2);
-      }
+  /** Returns whether the two rows are at different places; only then is there a direction. */
+  private headingAt(row: number, next: number, axes: Column[], directions: Float32Array, at: number): boolean {
+    const moves = axes.some((values) => values.length > 0 && values[row] !== values[next]);
+    for (let axis = 0; axis < 3 && moves; axis++) {
+      const values = axes[axis]!;
+      directions[at + axis] = values.length === 0 ? 0
+        : this.place(values[next]!, axis as 0 | 1 | 2) - this.place(values[row]!, axis as 0 | 1 | 2);
     }
+
+    return moves;
   }
 
   /** Writes the status of every agent at a time, and how many tasks each holds. */
@@ -259,7 +282,7 @@ export class Playback {
       const to = first[agent + 1] ?? 0;
       const isKnown = from < to && times[from]! <= tick;
       const row = isKnown ? this.rowAt(times, from, to, tick, this.statusHints, agent) : 0;
-      status[agent] = isKnown ? values[row]! : Status.Idle;
+      status[agent] = this.isAbsent(agent, time) ? Status.Gone : isKnown ? values[row]! : Status.Idle;
       held[agent] = isKnown ? loads[row] ?? 0 : 0;
     }
   }
@@ -268,12 +291,30 @@ export class Playback {
   statusAt(agent: number, time: number): { status: Status; held: number } {
     const [from, to] = this.rows('status', agent);
     const times = this.column<Uint32Array>('status.time');
-    if (from === to || times[from]! > time / this.header.tick) {
-      return { status: Status.Idle, held: 0 };
+    const isAbsent = this.isAbsent(agent, time);
+    if (isAbsent || from === to || times[from]! > time / this.header.tick) {
+      return { status: isAbsent ? Status.Gone : Status.Idle, held: 0 };
     }
 
     const row = this.rowAt(times, from, to, time / this.header.tick, this.statusHints, agent);
     return { status: this.column('status.value')[row]! as Status, held: this.column('status.held')[row] ?? 0 };
+  }
+
+  /** Whether an agent is not yet or no longer there, as a vehicle before and after its trip. */
+  isAbsent(agent: number, time: number): boolean {
+    return this.hasAbsences && this.valueAt('absent', agent, time) === 1;
+  }
+
+  /** Whether an agent only directs others, as a dispatcher does. It is never idle, and not one of those that work. */
+  coordinates(agent: number): boolean {
+    return this.columns.get('coordinates')?.[agent] === 1;
+  }
+
+  /** The last value of an agent, a road or a lane up to a time; 0 before the first. */
+  valueAt(name: string, owner: number, time: number, values = 'value'): number {
+    const [from, to] = this.rows(name, owner);
+    const row = lastUpTo(this.column(`${name}.time`), from, to, time / this.header.tick);
+    return row < from ? 0 : this.column(`${name}.${values}`)[row]!;
   }
 
   /** Whether any agent has a light. */
@@ -283,9 +324,7 @@ export class Playback {
 
   /** The colour of an agent's light as 0xRRGGBB; 0 while it is dark. */
   lightAt(agent: number, time: number): number {
-    const [from, to] = this.rows('light', agent);
-    const row = lastUpTo(this.column('light.time'), from, to, time / this.header.tick);
-    return row < from ? 0 : this.column('light.rgb')[row]!;
+    return this.valueAt('light', agent, time, 'rgb');
   }
 
   /** The last change of a task up to a time: its kind's word and the agent concerned, or null before the first. */

@@ -10,6 +10,8 @@ const TASK_STATES: Record<string, TaskState> = {
   expired: 'lost', cancelled: 'cancelled',
 };
 
+export type Place = [x: number, y: number, z: number];
+
 /** The world of all runs that are shown: the middle of its floor, and its size. */
 export interface Stage {
   middle: Vector3;
@@ -32,6 +34,7 @@ export class Snapshot {
   readonly held: Uint16Array;
   /** The colour of each agent's light as 0xRRGGBB; empty in a run without lights. */
   readonly lights: Uint32Array;
+  /** x, y, z of each task: where it begins, and from its start on where it ends. */
   readonly taskPositions: Float32Array;
   /** Tasks that have a place. */
   readonly placedTasks: readonly number[];
@@ -46,6 +49,8 @@ export class Snapshot {
   /** From when on an agent is down for good; Infinity if it is not. */
   private readonly wrecked: Float64Array;
   private readonly changeStates: TaskState[];
+  /** Tasks that end elsewhere than they begin. */
+  private readonly journeys: { task: number; from: Place; to: Place }[];
 
   constructor(readonly run: Playback, stage: Stage) {
     const { header } = run;
@@ -65,6 +70,8 @@ export class Snapshot {
     this.taskPositions = this.placeTasks();
     this.placedTasks = header.tasks.map((_, task) => task)
       .filter((task) => !Number.isNaN(this.taskPositions[3 * task]));
+    this.journeys = this.placedTasks.filter((task) => run.column('task.placed')[task] === 2)
+      .map((task) => ({ task, from: this.placeOf('task', task), to: this.placeOf('task', task, 'to') }));
     this.taskStates = header.tasks.map(() => 'future');
     this.taskAgents = new Int32Array(run.taskCount);
     this.changeStates = header.changeKinds.map((kind) => TASK_STATES[kind] ?? 'open');
@@ -86,8 +93,10 @@ export class Snapshot {
         positions[3 * agent + axis]! -= middle[axis]!;
       }
 
-      // Whoever crashed for good has left the run, but stays in the picture as a wreck.
-      if (status[agent] === Status.Gone && time >= this.wrecked[agent]!) {
+      if (status[agent] === Status.Gone && run.isAbsent(agent, time)) {
+        positions.fill(NaN, 3 * agent, 3 * agent + 3);
+      } else if (status[agent] === Status.Gone && time >= this.wrecked[agent]!) {
+        // Whoever crashed for good has left the run, but stays in the picture as a wreck.
         status[agent] = Status.Down;
       }
     }
@@ -101,6 +110,11 @@ export class Snapshot {
       this.taskStates[task] = row < from ? 'future' : this.changeStates[kinds[row]!]!;
       this.taskAgents[task] = row < from ? -1 : agents[row]!;
     }
+
+    for (const { task, from, to } of this.journeys) {
+      const state = this.taskStates[task];
+      this.taskPositions.set(state === 'started' || state === 'done' ? to : from, 3 * task);
+    }
   }
 
   /** Moves all agents up by some units. */
@@ -110,18 +124,30 @@ export class Snapshot {
     }
   }
 
-  /** A stored position as x, y, z. */
-  placeOf(columns: 'path' | 'task', row: number): [number, number, number] {
-    return [0, 1, 2].map((axis) => {
-      const values = this.run.column(`${columns}.${'xyz'[axis]}`);
+  /** A stored position; of a task, where it begins or where it leads to. */
+  placeOf(columns: 'path' | 'task', row: number, end: 'from' | 'to' = 'from'): Place {
+    return (end === 'to' ? ['toX', 'toY', 'toZ'] : ['x', 'y', 'z']).map((name, axis) => {
+      const values = this.run.column(`${columns}.${name}`);
       return values.length === 0 ? 0 : this.run.place(values[row]!, axis as 0 | 1 | 2) - this.middle[axis]!;
-    }) as [number, number, number];
+    }) as Place;
+  }
+
+  /** Stored lines as x and y of their points. */
+  linesOf(columns: 'road' | 'outline'): [number, number][][] {
+    const { run, middle } = this;
+    const { min } = run.header.box;
+    const [x, y] = [run.column(`${columns}.x`), run.column(`${columns}.y`)];
+    return Array.from({ length: run.column(`${columns}.first`).length - 1 }, (_, line) => {
+      const [from, to] = run.rows(columns, line);
+      return Array.from({ length: to - from },
+        (_, point) => [min[0] + x[from + point]! - middle[0], min[1] + y[from + point]! - middle[1]]);
+    });
   }
 
   private placeTasks(): Float32Array {
     const places = new Float32Array(3 * this.run.taskCount).fill(NaN);
     this.run.column('task.placed').forEach((isPlaced, task) => {
-      if (isPlaced === 1) {
+      if (isPlaced > 0) {
         places.set(this.placeOf('task', task), 3 * task);
       }
     });

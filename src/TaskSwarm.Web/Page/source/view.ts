@@ -8,6 +8,9 @@ export interface Item {
   index: number;
 }
 
+/** A part of a pane, in pixels. */
+export type Rectangle = readonly [left: number, top: number, width: number, height: number];
+
 /** How a run is seen: the camera, the size of its pane in pixels, and the moment. */
 export interface View {
   /** From the world to the clip space. */
@@ -25,6 +28,8 @@ export interface View {
   isPlaying: boolean;
   /** Real time in milliseconds. */
   now: number;
+  /** Where texts lie over the world. */
+  texts: Rectangle[];
   selected: Item | null;
   hovered: Item | null;
 }
@@ -53,6 +58,12 @@ export interface Palette {
   warn: Rgb;
   bad: Rgb;
   squads: Rgb[];
+  /** Red and green of signals. */
+  stop: Rgb;
+  go: Rgb;
+  prominent: Rgb;
+  /** For agents that have a colour each. */
+  own: Rgb[];
 }
 
 /** The colours of the theme, for the graphics card. */
@@ -62,7 +73,14 @@ export function readPalette(): Palette {
     paper: read('--paper'), ink: read('--ink'), faint: read('--faint'), line: read('--line'), busy: read('--accent'),
     good: read('--good'), warn: read('--orange'), bad: read('--red'),
     squads: ['--accent', '--orange', '--green', '--pink', '--sky', '--yellow'].map(read),
+    stop: read('--stop'), go: read('--go'), prominent: read('--prominent'),
+    own: Array.from({ length: 10 }, (_, index) => read(`--own-${index + 1}`)),
   };
+}
+
+/** The colour that is a part, 0 to 1, of the way from one to another. */
+export function mix(from: Rgb, to: Rgb, part: number): Rgb {
+  return [from[0] + part * (to[0] - from[0]), from[1] + part * (to[1] - from[1]), from[2] + part * (to[2] - from[2])];
 }
 
 /** The distance between lines of a grid that are at least some pixels apart: 1, 2 or 5 times a power of ten. */

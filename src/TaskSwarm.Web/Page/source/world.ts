@@ -6,14 +6,23 @@ import { Density } from './density';
 import { formatNumber } from './format';
 import { drawGlyphs } from './glyphs';
 import { Hud } from './hud';
+import { MapKey } from './mapkey';
 import { Picture } from './picture';
 import type { Playback } from './playback';
 import type { Change, Panel, Session } from './session';
 import { colour } from './theme';
-import { gridStep, type Item, type View } from './view';
+import { gridStep, type Item, type Rectangle, type View } from './view';
 
 // Colours are used as CSS has them; there is no light to compute.
 ColorManagement.enabled = false;
+
+/** Heights of the rows of texts above and below the world, and the distance of texts from the edge, in pixels. */
+const TOP = 30;
+const BOTTOM = 34;
+const EDGE = 12;
+
+/** In a pane that is not so much wider than high, the key stands below the world instead of beside it. */
+const WIDE = 1.4;
 
 /** One run's part of the world: an element that takes the pointer, its texts, and its picture. */
 interface Pane {
@@ -45,6 +54,10 @@ export class World implements Panel {
   };
   private readonly glyphs = { value: drawGlyphs() };
   private readonly camera = new Camera();
+  private readonly key = new MapKey();
+  /** Where the key stands, and where all texts lie over a pane. */
+  private keyAt = { left: 0, top: 0 };
+  private texts: Rectangle[] = [];
   private readonly middle = new Vector3();
   private readonly size = new Vector3();
   private readonly followButton = document.getElementById('follow') as HTMLButtonElement;
@@ -61,7 +74,7 @@ export class World implements Panel {
       return;
     }
 
-    this.element.prepend(this.renderer.domElement);
+    this.element.prepend(this.renderer.domElement, this.key.canvas);
     this.renderer.autoClear = false;
     this.renderer.domElement.addEventListener('webglcontextrestored', () => this.redraw());
     this.followButton.addEventListener('click', () => this.toggleFollow());
@@ -117,7 +130,10 @@ export class World implements Panel {
     // The browser clears what was drawn as soon as it has shown it.
     const drawn = this.renderer.domElement;
     [canvas.width, canvas.height] = [drawn.width, drawn.height];
-    canvas.getContext('2d')!.drawImage(drawn, 0, 0);
+    const context = canvas.getContext('2d')!;
+    context.drawImage(drawn, 0, 0);
+    const pixel = this.surface.pixel.value;
+    context.drawImage(this.key.canvas, this.keyAt.left * pixel, this.keyAt.top * pixel);
     this.still = null;
     return canvas;
   }
@@ -208,11 +224,16 @@ export class World implements Panel {
     controls.screenSpacePanning = !isVolume;
     controls.zoomToCursor = true;
     controls.zoomSpeed = 1.6;
-    controls.maxPolarAngle = Math.PI * 0.49;
+    // A flat world is seen at a right angle to its "up", which a limit would tilt.
+    controls.maxPolarAngle = isVolume ? Math.PI * 0.49 : Math.PI;
     controls.mouseButtons = { LEFT: isVolume ? MOUSE.ROTATE : MOUSE.PAN, MIDDLE: MOUSE.DOLLY, RIGHT: MOUSE.PAN };
     controls.touches = { ONE: isVolume ? TOUCH.ROTATE : TOUCH.PAN, TWO: TOUCH.DOLLY_PAN };
-    controls.addEventListener('change', () => this.redraw());
-    controls.addEventListener('start', () => { this.camera.mode = 'free'; });
+    // New controls have turned the camera towards the origin.
+    this.camera.object.lookAt(this.camera.target);
+    controls.addEventListener('change', () => {
+      this.camera.mode = 'free';
+      this.redraw();
+    });
     const names = new Names(this.surface);
     const hud = new Hud(element, this.session, index);
     const pane: Pane = { element, controls, hud, names, ...this.paint(run, names, null) };
@@ -274,6 +295,30 @@ export class World implements Panel {
       pane.element.style.width = `${width}px`;
       pane.picture.readTheme();
     });
+    this.arrangeTexts(width, height, pixel);
+  }
+
+  /** Places the key, and leaves to the world what texts do not need. On paper there are none but the key. */
+  private arrangeTexts(width: number, height: number, pixel: number): void {
+    const { key } = this;
+    const picture = this.panes[0]?.picture;
+    const isWide = width > WIDE * height && picture?.run.space !== 'graph';
+    if (picture !== undefined) {
+      key.draw(picture.world, picture.palette, isWide ? 0 : width - 2 * EDGE, pixel);
+    }
+
+    const [top, bottom] = this.still === null ? [width < 640 ? TOP + 16 : TOP, BOTTOM] : [0, 0];
+    const names = Math.min(20, 0.045 * height);
+    this.keyAt = { left: EDGE, top: isWide ? top + EDGE : height - bottom - key.height };
+    Object.assign(key.canvas.style, { left: `${this.keyAt.left}px`, top: `${this.keyAt.top}px` });
+    this.texts = [
+      [0, 0, width, top], [0, height - bottom, width, bottom], [EDGE, this.keyAt.top, key.width, key.height],
+    ];
+    this.camera.margins = {
+      above: top + names + 4,
+      below: bottom + names + 4 + (isWide ? 0 : key.height),
+      beside: Math.min(60, 0.05 * width) + (isWide ? key.width : 0),
+    };
   }
 
   private viewOf(run: number): View {
@@ -290,6 +335,7 @@ export class World implements Panel {
       speed: session.speed,
       isPlaying: session.isPlaying && this.still === null,
       now: performance.now(),
+      texts: this.texts,
       selected: this.selectedIn(run),
       hovered: this.hovered?.run === run ? this.hovered.item : null,
     };
