@@ -10,8 +10,8 @@ namespace TaskSwarm.Browser.Tests;
 [Trait("Category", "Long")]
 public sealed class WorldTests(WatchedStore store) : PageTest(store), IDisposable
 {
-    /// <summary>8% of the theme's orange on white.</summary>
-    private const int Jam = 0xFBF6EB;
+    /// <summary>The pale orange of a traffic jam on white.</summary>
+    private const int Jam = 0xFDFAEB;
 
     /// <summary>A PNG file, magenta above and cyan below; on white they are drawn at 55%.</summary>
     private const string Halves = "iVBORw0KGgoAAAANSUhEUgAAAAgAAAAQAQMAAAARRKw+AAAABlBMVEX/AP8A//8hgAYNAAAADklEQVQI12Ng"

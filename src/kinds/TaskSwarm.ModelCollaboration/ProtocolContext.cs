@@ -31,7 +31,8 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
                 Space = SceneSpace.Graph,
                 Links = [.. links?.Invoke() ?? Plan.Members.Select(m => new AgentLink(m, Plan.Server))],
                 Coordinators = [.. servers.Select((_, server) => new AgentId(Names.Count + server))],
-                CreateReader = () => new TrainingScene(),
+                // Peers exchange models all the time, so none of them is called idle.
+                CreateReader = servers.Any() ? () => new TrainingScene() : null,
             },
         };
 

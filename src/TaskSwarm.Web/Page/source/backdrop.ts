@@ -1,4 +1,4 @@
-import { DoubleSide, Mesh, MeshBasicMaterial, PlaneGeometry, Texture, type Scene } from 'three';
+import { DoubleSide, Mesh, MeshBasicMaterial, PlaneGeometry, SRGBColorSpace, Texture, type Scene } from 'three';
 import { Strokes, type Surface } from './batches';
 import type { Snapshot } from './snapshot';
 import type { Palette } from './view';
@@ -80,7 +80,7 @@ export class Backdrop {
 function decode(file: Uint8Array): Decoded {
   const decoded: Decoded = { texture: new Texture(), state: 'decoding' };
   createImageBitmap(new Blob([file.slice()])).then((image) => {
-    Object.assign(decoded.texture, { image, flipY: false, needsUpdate: true });
+    Object.assign(decoded.texture, { image, flipY: false, colorSpace: SRGBColorSpace, needsUpdate: true });
     decoded.state = 'ready';
   }, () => { decoded.state = 'broken'; });
   return decoded;

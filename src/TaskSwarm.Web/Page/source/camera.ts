@@ -165,6 +165,11 @@ export class Camera {
 /** Whether a run's agents keep so close together that its whole world is mostly empty. */
 export function isNarrow(world: Snapshot): boolean {
   const { run: { header }, size } = world;
+  // Where orders and streets are matters, however few vehicles there are.
+  if (header.scenery?.coloursAgents || world.run.column('road.x').length > 0) {
+    return false;
+  }
+
   const parts = [0.15, 0.35, 0.55, 0.75, 0.95].map((part) => {
     world.moveTo(part * header.end);
     const box = boundsOf([world], null);

@@ -112,7 +112,7 @@ export interface Header {
   columns: Record<string, { type: keyof typeof TYPES; offset: number; length: number }>;
 }
 
-/** Whether an agent works, waits, is down, or is not yet or no longer there; the values of the column `status.value`. */
+/** Whether an agent works, waits, is down or is not there; the values of the column `status.value`. */
 export enum Status {
   Idle = 0,
   Busy = 1,
