@@ -87,10 +87,11 @@ internal sealed class FrameDrawing : IDisposable
         canvas.Clear(Paper);
         for (int agent = 0; agent < _places.Length; agent++)
         {
-            _places[agent] = _run.PositionAt(agent, tick) is SKPoint3 at ? _camera.Show(at) : null;
+            _places[agent] = !_run.IsAbsent(agent, tick) && _run.PositionAt(agent, tick) is SKPoint3 at
+                ? _camera.Show(at) : null;
         }
 
-        DrawGround(canvas);
+        DrawGround(canvas, tick * _header.Tick);
         DrawTasks(canvas, tick);
         DrawTrails(canvas, tick);
         DrawMessages(canvas, tick);
@@ -156,7 +157,7 @@ internal sealed class FrameDrawing : IDisposable
         ];
     }
 
-    private void DrawGround(SKCanvas canvas)
+    private void DrawGround(SKCanvas canvas, double seconds)
     {
         Stroke(Line, 1);
         foreach ((SKPoint from, SKPoint to) in _camera.Ground)
@@ -164,7 +165,7 @@ internal sealed class FrameDrawing : IDisposable
             canvas.DrawLine(from, to, _paint);
         }
 
-        foreach (PlaybackArea area in _header.Areas)
+        foreach (PlaybackArea area in _header.Areas.Where(area => area.HoldsAt(seconds)))
         {
             Stroke(Faint.WithAlpha((byte)(area.IsObstacle ? 200 : 100)), 1.2f);
             foreach ((SKPoint3 from, SKPoint3 to) in AreaOutlines.Of(area, _header.Space == "volume"))

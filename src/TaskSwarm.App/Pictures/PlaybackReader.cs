@@ -11,8 +11,8 @@ internal sealed class PlaybackReader
     private readonly byte[] _file;
     private readonly uint[] _pathFirst, _pathTime, _statusFirst, _statusTime, _changeFirst, _changeTime;
     private readonly ushort[] _pathX, _pathY, _pathZ, _statusHeld;
-    private readonly uint[] _lightFirst, _lightTime;
-    private readonly int[] _lightRgb;
+    private readonly uint[] _lightFirst, _lightTime, _absentFirst, _absentTime;
+    private readonly int[] _lightRgb, _absent;
     private readonly byte[] _statusValue, _changeKind;
 
     public PlaybackReader(byte[] file)
@@ -28,6 +28,8 @@ internal sealed class PlaybackReader
         _changeKind = Column<byte>("change.kind");
         (_lightFirst, _lightTime) = (Column<uint>("light.first"), Column<uint>("light.time"));
         _lightRgb = Column<int>("light.rgb");
+        (_absentFirst, _absentTime) = (Column<uint>("absent.first"), Column<uint>("absent.time"));
+        _absent = Column<int>("absent.value");
     }
 
     public PlaybackHeader Header { get; }
@@ -83,6 +85,12 @@ internal sealed class PlaybackReader
         int row = LastUpTo(_statusTime, (int)_statusFirst[agent], (int)_statusFirst[agent + 1], tick);
         return row < _statusFirst[agent] ? (0, 0) : (_statusValue[row], _statusHeld[row]);
     }
+
+    /// <summary>Whether an agent is not yet or no longer there, as a vehicle before and after its trip.</summary>
+    public bool IsAbsent(int agent, double tick) =>
+        _absent.Length > 0
+        && LastUpTo(_absentTime, (int)_absentFirst[agent], (int)_absentFirst[agent + 1], tick) is var row
+        && row >= _absentFirst[agent] && _absent[row] == 1;
 
     /// <summary>The colour of an agent's light; null while it is dark.</summary>
     public SKColor? LightAt(int agent, double tick) =>

@@ -179,6 +179,9 @@ internal sealed record PlaybackArea(string Name, string Form, double[] Low, doub
     /// <summary>From and until when it is there, s; null for always.</summary>
     public double[]? During { get; init; }
 
+    /// <summary>Whether the area is there at a time, in seconds.</summary>
+    public bool HoldsAt(double seconds) => During is not [var from, var until] || (from <= seconds && seconds < until);
+
     public bool IsWalled { get; init; }
 }
 

@@ -106,8 +106,12 @@ internal sealed class PlaybackWriter
                 _facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
             {
                 Description = simulation.Description,
-                Shortfall = state.Shortfall?.Text ?? "",
-                Undone = [.. state.Shortfall?.Undone.Select(u => new PlaybackUndone(u.Reason, u.Tasks.Count)) ?? []],
+                Shortfall = Readable.Spans(state.Shortfall?.Text ?? ""),
+                Undone =
+                [
+                    .. (state.Shortfall?.Undone ?? []).Select(
+                        undone => new PlaybackUndone(PlainWords.Undone(undone.Reason), undone.Tasks.Count)),
+                ],
             },
             Tick = _run.Clock.Tick,
             End = _now.Seconds,

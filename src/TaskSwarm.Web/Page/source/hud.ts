@@ -75,9 +75,9 @@ export class Hud {
   private updateCounts({ run, world }: Picture): void {
     // Agents that are too many to be told apart all count as up.
     const agents = [run.agentCount - world.status.length, 0, 0, 0];
-    for (const status of world.status) {
-      agents[status]!++;
-    }
+    world.status.forEach((status, agent) => {
+      agents[status]! += status === Status.Down || !run.coordinates(agent) ? 1 : 0;
+    });
 
     const tasks: Partial<Record<TaskState, number>> = {};
     for (const state of world.taskStates) {

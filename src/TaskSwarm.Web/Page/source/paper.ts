@@ -1,5 +1,6 @@
 import { create } from './dom';
 import { verdictOf } from './figures';
+import { tellForkChange } from './forks';
 import { formatNumber, formatSpan } from './format';
 import { listFigures, verdictOn } from './lead';
 import { formatInstant } from './links';
@@ -58,8 +59,9 @@ function report(session: Session, world: World): HTMLElement[] {
 
 function factsOf(session: Session, run: Playback, index: number): string {
   const { run: { id, strategy, seed, fork }, end } = run.header;
-  const changes = fork === null ? '' : `; changed at ${formatInstant(session, fork.at)}: `
-    + fork.changes.map(({ path, after }) => `${path} = ${after ?? 'removed'}`).join(', ');
+  const instant = (at: number) => formatInstant(session, at);
+  const changes = fork === null ? ''
+    : `; changed at ${instant(fork.at)}: ${fork.changes.map((change) => tellForkChange(change, instant)).join(', ')}`;
   const facts = `Run ${id}, ${strategy}, seed ${seed}, ${formatSpan(end)} simulated${changes}.`;
   return session.runs.length > 1 ? `${LETTERS[index]}: ${verdictOf(run)?.sentence ?? ''} ${facts}` : facts;
 }

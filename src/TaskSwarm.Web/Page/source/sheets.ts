@@ -1,6 +1,7 @@
 import { barsOf } from './bars';
 import { marksOf } from './moments';
 import type { Playback } from './playback';
+import { stateWord } from './states';
 import { agentName } from './subjects';
 
 /** A text, a number in the unit of its column, or nothing. */
@@ -14,11 +15,6 @@ export interface Sheet {
   rows: Cell[][];
 }
 
-const STATES: Record<string, string> = {
-  announced: 'waiting', reannounced: 'waiting', awarded: 'assigned', started: 'in progress', completed: 'done',
-  failed: 'not done', expired: 'not done',
-};
-
 export function taskSheet(run: Playback): Sheet {
   const [times, kinds, due] = [run.column('change.time'), run.column('change.kind'), run.column('task.due')];
   const reasons = new Map(marksOf(run).filter(({ kind }) => kind === 'loss').map(({ task, text }) => [task, text]));
@@ -30,7 +26,7 @@ export function taskSheet(run: Playback): Sheet {
     const ended = last?.kind === 'completed' ? last.since : null;
     const dueAt = Number.isFinite(run.seconds(due[task]!)) ? run.seconds(due[task]!) : null;
     const late = ended !== null && dueAt !== null && ended > dueAt ? ended - dueAt : null;
-    const state = late !== null ? 'late' : STATES[last?.kind ?? 'announced'] ?? last!.kind;
+    const state = late !== null ? 'late' : stateWord(last?.kind ?? 'announced');
     return [
       name, state, last === null || last.agent < 0 ? null : agentName(run, last.agent),
       when(steps.indexOf('announced')), when(steps.lastIndexOf('started')), ended, dueAt, late,

@@ -3,8 +3,9 @@ import { button, create } from './dom';
 import { formatCount, formatNumber } from './format';
 import { fitTimes, formatInstant, linkedText, runChoice, subjectLink } from './links';
 import { messagesOf } from './loader';
-import type { Playback } from './playback';
+import { Status, type Playback } from './playback';
 import type { Change, Panel, Session } from './session';
+import { hasWork } from './snapshot';
 import { AGENT_WORDS, stateWord, TASK_WORDS } from './states';
 import { agentName, indexIn, LETTERS, selectedSubject } from './subjects';
 import { Timeline } from './timeline';
@@ -224,7 +225,9 @@ function hasDueTime(run: Playback | undefined, task: string): boolean {
 
 function agentState(run: Playback, agent: number, time: number): string {
   const { status, held } = run.statusAt(agent, time);
-  return `now ${AGENT_WORDS[status]}${held === 0 ? '' : `, with ${formatCount(held, 'task')}`}`;
+  const word = run.isAbsent(agent, time) ? 'not in the world'
+    : status === Status.Idle && !hasWork(run) ? 'up' : AGENT_WORDS[status];
+  return `now ${word}${held === 0 ? '' : `, with ${formatCount(held, 'task')}`}`;
 }
 
 function taskState(run: Playback, task: number, session: Session): string {

@@ -1,4 +1,4 @@
-import { formatTime } from './format';
+import { formatCount, formatTime } from './format';
 import type { Header } from './playback';
 import type { Session } from './session';
 
@@ -27,7 +27,7 @@ export function showTop(session: Session): void {
     const badge = badgeOf(run);
     state.className = `state ${badge.kind}`;
     state.textContent = badge.text;
-    state.title = [run.endReason, ...run.undone.map(({ reason, count }) => `${count} ${reason}`)].join('\n');
+    state.title = [run.endReason, ...run.undone.map(({ reason, count }) => `${formatCount(count, 'task')}: ${reason}`)].join('\n');
     const fork = run.fork === null ? ''
       : ` · fork of ${run.fork.parent} at ${formatTime(run.fork.at, 1, session.clock)}`;
     const facts = document.createElement('span');

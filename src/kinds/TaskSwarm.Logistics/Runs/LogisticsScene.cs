@@ -28,8 +28,7 @@ internal static class LogisticsScene
     private static SceneArea AreaOf(TrafficJam jam, FleetPlan plan)
     {
         var reach = new Vec3(jam.RadiusMetres, jam.RadiusMetres, 0);
-        string name = Invariant(
-            $"traffic at {jam.Factor:0%}, {Clock(jam.FromMicros):h\\:mm} to {Clock(jam.UntilMicros):h\\:mm}");
+        string name = Invariant($"traffic at {100 * jam.Factor:0} % speed");
         SceneArea area = jam.Centre is Vec3 centre
             ? new SceneArea(name, AreaForm.Cylinder, centre - reach, centre + reach)
             : Everywhere(name, plan);
@@ -49,6 +48,4 @@ internal static class LogisticsScene
         Vec3 border = new Vec3(1, 1, 0) * Math.Max(1, Border * low.DistanceTo(high));
         return new SceneArea(name, AreaForm.Box, low - border, high + border);
     }
-
-    private static TimeSpan Clock(long micros) => TimeSpan.FromMicroseconds(micros);
 }
