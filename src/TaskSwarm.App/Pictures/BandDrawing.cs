@@ -74,10 +74,8 @@ internal static class BandDrawing
 
         plot.XLabel(panel.XLabel);
         plot.YLabel(panel.YLabel);
-        PanelDrawing.ShowLegend(plot, panel.Bands.Count > DataHeight / PanelDrawing.EntryHeight
-            ? []
-            : [.. panel.Bands.Select((b, i) => PanelDrawing.LineItem(b.ShortName, i))]);
-        return DataHeight + PanelDrawing.Top + PanelDrawing.Bottom;
+        int legend = PanelDrawing.ShowLines(plot, [.. panel.Bands.Select(b => b.ShortName)]);
+        return Math.Max(DataHeight, legend) + PanelDrawing.Top + PanelDrawing.Bottom;
     }
 
     private static void DrawBand(Plot plot, IReadOnlyList<BandPoint> points, int number, bool isJoined)

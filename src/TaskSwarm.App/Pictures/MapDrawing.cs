@@ -45,7 +45,7 @@ internal static class MapDrawing
         plot.XLabel($"east ({name})");
         plot.YLabel($"north ({name})");
         int height = Fit(plot, area, unit, width);
-        PanelDrawing.ShowLegend(plot, Legend(map, (height - PanelDrawing.Top) / PanelDrawing.EntryHeight));
+        PanelDrawing.ShowLegend(plot, Legend(map, height - PanelDrawing.Top - PanelDrawing.Bottom));
         return height;
     }
 
@@ -102,12 +102,12 @@ internal static class MapDrawing
         }
     }
 
-    private static List<LegendItem> Legend(MapPanel map, int most)
+    private static List<LegendItem> Legend(MapPanel map, int height)
     {
         List<LegendItem> items = [];
         Track[] named = [.. map.Tracks.Where(t => t.Name.Length > 0).DistinctBy(t => t.Name)];
         MarkKind[] kinds = [.. map.Marks.Select(m => m.Kind).Distinct().Order()];
-        if (named.Length + kinds.Length <= most)
+        if (PanelDrawing.HeightFor(named.Length + kinds.Length) <= height)
         {
             items.AddRange(named.Select(t => PanelDrawing.LineItem(t.Name, t.Colour)));
         }

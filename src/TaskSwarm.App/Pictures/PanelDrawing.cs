@@ -1,4 +1,5 @@
 using ScottPlot;
+using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 
@@ -7,9 +8,6 @@ namespace TaskSwarm.App.Pictures;
 /// <summary>Draws one panel. Frames and legends have fixed sizes, so that panels align.</summary>
 internal static class PanelDrawing
 {
-    /// <summary>Height of a legend entry in pixels.</summary>
-    public const int EntryHeight = 20;
-
     /// <summary>Space left of the data, for tick labels.</summary>
     public const int Left = 96;
 
@@ -22,8 +20,11 @@ internal static class PanelDrawing
     /// <summary>Space below the data, for tick labels and the axis' label.</summary>
     public const int Bottom = 56;
 
+    /// <summary>Height of a legend entry in pixels.</summary>
+    private const int EntryHeight = 20;
+
     /// <summary>The plot of a panel and its height in pixels.</summary>
-    public static (Plot Plot, int Height) Of(PlotPanel panel, int width, LocalClock? clock = null)
+    public static (Plot Plot, int Height) Of(PlotPanel panel, int width, ActivityColours colours, LocalClock? clock)
     {
         var plot = new Plot();
         plot.Title(panel.Title, 15);
@@ -38,7 +39,7 @@ internal static class PanelDrawing
         {
             MapPanel map => MapDrawing.Draw(plot, map, width),
             SeriesPanel series => SeriesDrawing.Draw(plot, series, width, clock),
-            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, width, clock),
+            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, width, colours, clock),
             TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road, clock),
             BandPanel bands => BandDrawing.Draw(plot, bands),
             _ => throw new InvalidOperationException($"There is no drawing of {panel.GetType().Name}."),
@@ -51,6 +52,10 @@ internal static class PanelDrawing
 
         return (plot, height);
     }
+
+    /// <summary>The height in pixels that the data needs beside a legend. Beside lower data, the legend would go on in
+    /// a second column, beyond the picture's edge.</summary>
+    public static int HeightFor(int entries) => (entries + 1) * EntryHeight;
 
     /// <summary>Shows a legend to the right of the data, where it covers nothing.</summary>
     public static void ShowLegend(Plot plot, IReadOnlyCollection<LegendItem> items)
@@ -75,6 +80,15 @@ internal static class PanelDrawing
 
         // Wide enough to distinguish line patterns.
         panel.Legend.SymbolWidth = 34;
+    }
+
+    /// <summary>Shows the legend of lines, unless they are so many that their styles repeat.</summary>
+    /// <returns>The height in pixels that the data needs beside it.</returns>
+    public static int ShowLines(Plot plot, IReadOnlyList<string> names)
+    {
+        LegendItem[] items = names.Count > Palette.Styles ? [] : [.. names.Select(LineItem)];
+        ShowLegend(plot, items);
+        return HeightFor(items.Length);
     }
 
     /// <summary>The legend entry of a line.</summary>
@@ -113,6 +127,9 @@ internal static class Palette
 
     private static readonly LinePattern[] Patterns =
         [LinePattern.Solid, LinePattern.Dashed, LinePattern.Dotted, LinePattern.DenselyDashed];
+
+    /// <summary>The number of lines that are easily told apart: the solid and the dashed ones.</summary>
+    public static int Styles => 2 * Colours.Length;
 
     /// <summary>The colour of a series, by index.</summary>
     public static Color Colour(int number) => Colours[(int)((uint)number % Colours.Length)];

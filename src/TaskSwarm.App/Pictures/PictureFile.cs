@@ -3,6 +3,7 @@ using System.Text;
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Hosting.Export;
+using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
@@ -34,7 +35,8 @@ internal static class PictureFile
         }
 
         EmbeddedFont.Use();
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, Width, clock))];
+        var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, Width, colours, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         if (IsPng(path))
         {

@@ -4,6 +4,7 @@ using TaskSwarm.App.Pictures;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using Xunit;
+using ActivityColours = TaskSwarm.Hosting.Playback.ActivityColours;
 
 namespace TaskSwarm.Tests.Cli;
 
@@ -89,6 +90,47 @@ public sealed class PictureTests : IDisposable
         ]));
 
         picture.Height.ShouldBeLessThan(4000);
+    }
+
+    [Fact]
+    public void A_legend_longer_than_its_rows_stays_in_one_column()
+    {
+        GanttBar[] bars = [.. Enumerable.Range(0, 16).Select(i => new GanttBar(0, i, i + 1, "task-" + i))];
+
+        using SKBitmap picture = Draw(new RunPlot("Legend", [new GanttPanel("Agents", ["robot"], bars, [])]));
+
+        Enumerable.Range(0, picture.Height).SelectMany(y => Enumerable.Range(1120, 80).Select(x => (x, y)))
+            .All(at => picture.GetPixel(at.x, at.y) == SKColors.White).ShouldBeTrue();
+    }
+
+    [Fact]
+    public void Sixteen_programs_and_the_states_beside_them_all_look_different()
+    {
+        string[] names =
+        [
+            .. Enumerable.Range(0, 16).Select(i => "program-" + i), "lost", "failed check", "set-up", "blocked",
+            "maintenance", "down",
+        ];
+
+        var colours = new ActivityColours(names.Select((name, i) => new GanttBar(0, i, i + 1, name)));
+
+        names.Select(colours.Of).Select(look => (look.Colour, look.Pattern)).ShouldBeUnique();
+    }
+
+    [Theory]
+    [InlineData(48, 170)]
+    [InlineData(220, 340)]
+    public void A_state_has_one_colour_in_all_panels(int from, int to)
+    {
+        GanttBar setUp = new(0, 1, 2, "set-up");
+
+        using SKBitmap picture = Draw(new RunPlot("Factory",
+        [
+            new GanttPanel("Machines", ["saw"], [new GanttBar(0, 0, 1, "shaft"), setUp], []),
+            new GanttPanel("States", ["saw"], [setUp], []),
+        ]));
+
+        CountOf(picture, new SKColor(0x4d, 0x53, 0x5b), from, to).ShouldBeGreaterThan(8000);
     }
 
     private static RunPlot Everything => new("Everything",

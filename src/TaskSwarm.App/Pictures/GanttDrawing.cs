@@ -1,0 +1,106 @@
+using System.Globalization;
+using ScottPlot;
+using TaskSwarm.Hosting.Playback;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.App.Pictures;
+
+/// <summary>Draws a Gantt chart, one row per agent or other resource, from top to bottom.</summary>
+internal static class GanttDrawing
+{
+    private const int MostHeight = 1600;
+    private const int RowHeight = 22;
+    private const int LeastRowHeight = 6;
+    private const int LabelHeight = 14;
+    private const int ThickestBar = 28;
+    private const double LeastBordered = 4;
+    private const double CharacterWidth = 6.2;
+
+    /// <summary>Draws the panel.</summary>
+    /// <returns>Its height in pixels.</returns>
+    public static int Draw(Plot plot, GanttPanel panel, int width, ActivityColours colours, LocalClock? clock)
+    {
+        TimeAxis time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
+            .Concat(panel.Moments.Select(m => m.Seconds)));
+        int rows = Math.Max(1, panel.Rows.Count);
+        HashSet<ActivityLook> used = [.. panel.Bars.Select(b => colours.Of(b.What))];
+        LegendItem[] legend = [.. colours.All.Where(look => look.Name.Length > 0 && used.Contains(look)).Select(Item)];
+        int rowHeight = Math.Max(
+            Math.Clamp(MostHeight / rows, LeastRowHeight, RowHeight),
+            (int)Math.Ceiling(PanelDrawing.HeightFor(legend.Length) / (double)rows));
+        double pixels = width - PanelDrawing.Left - PanelDrawing.Right;
+        foreach (GanttBar bar in panel.Bars)
+        {
+            DrawBar(plot, bar, colours.Of(bar.What), time, pixels, rowHeight);
+        }
+
+        double heads = time.LevelsOf(panel.Moments, pixels) * (LabelHeight + 2) / (double)rowHeight;
+        double top = -0.5 - heads;
+        int data = (int)((rows + heads) * rowHeight);
+        plot.Axes.SetLimits(time.From, time.To, rows - 0.5, top);
+        time.Draw(plot, panel.Moments, pixels, top, -(LabelHeight + 2) / (double)rowHeight);
+        time.Label(plot, clock);
+        LabelRows(plot, panel.Rows, rowHeight);
+        plot.Grid.YAxisStyle.IsVisible = false;
+        PanelDrawing.ShowLegend(plot, legend);
+        return data + PanelDrawing.Top + PanelDrawing.Bottom;
+    }
+
+    private static void DrawBar(Plot plot, GanttBar bar, ActivityLook look, TimeAxis time, double pixels, int rowHeight)
+    {
+        double from = time.Scale(bar.FromSeconds), to = time.Scale(bar.ToSeconds);
+        double half = Math.Min(0.38, ThickestBar / 2.0 / rowHeight);
+        ScottPlot.Plottables.Rectangle box = plot.Add.Rectangle(from, to, bar.Row - half, bar.Row + half);
+        (box.FillColor, box.FillHatch, box.FillHatchColor) = FillOf(look);
+        double room = (to - from) / (time.To - time.From) * pixels;
+
+        // A border would hide a very narrow bar.
+        box.LineColor = room > LeastBordered ? Colors.White : box.FillColor;
+        box.LineWidth = rowHeight > LabelHeight ? 0.5f : 0;
+        if (bar.Label.Length > 0 && rowHeight > LabelHeight && bar.Label.Length * CharacterWidth < room)
+        {
+            ScottPlot.Plottables.Text text = plot.Add.Text(bar.Label, (from + to) / 2, bar.Row);
+            text.LabelFontSize = 10;
+            double luma = (0.3 * box.FillColor.R) + (0.59 * box.FillColor.G) + (0.11 * box.FillColor.B);
+            bool isLight = look.Pattern == ActivityPattern.Hatched || luma > 125;
+            text.LabelPixelPadding = new PixelPadding(2, 2, 0, 2);
+            text.LabelFontColor = isLight ? Colors.Black : Colors.White;
+            text.LabelBackgroundColor = look.Pattern == ActivityPattern.Solid ? Colors.Transparent
+                : look.Pattern == ActivityPattern.Hatched ? Colors.White : box.FillColor;
+            text.LabelAlignment = Alignment.MiddleCenter;
+        }
+    }
+
+    // With many rows, label only every n-th.
+    private static void LabelRows(Plot plot, IReadOnlyList<string> rows, int rowHeight)
+    {
+        int step = Math.Max(1, (int)Math.Ceiling(LabelHeight / (double)rowHeight));
+        var ticks = new ScottPlot.TickGenerators.NumericManual();
+        for (int row = 0; row < rows.Count; row += step)
+        {
+            ticks.AddMajor(row, PanelDrawing.Shorten(
+                rows[row].Length == 0 ? row.ToString(CultureInfo.InvariantCulture) : rows[row], 14));
+        }
+
+        plot.Axes.Left.TickGenerator = ticks;
+        plot.Axes.Left.MajorTickStyle.Length = 0;
+    }
+
+    private static LegendItem Item(ActivityLook look)
+    {
+        var item = new LegendItem { LabelText = PanelDrawing.Shorten(look.Name, 22), LineWidth = 0 };
+        (item.FillColor, item.FillHatch, item.FillHatchColor) = FillOf(look);
+        return item;
+    }
+
+    private static (Color Colour, IHatch? Hatch, Color HatchColour) FillOf(ActivityLook look) => (
+        new Color(look.Colour.Light),
+        look.Pattern switch
+        {
+            ActivityPattern.Hatched => new ScottPlot.Hatches.Striped(ScottPlot.Hatches.StripeDirection.DiagonalUp),
+            ActivityPattern.Dotted => new ScottPlot.Hatches.Dots(),
+            _ => null,
+        },
+        Colors.White);
+}
