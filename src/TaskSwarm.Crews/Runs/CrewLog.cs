@@ -9,7 +9,7 @@ namespace TaskSwarm.Crews.Runs;
 public sealed record CrewExecution(int Task, int Part, IReadOnlyList<int> Agents, SimTime Start, SimTime End);
 
 /// <summary>Records the execution of a crew's tasks; computes the metrics and the Gantt chart.</summary>
-public sealed class CrewLog : IRunReader, IPlotSource
+public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
 {
     private readonly CrewTasks _tasks;
     private readonly List<CrewExecution> _done = [];
@@ -148,13 +148,17 @@ public sealed class CrewLog : IRunReader, IPlotSource
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
         string[] rows = [.. Plan.Whole.Agents.Select(a => a.Name)];
-        GanttBar[] bars =
-        [
-            .. _done.SelectMany(d => d.Agents.Select(a => new GanttBar(
-                a, d.Start.Seconds, d.End.Seconds, Plan.Whole.Tasks[d.Task].Name, Plan.Whole.Tasks[d.Task].Name))),
-        ];
-        return new RunPlot(Name, [new GanttPanel("Agents", rows, bars, _moments)]);
+        return new RunPlot(Name, [new GanttPanel("Agents", rows, [.. Bars()], _moments)]);
     }
+
+    /// <inheritdoc/>
+    public IEnumerable<GanttBar> Activities() => Bars().Select(OfAgent);
+
+    /// <summary>A bar whose row is an index in the plan, with the number of that agent as its row.</summary>
+    public static GanttBar OfAgent(GanttBar bar) => bar with { Row = CrewAgents.AgentOf(bar.Row).Index };
+
+    private IEnumerable<GanttBar> Bars() => _done.SelectMany(d => d.Agents.Select(a => new GanttBar(
+        a, d.Start.Seconds, d.End.Seconds, Plan.Whole.Tasks[d.Task].Name, Plan.Whole.Tasks[d.Task].Name)));
 
     /// <summary>How late all tasks are; those of which a part is not done are late until now.</summary>
     private long TardyMicros(SimTime now)

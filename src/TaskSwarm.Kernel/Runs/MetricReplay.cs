@@ -59,6 +59,11 @@ public sealed class MetricReplay(Simulation simulation)
         }
     }
 
+    /// <summary>What agents did up to the last window; empty unless a reader is an <see cref="IActivitySource"/>.
+    /// </summary>
+    public IEnumerable<GanttBar> Activities() =>
+        _readers.OfType<IActivitySource>().FirstOrDefault()?.Activities() ?? [];
+
     /// <summary>The metrics after the last window.</summary>
     public MetricSet Report()
     {

@@ -119,6 +119,19 @@ public sealed record Moment(double Seconds, string Label);
 /// <param name="Row">The row's number from 0.</param>
 /// <param name="FromSeconds">Start.</param>
 /// <param name="ToSeconds">End.</param>
-/// <param name="What">The activity; bars with the same text share a colour.</param>
+/// <param name="What">The activity; bars with the same text share a colour, in all panels. States such as
+/// <c>driving</c>, <c>set-up</c> or <c>down</c> have the same colour in every plot.</param>
 /// <param name="Label">On the bar; empty for none.</param>
 public sealed record GanttBar(int Row, double FromSeconds, double ToSeconds, string What, string Label = "");
+
+/// <summary>A run reader that tells the page what agents did, so that its Gantt chart has the colours and the legend of
+/// the plot.</summary>
+public interface IActivitySource
+{
+    /// <summary>
+    /// The bars so far; a bar's row is the number of its agent. A bar names the work that an event states
+    /// (<see cref="Events.IExplainedEvent.Work"/>) if both begin at the same instant. Other bars are shown if they are
+    /// states without useful work, such as <c>standing</c>, <c>set-up</c>, <c>maintenance</c> or <c>lost</c>.
+    /// </summary>
+    IEnumerable<GanttBar> Activities();
+}

@@ -11,7 +11,7 @@ namespace TaskSwarm.Assignments;
 /// the plan in the format of the public checkers for generalised assignment or coalitions.
 /// </summary>
 internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfit, double? best)
-    : IRunReader, IPlanSource, IPlotSource
+    : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     private readonly CrewPlan plan = log.Plan;
 
@@ -42,6 +42,8 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => log.Plot(agentNames);
+
+    public IEnumerable<GanttBar> Activities() => log.Activities();
 
     public string PlanJson() => plan.Whole.HasTravel ? Schedules() : Table();
 

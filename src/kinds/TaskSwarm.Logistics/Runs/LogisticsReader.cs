@@ -10,7 +10,8 @@ namespace TaskSwarm.Logistics.Runs;
 /// Reads the legs and services of a run. Produces the kind's metrics, the plan in the format of the public checkers
 /// (one route per tour), and the plot with routes on the map and a Gantt chart of the vehicles.
 /// </summary>
-internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IAdviceSource, IRouteSource
+internal sealed class LogisticsReader
+    : IRunReader, IPlanSource, IPlotSource, IActivitySource, IAdviceSource, IRouteSource
 {
     /// <summary>Calls and answers in a round of re-auction, on average.</summary>
     private const int StepsOfRound = 12;
@@ -189,6 +190,9 @@ internal sealed class LogisticsReader : IRunReader, IPlanSource, IPlotSource, IA
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         LogisticsPicture.Draw(name, plan, logs, failures);
+
+    public IEnumerable<GanttBar> Activities() => logs.SelectMany((log, vehicle) => log.Spans.Select(
+        s => new GanttBar(FleetDirectory.Vehicle(vehicle).Index, s.From, s.To, s.What)));
 
     /// <summary>The planning time in which all rounds fit, microseconds, estimated from the time that calls and rounds
     /// took in this run.</summary>

@@ -10,7 +10,7 @@ namespace TaskSwarm.Manufacturing.Runs;
 /// schedule in the format of the public checker for job shops.
 /// </summary>
 internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> jobs, double? best)
-    : IRunReader, IPlanSource, IPlotSource
+    : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     private readonly MachineHistory _machines = new(crew.Plan);
     private int _reworked;
@@ -66,19 +66,10 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
         string[] rows = [.. crew.Plan.Whole.Agents.Select(a => a.Name)];
-        string[] products = [.. jobs.SelectMany(j => Enumerable.Repeat(j.Product, j.Operations))];
         SimTime end = End();
-        GanttBar[] work =
-        [
-            .. _machines.SpansUntil(end).Where(s => s.Until > s.From).OrderBy(s => s.State).ThenBy(s => s.From)
-                .Select(s => new GanttBar(
-                    s.Machine, s.From.Seconds, s.Until.Seconds,
-                    s.State == MachineState.Busy ? products[s.Task] : NameOf(s.State),
-                    s.State == MachineState.Busy ? crew.Plan.Whole.Tasks[s.Task].Name : "")),
-        ];
         var panels = new List<PlotPanel>
         {
-            new GanttPanel("Machines", rows, work, []),
+            new GanttPanel("Machines", rows, [.. Bars(end)], []),
             new GanttPanel("Time by state", rows, Totals(end), []),
         };
         Series[] degradation = [.. _machines.Degradation];
@@ -89,6 +80,8 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
 
         return new RunPlot(crew.Name, panels);
     }
+
+    public IEnumerable<GanttBar> Activities() => Bars(End()).Select(CrewLog.OfAgent);
 
     /// <summary>Jobs, operations and machines numbered from 0; times in seconds from the opening.</summary>
     public string PlanJson()
@@ -104,6 +97,18 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
     }
 
     private SimTime End() => crew.Done.Select(d => d.End).Append(crew.Plan.Opening).Max();
+
+    private IEnumerable<GanttBar> Bars(SimTime end)
+    {
+        string[] products = [.. jobs.SelectMany(j => Enumerable.Repeat(j.Product, j.Operations))];
+        return _machines.SpansUntil(end).Where(s => s.Until > s.From).OrderBy(s => s.State).ThenBy(s => s.From)
+            .Select(s => new GanttBar(
+                s.Machine, s.From.Seconds, s.Until.Seconds,
+                s.State == MachineState.Busy ? products[s.Task] : NameOf(s.State),
+                s.State is MachineState.Busy or MachineState.Rework or MachineState.Lost
+                    ? crew.Plan.Whole.Tasks[s.Task].Name
+                    : ""));
+    }
 
     /// <summary>A stacked bar for each machine: how long it was in each state.</summary>
     private List<GanttBar> Totals(SimTime end)

@@ -10,7 +10,7 @@ namespace TaskSwarm.Serving.Runs;
 /// Computes latencies, service level, quality, cost, energy and utilisation of a run, and its plot. An answer counts
 /// for its request once the router has received it; every answer costs.
 /// </summary>
-internal sealed class ServingLog : IRunReader, IPlotSource
+internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
 {
     private readonly ServingPlan _plan;
     private readonly string _name;
@@ -100,6 +100,9 @@ internal sealed class ServingLog : IRunReader, IPlotSource
     /// <inheritdoc/>
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         ServingPicture.Of(_name, _plan, _answered, _spans, _failures, _last);
+
+    /// <inheritdoc/>
+    public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(_plan, _spans, _last);
 
     /// <summary>Ends the loading of a model that a crash interrupts.</summary>
     private void CutShort(int instance, SimTime now)

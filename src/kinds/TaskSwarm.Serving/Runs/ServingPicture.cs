@@ -28,7 +28,7 @@ internal static class ServingPicture
                     [Percentile("median", 0.5), Percentile("95th percentile", 0.95)], failures),
                 new GanttPanel(
                     "Work of the instances", [.. plan.Instances.Select(i => i.Name)],
-                    [.. Bars(plan, spans, width, end)],
+                    [.. Bars(plan, spans, end)],
                     failures),
             ]);
 
@@ -49,9 +49,9 @@ internal static class ServingPicture
     }
 
     /// <summary>One bar for work with pauses that are too short to be seen.</summary>
-    private static IEnumerable<GanttBar> Bars(
-        ServingPlan plan, IReadOnlyList<InstanceSpan> spans, double width, SimTime end)
+    public static IEnumerable<GanttBar> Bars(ServingPlan plan, IReadOnlyList<InstanceSpan> spans, SimTime end)
     {
+        double unseen = end.Seconds / Intervals / 4;
         foreach (IGrouping<(int Instance, bool IsLoading), InstanceSpan> own in
             spans.GroupBy(s => (s.Instance, s.IsLoading)))
         {
@@ -60,7 +60,7 @@ internal static class ServingPicture
             (double from, double until) = (double.NaN, double.NegativeInfinity);
             foreach (InstanceSpan span in own.OrderBy(s => s.From))
             {
-                if (span.From.Seconds - until > width / 4)
+                if (span.From.Seconds - until > unseen)
                 {
                     if (double.IsFinite(until))
                     {

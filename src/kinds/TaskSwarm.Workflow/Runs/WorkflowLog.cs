@@ -9,7 +9,7 @@ namespace TaskSwarm.Workflow.Runs;
 /// Reads a run: the crew's work, splits of tasks, lost work, job metrics, the gap to the best known makespan, the Gantt
 /// chart, and the plan in the format of the public checker for task graphs.
 /// </summary>
-internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource
+internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     private readonly CrewLog _crew;
     private readonly IReadOnlyList<PlannedTask> _tasks;
@@ -65,6 +65,9 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource
     public RunPlot Plot(IReadOnlyList<string> agentNames) => WorkflowPicture.Of(
         _crew.Name, _crew.Plan, _tasks, Executed().Concat(_lost.Of(_crew)),
         [.. _declared.Concat(_moments).OrderBy(m => m.Seconds)]);
+
+    public IEnumerable<GanttBar> Activities() => Executed().Concat(_lost.Of(_crew))
+        .Select(work => CrewLog.OfAgent(WorkflowPicture.BarOf(work, _tasks, work.Unit)));
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());
 

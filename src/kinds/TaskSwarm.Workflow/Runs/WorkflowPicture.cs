@@ -25,9 +25,7 @@ internal static class WorkflowPicture
         {
             foreach (int row in byCore ? cores : [work.Unit])
             {
-                string what = work.IsLost ? Lost : KindOf(tasks[work.Task].Declared.Name.Value);
-                bars.Add(new GanttBar(
-                    row, work.Start.Seconds, work.End.Seconds, what, work.IsLost ? Lost : tasks[work.Task].Name));
+                bars.Add(BarOf(work, tasks, row));
             }
         }
 
@@ -36,6 +34,10 @@ internal static class WorkflowPicture
             : [.. plan.Whole.Agents.Select(a => a.Name)];
         return new RunPlot(name, [new GanttPanel(byCore ? "Cores" : "Units", rows, bars, moments)]);
     }
+
+    public static GanttBar BarOf(UnitWork work, IReadOnlyList<PlannedTask> tasks, int row) => new(
+        row, work.Start.Seconds, work.End.Seconds, work.IsLost ? Lost : KindOf(tasks[work.Task].Declared.Name.Value),
+        tasks[work.Task].Name);
 
     /// <summary>The kind of a task, derived from its name: the part before an underscore, a dot or a trailing
     /// number.</summary>
