@@ -6,6 +6,9 @@ const MINUTE = 60;
 const HOUR = 3600;
 const DAY = 86400;
 
+/** Height of the labels of a time axis, in pixels. */
+export const AXIS = 22;
+
 /** Steps between the labels of a time axis, in seconds, on which people count. */
 export const STEPS = [
   1, 2, 5, 10, 15, 30, MINUTE, 2 * MINUTE, 5 * MINUTE, 10 * MINUTE, 15 * MINUTE, 30 * MINUTE,
@@ -61,16 +64,36 @@ export class TimeScale {
   time(x: number): number {
     return this.from + ((x - this.left) / this.width) * (this.to - this.from);
   }
+
+  /** Moves a cursor to an instant, or hides it if that is not shown. */
+  place(cursor: HTMLElement, time: number): void {
+    const x = this.x(time);
+    cursor.hidden = !(x >= this.left - 1 && x <= this.left + this.width + 1);
+    cursor.style.transform = `translateX(${cursor.hidden ? 0 : x.toFixed(1)}px)`;
+  }
+}
+
+/** The scale of a chart as wide as the page: between the edges that the styles give to the bar of time. */
+export function scaleAcross(chart: HTMLElement, [from, to]: [number, number]): TimeScale {
+  const style = getComputedStyle(chart);
+  const [left, right] = ['--time-left', '--time-right'].map((edge) => parseFloat(style.getPropertyValue(edge)));
+  return new TimeScale(from, to, left!, Math.max(chart.clientWidth - left! - right!, 1));
+}
+
+/** The instants that have a label and a grid line, and the seconds between them. */
+export function gridOf({ from, to, width }: TimeScale, clock?: Clock): { times: number[]; step: number } {
+  const step = timeStep(to - from, Math.max(width / 90, Math.min(width / 70, 4)));
+  return { times: timeTicks(from, to, step, clock), step };
 }
 
 /** Draws labels at whole steps, and gives their places for grid lines. */
 export function drawTimeAxis(
   context: CanvasRenderingContext2D, scale: TimeScale, height: number, clock?: Clock): number[] {
-  const step = timeStep(scale.to - scale.from, scale.width / 90);
+  const { times, step } = gridOf(scale, clock);
   context.font = '11px system-ui, sans-serif';
   context.textBaseline = 'middle';
   context.fillStyle = colour('--faint');
-  return timeTicks(scale.from, scale.to, step, clock).map((time) => {
+  return times.map((time) => {
     const x = Math.round(scale.x(time));
     const text = formatTick(time, step, clock);
     const width = context.measureText(text).width;

@@ -1,3 +1,4 @@
+import { activitiesOf, WORK, type Activity } from './activities';
 import { lastUpTo, Status, type Playback } from './playback';
 
 /** The bars of a run's Gantt chart, arranged so that bars of one agent at the same time do not cover each other. */
@@ -6,7 +7,13 @@ export interface Bars {
   to: Uint32Array;
   /** The task's number; -1 for none. */
   task: Int32Array;
+  /** The number among `header.barKinds`; STATE for a state that is no work, such as a set-up. */
   kind: Uint8Array;
+  /** The number among `activities`. */
+  activity: Uint8Array;
+  activities: Activity[];
+  /** The activities that have bars, in the order of a legend. */
+  used: Activity[];
   /** The bars of agent i are `first[i]` up to, but not including, `first[i + 1]`. */
   first: Uint32Array;
   /** Place of each bar among those of its agent that overlap, or WHOLE_ROW, or STRIP. */
@@ -21,20 +28,26 @@ export interface Bars {
   failure: Float64Array;
   /** The tick at which each agent left the run; Infinity if it did not. */
   gone: Float64Array;
-  /** Whether any agent has activities without a task, below the bars of tasks. */
+  /** The most bars at once of each agent, and of any. */
+  peak: Uint32Array;
+  highestPeak: number;
+  /** Whether the run's own bars have no tasks, and lie in a strip below those of its tasks. */
   hasStrips: boolean;
 }
 
-/** The lane of times down. */
+/** The lane of times down and of closed shifts. */
 export const WHOLE_ROW = 255;
 
-/** The lane of activities without a task, such as a drive with several loads: below the bars of tasks. */
+/** The lane of activities without a task, such as the work on a batch: below the bars of tasks. */
 export const STRIP = 254;
 
+/** Beyond so many tasks at once, all take the last lane. */
 const MOST_LANES = 250;
+const STATE = 255;
+const COLUMNS = ['agent', 'from', 'to', 'task', 'kind', 'activity'] as const;
 
 /** Bars by agent and start. */
-type Listed = Pick<Bars, 'from' | 'to' | 'task' | 'kind'> & { agent: Int32Array };
+type Listed = Pick<Bars, 'from' | 'to' | 'task' | 'kind' | 'activity'> & { agent: Int32Array };
 
 const arranged = new WeakMap<Playback, Bars>();
 
@@ -48,14 +61,25 @@ export function barsOf(run: Playback): Bars {
   return bars;
 }
 
+/** Whether its agent is busy during a bar, also in vain. Standing, set-up, times down and closed shifts are no work. */
+export function isWork(bars: Bars, bar: number): boolean {
+  const { role } = bars.activities[bars.activity[bar]!]!;
+  return role === 'work' || role === 'waste';
+}
+
 function arrange(run: Playback): Bars {
-  const { agent, from, to, task, kind } = listBars(run);
-  const hasTasks = task.some((number) => number >= 0);
+  const activities = activitiesOf(run);
+  const work = Math.max(activities.findIndex(({ name }) => name === WORK.name), 0);
+  const { agent, from, to, task, kind, activity } = listBars(run, work);
+  const isTask = (number: number) => number >= 0;
+  const areApart = task.some(isTask) && !run.column<Int32Array>('bar.task').some(isTask);
   const down = run.header.barKinds.indexOf('down');
+  const used = new Set(activity);
   const now = run.ticks(run.header.end);
   const { agentCount } = run;
   const bars: Bars = {
-    from, to, task, kind,
+    from, to, task, kind, activity, activities,
+    used: activities.filter((_, number) => used.has(number)),
     first: new Uint32Array(agentCount + 1),
     lane: new Uint8Array(from.length),
     lanes: new Uint8Array(agentCount).fill(1),
@@ -63,6 +87,8 @@ function arrange(run: Playback): Bars {
     load: new Float64Array(agentCount),
     failure: new Float64Array(agentCount).fill(Infinity),
     gone: findLeaving(run),
+    peak: new Uint32Array(agentCount),
+    highestPeak: 0,
     hasStrips: false,
   };
   let bar = 0;
@@ -76,16 +102,21 @@ function arrange(run: Playback): Bars {
       if (kind[bar] === down) {
         bars.lane[bar] = WHOLE_ROW;
         bars.failure[owner] = Math.min(bars.failure[owner]!, from[bar]!);
-      } else if (hasTasks && task[bar]! < 0) {
+      } else if (activities[activity[bar]!]!.role === 'closed') {
+        bars.lane[bar] = WHOLE_ROW;
+      } else if (areApart && task[bar]! < 0) {
         bars.lane[bar] = STRIP;
         bars.hasStrips = true;
       } else {
         bars.lane[bar] = takeLane(ends, from[bar]!, to[bar]!);
-        bars.load[owner]! += Math.max(Math.min(to[bar]!, now) - from[bar]!, 0) * run.header.tick;
+        const seconds = Math.max(Math.min(to[bar]!, now) - from[bar]!, 0) * run.header.tick;
+        bars.load[owner]! += isWork(bars, bar) ? seconds : 0;
       }
     }
 
-    bars.lanes[owner] = Math.max(ends.length, 1);
+    bars.lanes[owner] = Math.min(Math.max(ends.length, 1), MOST_LANES);
+    bars.peak[owner] = ends.length;
+    bars.highestPeak = Math.max(bars.highestPeak, ends.length);
   }
 
   bars.first[agentCount] = bar;
@@ -95,27 +126,28 @@ function arrange(run: Playback): Bars {
 /** The first lane that is free from a tick on. */
 function takeLane(ends: number[], from: number, to: number): number {
   const free = ends.findIndex((end) => end <= from);
-  const lane = free >= 0 ? free : Math.min(ends.length, MOST_LANES - 1);
+  const lane = free >= 0 ? free : ends.length;
   ends[lane] = to;
-  return lane;
+  return Math.min(lane, MOST_LANES - 1);
 }
 
-/** The run's own bars, and the time from start to end of tasks that have none. */
-function listBars(run: Playback): Listed {
-  const stated: Listed = {
-    agent: run.column('bar.agent'), from: run.column('bar.from'), to: run.column('bar.to'),
-    task: run.column('bar.task'), kind: run.column('bar.kind'),
-  };
+/** The run's own bars and states, and the time from start to end of tasks that have none, as the activity `work`. */
+function listBars(run: Playback, work: number): Listed {
+  const has = (name: string) => run.column(name).length > 0;
+  const stated = Object.fromEntries(COLUMNS.map((name) => [
+    name, run.column(name === 'activity' && !has('bar.activity') ? 'bar.kind' : `bar.${name}`),
+  ])) as Listed;
+  const added = Object.fromEntries(COLUMNS.map((name) => [
+    name, name === 'kind' ? Array.from(run.column('state.from'), () => STATE) : [...run.column(`state.${name}`)],
+  ])) as Record<keyof Listed, number[]>;
   const isDrawn = new Uint8Array(run.taskCount);
-  stated.task.forEach((task) => task >= 0 && (isDrawn[task] = 1));
-  const added = { agent: [], from: [], to: [], task: [] } as Record<'agent' | 'from' | 'to' | 'task', number[]>;
+  [stated.task, added.task].forEach((tasks) => tasks.forEach((task) => task >= 0 && (isDrawn[task] = 1)));
+  const kind = Math.max(run.header.barKinds.indexOf('work'), 0);
   for (let task = 0; task < run.taskCount; task++) {
     if (isDrawn[task] === 0) {
       addWork(run, task, (agent, from, to) => {
-        added.agent.push(agent);
-        added.from.push(from);
-        added.to.push(to);
-        added.task.push(task);
+        const bar = { agent, from, to, task, kind, activity: work };
+        COLUMNS.forEach((name) => added[name].push(bar[name]));
       });
     }
   }
@@ -124,19 +156,17 @@ function listBars(run: Playback): Listed {
     return stated;
   }
 
-  const agent = Int32Array.from([...stated.agent, ...added.agent]);
-  const from = Uint32Array.from([...stated.from, ...added.from]);
-  const order = Uint32Array.from(agent, (_, bar) => bar)
-    .sort((a, b) => agent[a]! - agent[b]! || from[a]! - from[b]! || a - b);
-  const sorted = <T extends Int32Array | Uint32Array | Uint8Array>(column: T): T => (
-    column.map((_: number, row: number) => column[order[row]!]!) as T);
-  const work = Math.max(run.header.barKinds.indexOf('work'), 0);
+  const all = (name: keyof Listed) => [...stated[name], ...added[name]];
+  const [agent, from] = [all('agent'), all('from')];
+  const order = agent.map((_, bar) => bar).sort((a, b) => agent[a]! - agent[b]! || from[a]! - from[b]! || a - b);
+  const sorted = (column: number[]) => order.map((bar) => column[bar]!);
   return {
-    agent: sorted(agent),
-    from: sorted(from),
-    to: sorted(Uint32Array.from([...stated.to, ...added.to])),
-    task: sorted(Int32Array.from([...stated.task, ...added.task])),
-    kind: sorted(Uint8Array.from([...stated.kind, ...added.task.map(() => work)])),
+    agent: Int32Array.from(sorted(agent)),
+    from: Uint32Array.from(sorted(from)),
+    to: Uint32Array.from(sorted(all('to'))),
+    task: Int32Array.from(sorted(all('task'))),
+    kind: Uint8Array.from(sorted(all('kind'))),
+    activity: Uint8Array.from(sorted(all('activity'))),
   };
 }
 
@@ -192,9 +222,17 @@ export function partingOf(first: Playback, agent: number, second: Playback, othe
   const [one, two] = [barsOf(first), barsOf(second)];
   const tolerance = 2 * Math.max(first.header.tick, second.header.tick);
   const end = Math.min(first.header.end, second.header.end);
-  let [a, b] = [one.first[agent]!, two.first[other]!];
   const [aEnd, bEnd] = [one.first[agent + 1]!, two.first[other + 1]!];
-  for (; a < aEnd || b < bEnd; a++, b++) {
+  // States are known only when they end, so those of a run that goes on would differ too early.
+  const next = ({ kind }: Bars, bar: number) => {
+    while (kind[bar] === STATE) {
+      bar++;
+    }
+
+    return bar;
+  };
+  let [a, b] = [next(one, one.first[agent]!), next(two, two.first[other]!)];
+  for (; a < aEnd || b < bEnd; a = next(one, a + 1), b = next(two, b + 1)) {
     const at = a < aEnd ? first.seconds(one.from[a]!) : Infinity;
     const otherAt = b < bEnd ? second.seconds(two.from[b]!) : Infinity;
     if (Math.min(at, otherAt) >= end) {

@@ -1,37 +1,39 @@
 import uPlot from 'uplot';
-import { formatTick, STEPS, timeStep, timeTicks } from './axis';
-import { button, create } from './dom';
+import { AXIS, drawTimeAxis, gridOf, scaleAcross, STEPS, TimeScale } from './axis';
+import { barsOf } from './bars';
+import { button, create, fitCanvas, write } from './dom';
+import { listenToGestures } from './gestures';
 import { lastUpTo, type Playback } from './playback';
+import { chooseFirst, seriesOf, type Series } from './series';
 import type { Change, Panel, Session } from './session';
 import { LETTERS } from './subjects';
 import { colour, SERIES } from './theme';
-import { formatShort, formatValue, metricTitle } from './values';
+import { formatShort, formatValue } from './values';
 
 const MOST_CHARTS = 12;
-const FIRST_CHARTS = 4;
 
-/** What people look at first, in any kind of scenario: for each pattern the first metric that moves in this run. */
-const FIRST_CHOICE = [
-  /rmse.*mean|accuracy$|\.error|disagreement|order\.phi\.corr$/, /loss$/, /^tasks\.success\.rate$/, /tardiness\.total/,
-  /first\.token.*p95/, /^objective|^best\.known\.gap/, /^energy/, /^cost\.(total|usd)|^worth|profit/,
-  /deadline\.misses/, /distance/, /makespan/, /utilisation/, /rounds|exchanges/,
-];
+/** Pixels; charts that do not fit with this height are reached by scrolling. */
+const LEAST_HEIGHT = 80;
 
-/** Metrics of every run, which say less about what it is for. */
-const COMMON = /^(failures|kernel|negotiation|network|tasks)\./;
+/** Pixels for the labels of values. */
+const VALUE_AXIS = 58;
 
 /** Steps of an axis that shows lengths of time. */
 const SECONDS = [...[-6, -5, -4, -3, -2, -1].flatMap((power) => [1, 2, 5].map((step) => step * 10 ** power)), ...STEPS];
 
-interface Chart {
-  name: string;
-  element: HTMLElement;
-  value: HTMLElement;
-  line: HTMLElement;
-  plot: uPlot;
+/** Steps of an axis that shows counts. */
+const WHOLE = [0, 1, 2, 3, 4, 5, 6, 7].flatMap((power) => [1, 2, 5].map((step) => step * 10 ** power));
+
+/** Metrics that only runs have in which something is learned. */
+const LEARNING = /^(learning\.|model\.(accuracy|loss))/;
+
+/** The chart on which a run opens: curves if it learns or nobody works, else who does what. */
+export function firstChart(run: Playback): 'gantt' | 'curves' {
+  const learns = run.header.metrics.some(({ name }) => LEARNING.test(name));
+  return learns || (run.taskCount === 0 && !barsOf(run).load.some((seconds) => seconds > 0)) ? 'curves' : 'gantt';
 }
 
-/** Metrics over time, each in a chart of its own; the second run is dashed. */
+/** Metrics over time, each in a chart of its own below the bar of time; the second run is dashed. */
 export class CurvesPanel implements Panel {
   readonly element: HTMLElement;
   private readonly search = create('input', {
@@ -41,26 +43,46 @@ export class CurvesPanel implements Panel {
     'p', { class: 'strokes' }, create('span', { class: 'solid' }, LETTERS[0]!),
     create('span', { class: 'dashed' }, LETTERS[1]!));
   private readonly list = create('ul', { class: 'metric-list', 'aria-label': 'Metrics' });
-  private readonly area = create('div', { class: 'charts' });
+  private readonly choice = create(
+    'details', { class: 'metric-choice', toggle: () => this.showValues() },
+    create('summary', {}, 'Metrics'), create('div', {}, this.search, this.list));
+  private readonly axis = create('canvas', { class: 'time-axis', 'aria-hidden': 'true' });
+  private readonly sheet = create('div');
+  private readonly area = create('div', { class: 'charts' }, this.sheet);
+  private readonly cursor = create('div', { class: 'now', 'aria-hidden': 'true' });
+  private readonly pointer = create('div', { class: 'now pointed', 'aria-hidden': 'true', hidden: true });
   private readonly empty = create('p', { class: 'empty', hidden: true }, 'This run has no metrics over time yet.');
 
   private chosen: string[] = [];
   /** Whether the user has chosen; until then the first choice follows what moves in a run that goes on. */
   private isOwnChoice = false;
-  private charts: Chart[] = [];
-  private options: { name: string; unit: string; value: HTMLElement; box: HTMLInputElement; item: HTMLElement }[] = [];
+  private known = new Map<string, Series>();
+  private charts: { name: string; value: HTMLElement; plot: uPlot }[] = [];
+  private options: { name: string; value: HTMLElement; box: HTMLInputElement; item: HTMLElement }[] = [];
   private listedFor = '';
   private arrangedFor = '';
-  /** The instants whose values are shown, as text: they change far less often than the cursor. */
-  private shownAt = '';
+  private scale = new TimeScale(0, 1, 0, 1);
   /** The time under the pointer. */
   private pointed: number | null = null;
 
   constructor(private readonly session: Session) {
     this.element = create(
       'section', { class: 'curves', 'aria-label': 'Curves' },
-      create('div', { class: 'metric-choice' }, this.search, this.legend, this.list), this.empty, this.area);
+      create('div', { class: 'chart-head' }, this.axis, this.choice, this.legend), this.empty, this.area,
+      this.pointer, this.cursor);
     this.search.addEventListener('input', () => this.filter());
+    this.choice.addEventListener('keydown', (event) => event.key === 'Escape' && (this.choice.open = false));
+    this.area.addEventListener('pointerdown', () => (this.choice.open = false));
+    const xOf = (event: MouseEvent) => event.clientX - this.element.getBoundingClientRect().left;
+    listenToGestures(this.sheet, session, {
+      scale: () => this.scale,
+      tap: (event) => session.seek(this.scale.time(xOf(event))),
+      hover: (event) => {
+        this.pointed = event === null || xOf(event) < this.scale.left ? null : this.scale.time(xOf(event));
+        this.showValues();
+      },
+      scroll: (by) => (this.area.scrollTop -= by),
+    });
   }
 
   update(changes: ReadonlySet<Change>): void {
@@ -68,35 +90,32 @@ export class CurvesPanel implements Panel {
       this.listMetrics();
     }
 
-    if (changes.has('runs') || changes.has('layout')) {
+    if (changes.has('runs') || changes.has('layout') || changes.has('span')) {
       this.arrange();
-    } else if (changes.has('span') || changes.has('difference')) {
-      this.charts.forEach(({ name, plot }) => plot.setData(this.dataOf(name)));
     }
 
-    this.showValues(changes.has('runs'));
+    this.showValues();
   }
 
   private listMetrics(): void {
-    const listed = this.session.runs.flatMap(({ header }) => header.metrics);
-    const metrics = new Map(listed.map((metric) => [metric.name, metric]));
-    this.empty.hidden = metrics.size > 0;
-    this.legend.hidden = this.session.runs.length < 2;
-    this.chosen = this.isOwnChoice ? this.chosen.filter((name) => metrics.has(name))
-      : this.session.runs.length > 0 ? chooseFirst(this.session.runs[0]!) : [];
-    const key = [...metrics.keys()].join();
+    const { runs } = this.session;
+    this.known = new Map(runs.flatMap((run) => [...seriesOf(run)]));
+    this.empty.hidden = this.known.size > 0;
+    this.legend.hidden = runs.length < 2;
+    this.chosen = this.isOwnChoice ? this.chosen.filter((name) => this.known.has(name))
+      : runs.length > 0 ? chooseFirst(runs[0]!) : [];
+    const key = [...this.known.keys()].join();
     if (key === this.listedFor) {
       return;
     }
 
     this.listedFor = key;
-    this.options = [...metrics.values()].map(({ name, unit }) => {
+    this.options = [...this.known.values()].map(({ name, title }) => {
       const box = create('input', { type: 'checkbox', change: () => this.toggle(name) });
       const value = create('span', { class: 'value' });
-      const title = create('span', { class: 'name' }, metricTitle(name));
-      return { name, unit, box, value, item: create('li', { title: name }, create('label', {}, box, title, value)) };
+      const label = create('label', {}, box, create('span', { class: 'name' }, title), value);
+      return { name, box, value, item: create('li', { title: name }, label) };
     });
-    this.options.sort((a, b) => a.name.localeCompare(b.name));
     this.list.replaceChildren(...this.options.map(({ item }) => item));
     this.filter();
   }
@@ -104,180 +123,121 @@ export class CurvesPanel implements Panel {
   private filter(): void {
     const words = this.search.value.toLowerCase().split(/\s+/);
     for (const { name, item } of this.options) {
-      const text = `${name} ${metricTitle(name)}`.toLowerCase();
+      const text = `${name} ${this.known.get(name)!.title}`.toLowerCase();
       item.hidden = !words.every((word) => text.includes(word));
     }
   }
 
+  /** A new chart goes on top, where it is seen. */
   private toggle(name: string): void {
     this.isOwnChoice = true;
     this.chosen = this.chosen.includes(name) ? this.chosen.filter((other) => other !== name)
-      : [...this.chosen, name].slice(-MOST_CHARTS);
+      : [name, ...this.chosen].slice(0, MOST_CHARTS);
     this.arrange();
-    this.showValues(true);
+    this.showValues();
   }
 
-  /** Makes the charts that are missing, and gives all their size and data. */
+  /** Makes the charts anew if their choice or size has changed, and gives them their data. */
   private arrange(): void {
-    const { chosen } = this;
+    const { chosen, session } = this;
     for (const { box, name } of this.options) {
       box.checked = chosen.includes(name);
     }
 
-    const { clientWidth: width, clientHeight: height } = this.area;
-    const key = [...chosen, this.session.runs.length, width, height, colour('--ink')].join();
+    const [width, height] = [this.element.clientWidth, this.area.clientHeight];
+    if (width === 0 || height === 0) {
+      return;
+    }
+
+    this.scale = scaleAcross(this.element, session.view);
+    drawTimeAxis(fitCanvas(this.axis, width, AXIS), this.scale, AXIS, session.clock);
+    const key = [...chosen, session.runs.length, width, height, colour('--ink')].join();
     if (key === this.arrangedFor) {
       this.charts.forEach(({ name, plot }) => plot.setData(this.dataOf(name)));
       return;
     }
 
     this.arrangedFor = key;
-    this.charts.forEach(({ plot, element }) => {
-      plot.destroy();
-      element.remove();
+    this.charts.forEach(({ plot }) => plot.destroy());
+    this.sheet.replaceChildren();
+    // The top of the next chart shows that there are more.
+    const fitting = Math.max(Math.floor(height / LEAST_HEIGHT), 1);
+    const each = Math.floor(height / (chosen.length > fitting ? fitting + 0.25 : chosen.length)) - 1;
+    this.charts = chosen.map((name, index) => {
+      const series = this.known.get(name)!;
+      const { title } = series;
+      const value = create('span', { class: 'value' });
+      const remove = button('×', () => this.toggle(name), { class: 'link quiet', 'aria-label': `Remove ${title}` });
+      const element = create(
+        'figure', { 'aria-label': title },
+        create('figcaption', { title: name }, create('span', { class: 'name' }, title), value, remove));
+      this.sheet.append(element);
+      const options = this.optionsOf(series, colour(SERIES[index % SERIES.length]!), width, each);
+      return { name, value, plot: new uPlot(options, this.dataOf(name), element) };
     });
-    this.charts = [];
-    if (width === 0 || height === 0) {
-      return;
-    }
-
-    const columns = Math.max(Math.min(chosen.length, Math.floor(width / 235)), 1);
-    const rows = Math.ceil(chosen.length / columns);
-    const size = { width: Math.floor(width / columns) - 1, height: Math.max(Math.floor(height / rows), 120) };
-    this.area.style.setProperty('--columns', String(columns));
-    this.charts = chosen.map((name, index) => this.makeChart(name, index, size));
-    this.moveLines();
   }
 
-  private makeChart(name: string, index: number, size: { width: number; height: number }): Chart {
-    const unit = this.options.find((option) => option.name === name)?.unit ?? '';
-    const value = create('span', { class: 'value' });
-    const title = metricTitle(name);
-    const remove = button('×', () => this.toggle(name), { class: 'link quiet', 'aria-label': `Remove ${title}` });
-    const element = create(
-      'figure', { 'aria-label': title },
-      create('figcaption', { title: name }, create('span', { class: 'name' }, title), value, remove));
-    this.area.append(element);
-    const stroke = colour(SERIES[index % SERIES.length]!);
-    const plot = new uPlot(
-      this.optionsOf(unit, stroke, { ...size, height: size.height - 26 }), this.dataOf(name), element);
-    const line = create('div', { class: 'now' });
-    plot.over.append(line);
-    plot.over.addEventListener('click', (event) => this.session.seek(plot.posToVal(event.offsetX, 'x')));
-    plot.over.addEventListener('dblclick', () => this.session.zoom(0, Infinity));
-    plot.over.addEventListener('wheel', (event) => this.wheel(event, plot), { passive: false });
-    plot.over.addEventListener('mousemove', (event) => this.point(plot.posToVal(event.offsetX, 'x')));
-    plot.over.addEventListener('mouseleave', () => this.point(null));
-    return { name, element, value, line, plot };
-  }
-
-  private optionsOf(unit: string, stroke: string, size: { width: number; height: number }): uPlot.Options {
+  private optionsOf({ unit, isCount }: Series, stroke: string, width: number, height: number): uPlot.Options {
     const axis = {
       stroke: colour('--faint'), font: '11px system-ui, sans-serif',
       grid: { stroke: colour('--line'), width: 1 }, ticks: { show: false },
     };
-    const points = { show: false };
-    const stepOf = (from: number, to: number) => timeStep(to - from, (size.width - 66) / (to < 3600 ? 45 : 64));
+    const line = {
+      stroke, width: 1.75, points: { show: false }, ...(isCount ? { paths: uPlot.paths.stepped!({ align: 1 }) } : {}),
+    };
+    const { left, width: inner } = this.scale;
     return {
-      ...size,
-      padding: [6, 16, 0, 0],
+      width, height,
+      padding: [7, width - left - inner, 7, left - VALUE_AXIS],
       legend: { show: false },
-      cursor: { y: false, sync: { key: 'curves' }, drag: { x: true, setScale: false }, points: { size: 5 } },
+      cursor: { show: false },
       scales: {
         x: { time: false, range: () => this.session.view },
         y: { range: (_plot, low, high) => rangeOf(low, high) },
       },
       axes: [
         {
-          ...axis, size: 23, gap: 5,
-          splits: (_plot, _axis, from, to) => timeTicks(from, to, stepOf(from, to), this.session.clock),
-          values: ({ scales: { x } }, splits) => splits.map(
-            (at) => formatTick(at, stepOf(x!.min!, x!.max!), this.session.clock)),
+          ...axis, size: 0, space: 1, splits: () => gridOf(this.scale, this.session.clock).times,
+          values: (_plot, splits) => splits.map(() => ''),
         },
         {
-          ...axis, size: 54, gap: 4, space: 26, ...(unit === 's' ? { incrs: SECONDS } : {}),
+          ...axis, size: VALUE_AXIS, gap: 6, space: 18,
+          ...(unit === 's' ? { incrs: SECONDS } : isCount ? { incrs: WHOLE } : {}),
           values: (_plot, splits, _axis, _space, step) => splits.map((value) => formatShort(value, unit, step)),
         },
       ],
-      series: [
-        {}, { stroke, width: 1.5, points },
-        ...(this.session.runs.length > 1 ? [{ stroke, width: 1.5, dash: [5, 4], points }] : []),
-      ],
-      hooks: {
-        setSelect: [(plot) => {
-          if (plot.select.width > 3) {
-            const { left, width } = plot.select;
-            const [from, to] = [plot.posToVal(left, 'x'), plot.posToVal(left + width, 'x')];
-            plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-            this.session.zoom(from, to);
-          }
-        }],
-      },
+      series: [{}, line, ...(this.session.runs.length > 1 ? [{ ...line, dash: [5, 4] }] : [])],
     };
   }
 
   private dataOf(name: string): uPlot.AlignedData {
     const tables = this.session.runs.map((run): uPlot.AlignedData => {
-      const values = valuesOf(run, name);
-      return [
-        Array.from(run.column<Uint32Array>('curve.time'), (tick) => run.seconds(tick)),
-        values === null ? [] : Array.from(values, (value) => (Number.isFinite(value) ? value : null)),
-      ];
+      const series = seriesOf(run).get(name);
+      const points = new Map<number, number | null>();
+      series?.values.forEach(
+        (value, row) => points.set(run.seconds(series.times[row]!), Number.isFinite(value) ? value : null));
+      if (series?.isCount && run.header.end > run.seconds(series.times.at(-1)!)) {
+        points.set(run.header.end, series.values.at(-1)!);
+      }
+
+      return [[...points.keys()], [...points.values()]];
     });
     return tables.length === 1 ? tables[0]! : uPlot.join(tables);
   }
 
-  private wheel(event: WheelEvent, plot: uPlot): void {
-    event.preventDefault();
-    const [from, to] = this.session.view;
-    const at = plot.posToVal(event.offsetX, 'x');
-    const factor = Math.exp(Math.min(Math.max(event.deltaY, -100), 100) * 0.003);
-    this.session.zoom(at - (at - from) * factor, at + (to - at) * factor);
-  }
-
-  private point(time: number | null): void {
-    this.pointed = time;
-    this.showValues(false);
-  }
-
   /** Values at the pointer, or at the cursor. */
-  private showValues(isForced: boolean): void {
-    this.moveLines();
+  private showValues(): void {
     const { runs } = this.session;
     const time = this.pointed ?? this.session.time;
-    const rows = runs.map((run) => {
-      const times = run.column<Uint32Array>('curve.time');
-      return lastUpTo(times, 0, times.length, time / run.header.tick + 1);
-    });
-    const key = rows.join();
-    if (key === this.shownAt && !isForced) {
-      return;
-    }
-
-    this.shownAt = key;
-    const textAt = (name: string, unit: string) => runs
-      .map((run, index) => formatValue(valuesOf(run, name)?.[rows[index]!], unit)).join(' | ');
-    for (const option of this.options) {
-      option.value.textContent = textAt(option.name, option.unit);
-    }
-
-    for (const chart of this.charts) {
-      chart.value.textContent = textAt(chart.name, this.options.find(({ name }) => name === chart.name)?.unit ?? '');
+    this.scale.place(this.cursor, this.session.time);
+    this.scale.place(this.pointer, this.pointed ?? NaN);
+    for (const { name, value } of [...this.charts, ...(this.choice.open ? this.options : [])]) {
+      write(value, runs.map((run) => {
+        const { times = [], values = [], unit = '' } = seriesOf(run).get(name) ?? {};
+        return formatValue(values[lastUpTo(times, 0, times.length, time / run.header.tick + 1)], unit);
+      }).join(' | '));
     }
   }
-
-  private moveLines(): void {
-    for (const { plot, line } of this.charts) {
-      const x = plot.valToPos(this.session.time, 'x');
-      line.hidden = !(x >= 0 && x <= plot.over.clientWidth + 1);
-      line.style.transform = `translateX(${x}px)`;
-    }
-  }
-}
-
-function valuesOf(run: Playback, name: string): Float32Array | null {
-  const metric = run.header.metrics.find((candidate) => candidate.name === name);
-  return metric === undefined ? null : run.column<Float32Array>(metric.column);
 }
 
 function rangeOf(low: number | null, high: number | null): [number, number] {
@@ -289,17 +249,4 @@ function rangeOf(low: number | null, high: number | null): [number, number] {
   const start = low > 0 && low < 0.6 * high ? 0 : low;
   const room = (high - start) * 0.06 || Math.abs(high) * 0.1 || 1;
   return [start === 0 ? 0 : start - room, high + room];
-}
-
-/** Metrics to begin with: those that say most, if they change in this run. */
-export function chooseFirst(run: Playback): string[] {
-  const moving = run.header.metrics.map(({ name }) => name).filter((name) => {
-    const values = valuesOf(run, name)!.filter(Number.isFinite);
-    return values.some((value) => value !== values[0]);
-  });
-  const names = FIRST_CHOICE.map((pattern) => moving.find((name) => pattern.test(name)));
-  const found = [...new Set(names.filter((name) => name !== undefined))];
-  const others = moving.filter((name) => !found.includes(name));
-  others.sort((a, b) => Number(COMMON.test(a)) - Number(COMMON.test(b)));
-  return [...found, ...others].slice(0, FIRST_CHARTS);
 }

@@ -1,14 +1,15 @@
-import { drawTimeAxis, TimeScale } from './axis';
+import { AXIS, drawTimeAxis, scaleAcross, TimeScale } from './axis';
 import { barsOf, visibleBars, WHOLE_ROW } from './bars';
 import { button, create, fitCanvas } from './dom';
 import { formatSpan, formatTime } from './format';
+import { listenToGestures } from './gestures';
+import { legendOf } from './legend';
 import { findPartings, listRows, ORDERS, sortRows, type Order, type Row } from './order';
 import { lanesOf, RowPainter, type Lanes } from './rows';
 import type { Change, Panel, Session } from './session';
 import { indexIn, LETTERS, selectedSubject } from './subjects';
 import { colour } from './theme';
 
-const AXIS = 22;
 const MOST_NAMES = 300;
 const FONT = '11px system-ui, sans-serif';
 
@@ -23,7 +24,7 @@ interface Hit {
 /** Who does what: a row for each agent, with its work as bars; two runs are drawn below each other in each row. */
 export class GanttPanel implements Panel {
   readonly element: HTMLElement;
-  private readonly axis = create('canvas', { class: 'gantt-axis', 'aria-hidden': 'true' });
+  private readonly axis = create('canvas', { class: 'time-axis', 'aria-hidden': 'true' });
   private readonly canvas = create('canvas', { class: 'gantt-bars', 'aria-hidden': 'true' });
   private readonly names = create('div', { class: 'gantt-names', role: 'group', 'aria-label': 'Agents' });
   private readonly sheet = create('div', { class: 'gantt-sheet' }, this.canvas, this.names);
@@ -31,6 +32,7 @@ export class GanttPanel implements Panel {
   private readonly cursor = create('div', { class: 'now', 'aria-hidden': 'true' });
   private readonly tip = create('div', { class: 'tip', hidden: true });
   private readonly empty = create('p', { class: 'empty', hidden: true });
+  private readonly legend = create('ul', { class: 'gantt-legend', 'aria-label': 'Legend', tabindex: '-1' });
   private readonly order = create('select', { 'aria-label': 'Sort agents by' });
 
   private rows: Row[] = [];
@@ -39,7 +41,8 @@ export class GanttPanel implements Panel {
   private arrangedFor = '';
   /** What the names were last shown for. */
   private named: { key: string; tops: Float64Array } | null = null;
-  private gutter = 100;
+  /** Pixels that the bars of a row take at least: more for a thumb. */
+  private leastRow = 0;
   private scale = new TimeScale(0, 1, 0, 1);
   private isQueued = false;
 
@@ -47,18 +50,28 @@ export class GanttPanel implements Panel {
     this.element = create(
       'section', { class: 'gantt', 'aria-label': 'Gantt chart' },
       create(
-        'div', { class: 'bar-of-tools' }, create('span', { class: 'key down' }, 'down'),
-        create('label', {}, 'Sort by ', this.order)),
-      create('div', { class: 'gantt-chart' }, this.axis, this.scroller, this.cursor, this.empty, this.tip));
+        'div', { class: 'chart-head' }, this.axis, create('label', {}, create('span', {}, 'Sort by'), this.order),
+        this.legend),
+      create('div', { class: 'gantt-chart' }, this.scroller, this.cursor, this.empty, this.tip));
     this.order.addEventListener('change', () => this.arrange(true));
     this.scroller.addEventListener('scroll', () => this.queue());
-    this.listenToPointer();
+    listenToGestures(this.canvas, session, {
+      scale: () => this.scale,
+      tap: (event) => this.click(event),
+      hover: (event) => (event === null ? (this.tip.hidden = true) : this.showTip(event)),
+      scroll: (by) => (this.scroller.scrollTop -= by),
+    });
     this.names.addEventListener('keydown', (event) => this.moveByKey(event));
   }
 
   update(changes: ReadonlySet<Change>): void {
-    if (changes.has('runs')) {
-      this.arrange(false);
+    if (changes.has('runs') || changes.has('layout')) {
+      this.legend.replaceChildren(...legendOf(this.session.runs));
+      const least = parseFloat(getComputedStyle(this.element).getPropertyValue('--least-row')) || 0;
+      if (changes.has('runs') || least !== this.leastRow) {
+        this.leastRow = least;
+        this.arrange(false);
+      }
     }
 
     if (changes.has('selection')) {
@@ -89,8 +102,6 @@ export class GanttPanel implements Panel {
     this.arrangedFor = key;
     this.rows = listRows(runs);
     sortRows(this.rows, this.order.value as Order, runs);
-    this.gutter = (runs.length > 1 ? 38 : 26) + Math.min(Math.max(8, ...this.rows.slice(0, 2000).map(({ name }) => name.length)), 24) * 7;
-    this.element.style.setProperty('--gutter', `${this.gutter}px`);
     this.measureRows();
     this.draw();
   }
@@ -120,7 +131,7 @@ export class GanttPanel implements Panel {
 
   /** Where the bars of each run lie in a row. */
   private lanesIn({ agents }: Row): Lanes[] {
-    return this.session.runs.map((run, index) => lanesOf(barsOf(run), agents[index]!, agents.length > 1));
+    return lanesOf(this.session.runs, agents, this.leastRow);
   }
 
   private queue(): void {
@@ -140,30 +151,32 @@ export class GanttPanel implements Panel {
       return;
     }
 
-    const [from, to] = this.session.view;
-    this.scale = new TimeScale(from, to, this.gutter, width - this.gutter - 8);
+    this.scale = scaleAcross(this.element, this.session.view);
     const axis = fitCanvas(this.axis, width, AXIS);
     const ticks = drawTimeAxis(axis, this.scale, AXIS, this.session.clock);
     const context = fitCanvas(this.canvas, width, height);
     this.canvas.style.marginBottom = `${-height}px`;
     const start = Math.max(this.rowAt(scrollTop), 0);
     const end = Math.min(this.rowAt(scrollTop + height) + 1, this.rows.length);
-    this.drawGrid(context, ticks, start, end, height);
     context.font = FONT;
     context.textBaseline = 'middle';
     this.drawLetters(context, start, end);
     context.save();
     context.beginPath();
-    context.rect(this.gutter, 0, width - this.gutter, height);
+    context.rect(this.scale.left, 0, this.scale.width, height);
     context.clip();
     context.textAlign = 'left';
-    const painter = new RowPainter(context, this.scale, this.selectedTasks());
+    const painter = new RowPainter(context, this.scale, this.session.runs, this.selectedTasks());
     for (let row = start; row < end; row++) {
       this.drawRow(context, painter, this.rows[row]!, this.tops[row]! - scrollTop);
     }
 
     this.drawParting(context, height);
     context.restore();
+    // Last, but behind everything: also behind the shade of closed shifts.
+    context.globalCompositeOperation = 'destination-over';
+    this.drawGrid(context, ticks, start, end, height);
+    context.globalCompositeOperation = 'source-over';
     this.showNames(start, end);
   }
 
@@ -206,7 +219,7 @@ export class GanttPanel implements Panel {
     for (let row = start; row < end; row++) {
       let y = this.tops[row]! - this.scroller.scrollTop + 2;
       this.lanesIn(this.rows[row]!).forEach(({ total }, run) => {
-        context.fillText(LETTERS[run]!, this.gutter - 5, y + total / 2);
+        context.fillText(LETTERS[run]!, this.scale.left - 5, y + total / 2);
         y += total;
       });
     }
@@ -223,7 +236,7 @@ export class GanttPanel implements Panel {
     let y = top + 2;
     this.lanesIn(row).forEach((lanes, run) => {
       if (row.agents[run]! >= 0) {
-        painter.draw(this.session.runs[run]!, run, row.agents[run]!, y, lanes);
+        painter.draw(run, row.agents[run]!, y, lanes);
       }
 
       y += lanes.total;
@@ -339,9 +352,7 @@ export class GanttPanel implements Panel {
   }
 
   private moveCursor(): void {
-    const x = this.scale.x(this.session.time);
-    this.cursor.hidden = x < this.gutter - 1 || x > this.scale.left + this.scale.width + 1 || this.scroller.hidden;
-    this.cursor.style.transform = `translateX(${x}px)`;
+    this.scale.place(this.cursor, this.scroller.hidden ? NaN : this.session.time);
   }
 
   private rowAt(y: number): number {
@@ -365,7 +376,7 @@ export class GanttPanel implements Panel {
     const y = event.clientY - box.top + this.scroller.scrollTop;
     const index = this.rowAt(y);
     const row = this.rows[index];
-    if (row === undefined || x < this.gutter) {
+    if (row === undefined || x < this.scale.left) {
       return null;
     }
 
@@ -390,71 +401,16 @@ export class GanttPanel implements Panel {
     const lane = Math.floor(y / lanes.height);
     const reach = 2 * ((this.scale.to - this.scale.from) / this.scale.width);
     const [from, to] = visibleBars(bars, agent, playback.ticks(time - reach), playback.ticks(time + reach));
+    let found = -1;
     for (let bar = to - 1; bar >= from; bar--) {
       const isAcross = (bars.lane[bar] === lane && !lanes.isCrowded) || bars.lane[bar] === WHOLE_ROW;
-      if (isAcross && playback.seconds(bars.to[bar]!) >= time - reach) {
-        return bar;
+      // A short task between long drives is what the user aims at.
+      if (isAcross && playback.seconds(bars.to[bar]!) >= time - reach && (found < 0 || bars.task[found]! < 0)) {
+        found = found < 0 || bars.task[bar]! >= 0 ? bar : found;
       }
     }
 
-    return -1;
-  }
-
-  /** A click selects, a drag moves the chart, the wheel zooms. */
-  private listenToPointer(): void {
-    let start: { x: number; y: number; top: number; from: number; to: number; hasMoved: boolean } | null = null;
-    this.canvas.addEventListener('pointerdown', (event) => {
-      if (event.button === 0) {
-        this.canvas.setPointerCapture(event.pointerId);
-        start = {
-          x: event.clientX, y: event.clientY, top: this.scroller.scrollTop, from: this.scale.from, to: this.scale.to,
-          hasMoved: false,
-        };
-      }
-    });
-    this.canvas.addEventListener('pointermove', (event) => {
-      if (start === null) {
-        this.showTip(event);
-        return;
-      }
-
-      const [dx, dy] = [event.clientX - start.x, event.clientY - start.y];
-      start.hasMoved ||= Math.hypot(dx, dy) > 4;
-      if (start.hasMoved) {
-        this.tip.hidden = true;
-        const shift = (dx / this.scale.width) * (start.to - start.from);
-        this.session.zoom(start.from - shift, start.to - shift);
-        this.scroller.scrollTop = start.top - dy;
-      }
-    });
-    this.canvas.addEventListener('pointerup', (event) => {
-      if (start !== null && !start.hasMoved) {
-        this.click(event);
-      }
-
-      start = null;
-    });
-    this.canvas.addEventListener('pointerleave', () => (this.tip.hidden = true));
-    this.canvas.addEventListener('dblclick', () => this.session.zoom(0, Infinity));
-    this.canvas.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
-  }
-
-  private wheel(event: WheelEvent): void {
-    if (event.shiftKey && event.deltaX === 0) {
-      return;
-    }
-
-    event.preventDefault();
-    const { from, to, width } = this.scale;
-    if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
-      const shift = (event.deltaX / width) * (to - from);
-      this.session.zoom(from + shift, to + shift);
-      return;
-    }
-
-    const at = this.scale.time(event.clientX - this.scroller.getBoundingClientRect().left);
-    const factor = Math.exp(Math.min(Math.max(event.deltaY, -100), 100) * 0.003);
-    this.session.zoom(at - (at - from) * factor, at + (to - at) * factor);
+    return found;
   }
 
   private click(event: PointerEvent): void {
@@ -488,7 +444,7 @@ export class GanttPanel implements Panel {
     const timeOf = (at: number) => formatTime(at, (to - from) / 20, this.session.clock);
     this.tip.replaceChildren(
       create('strong', {}, run.header.tasks[bars.task[hit.bar]!] ?? hit.row.name),
-      ` ${run.header.barKinds[bars.kind[hit.bar]!]} · ${hit.row.name}`,
+      ` ${bars.activities[bars.activity[hit.bar]!]!.name || 'work'} · ${hit.row.name}`,
       create('br'), `${timeOf(from)} to ${timeOf(to)}, ${formatSpan(to - from)}`);
     this.tip.hidden = false;
     const box = this.element.getBoundingClientRect();

@@ -1,13 +1,17 @@
+import { Fills, GONE, WORK, type Activity } from './activities';
 import type { TimeScale } from './axis';
 import { barsOf, STRIP, visibleBars, WHOLE_ROW, type Bars } from './bars';
-import { create } from './dom';
+import { formatNumber } from './format';
 import type { Playback } from './playback';
-import { colour, SERIES } from './theme';
+import { colour } from './theme';
 
 /** Agents with more tasks at once are drawn as a curve of their number. */
-const MOST_LANES = 6;
+const MOST_LANES = 16;
 
-const STRIP_HEIGHT = 4;
+/** Pixels that all lanes of an agent share. */
+const MOST_HEIGHT = 72;
+
+const STRIP_HEIGHT = 5;
 const LEAST_LABEL = 14;
 
 /** Where the bars of one agent in one run lie within its row. */
@@ -20,29 +24,61 @@ export interface Lanes {
   total: number;
 }
 
-export function lanesOf(bars: Bars, agent: number, isPair: boolean): Lanes {
-  const count = agent < 0 ? 1 : bars.lanes[agent]!;
-  const isCrowded = count > MOST_LANES;
-  const height = isCrowded ? (isPair ? 26 : 36) : count > 1 ? (isPair ? 11 : 12) : isPair ? 12 : 18;
-  const strip = (bars.hasStrips ? STRIP_HEIGHT : 0) + (isPair ? 1 : 0);
-  return { count, height, isCrowded, total: (isCrowded ? height : count * height) + strip };
+/** The one scale of all rows that are curves: the most tasks that any agent has at once; 0 if there is no such row. */
+export function crowdOf(runs: Playback[]): number {
+  const most = Math.max(0, ...runs.map((run) => barsOf(run).highestPeak));
+  return most > MOST_LANES ? most : 0;
+}
+
+/** The activities of a legend; of two with one name, that of the first run. */
+export function namedActivities(runs: Playback[]): Activity[] {
+  const isCurve = (bars: Bars, { name }: Activity) => name === WORK.name && bars.hasStrips && crowdOf(runs) > 0;
+  const all = runs.map(barsOf).flatMap((bars) => [
+    ...bars.used.filter((activity) => !isCurve(bars, activity)), ...(bars.gone.some(Number.isFinite) ? [GONE] : []),
+  ]);
+  return all.filter(({ name }, index) => name !== '' && all.findIndex((other) => other.name === name) === index);
+}
+
+/**
+ * Where the bars of each run lie in the row of an agent.
+ * @param least pixels that they take together at least
+ */
+export function lanesOf(runs: Playback[], agents: number[], least = 0): Lanes[] {
+  const [isPair, hasCrowd] = [runs.length > 1, crowdOf(runs) > 0];
+  return runs.map((run, index) => {
+    const [bars, agent] = [barsOf(run), agents[index]!];
+    const count = agent < 0 ? 1 : bars.lanes[agent]!;
+    // Bars of tasks above a strip have no colours to lose, so all such rows are curves and can be compared.
+    const isCrowded = count > MOST_LANES || (hasCrowd && bars.hasStrips && bars.peak[agent]! > 0);
+    const strip = (bars.hasStrips ? STRIP_HEIGHT : 0) + (isPair ? 1 : 0);
+    const usual = isCrowded ? (isPair ? 26 : 34) : count > 1 || isPair ? Math.min(12, MOST_HEIGHT / count) : 18;
+    const parts = isCrowded ? 1 : count;
+    const height = Math.floor(Math.max(usual, (least / runs.length - strip) / parts));
+    return { count, height, isCrowded, total: parts * height + strip };
+  });
 }
 
 /** Draws what an agent does in one run; places are those of the canvas. */
 export class RowPainter {
-  private hatching: Record<string, CanvasPattern> = {};
+  private readonly fills: Fills;
+  private readonly crowd: number;
 
   constructor(
     private readonly context: CanvasRenderingContext2D, private readonly scale: TimeScale,
+    private readonly runs: Playback[],
     /** For each run the number of the selected task; -1 if it has none; null if no task is selected. */
-    private readonly selected: (number | null)[]) {}
+    private readonly selected: (number | null)[]) {
+    this.fills = new Fills(context, runs.flatMap((run) => barsOf(run).used));
+    this.crowd = crowdOf(runs);
+  }
 
-  draw(run: Playback, number: number, agent: number, top: number, lanes: Lanes): void {
+  draw(number: number, agent: number, top: number, lanes: Lanes): void {
+    const run = this.runs[number]!;
     const bars = barsOf(run);
     const task = this.selected[number]!;
     const [from, to] = visibleBars(bars, agent, run.ticks(this.scale.from), run.ticks(this.scale.to));
     if (lanes.isCrowded) {
-      this.drawCrowd(run, bars, from, to, top, lanes);
+      this.drawCrowd(run, agent, from, to, top, lanes);
     }
 
     const drawn = new Float64Array(lanes.count);
@@ -53,12 +89,19 @@ export class RowPainter {
         continue;
       }
 
+      const activity = bars.activities[bars.activity[bar]!]!;
       const isSelected = task === null ? null : bars.task[bar] === task;
-      if (lane === WHOLE_ROW) {
-        this.drawDown(left, right, top, lanes.total, '--bad');
+      if (activity.role === 'closed') {
+        // Work that was begun in a shift goes on after its end, and must stay in front.
+        this.context.globalCompositeOperation = 'destination-over';
+        this.fill(activity, left, right, top - 2, lanes.total + 4);
+        this.context.globalCompositeOperation = 'source-over';
+      } else if (lane === WHOLE_ROW) {
+        // A drive that a breakdown interrupts would show through the hatching.
+        this.context.clearRect(left, top, lanes.isCrowded ? 0 : right - left, lanes.total - 1);
+        this.fill(activity, left, Math.max(right, left + 3), top, lanes.total - 1);
       } else if (lane === STRIP) {
-        this.context.fillStyle = colour('--faint');
-        this.context.fillRect(left, top + lanes.total - STRIP_HEIGHT + 1, Math.max(right - left, 0.75), 2);
+        this.fill(activity, left, right, top + lanes.total - STRIP_HEIGHT, STRIP_HEIGHT - 1);
       } else if (lanes.isCrowded && isSelected) {
         this.drawBar(run, bars, bar, left, right, top + lanes.height - 9, 8, true);
       } else if (!lanes.isCrowded && (right > drawn[lane]! || isSelected)) {
@@ -70,8 +113,13 @@ export class RowPainter {
 
     const gone = this.scale.x(run.seconds(bars.gone[agent]!));
     if (gone < this.end) {
-      this.drawDown(Math.max(gone, this.scale.left), this.end, top, lanes.total, '--faint');
+      this.fill(GONE, Math.max(gone, this.scale.left), this.end, top, lanes.total - 1);
     }
+  }
+
+  private fill(activity: Activity, left: number, right: number, top: number, height: number): void {
+    this.context.fillStyle = this.fills.of(activity).fill;
+    this.context.fillRect(left, top, Math.max(right - left, 0.75), height);
   }
 
   private get end(): number {
@@ -90,43 +138,37 @@ export class RowPainter {
     isSelected: boolean | null): void {
     const { context } = this;
     const name = run.header.tasks[bars.task[bar]!];
-    const kind = run.header.barKinds[bars.kind[bar]!]!;
-    const width = Math.max(right - left - (right - left > 3 ? 1 : 0), 0.75);
-    // Time spent on the way is a thinner bar than the work itself.
-    const inset = kind === 'work' || height < 8 ? 0 : Math.round(height * 0.28);
-    const [y, thickness] = [top + inset, height - 2 * inset];
-    context.fillStyle = name === undefined ? colour('--faint') : colour(hueOf(name));
-    context.globalAlpha = isSelected === false ? 0.14 : isSelected ? 1 : inset === 0 ? 0.42 : 0.3;
-    context.fillRect(left, y, width, thickness);
-    if (name !== undefined) {
-      context.globalAlpha = isSelected === false ? 0.3 : 1;
-      context.fillRect(left, y, Math.min(2, width), thickness);
-    }
-
+    const activity = bars.activities[bars.activity[bar]!]!;
+    // A gap tells one task from the next; what an agent does in between has no parts.
+    const width = Math.max(right - left - (name !== undefined && right - left > 4 ? 1 : 0), 0.75);
+    context.globalAlpha = isSelected === false ? 0.22 : 1;
+    this.fill(activity, left, left + width, top, height);
     context.globalAlpha = 1;
     if (isSelected) {
       context.strokeStyle = colour('--ink');
       context.lineWidth = 1.5;
-      context.strokeRect(left, y, Math.max(width, 2), thickness);
+      context.strokeRect(left, top, Math.max(width, 2), height);
     }
 
-    const start = Math.max(left, this.scale.left) + 5;
-    const text = name === undefined || thickness < 10 ? '' : shorten(name, right - start - 3);
-    if (isSelected !== false && right - start >= LEAST_LABEL && text !== '') {
-      context.fillStyle = isSelected ? colour('--paper') : colour('--ink');
-      context.fillText(text, start, top + height / 2 + 0.5);
+    const start = Math.max(left, this.scale.left) + 3;
+    const hasRoom = height >= 10 && right - start >= LEAST_LABEL;
+    if (isSelected !== false && name !== undefined && hasRoom) {
+      context.fillStyle = this.fills.of(activity).ink;
+      context.fillText(shorten(name, right - start - 2), start, top + height / 2 + 0.5);
     }
   }
 
   /** The number of tasks at once. */
-  private drawCrowd(run: Playback, bars: Bars, from: number, to: number, top: number, lanes: Lanes): void {
+  private drawCrowd(run: Playback, agent: number, from: number, to: number, top: number, lanes: Lanes): void {
+    const bars = barsOf(run);
     const { context, scale } = this;
     const changes = new Float64Array(Math.ceil(scale.width) + 2);
+    const column = (x: number) => Math.min(Math.max(Math.round(x - scale.left), 0), changes.length - 1);
     for (let bar = from; bar < to; bar++) {
       if (bars.lane[bar]! < STRIP) {
         const [left, right] = this.place(run, bars, bar);
-        changes[Math.max(Math.floor(left - scale.left), 0)]! += 1;
-        changes[Math.min(Math.max(Math.ceil(right - scale.left), 0), changes.length - 1)]! -= 1;
+        changes[column(left)]! += 1;
+        changes[column(right)]! -= 1;
       }
     }
 
@@ -136,7 +178,7 @@ export class RowPainter {
     context.moveTo(scale.left, base);
     changes.forEach((change, x) => {
       count += change;
-      context.lineTo(scale.left + x, base - (count / lanes.count) * (lanes.height - 2));
+      context.lineTo(scale.left + x, base - (count / this.crowd) * (lanes.height - 2));
     });
     context.lineTo(this.end, base);
     context.fillStyle = context.strokeStyle = colour('--accent');
@@ -145,47 +187,10 @@ export class RowPainter {
     context.globalAlpha = 1;
     context.lineWidth = 1;
     context.stroke();
-    const text = `up to ${lanes.count} at once`;
-    context.strokeStyle = colour('--panel');
-    context.lineWidth = 3;
-    context.strokeText(text, scale.left + 5, top + 6);
+    const text = `up to ${formatNumber(bars.peak[agent]!)}`;
     context.fillStyle = colour('--faint');
-    context.fillText(text, scale.left + 5, top + 6);
+    context.fillText(text, this.end - context.measureText(text).width - 4, top + 6);
   }
-
-  private drawDown(left: number, right: number, top: number, height: number, name: string): void {
-    this.context.fillStyle = this.hatching[name] ??= makeHatching(this.context, colour(name));
-    this.context.fillRect(left, top, Math.max(right - left, 2), height - 1);
-    this.context.fillStyle = colour(name);
-    this.context.fillRect(left, top, 2, height - 1);
-  }
-}
-
-function makeHatching(context: CanvasRenderingContext2D, stroke: string): CanvasPattern {
-  const tile = create('canvas', { width: 6, height: 6 });
-  const brush = tile.getContext('2d')!;
-  brush.strokeStyle = stroke;
-  brush.lineWidth = 1.3;
-  brush.beginPath();
-  for (const shift of [-6, 0, 6]) {
-    brush.moveTo(shift - 1, 7);
-    brush.lineTo(shift + 7, -1);
-  }
-
-  brush.stroke();
-  return context.createPattern(tile, 'repeat')!;
-}
-
-/** The same colour for the same task in every run; parts of one job, such as `shaft-01/2`, have that of the job. */
-function hueOf(task: string): string {
-  const end = task.lastIndexOf('/');
-  const length = end > 0 ? end : task.length;
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < length; index++) {
-    hash = Math.imul(hash ^ task.charCodeAt(index), 0x01000193);
-  }
-
-  return SERIES[((hash ^ (hash >>> 15)) >>> 0) % SERIES.length]!;
 }
 
 /** Cuts a name to a width: the ends of names tell tasks of a series apart, `07` for `order-07`. */

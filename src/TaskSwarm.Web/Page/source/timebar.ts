@@ -1,4 +1,5 @@
-import { formatTick, timeStep, timeTicks } from './axis';
+import { drawTimeAxis, TimeScale } from './axis';
+import { create } from './dom';
 import { formatSpan, formatTime } from './format';
 import { marksOf, tell, type Moment } from './moments';
 import { lastUpTo, type Playback } from './playback';
@@ -66,12 +67,11 @@ export class TimeBar implements Panel {
     this.hint.className = 'hint';
     this.hint.hidden = true;
     this.track.append(this.canvas, this.cursor, this.hint);
-    this.element.append(
-      button('back', 'Previous event (,)', () => void this.step(-1)), this.playButton,
-      button('next', 'Next event (.)', () => void this.step(1)),
-      this.clock, this.track, this.speeds, this.liveButton);
+    const player = create(
+      'div', { class: 'player' }, button('back', 'Previous event (,)', () => void this.step(-1)), this.playButton,
+      button('next', 'Next event (.)', () => void this.step(1)), this.speeds, this.clock, this.liveButton);
+    this.element.append(player, this.track);
     this.listen();
-    // The track also changes its size when its neighbours show longer texts.
     new ResizeObserver(() => session.changed('layout')).observe(this.track);
   }
 
@@ -188,6 +188,7 @@ export class TimeBar implements Panel {
       this.showHint(event.clientX);
     });
     track.addEventListener('pointerup', () => wasPlaying && session.play(true));
+    track.addEventListener('pointercancel', () => wasPlaying && session.play(true));
     track.addEventListener('pointerleave', () => { this.hint.hidden = true; });
     track.addEventListener('dblclick', () => this.zoom(0, 1e9));
     track.addEventListener('wheel', (event) => {
@@ -222,9 +223,7 @@ export class TimeBar implements Panel {
 
   private placeCursor(): void {
     const { session, track } = this;
-    const x = this.xOf(session.time);
-    this.cursor.style.transform = `translateX(${x.toFixed(1)}px)`;
-    this.cursor.hidden = x < -1 || x > this.width + 1;
+    new TimeScale(this.from, this.to, 0, this.width).place(this.cursor, session.time);
     const text = formatTime(session.time, this.whole / 5000, session.clock);
     const all = `${text} / ${formatTime(session.end, Math.max(this.whole / 5000, 0.1), session.clock)}`;
     if (this.clock.textContent !== all) {
@@ -334,20 +333,11 @@ export class TimeBar implements Panel {
   }
 
   private drawTimes(context: CanvasRenderingContext2D, width: number): void {
-    const span = this.to - this.from;
-    const step = timeStep(span, width / 90);
-    context.font = '11px system-ui, sans-serif';
-    context.textAlign = 'center';
-    const { clock } = this.session;
-    for (const time of timeTicks(this.from, this.to, step, clock)) {
-      const x = this.xOf(time);
-      const text = clock === undefined ? formatTime(time, step) : formatTick(time, step, clock);
-      const half = context.measureText(text).width / 2;
-      context.fillStyle = colour('--line');
-      context.fillRect(Math.round(x), MARKS + AWARDS, 1, 4);
-      context.fillStyle = colour('--faint');
-      context.fillText(text, Math.min(Math.max(x, half), width - half), MARKS + AWARDS + 13);
-    }
+    context.translate(0, MARKS + AWARDS + 2);
+    const ticks = drawTimeAxis(context, new TimeScale(this.from, this.to, 0, width), TIMES, this.session.clock);
+    context.fillStyle = colour('--line');
+    ticks.forEach((x) => context.fillRect(x, -2, 1, 4));
+    context.translate(0, -MARKS - AWARDS - 2);
   }
 
   /** How many tasks are awarded when: filled for the first run, a line for the second. */

@@ -1,25 +1,26 @@
-import { drawTimeAxis, TimeScale } from './axis';
+import { flatten } from './activities';
+import { AXIS, drawTimeAxis, TimeScale } from './axis';
 import { barsOf } from './bars';
 import { create } from './dom';
+import { legendOf } from './legend';
 import { listRows } from './order';
 import { lanesOf, RowPainter } from './rows';
 import type { Session } from './session';
 import { colour } from './theme';
 
-const AXIS = 22;
 const LINE = 12;
 
 /** Dots for each pixel: enough for a printer. */
 const RATIO = 2;
 
-/** The Gantt chart of all agents and the whole time as one picture; rows are made lower until it fits. */
+/** The Gantt chart of all agents and the whole time as a legend and one picture, whose rows are lowered to fit. */
 export function drawWholeGantt({ runs, end, clock }: Session, width: number, mostHeight: number): HTMLElement[] {
   if (runs.every((run) => barsOf(run).from.length === 0)) {
     return [];
   }
 
   const rows = listRows(runs).map((row) => {
-    const lanes = runs.map((run, index) => lanesOf(barsOf(run), row.agents[index]!, runs.length > 1));
+    const lanes = lanesOf(runs, row.agents);
     return { ...row, lanes, height: lanes.reduce((sum, { total }) => sum + total, 4) };
   });
   const whole = rows.reduce((sum, { height }) => sum + height, 0);
@@ -28,7 +29,6 @@ export function drawWholeGantt({ runs, end, clock }: Session, width: number, mos
   const canvas = create('canvas', {
     width: RATIO * width, height: Math.ceil(RATIO * height), role: 'img', 'aria-label': 'Gantt chart of the whole run',
   });
-  // Asks for pixels: otherwise Chromium prints the drawing commands, and leaves out hatching.
   const context = canvas.getContext('2d', { willReadFrequently: true })!;
   context.scale(RATIO, RATIO);
   const gutter = 12 + 6.5 * Math.min(rows.reduce((most, { name }) => Math.max(most, name.length), 6), 24);
@@ -36,7 +36,7 @@ export function drawWholeGantt({ runs, end, clock }: Session, width: number, mos
   const ticks = drawTimeAxis(context, scale, AXIS, clock);
   context.fillStyle = colour('--line');
   ticks.forEach((x) => context.fillRect(x, AXIS, 0.5, height));
-  const painter = new RowPainter(context, scale, runs.map(() => null));
+  const painter = new RowPainter(context, scale, runs, runs.map(() => null));
   let [top, named] = [AXIS, 0];
   for (const { name, agents, lanes, height: own } of rows) {
     const middle = top + own * squeeze / 2;
@@ -47,11 +47,14 @@ export function drawWholeGantt({ runs, end, clock }: Session, width: number, mos
     }
 
     context.save();
+    context.beginPath();
+    context.rect(gutter, 0, width, height);
+    context.clip();
     context.translate(0, top);
     context.scale(1, squeeze);
     lanes.reduce((y, lane, run) => {
       if (agents[run]! >= 0) {
-        painter.draw(runs[run]!, run, agents[run]!, y, lane);
+        painter.draw(run, agents[run]!, y, lane);
       }
 
       return y + lane.total;
@@ -60,5 +63,6 @@ export function drawWholeGantt({ runs, end, clock }: Session, width: number, mos
     top += own * squeeze;
   }
 
-  return [canvas];
+  flatten(context);
+  return [create('ul', { class: 'gantt-legend', 'aria-label': 'Legend' }, ...legendOf(runs)), canvas];
 }
