@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScottPlot;
+using SkiaSharp;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
@@ -95,12 +96,26 @@ internal static class GanttDrawing
     }
 
     private static (Color Colour, IHatch? Hatch, Color HatchColour) FillOf(ActivityLook look) => (
-        new Color(look.Colour.Light),
-        look.Pattern switch
-        {
-            ActivityPattern.Hatched => new ScottPlot.Hatches.Striped(ScottPlot.Hatches.StripeDirection.DiagonalUp),
-            ActivityPattern.Dotted => new ScottPlot.Hatches.Dots(),
-            _ => null,
-        },
+        new Color(look.Colour.Light), look.Pattern == ActivityPattern.Solid ? null : new Tiles(look.Pattern),
         Colors.White);
+
+    /// <summary>A pattern as a plain repeated image: SVG files lose the filtered ones of the library.</summary>
+    private sealed class Tiles(ActivityPattern pattern) : IHatch
+    {
+        private const int Size = 7;
+
+        public SKShader GetShader(Color backgroundColor, Color hatchColor, PixelRect rect)
+        {
+            using var tile = new SKBitmap(Size, Size);
+            for (int i = 0; i < Size * Size; i++)
+            {
+                (int y, int x) = Math.DivRem(i, Size);
+                bool isMarked = pattern == ActivityPattern.Dotted ? x is 2 or 3 && y is 2 or 3 : (x + y) % Size < 4;
+                tile.SetPixel(x, y, (isMarked ? hatchColor : backgroundColor).ToSKColor());
+            }
+
+            using SKImage image = SKImage.FromBitmap(tile);
+            return image.ToShader(SKShaderTileMode.Repeat, SKShaderTileMode.Repeat);
+        }
+    }
 }
