@@ -72,6 +72,7 @@ internal sealed class PlaybackWriter
         {
             WriteAgents(stage);
             WriteBars();
+            ActivityColumns.Write(_file, _run, _bars, _now, NumberOf, _limits.Bars);
         }
 
         WriteTasks(stage);

@@ -49,8 +49,7 @@ export function formatTick(time: number, step: number, clock?: Clock): string {
     return ofDay === '00:00' ? formatDay(clock, time) : ofDay;
   }
 
-  return time < DAY || step % MINUTE !== 0 ? formatTime(time, step)
-    : time % DAY === 0 ? `${time / DAY} d` : formatTime(time, step).replace(/:00$/, '');
+  return formatTime(time, step);
 }
 
 /** Maps simulated time to horizontal places, and back. */

@@ -1,6 +1,6 @@
 import { Address } from './address';
 import { openBackend } from './backend';
-import { barsOf } from './bars';
+import { firstChart } from './curves';
 import { Docks } from './docks';
 import { Keys } from './keys';
 import { Lead } from './lead';
@@ -50,9 +50,7 @@ const loader = new Loader(session, {
     session.play(session.isLive || !matchMedia('(prefers-reduced-motion: reduce)').matches);
     if (isFirst) {
       isFirst = false;
-      // A flock has no tasks and no faults to chart, but it has metrics.
-      const run = session.runs[0]!;
-      docks.show(run.taskCount > 0 || barsOf(run).from.length > 0 ? 'gantt' : 'curves');
+      docks.show(firstChart(session.runs[0]!));
     }
 
     address.apply();

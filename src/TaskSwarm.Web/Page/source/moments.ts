@@ -1,8 +1,6 @@
 import type { Playback } from './playback';
 import { agentName } from './subjects';
 
-export { tellMoment as tell } from './troubles';
-
 /** An event that matters to whoever watches: a fault, its end, a setback of a task, or an award. */
 export interface Moment {
   /** In simulated seconds. */

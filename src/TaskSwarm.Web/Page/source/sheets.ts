@@ -1,4 +1,4 @@
-import { barsOf } from './bars';
+import { barsOf, isWork } from './bars';
 import { marksOf } from './moments';
 import type { Playback } from './playback';
 import { stateWord } from './states';
@@ -61,7 +61,7 @@ export function agentSheet(run: Playback): Sheet {
       const [from, to] = [run.seconds(bars.from[bar]!), Math.min(run.seconds(bars.to[bar]!), end)];
       if (barKinds[bars.kind[bar]!] === 'down') {
         [down, faults] = [down + to - from, faults + 1];
-      } else {
+      } else if (isWork(bars, bar)) {
         // Bars of one agent may overlap; they are in order of their starts.
         busy += Math.max(to - Math.max(from, until), 0);
         until = Math.max(until, to);

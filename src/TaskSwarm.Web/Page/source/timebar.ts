@@ -1,9 +1,10 @@
 import { drawTimeAxis, TimeScale } from './axis';
 import { create } from './dom';
 import { formatSpan, formatTime } from './format';
-import { marksOf, tell, type Moment } from './moments';
+import { marksOf, type Moment } from './moments';
 import { lastUpTo, type Playback } from './playback';
 import type { Change, Panel, Session } from './session';
+import { tellMoment } from './troubles';
 import { colour } from './theme';
 
 /** Height of the parts of the bar in pixels: marks of faults above, awards below them, then times. */
@@ -270,7 +271,7 @@ export class TimeBar implements Panel {
     const time = mark?.time ?? this.timeAt(clientX);
     this.hint.hidden = time < 0 || time > this.whole;
     this.hint.textContent = formatTime(time, (this.to - this.from) / 1000, this.session.clock)
-      + (mark === null ? '' : ` · ${tell(run!, mark)}`);
+      + (mark === null ? '' : ` · ${tellMoment(run!, mark)}`);
     const x = clientX - this.track.getBoundingClientRect().left;
     const left = Math.min(Math.max(x - this.hint.offsetWidth / 2, 0), this.width - this.hint.offsetWidth);
     this.hint.style.transform = `translateX(${Math.round(left)}px)`;

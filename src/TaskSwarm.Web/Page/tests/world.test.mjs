@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 
 const { outputFiles: [bundle] } = await build({
   stdin: {
-    contents: ['format', 'moments', 'playback', 'snapshot']
+    contents: ['format', 'moments', 'troubles', 'playback', 'snapshot']
       .map((name) => `export * from './source/${name}';`).join('\n'),
     resolveDir: '.',
   },
@@ -113,7 +113,7 @@ test('An agent that crashed for good stays as a wreck, one that left does not', 
   assert.deepEqual([...world.status], [0, 0]);
   world.moveTo(20);
   assert.deepEqual([...world.status], [page.Status.Down, page.Status.Gone]);
-  assert.deepEqual(page.marksOf(run).map((mark) => page.tell(run, mark)), ['one crashed: breakdown', 'two left']);
+  assert.deepEqual(page.marksOf(run).map((mark) => page.tellMoment(run, mark)), ['one crashed: breakdown', 'two left']);
 });
 
 test('Instants are written with their units', () => {
