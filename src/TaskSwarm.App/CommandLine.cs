@@ -108,6 +108,12 @@ internal static class CommandLine
         option.Action = help;
         root.SetAction(parsed =>
         {
+            if (ViewCommand.IsDefault(terminal))
+            {
+                terminal.Error.WriteLine($"This opens the start page; '{Program} --help' lists the commands.");
+                return Run(["view"], terminal, catalog);
+            }
+
             help.Invoke(parsed);
             return ExitCode.Usage;
         });
@@ -212,7 +218,7 @@ internal sealed class DocumentedCommand(string name, string description, params 
 internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLineAction
 {
     private static readonly string[] OfProgram = ShippedScenarios.Exist
-        ? ["new logistics my.yaml", "run my.yaml", "run city-couriers --view", "kinds", "run --help"]
+        ? ["view", "new logistics my.yaml", "run my.yaml", "run city-couriers --view", "kinds", "run --help"]
         : ["new logistics my.yaml", "run my.yaml", "run --help"];
 
     public override bool Terminating => true;

@@ -8,15 +8,15 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Web;
 
-/// <summary>Executes forks that the page asks for, on threads of low priority. They go on when the page is closed, and
-/// are interrupted, to be resumed, when the program ends.</summary>
+/// <summary>Executes forks and new runs that the page asks for, on threads of low priority. They go on when the page is
+/// closed, and are interrupted, to be resumed, when the program ends.</summary>
 /// <param name="archive">The runs.</param>
 /// <param name="version">The program's version.</param>
-/// <param name="reproduce">The command that repeats a run, given its id.</param>
+/// <param name="reproduce">The command that repeats a fork, given its id.</param>
 internal sealed class BackgroundForks(RunArchive archive, string version, Func<string, string> reproduce)
     : IAsyncDisposable
 {
-    /// <summary>Most forks that run at the same time.</summary>
+    /// <summary>Most runs that go on at the same time.</summary>
     public const int Most = 8;
 
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(10);
@@ -26,37 +26,55 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
 
     /// <summary>Starts a fork.</summary>
     /// <returns>Its id, once it is in the store.</returns>
-    /// <exception cref="RequestException">The changed scenario has problems, or too many forks are running.</exception>
+    /// <exception cref="RequestException">The changed scenario has problems, or too many runs go on.</exception>
     /// <exception cref="RunArchiveException">The changes are not compatible with the run.</exception>
     /// <exception cref="StoreException">The store could not read or write the run.</exception>
-    public async Task<string> StartAsync(PersistedRun parent, SimTime at, IReadOnlyList<string> set)
+    public Task<string> StartAsync(PersistedRun parent, SimTime at, IReadOnlyList<string> set) => StartAsync(
+        parent.Description.File, reproduce,
+        async request => (await archive.ForkAsync(parent, at, new ScenarioOverrides { Set = set }, request)).Scenario);
+
+    /// <summary>Starts a run.</summary>
+    /// <param name="file">The scenario's file.</param>
+    /// <param name="scenario">The scenario, loaded without errors.</param>
+    /// <param name="command">The command that repeats the run.</param>
+    /// <returns>Its id, once it is in the store.</returns>
+    /// <exception cref="RequestException">Too many runs are going on.</exception>
+    /// <exception cref="StoreException">The store could not write the run.</exception>
+    public Task<string> StartAsync(string file, ScenarioResult scenario, string command) =>
+        StartAsync(file, _ => command, async request =>
+        {
+            await archive.RunAsync(scenario, request);
+            return scenario;
+        });
+
+    private async Task<string> StartAsync(
+        string file, Func<string, string> command, Func<RunRequest, Task<ScenarioResult>> make)
     {
         if (_running.Count >= Most)
         {
             throw new RequestException(
-                StatusCodes.Status429TooManyRequests, $"{Most} forks are still running; wait until one has ended.");
+                StatusCodes.Status429TooManyRequests, $"{Most} runs are still going on; wait until one has ended.");
         }
 
         string id = RunStore.NewId();
         var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task<ScenarioResult> fork = LowPriority.Run(async () => (await archive.ForkAsync(
-            parent, at, new ScenarioOverrides { Set = set }, Request(id, parent, begun.SetResult))).Scenario);
-        _running[id] = fork;
-        _ = fork.ContinueWith(ended => _running.TryRemove(id, out _) && ended.IsFaulted, TaskScheduler.Default);
-        if (await Task.WhenAny(begun.Task, fork) == fork && (await fork) is { Simulation: null } refused)
+        Task<ScenarioResult> run = LowPriority.Run(() => make(Request(id, file, command(id), begun.SetResult)));
+        _running[id] = run;
+        _ = run.ContinueWith(ended => _running.TryRemove(id, out _) && ended.IsFaulted, TaskScheduler.Default);
+        if (await Task.WhenAny(begun.Task, run) == run && (await run) is { Simulation: null } refused)
         {
             throw new RequestException(StatusCodes.Status400BadRequest, Problems(refused));
         }
 
         // The simulation and the run's row in the store are created in parallel.
-        while (!fork.IsCompleted && !await ExistsAsync(id))
+        while (!run.IsCompleted && !await ExistsAsync(id))
         {
             await Task.Delay(BetweenLooks);
         }
 
-        if (fork.IsFaulted)
+        if (run.IsFaulted)
         {
-            await fork;
+            await run;
         }
 
         return id;
@@ -88,13 +106,13 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
         }
     }
 
-    private RunRequest Request(string id, PersistedRun parent, Action begun) => new()
+    private RunRequest Request(string id, string file, string command, Action begun) => new()
     {
         Id = id,
-        File = parent.Description.File,
+        File = file,
         Host = new HostSettings(HostKind.Sequential, Workers: 1, Regions: 1),
         Version = version,
-        Reproduce = reproduce(id),
+        Reproduce = command,
         Started = _ => begun(),
         Cancellation = _stop.Token,
     };

@@ -51,6 +51,7 @@ internal sealed class ReportFile(RunArchive archive)
         string html = PageFiles.Replace(
             PageFiles.Read("index.html"), "<meta charset=\"utf-8\">",
             $"<meta charset=\"utf-8\">\n    <meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
+        html = PageFiles.Replace(html, "<a id=\"start\"", "<a id=\"start\" hidden");
         html = PageFiles.Replace(
             html, "<link rel=\"stylesheet\" href=\"styles.css\">", $"<style>{styles}</style>");
         return PageFiles.Replace(html, "<script src=\"page.js\"></script>", $"<script>{script}</script>");

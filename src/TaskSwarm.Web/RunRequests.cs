@@ -4,27 +4,47 @@ using Microsoft.AspNetCore.Http;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Store;
+using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.Web;
 
 /// <summary>Answers the requests of the page: its files, and questions about runs.</summary>
 /// <param name="runs">The runs of the store.</param>
-/// <param name="shown">The ids of the runs that the page shows at first: one or two.</param>
-internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown) : IAsyncDisposable
+/// <param name="shown">The ids of the runs that the page shows at first: one or two; none for the start page.</param>
+/// <param name="start">Answers the start page; null if only runs are watched.</param>
+internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown, StartPage? start = null)
+    : IAsyncDisposable
 {
+    private const string Html = "text/html; charset=utf-8";
+    private const string Script = "text/javascript; charset=utf-8";
+    private const string Styles = "text/css; charset=utf-8";
+
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };
 
-    /// <summary>The answers by method and path, in which {run} stands for a run's id.</summary>
+    /// <summary>The answers by method and path, in which {run} stands for an id, {scenario} for a name.</summary>
     private static readonly Dictionary<string, Func<RunRequests, Request, Task>> Answers = new(StringComparer.Ordinal)
     {
-        ["GET /"] = (own, r) => WriteAsync(r.Context, "text/html; charset=utf-8", PageFiles.Html(
-            JsonSerializer.Serialize(new { mode = "server", runs = own.Shown }))),
-        ["GET /page.js"] = (_, r) => WriteAsync(r.Context, "text/javascript; charset=utf-8", PageFiles.Read("page.js")),
-        ["GET /styles.css"] = (_, r) => WriteAsync(r.Context, "text/css; charset=utf-8", PageFiles.Read("styles.css")),
+        ["GET /"] = (own, r) => own.Shown.Count == 0 ? WriteFileAsync(r, Html, "start.html") : own.RunPageAsync(r),
+        ["GET /run"] = (own, r) => own.RunPageAsync(r),
+        ["GET /page.js"] = (_, r) => WriteFileAsync(r, Script, "page.js"),
+        ["GET /styles.css"] = (_, r) => WriteFileAsync(r, Styles, "styles.css"),
+        ["GET /start"] = (_, r) => WriteFileAsync(r, Html, "start.html"),
+        ["GET /start.js"] = (_, r) => WriteFileAsync(r, Script, "start.js"),
+        ["GET /gallery.css"] = (_, r) => WriteFileAsync(r, Styles, "gallery.css"),
+        ["GET /thumbnails.json"] = (_, r) => WriteFileAsync(r, "application/json", "thumbnails.json"),
+        ["GET /api/scenarios"] = (own, r) => WriteAsync(r.Context, own.Start.Gallery.Kinds()),
+        ["GET /api/scenarios/{scenario}/choices"] = (own, r) => WriteAsync(
+            r.Context, own.Start.Gallery.ChoicesOf(r.Scenario)),
+        ["POST /api/scenarios/{scenario}/command"] = async (own, r) => await WriteAsync(
+            r.Context, new { own.Start.Gallery.Choose(r.Scenario, await ChoiceAsync(r)).Command }),
+        ["POST /api/scenarios/{scenario}/runs"] = async (own, r) => await WriteAsync(
+            r.Context, new { id = await own.Start.RunAsync(r.Scenario, await ChoiceAsync(r)) }),
+        ["GET /api/runs/{run}/outcome"] = async (own, r) => await WriteAsync(
+            r.Context, await own.Start.Outcomes.OfAsync(r.Run, r.Gone)),
         ["GET /api/runs"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.ListAsync(r.Gone)),
         ["GET /api/runs/{run}/playback"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.PlaybackAsync(
             r.Run, new PlaybackLimits { Width = r.Pixels("width"), Height = r.Pixels("height") }, r.Text("after"),
@@ -39,7 +59,8 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
             r.Context, await own.Runs.ScenarioAsync(r.Run, r.Gone)),
         ["GET /api/runs/{run}/report"] = async (own, r) => await WriteAsync(
             r.Context, "application/octet-stream", await own.Runs.ReportAsync(r.Run, r.Text("with"), r.Gone)),
-        ["POST /api/runs/{run}/forks"] = (own, r) => own.ForkAsync(r),
+        ["POST /api/runs/{run}/forks"] = async (own, r) => await WriteAsync(
+            r.Context, new { id = await own.Runs.ForkAsync(r.Run, await BodyAsync<ForkRequest>(r, "at and set")) }),
     };
 
     /// <summary>The methods and paths that are answered.</summary>
@@ -48,6 +69,9 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
     private WatchedRuns Runs => runs;
 
     private IReadOnlyList<string> Shown => shown;
+
+    private StartPage Start =>
+        start ?? throw new RequestException(StatusCodes.Status404NotFound, "This program has no start page.");
 
     /// <summary>Interrupts the forks that are still running.</summary>
     public ValueTask DisposeAsync() => runs.DisposeAsync();
@@ -62,11 +86,17 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
             string method = HttpMethods.IsGet(context.Request.Method) ? "GET"
                 : HttpMethods.IsPost(context.Request.Method) ? "POST"
                 : throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Ask with GET or POST.");
-            (string route, string run) = path.Split('/') is ["api", "runs", string id, string question]
-                ? ($"api/runs/{{run}}/{question}", id)
-                : (path, "");
+            var request = new Request(context);
+            (string route, request) = path.Split('/') switch
+            {
+                ["api", "runs", string id, string question] =>
+                    ($"api/runs/{{run}}/{question}", request with { Run = id }),
+                ["api", "scenarios", string name, string question] =>
+                    ($"api/scenarios/{{scenario}}/{question}", request with { Scenario = name }),
+                _ => (path, request),
+            };
             await (Answers.TryGetValue($"{method} /{route}", out var answer)
-                ? answer(this, new Request(context, run))
+                ? answer(this, request)
                 : throw new RequestException(StatusCodes.Status404NotFound, "There is nothing here."));
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
@@ -106,7 +136,16 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
     private static Task WriteAsync<T>(HttpContext context, T answer) =>
         context.Response.WriteAsJsonAsync(answer, Json, context.RequestAborted);
 
-    private async Task ForkAsync(Request request)
+    private static Task WriteFileAsync(Request request, string type, string name) =>
+        WriteAsync(request.Context, type, PageFiles.Read(name));
+
+    private Task RunPageAsync(Request request) => WriteAsync(
+        request.Context, Html, PageFiles.Html(JsonSerializer.Serialize(new { mode = "server", runs = shown })));
+
+    private static Task<RunChoice> ChoiceAsync(Request request) =>
+        BodyAsync<RunChoice>(request, "sliders, strategy or seed");
+
+    private static async Task<T> BodyAsync<T>(Request request, string fields)
     {
         HttpContext context = request.Context;
         if (!context.Request.HasJsonContentType())
@@ -114,9 +153,8 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
             throw new RequestException(StatusCodes.Status415UnsupportedMediaType, "Send JSON as application/json.");
         }
 
-        ForkRequest fork = await context.Request.ReadFromJsonAsync<ForkRequest>(Json, context.RequestAborted)
-            ?? throw new RequestException(StatusCodes.Status400BadRequest, "Send an object with at and set.");
-        await WriteAsync(context, new { id = await runs.ForkAsync(request.Run, fork) });
+        return await context.Request.ReadFromJsonAsync<T>(Json, context.RequestAborted)
+            ?? throw new RequestException(StatusCodes.Status400BadRequest, $"Send an object with {fields}.");
     }
 
     /// <summary>Answers with a file, or that there is nothing new.</summary>
@@ -136,7 +174,8 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown)
     /// <summary>A request with its parameters.</summary>
     /// <param name="Context">The HTTP request.</param>
     /// <param name="Run">The id of the run in its path; empty without one.</param>
-    private readonly record struct Request(HttpContext Context, string Run)
+    /// <param name="Scenario">The name of the scenario in its path; empty without one.</param>
+    private readonly record struct Request(HttpContext Context, string Run = "", string Scenario = "")
     {
         /// <summary>Cancelled when the page is closed.</summary>
         public CancellationToken Gone => Context.RequestAborted;

@@ -1,10 +1,11 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Shouldly;
 using Xunit;
 
 namespace TaskSwarm.Conventions.Tests;
 
-/// <summary>Checks the bundle of the page, which is committed so that building needs no Node.js.</summary>
+/// <summary>Checks what is made for the page, and committed so that building needs no Node.js.</summary>
 public sealed class PageTests
 {
     private static readonly string Page = Source.At("src", "TaskSwarm.Web", "Page");
@@ -20,5 +21,17 @@ public sealed class PageTests
         File.ReadLines(Path.Combine(Page, "built", "page.js")).First().ShouldBe(
             $"/* sources {Convert.ToHexStringLower(SHA256.HashData(content))}",
             "run 'npm ci && npm run build' in src/TaskSwarm.Web/Page");
+    }
+
+    [Fact]
+    public void Every_shipped_scenario_has_a_thumbnail_and_all_are_small()
+    {
+        string text = File.ReadAllText(Path.Combine(Page, "thumbnails.json"));
+
+        JsonNode.Parse(text)!.AsObject().Where(one => one.Value!.AsObject().Count > 0).Select(one => one.Key).ShouldBe(
+            Directory.GetFiles(Source.At("scenarios"), "*.yaml", SearchOption.AllDirectories)
+                .Select(file => Path.GetFileNameWithoutExtension(file)),
+            ignoreOrder: true, "run 'npm run thumbnails -- NAME' in src/TaskSwarm.Web/Page");
+        text.Length.ShouldBeLessThan(300_000);
     }
 }

@@ -71,7 +71,8 @@ internal static class ShippedScenarios
         return found ?? word;
     }
 
-    private static string[] Files() => !Exist
+    /// <summary>The files of all, sorted by name.</summary>
+    public static string[] Files() => !Exist
         ? []
         : [.. Directory.GetDirectories(Folder).SelectMany(kind => Directory.GetFiles(kind, "*.yaml"))
             .OrderBy(NameOf, StringComparer.Ordinal)];

@@ -2,10 +2,12 @@ using System.ComponentModel;
 using System.Diagnostics;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
 using TaskSwarm.Web;
+using TaskSwarm.Web.Start;
 
 namespace TaskSwarm.App.Viewing;
 
@@ -26,7 +28,7 @@ internal sealed class RunPage : IDisposable
     /// <param name="catalog">The kinds of scenarios and strategies.</param>
     /// <param name="archive">The runs.</param>
     /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="runs">The ids of the runs that are shown at first.</param>
+    /// <param name="runs">The ids of the runs that are shown at first; none for the start page.</param>
     /// <param name="port">The TCP port; null for any free port.</param>
     /// <exception cref="UsageException">The port cannot be used.</exception>
     public static RunPage Start(
@@ -34,10 +36,12 @@ internal sealed class RunPage : IDisposable
         int? port = null)
     {
         var forks = new BackgroundForks(archive, RunReport.Version, id => ShellCommand.Verify(id, store));
+        var start = new StartPage(
+            archive, new ScenarioGallery(catalog, ShippedScenarios.Files(), ShellCommand.Run), forks);
+        var requests = new RunRequests(new WatchedRuns(archive, catalog, forks), runs, start);
         try
         {
-            return new RunPage(terminal, PageServer.StartAsync(
-                port ?? 0, new RunRequests(new WatchedRuns(archive, catalog, forks), runs)).GetAwaiter().GetResult());
+            return new RunPage(terminal, PageServer.StartAsync(port ?? 0, requests).GetAwaiter().GetResult());
         }
         catch (ListenException e)
         {
@@ -113,6 +117,16 @@ internal sealed class RunPage : IDisposable
 /// <summary>The user's browser.</summary>
 internal static class Browser
 {
+    /// <summary>Whether the user sits at a screen of this machine. Over ssh they do not, even with a forwarded display.
+    /// </summary>
+    public static bool IsAtHand() => IsAtHand(Environment.GetEnvironmentVariable);
+
+    /// <inheritdoc cref="IsAtHand()"/>
+    /// <param name="variable">Reads a variable of the environment.</param>
+    public static bool IsAtHand(Func<string, string?> variable) =>
+        string.IsNullOrEmpty(variable("SSH_CONNECTION") + variable("SSH_TTY"))
+        && (OperatingSystem.IsWindows() || OperatingSystem.IsMacOS() || HasScreen(variable));
+
     /// <summary>Opens an address.</summary>
     /// <returns>Whether a browser was asked to; false on a machine without a screen.</returns>
     public static bool Open(Uri address)
@@ -122,7 +136,7 @@ internal static class Browser
             ProcessStartInfo? start =
                 OperatingSystem.IsWindows() ? new ProcessStartInfo(address.AbsoluteUri) { UseShellExecute = true }
                 : OperatingSystem.IsMacOS() ? Detached("open", address)
-                : HasScreen() ? Detached("xdg-open", address)
+                : HasScreen(Environment.GetEnvironmentVariable) ? Detached("xdg-open", address)
                 : null;
             using Process? process = start is null ? null : Process.Start(start);
             return start is not null;
@@ -139,6 +153,6 @@ internal static class Browser
         new("sh", ["-c", $"{program} \"$0\" >/dev/null 2>&1 &", address.AbsoluteUri]);
 
     /// <summary>Without a screen, <c>xdg-open</c> would start a text browser in this terminal.</summary>
-    private static bool HasScreen() => Environment.GetEnvironmentVariable("DISPLAY") is { Length: > 0 }
-        || Environment.GetEnvironmentVariable("WAYLAND_DISPLAY") is { Length: > 0 };
+    private static bool HasScreen(Func<string, string?> variable) =>
+        !string.IsNullOrEmpty(variable("DISPLAY") + variable("WAYLAND_DISPLAY"));
 }

@@ -1,21 +1,24 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Viewing;
 
-/// <summary><c>view</c>: opens the page on which a stored run is watched, also while it goes on.</summary>
+/// <summary><c>view</c>: opens the start page, or the page on which a stored run is watched, also while it goes on.
+/// </summary>
 internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string> _run = new("RUN")
+    private readonly Argument<string?> _run = new("RUN")
     {
-        Description = $"A run's id or the beginning of it (see '{CommandLine.Program} runs list'); the last one if not "
-            + "given.",
+        Description = $"A run's id or the beginning of it (see '{CommandLine.Program} runs list'), or 'last'. If not "
+            + (ShippedScenarios.Exist
+                ? "given, the start page with the shipped scenarios and your runs."
+                : "given, the last one."),
         Arity = ArgumentArity.ZeroOrOne,
-        DefaultValueFactory = static _ => RunStore.Last,
     };
 
     private readonly Option<string?> _with = Options.Text("--with", "RUN2", "Show another run beside it, in step.");
@@ -59,18 +62,42 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
         return RunPage.During(terminal, catalog, archive, parsed.GetValue(options.Store), id, make);
     }
 
+    /// <summary>Whether the program without a command opens the start page. Scripts and pipes get its help.</summary>
+    public static bool IsDefault(Terminal terminal) =>
+        ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected && Browser.IsAtHand();
+
     public Command Build() => new DocumentedCommand(
         "view", "Watch a run in your browser: play it, ask why, and try what would happen if.", "view",
-        "view k7f2 --with p3ab", "view --port 8080 --no-browser")
+        "view last", "view k7f2 --with p3ab", "view --port 8080 --no-browser")
     {
         _run, _with, _port, _noBrowser, _store,
-    }.Does(parsed => _store.Use(parsed, archive => View(archive, parsed)));
+    }.Does(View);
 
-    private int View(RunArchive archive, ParseResult parsed)
+    private int View(ParseResult parsed)
     {
-        string[] runs = parsed.GetValue(_with) is string with
-            ? [parsed.GetRequiredValue(_run), with]
-            : [parsed.GetRequiredValue(_run)];
+        string[] runs = (parsed.GetValue(_run), parsed.GetValue(_with)) switch
+        {
+            (null, null) when ShippedScenarios.Exist => [],
+            (var run, null) => [run ?? RunStore.Last],
+            (var run, string with) => [run ?? RunStore.Last, with],
+        };
+        int Show(RunArchive archive) => View(archive, parsed, runs);
+
+        // The start page is what a new user sees first, before any run has made a store.
+        int InNewStore()
+        {
+            RunStore made = StoreOption.OpenAsync(terminal, parsed.GetValue(_store), create: true)
+                .GetAwaiter().GetResult();
+            terminal.Error.WriteLine($"There are no runs yet; they will be kept in {made.Address}.");
+            made.DisposeAsync().AsTask().GetAwaiter().GetResult();
+            return _store.Use(parsed, Show);
+        }
+
+        return _store.Use(parsed, Show, runs.Length == 0 ? InNewStore : null);
+    }
+
+    private int View(RunArchive archive, ParseResult parsed, string[] runs)
+    {
         string[] ids = [.. runs.Select(run => Watchable(archive.FindAsync(run).GetAwaiter().GetResult()))];
         using var page = RunPage.Start(
             terminal, catalog, archive, parsed.GetValue(_store), ids, parsed.GetValue(_port));

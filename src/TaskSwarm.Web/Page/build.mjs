@@ -13,21 +13,25 @@ for (const name of inputs) {
 
 const licence = (library) => `${library}\n${readFileSync(`node_modules/${library}/LICENSE`, 'utf8').trim()}`;
 
-const build = await context({
-  entryPoints: { page: 'source/main.ts', styles: 'styles/all.css' },
-  outdir: 'built',
-  bundle: true,
-  minify: true,
-  format: 'iife',
-  target: 'es2022',
-  legalComments: 'none',
-  // Reports contain the bundle, so it carries the licences of its libraries.
-  banner: { js: `/* sources ${hash.digest('hex')}\n\n${licence('three')}\n\n${licence('uplot')} */` },
+const common = {
+  outdir: 'built', bundle: true, minify: true, format: 'iife', target: 'es2022', legalComments: 'none',
   logLevel: 'info',
-});
-if (process.argv.includes('--watch')) {
-  await build.watch();
-} else {
-  await build.rebuild();
-  await build.dispose();
+};
+const bundles = [
+  {
+    entryPoints: { page: 'source/main.ts', styles: 'styles/all.css' },
+    // Reports contain the bundle, so it carries the licences of its libraries.
+    banner: { js: `/* sources ${hash.digest('hex')}\n\n${licence('three')}\n\n${licence('uplot')} */` },
+  },
+  // The start page has files of its own, which reports do without.
+  { entryPoints: { start: 'source/start.ts', gallery: 'styles/gallery.css' } },
+];
+for (const bundle of bundles) {
+  const build = await context({ ...common, ...bundle });
+  if (process.argv.includes('--watch')) {
+    await build.watch();
+  } else {
+    await build.rebuild();
+    await build.dispose();
+  }
 }

@@ -75,70 +75,68 @@ export interface Backend {
   fork(run: string, at: number, set: string[]): Promise<string>;
 }
 
-/** Asks the program that opened the page. All its addresses are relative, since they contain the page's token. */
+/** Asks the program that opened the page; with a body by POST. Addresses are relative, to keep the page's token. */
+async function ask(address: string, body?: object): Promise<Response> {
+  let response: Response;
+  try {
+    response = await fetch(address, body && {
+      method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body),
+    });
+  } catch {
+    throw new BackendError(['The program that opened this page has ended.'], true);
+  }
+
+  if (!response.ok) {
+    const refusal = await response.json().catch(() => null) as { messages?: string[] } | null;
+    throw new BackendError(refusal?.messages ?? [`The program answered ${response.status}.`]);
+  }
+
+  return response;
+}
+
+export async function askJson<T>(address: string, body?: object): Promise<T> {
+  return (await ask(address, body)).json() as Promise<T>;
+}
+
+/** Runs that the program that opened the page reads from its store. */
 export class ServerBackend implements Backend {
   readonly isServer = true;
 
   constructor(readonly initial: string[]) {}
 
   runs(): Promise<RunEntry[]> {
-    return this.json('api/runs');
+    return askJson('api/runs');
   }
 
   async playback(run: string, known: Playback | null): Promise<Playback | null> {
     const { innerWidth: width, innerHeight: height } = window;
     const after = known === null ? '' : `&after=${known.header.end}-${known.header.run.state}`;
-    const response = await this.ask(`api/runs/${run}/playback?width=${width}&height=${height}${after}`);
+    const response = await ask(`api/runs/${run}/playback?width=${width}&height=${height}${after}`);
     return response.status === 204 ? null : Playback.decode(await response.arrayBuffer());
   }
 
   events(run: string, after: number, count: number): Promise<EventLine[]> {
-    return this.json(`api/runs/${run}/events?after=${after}&count=${count}`);
+    return askJson(`api/runs/${run}/events?after=${after}&count=${count}`);
   }
 
   story(run: string, kind: 'agent' | 'task', name: string): Promise<Story> {
-    return this.json(`api/runs/${run}/story?${kind}=${encodeURIComponent(name)}`);
+    return askJson(`api/runs/${run}/story?${kind}=${encodeURIComponent(name)}`);
   }
 
   difference(first: string, second: string): Promise<Difference> {
-    return this.json(`api/runs/${first}/difference?to=${second}`);
+    return askJson(`api/runs/${first}/difference?to=${second}`);
   }
 
   scenario(run: string): Promise<{ document: unknown; strategies: string[] }> {
-    return this.json(`api/runs/${run}/scenario`);
+    return askJson(`api/runs/${run}/scenario`);
   }
 
   async report([run, other]: string[]): Promise<Blob> {
-    return (await this.ask(`api/runs/${run}/report${other === undefined ? '' : `?with=${other}`}`)).blob();
+    return (await ask(`api/runs/${run}/report${other === undefined ? '' : `?with=${other}`}`)).blob();
   }
 
   async fork(run: string, at: number, set: string[]): Promise<string> {
-    const made = await this.json<{ id: string }>(`api/runs/${run}/forks`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ at, set }),
-    });
-    return made.id;
-  }
-
-  private async json<T>(address: string, request?: RequestInit): Promise<T> {
-    return (await this.ask(address, request)).json() as Promise<T>;
-  }
-
-  private async ask(address: string, request?: RequestInit): Promise<Response> {
-    let response: Response;
-    try {
-      response = await fetch(address, request);
-    } catch {
-      throw new BackendError(['The program that opened this page has ended.'], true);
-    }
-
-    if (!response.ok) {
-      const body = await response.json().catch(() => null) as { messages?: string[] } | null;
-      throw new BackendError(body?.messages ?? [`The program answered ${response.status}.`]);
-    }
-
-    return response;
+    return (await askJson<{ id: string }>(`api/runs/${run}/forks`, { at, set })).id;
   }
 }
 

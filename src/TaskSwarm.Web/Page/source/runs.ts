@@ -77,7 +77,8 @@ export class RunsPanel implements Panel {
   }
 }
 
-function formatDate(started: string): string {
+/** The start of a run in real time: `today 09:41`, `3 Mar 09:41`. */
+export function formatDate(started: string): string {
   const date = new Date(started);
   const isToday = date.toDateString() === new Date().toDateString();
   const time = date.toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });

@@ -1,0 +1,91 @@
+// Makes thumbnails.json from real runs of the shipped scenarios, by the program as it is built in Release:
+//   npm run thumbnails                    all of them
+//   npm run thumbnails -- NAME...         some, beside those that the file has
+//   npm run thumbnails -- --store FILE    keeps the runs there, and takes those that it has instead of making them
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { parseArgs } from 'node:util';
+import { build } from 'esbuild';
+import { chartOf } from './chart.mjs';
+import { worldOf } from './world.mjs';
+
+const FILE = 'thumbnails.json';
+
+/** Long trainings and searches are cut short. fedavg-mnist needs its data: taskswarm data get mnist. */
+const SHORTER = {
+  'c101': ['--set', 'reauction.rounds=50'],
+  'changing-load': ['--duration', '10min'],
+  'fedavg-mnist': ['--duration', '1s'],
+  'lc101': ['--set', 'reauction.rounds=50'],
+  'learning': ['--set', 'learning.episodes=300'],
+  'lr101': ['--set', 'reauction.rounds=50'],
+};
+
+const { values: options, positionals: wanted } = parseArgs({
+  allowPositionals: true,
+  options: {
+    store: { type: 'string' },
+    program: { type: 'string', default: '../../TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll' },
+  },
+});
+
+const { outputFiles: [bundle] } = await build({
+  stdin: {
+    contents: ['bars', 'playback', 'thumbnail'].map((name) => `export * from './source/${name}';`).join('\n'),
+    resolveDir: '.',
+  },
+  bundle: true,
+  format: 'esm',
+  write: false,
+});
+const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+
+/** The address of a program that serves the page, once it has told it. */
+async function addressOf(server) {
+  const said = [];
+  for await (const line of createInterface({ input: server.stderr })) {
+    said.push(line);
+    if (line.includes('http://')) {
+      return line.slice(line.indexOf('http://'));
+    }
+  }
+
+  throw new Error(said.join('\n'));
+}
+
+async function thumbnailOf(name, address, store) {
+  const find = async () => (await (await fetch(`${address}api/runs`)).json()).find((run) => run.name === name);
+  if (await find() === undefined) {
+    execFileSync('dotnet', [options.program, 'run', name, ...SHORTER[name] ?? [], '--store', store]);
+  }
+
+  const file = await fetch(`${address}api/runs/${(await find()).id}/playback?width=1920&height=1080`);
+  const run = page.Playback.decode(await file.arrayBuffer());
+  const fields = Object.entries(worldOf(run, page) ?? chartOf(run, page)).filter(([, value]) => value.length !== 0);
+  return Object.fromEntries(
+    fields.map(([key, value]) => [key, Array.isArray(value) ? Buffer.from(value).toString('base64') : value]));
+}
+
+const names = readdirSync('../../../scenarios', { recursive: true }).filter((file) => file.endsWith('.yaml'))
+  .map((file) => basename(file, '.yaml')).sort();
+const thumbnails = existsSync(FILE) ? JSON.parse(readFileSync(FILE, 'utf8')) : {};
+const folder = mkdtempSync(join(tmpdir(), 'taskswarm-thumbnails-'));
+const store = options.store ?? join(folder, 'runs.db');
+const server = spawn('dotnet', [options.program, 'view', '--no-browser', '--store', store]);
+try {
+  const address = await addressOf(server);
+  for (const name of wanted.length > 0 ? wanted : names) {
+    thumbnails[name] = await thumbnailOf(name, address, store);
+    console.log(`${name}: ${JSON.stringify(thumbnails[name]).length} bytes`);
+  }
+} finally {
+  server.kill();
+  rmSync(folder, { recursive: true });
+}
+
+// A line for each, so that a change shows which ones it concerns.
+const lines = names.filter((name) => name in thumbnails).map((name) => `"${name}":${JSON.stringify(thumbnails[name])}`);
+writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);

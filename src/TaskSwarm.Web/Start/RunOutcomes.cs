@@ -1,0 +1,72 @@
+using System.Collections.Concurrent;
+using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Web.Start;
+
+/// <summary>How a run ended.</summary>
+/// <param name="Shortfall">What it did not achieve, in a few words; empty if it did everything.</param>
+/// <param name="Undone">The number of tasks that are not done.</param>
+/// <param name="Figures">Its key figures; none before its end.</param>
+internal sealed record Outcome(string Shortfall, int Undone, IReadOnlyList<FinalFigure> Figures);
+
+/// <summary>A key figure at the end of a run; the fields are those of a playback's figures.</summary>
+internal sealed record FinalFigure(string Label, string Role, string Unit, double Value, string? Better);
+
+/// <summary>Tells how runs ended from their stored endings: their events, which a playback needs, are not read.
+/// </summary>
+/// <param name="archive">The runs.</param>
+internal sealed class RunOutcomes(RunArchive archive)
+{
+    private const int MostFigures = 5;
+
+    private readonly ConcurrentDictionary<string, Outcome> _ended = new();
+
+    /// <summary>The outcome of a run.</summary>
+    public async Task<Outcome> OfAsync(string id, CancellationToken cancellation)
+    {
+        if (_ended.TryGetValue(id, out Outcome? known))
+        {
+            return known;
+        }
+
+        PersistedRun run = await archive.FindAsync(id, cancellation);
+        Outcome outcome = await LowPriority.Run(() => Task.FromResult(
+            run.HasEnded && run.Ending is StoredEnding ending ? Of(ending.Result) : new Outcome("", 0, [])));
+        return run.HasEnded ? _ended[run.Record.Id] = outcome : outcome;
+    }
+
+    private static Outcome Of(RunResult result)
+    {
+        var shortfall = Shortfall.Of(result);
+        var goals = new MetricCatalog(result.Simulation.MetricGoals);
+        TaskRecord[] tasks = [.. result.Ledger.Tasks.Where(task => task.State != TaskState.Cancelled)];
+        bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
+        double? ValueOf(KeyFigure figure) => figure switch
+        {
+            _ when !hasDueTimes && (figure.Role == FigureRole.Late || figure == KeyFigure.Delay) => null,
+            { Metric: string name } => result.Metrics.Find(name),
+            { Role: FigureRole.Faults } => result.Metrics.Find("failures.total") ?? 0,
+            _ when tasks.Length == 0 => null,
+            _ => tasks.Count(t => t.State == TaskState.Done && (figure.Role != FigureRole.Late || t.EndedAt > t.Due)),
+        };
+        FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
+            ? new FinalFigure(
+                figure.Label, figure.Role.ToString().ToLowerInvariant(),
+                figure.IsShare ? MetricUnit.ShareOfOne : MetricUnit.Of(figure.Metric ?? "") ?? "", value,
+                figure.Role switch
+                {
+                    FigureRole.Measure => goals.Better(figure.Metric ?? ""),
+                    FigureRole.Done => "higher",
+                    _ => "lower",
+                })
+            : null;
+        return new Outcome(
+            shortfall.Text, shortfall.Count,
+            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(MostFigures)]);
+    }
+}
