@@ -22,7 +22,7 @@ internal sealed record PlaybackFigure(
 internal static class FigureColumns
 {
     private const int MostFigures = 5;
-    private const int MostSteps = 2000;
+    private const int MostSteps = 10_000;
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
     /// <param name="file">Receives the columns of counts.</param>

@@ -48,7 +48,7 @@ try {
   });
   const open = async (hash, viewport = LAPTOP) => {
     const page = await browser.newPage({ viewport, reducedMotion: 'reduce' });
-    await page.goto(hash === null ? address : `${address}#${hash}`);
+    await page.goto(hash === null ? address : `${address}run#${hash}`);
     await page.waitForFunction((isRun) => !isRun || window.taskswarm?.frames > 1, hash !== null);
     await page.waitForLoadState('networkidle');
     return page;

@@ -39,7 +39,8 @@ export function verdictOf(run: Playback): Verdict | null {
   const [done, late, faults] = ['done', 'late', 'faults'].map((role) => known.find((figure) => figure.role === role));
   const count = (figure?: Figure) => figure === undefined ? 0 : valueOf(run, figure);
   const say = (figure: Figure) => `${formatValue(count(figure), figure.unit)} ${labelFor(figure, count(figure))}`;
-  const told = done === undefined ? known.filter(({ role }) => role === 'measure').slice(0, 3) : [done];
+  const measures = known.filter(({ role }) => role === 'measure');
+  const told = done === undefined ? measures.slice(0, 3) : [done];
   const facts = listOf([...told, ...[late, faults].filter((figure) => count(figure) > 0) as Figure[]].map(say));
   const rest = facts === '' ? '' : `; ${facts}`;
   if (state !== 'completed') {
@@ -59,8 +60,10 @@ export function verdictOf(run: Playback): Verdict | null {
   const lateness = count(late) > 0 ? `, ${formatNumber(count(late))} of them late`
     : late === undefined ? '' : ' in time';
   const despite = count(faults) > 0 ? `, ${count(late) > 0 ? 'with' : 'despite'} ${say(faults!)}` : '';
+  // Where nothing is due, that all was done says little.
+  const measure = late === undefined && measures[0] !== undefined ? `; ${say(measures[0])}` : '';
   return {
-    sentence: `${count(done) === 1 ? '' : 'All '}${say(done)}${lateness}${despite}.`,
+    sentence: `${count(done) === 1 ? '' : 'All '}${say(done)}${lateness}${despite}${measure}.`,
     tone: count(late) > 0 ? 'mixed' : 'good',
   };
 }

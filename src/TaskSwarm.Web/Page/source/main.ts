@@ -35,6 +35,17 @@ const say = (text: string) => {
     setTimeout(() => notice.textContent === text && say(''), 6000);
   }
 };
+/** Begins with the first task, and slower, in a run that waits for it for most of its time. */
+const skipWaiting = () => {
+  const run = session.runs[0]!;
+  const first = run.seconds(run.column('change.time')[0] ?? 0);
+  if (first > session.end / 2) {
+    session.seek(first);
+    for (let share = 1 - first / session.end; share > 0 && share < 0.4; share *= 2.2) {
+      bar.changeSpeed(-1);
+    }
+  }
+};
 let isFirst = true;
 const loader = new Loader(session, {
   tell(messages) {
@@ -48,6 +59,10 @@ const loader = new Loader(session, {
     session.setSpeed(bar.sensibleSpeed);
     session.isLive ? session.follow() : session.seek(0);
     session.play(session.isLive || !matchMedia('(prefers-reduced-motion: reduce)').matches);
+    if (session.isPlaying && !session.isLive) {
+      skipWaiting();
+    }
+
     if (isFirst) {
       isFirst = false;
       docks.show(firstChart(session.runs[0]!));

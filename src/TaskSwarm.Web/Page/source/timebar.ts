@@ -226,9 +226,10 @@ export class TimeBar implements Panel {
     const { session, track } = this;
     new TimeScale(this.from, this.to, 0, this.width).place(this.cursor, session.time);
     const text = formatTime(session.time, this.whole / 5000, session.clock);
-    const all = `${text} / ${formatTime(session.end, Math.max(this.whole / 5000, 0.1), session.clock)}`;
-    if (this.clock.textContent !== all) {
-      this.clock.textContent = all;
+    const end = session.clock === undefined ? formatSpan(session.end) : formatTime(session.end, 60, session.clock);
+    if (this.clock.textContent !== text || this.clock.dataset['end'] !== end) {
+      this.clock.dataset['end'] = end;
+      this.clock.textContent = text;
       track.ariaValueMin = '0';
       track.ariaValueMax = session.end.toPrecision(6);
       track.ariaValueNow = session.time.toPrecision(6);

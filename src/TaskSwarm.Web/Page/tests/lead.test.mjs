@@ -42,6 +42,7 @@ test('a figure changes at its instant', () => {
 test('a verdict says "in time" only of tasks that are due', () => {
   assert.equal(verdict({ done: 64, late: 0, faults: 1 }), 'All 64 orders done in time, despite 1 fault.');
   assert.equal(verdict({ done: 64, faults: 0 }), 'All 64 orders done.');
+  assert.equal(verdict({ done: 64, accuracy: 0.5 }), 'All 64 orders done; 50 % accuracy.');
   assert.equal(verdict({ done: 64, late: 2, faults: 0 }), 'All 64 orders done, 2 of them late.');
   assert.equal(verdict({ accuracy: 0.8, loss: 1, faults: 2 }), 'Ended with 80 % accuracy, 1 loss and 2 faults.');
 });
