@@ -29,7 +29,7 @@ const PICTURES = [
   ['start.png', null],
   ['what-if.png', `run=${couriers}&with=${fork}&t=16200&panel=difference`],
   ['logistics.png', `run=${couriers}&t=6000&task=order-12`],
-  ['traffic.png', `run=${make('run', 'ambulance')}&t=345`],
+  ['traffic.png', `run=${make('run', 'ambulance')}&t=600`],
   ['formation-flight.png', `run=${make('run', 'v-formation')}&t=46&panel=curves`],
   ['phone.png', `run=${couriers}&t=9000`, { width: 390, height: 844 }],
 ];

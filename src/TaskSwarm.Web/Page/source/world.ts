@@ -350,8 +350,9 @@ export class World implements Panel {
 
     const list = selection.kind === 'agent' ? 'agents' : 'tasks';
     const name = runs[selection.run]?.header[list][selection.index];
-    const index = runs[run]!.header[list][selection.index] === name ? selection.index
-      : runs[run]!.header[list].indexOf(name ?? '');
+    // A frame may be drawn after the session has dropped a run, and before its pane goes.
+    const names = this.panes[run]?.picture.run.header[list] ?? [];
+    const index = names[selection.index] === name ? selection.index : names.indexOf(name ?? '');
     return index < 0 ? null : { kind: selection.kind, index };
   }
 
