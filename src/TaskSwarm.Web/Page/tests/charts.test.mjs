@@ -1,18 +1,9 @@
 // Tests of the charts' logic that needs no browser: npm test.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['bars', 'rows', 'series'].map((name) => `export * from './source/${name}';`).join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('bars', 'rows', 'series');
 
 const LOOKS = [['driving', 'work'], ['standing', 'pause'], ['lost', 'waste'], ['shift closed', 'closed']]
   .map(([name, role]) => ({ name, role }));

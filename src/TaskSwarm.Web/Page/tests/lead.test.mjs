@@ -1,15 +1,9 @@
 // Verdicts and tables, without a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: { contents: "export * from './source/figures'; export * from './source/sheets';", resolveDir: '.' },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('figures', 'sheets');
 
 const FIGURES = {
   done: ['orders done', 'done', '', 'higher'],

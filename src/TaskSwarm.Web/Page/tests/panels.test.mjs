@@ -1,19 +1,10 @@
 // Tests of the page's logic that needs no browser: npm test. The page itself is tested by TaskSwarm.Browser.Tests.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['axis', 'bars', 'changes', 'clock', 'difference', 'document', 'format', 'playback', 'top', 'values']
-      .map((name) => `export * from './source/${name}';`).join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources(
+  'axis', 'bars', 'changes', 'clock', 'difference', 'document', 'format', 'playback', 'top', 'values');
 
 /** A run of two agents and the bars [agent, from, to, task, kind], in seconds. */
 function runWith(bars, tasks = ['a-1', 'a-2', 'b-1']) {

@@ -1,19 +1,9 @@
 // Tests of where orders, piles of vehicles and queues are drawn.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['piles', 'playback', 'queues', 'snapshot', 'ways'].map((name) => `export * from './source/${name}';`)
-      .join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('piles', 'playback', 'queues', 'snapshot', 'ways');
 
 /** Three agents that stand at x = 1000, 1000 and 9000 m, in a world of 65535 m with ticks of one second. */
 function worldOf(header, columns) {

@@ -1,15 +1,9 @@
 // Tests of the start page's logic that needs no browser: npm test.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: { contents: "export * from './source/runcolumns'; export * from './source/thumbnail';", resolveDir: '.' },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('runcolumns', 'thumbnail');
 
 const figure = (label, role, value) => ({ label, role, value, unit: '', better: role === 'done' ? 'higher' : 'lower' });
 const run = (id, kind, figures, undone = 0, state = 'completed') => ({

@@ -1,19 +1,9 @@
 // Tests of the page's words that need no browser: npm test.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['forks', 'format', 'links', 'states', 'troubles']
-      .map((name) => `export * from './source/${name}';`).join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('forks', 'format', 'links', 'states', 'troubles');
 
 /** What went wrong in a run of 10,000 s with the moments [time, kind, agent, task, text]. */
 function troublesWith(moments) {

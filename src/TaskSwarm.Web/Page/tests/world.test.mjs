@@ -1,19 +1,9 @@
 // Tests of what the world is drawn from: positions, statuses and moments of a recorded run.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { build } from 'esbuild';
+import { importSources } from './sources.mjs';
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['format', 'moments', 'troubles', 'playback', 'snapshot']
-      .map((name) => `export * from './source/${name}';`).join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const page = await importSources('format', 'moments', 'troubles', 'playback', 'snapshot');
 const types = { Int32Array: 'i32', Uint32Array: 'u32', Uint16Array: 'u16', Uint8Array: 'u8' };
 
 /** A recorded run as the program writes it, with ticks of one second and a world of 65535 m. */
