@@ -1,14 +1,10 @@
 import type { Vector3 } from 'three';
 import { marksOf } from './moments';
 import { lastUpTo, Status, type Playback } from './playback';
+import { stateAfter } from './states';
 
 /** What a task is about to the eye; several kinds of changes look the same. */
 export type TaskState = 'future' | 'open' | 'awarded' | 'started' | 'done' | 'lost' | 'cancelled';
-
-const TASK_STATES: Record<string, TaskState> = {
-  announced: 'open', reannounced: 'open', awarded: 'awarded', started: 'started', completed: 'done', failed: 'lost',
-  expired: 'lost', cancelled: 'cancelled',
-};
 
 export type Place = [x: number, y: number, z: number];
 
@@ -74,7 +70,7 @@ export class Snapshot {
       .map((task) => ({ task, from: this.placeOf('task', task), to: this.placeOf('task', task, 'to') }));
     this.taskStates = header.tasks.map(() => 'future');
     this.taskAgents = new Int32Array(run.taskCount);
-    this.changeStates = header.changeKinds.map((kind) => TASK_STATES[kind] ?? 'open');
+    this.changeStates = header.changeKinds.map(stateAfter);
     this.wrecked = new Float64Array(count).fill(Infinity);
     for (const { time, kind, agent } of marksOf(run)) {
       if (agent >= 0 && agent < count && (kind === 'crash' || kind === 'recovery')) {

@@ -13,7 +13,12 @@ const AFTER_CHANGE: Record<string, TaskState> = {
   awarded: 'awarded', started: 'started', completed: 'done', failed: 'lost', expired: 'lost', cancelled: 'cancelled',
 };
 
-/** What a task is after a change of one of `header.changeKinds`: waiting, assigned, in progress, done, not done. */
+/** The state of a task after a change of one of `header.changeKinds`. */
+export function stateAfter(change: string): TaskState {
+  return AFTER_CHANGE[change] ?? 'open';
+}
+
+/** The same in words: waiting, assigned, in progress, done, not done. */
 export function stateWord(change: string): string {
-  return TASK_WORDS[AFTER_CHANGE[change] ?? 'open'];
+  return TASK_WORDS[stateAfter(change)];
 }
