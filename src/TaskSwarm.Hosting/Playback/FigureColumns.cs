@@ -21,7 +21,6 @@ internal sealed record PlaybackFigure(
 /// <summary>Writes the key figures of a run. They count all its tasks, also those that the file leaves out.</summary>
 internal static class FigureColumns
 {
-    private const int MostFigures = 5;
     private const int MostSteps = 10_000;
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
@@ -35,8 +34,9 @@ internal static class FigureColumns
         bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
-            string role = figure.Role.ToString().ToLowerInvariant();
-            if (!hasDueTimes && (figure.Role == FigureRole.Late || figure == KeyFigure.Delay))
+            PlaybackFigure In(string times, string values, int? total = null) =>
+                new(figure.Label, figure.RoleWord(), figure.Unit(), times, values, figure.Better(goals), total);
+            if (!hasDueTimes && figure.NeedsDueTimes())
             {
                 return null;
             }
@@ -44,9 +44,7 @@ internal static class FigureColumns
             if (figure.Metric is string name)
             {
                 return Array.Find(metrics, metric => metric.Name == name) is { } curve
-                    ? new PlaybackFigure(
-                        figure.Label, role, figure.IsShare ? MetricUnit.ShareOfOne : curve.Unit, MetricCurves.Times,
-                        curve.Column, goals.Better(name), null)
+                    ? In(MetricCurves.Times, curve.Column)
                     : null;
             }
 
@@ -57,13 +55,10 @@ internal static class FigureColumns
 
             string column = FormattableString.Invariant($"figure.{number}");
             Count(file, column, [.. InstantsOf(figure.Role, tasks, run.Account.Outages).Select(run.Clock.Of).Order()]);
-            bool isDone = figure.Role == FigureRole.Done;
-            return new PlaybackFigure(
-                figure.Label, role, "", $"{column}.time", column, isDone ? "higher" : "lower",
-                isDone ? tasks.Length : null);
+            return In($"{column}.time", column, figure.Role == FigureRole.Done ? tasks.Length : null);
         }
 
-        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(MostFigures)];
+        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(KeyFigureRules.Most)];
     }
 
     private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, Outages outages) =>

@@ -22,8 +22,6 @@ internal sealed record FinalFigure(string Label, string Role, string Unit, doubl
 /// <param name="archive">The runs.</param>
 internal sealed class RunOutcomes(RunArchive archive)
 {
-    private const int MostFigures = 5;
-
     private readonly ConcurrentDictionary<string, Outcome> _ended = new();
 
     /// <summary>The outcome of a run.</summary>
@@ -48,25 +46,17 @@ internal sealed class RunOutcomes(RunArchive archive)
         bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
         double? ValueOf(KeyFigure figure) => figure switch
         {
-            _ when !hasDueTimes && (figure.Role == FigureRole.Late || figure == KeyFigure.Delay) => null,
+            _ when !hasDueTimes && figure.NeedsDueTimes() => null,
             { Metric: string name } => result.Metrics.Find(name),
             { Role: FigureRole.Faults } => result.Metrics.Find("failures.total") ?? 0,
             _ when tasks.Length == 0 => null,
             _ => tasks.Count(t => t.State == TaskState.Done && (figure.Role != FigureRole.Late || t.EndedAt > t.Due)),
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
-            ? new FinalFigure(
-                figure.Label, figure.Role.ToString().ToLowerInvariant(),
-                figure.IsShare ? MetricUnit.ShareOfOne : MetricUnit.Of(figure.Metric ?? "") ?? "", value,
-                figure.Role switch
-                {
-                    FigureRole.Measure => goals.Better(figure.Metric ?? ""),
-                    FigureRole.Done => "higher",
-                    _ => "lower",
-                })
+            ? new FinalFigure(figure.Label, figure.RoleWord(), figure.Unit(), value, figure.Better(goals))
             : null;
         return new Outcome(
             shortfall.Text, shortfall.Count,
-            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(MostFigures)]);
+            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(KeyFigureRules.Most)]);
     }
 }
