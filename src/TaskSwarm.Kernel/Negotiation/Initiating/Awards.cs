@@ -1,0 +1,117 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>Hands tasks to their holders, takes them away, and closes them. An award is a lease.</summary>
+internal sealed class Awards(
+    ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers, CallGroups? groups)
+{
+    /// <summary>The round of awards that no call precedes.</summary>
+    public const int Direct = 0;
+
+    /// <summary>Whether the timer is set at which leases are checked.</summary>
+    public bool IsWatching { get; set; }
+
+    public void KeepWatching(AgentContext context)
+    {
+        if (!IsWatching && options.Heartbeat.Micros > 0 && (tasks.Open.Count > 0 || peers.IsActive))
+        {
+            IsWatching = true;
+            context.Schedule(options.Heartbeat, new ContractNetInitiator.WatchTag());
+        }
+    }
+
+    /// <summary>Awards a task and rejects the other bids.</summary>
+    public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
+    {
+        HandTo(context, open, winner);
+        Send(context, open);
+        open.RejectBids(context, winner.Bidder, team);
+        KeepWatching(context);
+        Recover(context, open);
+        return new Outcome.Awarded(open.Task, winner);
+    }
+
+    /// <inheritdoc cref="ContractNetInitiator.Transfer"/>
+    public void Transfer(AgentContext context, OpenTask task, Bid winner, Reason? reason)
+    {
+        (AgentId earlier, int attempt) = (task.Holder, task.Attempt);
+        task.Round = Direct;
+        HandTo(context, task, winner);
+        KeepWatching(context);
+        Recover(context, task);
+        Send(context, task);
+        if (reason is Reason why && earlier != AgentId.None)
+        {
+            context.Send(earlier, new Cancel(task.ConversationOf(context), task.Round, attempt, why));
+        }
+    }
+
+    /// <summary>Sends <c>accept-proposal</c> to the holder.</summary>
+    public void Send(AgentContext context, OpenTask open) => context.Send(
+        open.Holder, new AcceptProposal(open.ConversationOf(context), open.Round, open.Task, open.Attempt)
+        {
+            LeasedFrom = context.Now,
+            Terms = host.TermsOf(context, open.Task, open.Holder),
+        });
+
+    /// <summary>Takes a task from its holder, if it has one.</summary>
+    public void End(AgentContext context, OpenTask open)
+    {
+        groups?.EndAward(open.Holder, context.Now);
+        open.Holder = AgentId.None;
+    }
+
+    public Outcome GiveUp(AgentContext context, OpenTask open, Reason reason)
+    {
+        context.Emit(new TaskFailed(open.Task.Id, reason));
+        return Close(context, open, TaskState.Failed);
+    }
+
+    public Outcome Expire(AgentContext context, OpenTask open)
+    {
+        open.CancelAward(context, "deadline passed");
+        context.Emit(new TaskExpired(open.Task.Id));
+        return Close(context, open, TaskState.Expired);
+    }
+
+    public Outcome Close(AgentContext context, OpenTask open, TaskState final)
+    {
+        if (open.Calling)
+        {
+            open.RejectBids(context);
+        }
+
+        End(context, open);
+        tasks.Close(open);
+        Recover(context, open);
+        return new Outcome.Closed(open.Task, final);
+    }
+
+    private void HandTo(AgentContext context, OpenTask open, Bid winner)
+    {
+        End(context, open);
+        tasks.SetState(open, TaskState.Awarded);
+        (open.Holder, open.IsPutOff, open.HeardAt) = (winner.Bidder, false, context.Now);
+        groups?.BeginAward(open, context.Now);
+
+        // The holder is not considered failed before its lease has expired.
+        peers.Excuse(open.Holder, context.Now);
+        open.Attempt++;
+        context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
+    }
+
+    /// <summary>A failure is recovered when the last task that it affected has a new holder or is closed.</summary>
+    private void Recover(AgentContext context, OpenTask placed)
+    {
+        AgentId failed = placed.LostBy;
+        placed.LostBy = AgentId.None;
+        if (failed != AgentId.None && !tasks.Open.Any(o => o.LostBy == failed))
+        {
+            context.Emit(new FailureRecovered(failed));
+        }
+    }
+}

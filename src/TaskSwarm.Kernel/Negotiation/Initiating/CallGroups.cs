@@ -1,0 +1,110 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>Names the agents to call group by group, from a directory that learns from answers and awards.</summary>
+internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host, PeerWatch peers)
+{
+    /// <summary>Each group is twice as large as the one before; the 31st is larger than any fleet.</summary>
+    private const int MostDoublings = 30;
+
+    private readonly AgentDirectory _directory = new();
+
+    /// <summary>
+    /// The agents that the directory recommends among those not yet called. When it knows no more, participants follow
+    /// that have not registered, so that nobody is left out.
+    /// </summary>
+    public List<AgentId> Next(AgentContext context, OpenTask open)
+    {
+        long size = (long)options.Directory!.First << Math.Min(open.Groups, MostDoublings);
+        int count = (int)Math.Min(size, int.MaxValue);
+        bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && host.MayCall(context, open.Task, agent);
+        DirectoryQuery query = host.QueryFor(context, open.Task);
+        List<AgentId> group = host.Recommend(context, open.Task, count, IsWanted)?.ToList()
+            ?? _directory.Find(open.Task, SimTime.Max(context.Now, query.From), count, IsWanted, query.Skill);
+        open.Asked.UnionWith(group);
+        if (group.Count < count)
+        {
+            group.AddRange(host.ParticipantsFor(context, open.Task)
+                .Where(agent => !open.Asked.Contains(agent) && _directory.MayDo(agent, open.Task))
+                .Take(count - group.Count));
+            open.Asked.UnionWith(group);
+        }
+
+        if (open.Groups == 0 && query.Favoured is not null)
+        {
+            group.AddRange(query.Favoured.Distinct().Where(a => IsWanted(a) && !peers.IsSuspected(a)).Take(count));
+            open.Asked.UnionWith(group);
+        }
+
+        return group;
+    }
+
+    public void NoteHeartbeat(AgentId sender, ParticipantHeartbeat heartbeat, bool isBack)
+    {
+        if (heartbeat.Description is AgentDescription description)
+        {
+            _directory.Register(sender, description, heartbeat.Held.Count);
+            if (isBack)
+            {
+                _directory.Restore(sender);
+            }
+        }
+    }
+
+    public void NoteProposal(OpenTask open, AgentId bidder, Propose propose)
+    {
+        _directory.Restore(bidder);
+        open.Ends.Remove(bidder.Index);
+        if (propose.Terms?.End is SimTime end)
+        {
+            open.Ends.Add(bidder.Index, end);
+        }
+    }
+
+    public void NoteRefusal(AgentId bidder, Refuse refuse, SimTime now)
+    {
+        if (!options.Directory!.ForgivesLateness || refuse.UnmetConstraint?.Obstacle != Obstacle.Time)
+        {
+            _directory.Postpone(bidder, now, options.RetryAfter);
+        }
+    }
+
+    public void NoteSilent(OpenTask open, SimTime now)
+    {
+        foreach (AgentId agent in open.Awaited)
+        {
+            _directory.Postpone(agent, now, options.RetryAfter);
+        }
+    }
+
+    /// <summary>An agent that has failed and restarted in the meantime can be called again at once.</summary>
+    public void NoteFailure(AgentId failed)
+    {
+        if (peers.IsSuspected(failed))
+        {
+            _directory.Suspect(failed);
+        }
+    }
+
+    /// <summary>Only holders are watched: the heartbeats of others are rare.</summary>
+    public void BeginAward(OpenTask open, SimTime now)
+    {
+        SimTime? end = open.Ends.TryGetValue(open.Holder.Index, out SimTime stated) ? stated : null;
+        _directory.Award(open.Holder, open.Task, end, now);
+        if (options.Heartbeat.Micros > 0)
+        {
+            peers.Watch(open.Holder, now);
+        }
+    }
+
+    public void EndAward(AgentId holder, SimTime now)
+    {
+        if (holder != AgentId.None && _directory.Release(holder, now) == 0)
+        {
+            peers.Unwatch(holder);
+        }
+    }
+}

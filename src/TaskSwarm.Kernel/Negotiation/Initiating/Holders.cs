@@ -1,0 +1,220 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>Follows the holders of awards: takes their results and heartbeats, and announces their tasks again when
+/// they fail.</summary>
+internal sealed class Holders(
+    ContractNetOptions options, TaskBook tasks, PeerWatch peers, CallGroups? groups, Awards awards, Rounds rounds,
+    Patience patience)
+{
+    private readonly SortedDictionary<int, int> _doneBy = [];
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformDone done)
+    {
+        TaskId task = done.Conversation.Task;
+        if (options.Heartbeat.Micros > 0)
+        {
+            context.Send(by, new Acknowledge(done.Conversation, done.Round, done.Attempt));
+        }
+
+        if (tasks.Find(task) is not OpenTask open)
+        {
+            // A report repeated after a lost acknowledgement is not redundant work.
+            if (_doneBy.TryGetValue(task.Number, out int first) && first != by.Index)
+            {
+                context.Emit(new WorkWasRedundant(task, by));
+            }
+
+            yield return new Outcome.DoneAgain(by, done);
+        }
+        else if (done.CompletedAt > open.Task.Deadline)
+        {
+            // The deadline passed while the initiator was down or the report in transit.
+            yield return awards.Expire(context, open);
+        }
+        else
+        {
+            // The first result counts, even if its sender was considered failed.
+            _doneBy[task.Number] = by.Index;
+            if (open.Holder != by)
+            {
+                open.CancelAward(context, "done by another");
+            }
+
+            context.Emit(new TaskCompleted(task, done.Attempt, by, done.CompletedAt));
+            yield return new Outcome.Done(open.Task, by, done);
+            yield return awards.Close(context, open, TaskState.Done);
+        }
+    }
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformFailure failure)
+    {
+        context.Send(by, new Acknowledge(failure.Conversation, failure.Round, failure.Attempt));
+        return FindAward(failure.Conversation, by, failure.Attempt) is OpenTask open
+            ? Outcome.Of(rounds.AnnounceAgain(context, open, failure.Reason))
+            : [];
+    }
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId sender, CancelAnswer answer)
+    {
+        if (FindAward(answer.Conversation, sender, answer.Attempt) is { AskedBack: ReturnRequest asked } open)
+        {
+            open.AskedBack = null;
+            if (!answer.WasHeld && !asked.IsUnknown)
+            {
+                // The request may have overtaken the award.
+                open.AskBack(context, asked with { IsUnknown = true });
+            }
+            else if (answer.GivenUp)
+            {
+                return [new Outcome.Returned(open.Task, answer.WasHeld, asked.Next)];
+            }
+        }
+
+        return answer.GivenUp ? [] : [new Outcome.Kept(sender, answer)];
+    }
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId sender, ParticipantHeartbeat heartbeat)
+    {
+        bool wasFailed = peers.IsSuspected(sender);
+        PeerNews news = peers.Hear(sender, context.Now, heartbeat.UpSince);
+        if (news == PeerNews.Outdated)
+        {
+            return [];
+        }
+
+        bool isBack = wasFailed || news == PeerNews.Restarted;
+        groups?.NoteHeartbeat(sender, heartbeat, isBack);
+        if (isBack)
+        {
+            return WelcomeBack(context, sender, heartbeat, hasRestarted: news == PeerNews.Restarted);
+        }
+
+        Renew(context, sender, heartbeat);
+        return [];
+    }
+
+    /// <summary>Finds holders that are silent and awards that nobody confirms, and repeats requests to return a task,
+    /// since they or their answers may be lost.</summary>
+    public IEnumerable<Outcome> CheckLeases(AgentContext context)
+    {
+        awards.IsWatching = false;
+        foreach (Outcome outcome in peers.FindSilent(context.Now).SelectMany(agent => LoseSilent(context, agent))
+            .Concat(ExpireLeases(context)))
+        {
+            yield return outcome;
+        }
+
+        foreach (OpenTask open in tasks.Open)
+        {
+            if (open.AskedBack is ReturnRequest asked && context.Now - asked.At >= options.Heartbeat)
+            {
+                open.AskBack(context, asked);
+            }
+        }
+
+        awards.KeepWatching(context);
+    }
+
+    private IEnumerable<Outcome> ExpireLeases(AgentContext context)
+    {
+        SimTime oldest = context.Now - options.Lease;
+        foreach (OpenTask open in tasks.Open.ToArray())
+        {
+            if (open.State != TaskState.Awarded || open.HeardAt >= oldest || peers.IsSuspected(open.Holder))
+            {
+                continue;
+            }
+
+            // A watched holder may be up and only the award message lost; an unwatched holder is considered failed.
+            bool isWatched = peers.IsWatched(open.Holder);
+            if (!isWatched)
+            {
+                peers.Suspect(open.Holder);
+            }
+
+            foreach (Outcome outcome in isWatched
+                ? Outcome.Of(rounds.AnnounceAgain(context, open, ReasonCode.AwardNotConfirmed))
+                : LoseSilent(context, open.Holder))
+            {
+                yield return outcome;
+            }
+        }
+    }
+
+    private OpenTask? FindAward(ConversationId conversation, AgentId holder, int attempt) =>
+        tasks.Find(conversation.Task) is OpenTask open && open.Holder == holder && open.Attempt == attempt
+            ? open
+            : null;
+
+    private void Renew(AgentContext context, AgentId holder, ParticipantHeartbeat heartbeat)
+    {
+        var confirmed = new List<(ConversationId Conversation, int Attempt)>(heartbeat.Held.Count);
+        foreach ((ConversationId conversation, int attempt) in heartbeat.Held)
+        {
+            if (FindAward(conversation, holder, attempt) is OpenTask open)
+            {
+                open.HeardAt = context.Now;
+                confirmed.Add((conversation, attempt));
+            }
+            else
+            {
+                context.Send(holder, new Cancel(conversation, 0, attempt, "held by another or closed"));
+            }
+        }
+
+        if (heartbeat.Held.Count > 0 || groups is null)
+        {
+            context.Send(holder, new HeartbeatHeard(heartbeat.SentAt, confirmed));
+        }
+    }
+
+    private IEnumerable<Outcome> WelcomeBack(
+        AgentContext context, AgentId agent, ParticipantHeartbeat heartbeat, bool hasRestarted)
+    {
+        if (hasRestarted)
+        {
+            // However short the downtime: awards that the holder forgot are lost.
+            OpenTask[] forgotten = Array.FindAll(
+                tasks.HeldBy(agent),
+                o => !heartbeat.Held.Any(h => h.Conversation.Task == o.Task.Id && h.Attempt == o.Attempt));
+            foreach (Outcome outcome in Lose(context, agent, forgotten, ReasonCode.HolderRestarted))
+            {
+                yield return outcome;
+            }
+        }
+
+        Renew(context, agent, heartbeat);
+        yield return new Outcome.Back(agent);
+        patience.Hurry(context);
+    }
+
+    private IEnumerable<Outcome> LoseSilent(AgentContext context, AgentId failed) =>
+        Lose(context, failed, tasks.HeldBy(failed), ReasonCode.HolderUnheard);
+
+    private IEnumerable<Outcome> Lose(AgentContext context, AgentId failed, OpenTask[] lost, Reason reason)
+    {
+        groups?.NoteFailure(failed);
+        context.Emit(new FailureDetected(failed));
+        yield return new Outcome.Suspected(failed);
+        Array.ForEach(lost, open => open.LostBy = failed);
+        foreach (OpenTask open in lost)
+        {
+            if (tasks.Find(open.Task.Id) is not null && open.Holder == failed
+                && rounds.AnnounceAgain(context, open, reason) is Outcome outcome)
+            {
+                yield return outcome;
+            }
+        }
+
+        if (lost.Length == 0)
+        {
+            context.Emit(new FailureRecovered(failed));
+        }
+    }
+}

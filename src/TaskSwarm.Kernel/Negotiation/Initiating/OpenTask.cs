@@ -1,0 +1,137 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>The initiator's record of one task.</summary>
+internal sealed class OpenTask(TaskSpec task)
+{
+    public TaskSpec Task { get; set; } = task;
+
+    public TaskState State { get; set; } = TaskState.Announced;
+
+    public int Announcement { get; set; }
+
+    public int Round { get; set; }
+
+    /// <summary>How many calls all agents refused after <see cref="ContractNetOptions.MaxReannouncements"/>.</summary>
+    public int CallsWhileKept { get; set; }
+
+    /// <summary>Whether a round is pending.</summary>
+    public bool Calling { get; set; }
+
+    /// <summary>Whether no agent took it at the last try, until it is announced again.</summary>
+    public bool IsPutOff { get; set; }
+
+    /// <summary>Why no agent took it when it was put off last.</summary>
+    public Reason PutOffFor { get; set; }
+
+    /// <summary>Deadline of the pending round.</summary>
+    public SimTime ReplyBy { get; set; }
+
+    /// <summary>The agents called in this round.</summary>
+    public List<AgentId> Called { get; } = [];
+
+    /// <summary>Those of them that have not answered.</summary>
+    public SortedSet<AgentId> Awaited { get; } = [];
+
+    /// <summary>All agents called since the announcement, where a directory names them group by group.</summary>
+    public SortedSet<AgentId> Asked { get; } = [];
+
+    /// <summary>How many groups have been called after the first.</summary>
+    public int Groups { get; set; }
+
+    public SortedDictionary<int, double> Bids { get; } = [];
+
+    /// <summary>Stated end of the work in each bid that has one; only where a directory estimates loads.</summary>
+    public SortedDictionary<int, SimTime> Ends { get; } = [];
+
+    /// <summary>Reasons of refusals with their counts, in ordinal order.</summary>
+    public SortedDictionary<string, int> Refusals { get; } = new(StringComparer.Ordinal);
+
+    public int RefusalsOfRound { get; set; }
+
+    /// <summary>How many agents have not answered in time.</summary>
+    public int Silent { get; set; }
+
+    public double Ceiling { get; set; } = double.PositiveInfinity;
+
+    public int Attempt { get; set; }
+
+    public AgentId Holder { get; set; } = AgentId.None;
+
+    public SimTime HeardAt { get; set; }
+
+    /// <summary>The unanswered request to the holder to return the task.</summary>
+    public ReturnRequest? AskedBack { get; set; }
+
+    /// <summary>The failed agent that held the task, until the task is recovered.</summary>
+    public AgentId LostBy { get; set; } = AgentId.None;
+
+    /// <summary>Starts a new count of refusals and missing answers.</summary>
+    public void ForgetAnswers()
+    {
+        Refusals.Clear();
+        Silent = 0;
+    }
+
+    public ConversationId ConversationOf(AgentContext initiator) => new(initiator.Self, Task.Id, Announcement);
+
+    /// <summary>Sends <c>cancel</c> to the holder, if there is one.</summary>
+    public void CancelAward(AgentContext context, Reason reason)
+    {
+        if (Holder != AgentId.None)
+        {
+            context.Send(Holder, new Cancel(ConversationOf(context), Round, Attempt, reason));
+        }
+    }
+
+    /// <summary>Asks the holder to return the task.</summary>
+    public void AskBack(AgentContext context, ReturnRequest request)
+    {
+        AskedBack = request with { At = context.Now };
+        CancelAward(context, request.Reason);
+    }
+
+    /// <summary>Rejects all bids, since none is wanted.</summary>
+    public void RejectBids(AgentContext context) => RejectBids(context, AgentId.None, null);
+
+    /// <summary>Rejects all bids but the winner's; members of its team are told that they have joined.</summary>
+    public void RejectBids(AgentContext context, AgentId winner, IReadOnlyList<AgentId>? team)
+    {
+        RejectionReason reason = winner == AgentId.None ? RejectionReason.NotWanted : RejectionReason.Outbid;
+        foreach (int bidder in Bids.Keys)
+        {
+            if (bidder != winner.Index)
+            {
+                bool joins = team is not null && team.Contains(new AgentId(bidder));
+                context.Send(new AgentId(bidder), new RejectProposal(
+                    ConversationOf(context), Round, joins ? RejectionReason.Joined : reason));
+            }
+        }
+
+        Bids.Clear();
+    }
+
+    /// <summary>Why the last call brought no bid.</summary>
+    public Reason WhyNobody()
+    {
+        IEnumerable<string> refused = Refusals.Select(r => Invariant($"{r.Value} refused: {r.Key}"));
+        IEnumerable<string> silent = Silent > 0 ? [Invariant($"{Silent} silent")] : [];
+        return Called.Count == 0
+            ? ReasonCode.NobodyToCall
+            : new Reason(ReasonCode.NoBids, string.Join(", ", refused.Concat(silent)));
+    }
+}
+
+/// <summary>A request to the holder of a task to return it.</summary>
+internal sealed record ReturnRequest(Reason Reason, Decision Next)
+{
+    /// <summary>When it was last sent.</summary>
+    public SimTime At { get; init; }
+
+    /// <summary>Whether the holder has answered once that it does not know of the award.</summary>
+    public bool IsUnknown { get; init; }
+}

@@ -1,0 +1,63 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>When, and for how long, a task that no agent takes is announced again.</summary>
+internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, TaskBook tasks)
+{
+    /// <summary>The pauses between the calls for a kept task double after so many calls, so their number grows with the
+    /// logarithm of the time that it waits.</summary>
+    private const int CallsPerDoubling = 4;
+
+    private const int MostDoublings = 30;
+
+    public bool IsKept(OpenTask open) => options.KeepsPossibleTasks && open.Announcement > options.MaxReannouncements;
+
+    /// <summary>Whether a task is to be given up. Only the answers to a call tell that nobody will take it: an agent
+    /// that is back has not been asked.</summary>
+    public bool IsHopeless(AgentContext context, OpenTask open, bool isRefused) =>
+        open.Announcement > options.MaxReannouncements && (!options.KeepsPossibleTasks
+            || ((isRefused || context.Now > open.Task.WindowEnd) && !host.MayStillBeDone(context, open.Task)));
+
+    /// <summary>Sets the timer for the next announcement.</summary>
+    public Outcome PutOff(AgentContext context, OpenTask open, Reason reason)
+    {
+        (open.IsPutOff, open.PutOffFor) = (true, reason);
+        RetryAfter(context, open, PauseOf(context, open));
+        return new Outcome.PutOff(open.Task, reason);
+    }
+
+    /// <inheritdoc cref="ContractNetInitiator.HurryKeptTasks"/>
+    public void Hurry(AgentContext context, Func<TaskSpec, bool>? mayBeDone = null)
+    {
+        foreach (OpenTask open in tasks.Open)
+        {
+            if (open.IsPutOff && IsKept(open) && mayBeDone?.Invoke(open.Task) != false)
+            {
+                RetryAfter(context, open, options.RetryAfter);
+            }
+        }
+    }
+
+    private static void RetryAfter(AgentContext context, OpenTask open, SimDuration pause) =>
+        context.Schedule(pause, new ContractNetInitiator.RetryTag(open.Task.Id, open.Announcement, open.PutOffFor));
+
+    /// <summary>Exponential back-off, which keeps repeated calls from congesting a narrow link. A kept task is closed
+    /// as soon as its window has passed.</summary>
+    private SimDuration PauseOf(AgentContext context, OpenTask open)
+    {
+        SimDuration pause = options.RetryAfter * (1L << Math.Min(open.Announcement - 1, options.MaxBackoffDoublings));
+        if (!IsKept(open))
+        {
+            return pause;
+        }
+
+        // Where nobody could be called, repeating costs no messages.
+        int doublings = open.Called.Count == 0 ? 0 : open.CallsWhileKept++ / CallsPerDoubling;
+        pause *= 1L << Math.Min(doublings, MostDoublings);
+        long left = open.Task.WindowEnd.Micros - context.Now.Micros;
+        return left > 0 && left < pause.Micros ? new SimDuration(left + 1) : pause;
+    }
+}

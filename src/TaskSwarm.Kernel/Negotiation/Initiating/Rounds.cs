@@ -1,0 +1,261 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>Calls for proposals, collects the answers, and decides each round: by <paramref name="rule"/>, or all
+/// pending rounds together by <paramref name="batch"/>.</summary>
+internal sealed class Rounds(
+    ContractNetOptions options, IAwardRule? rule, IBatchRule? batch, IInitiatorHost host, TaskBook tasks,
+    PeerWatch peers, CallGroups? groups, Awards awards, Patience patience)
+{
+    public SimTime? LastCallAt { get; private set; }
+
+    /// <summary>Opens a new conversation about a task, and calls unless the host or <paramref name="waits"/> says
+    /// otherwise.</summary>
+    public Outcome? Announce(AgentContext context, OpenTask open, bool waits = false)
+    {
+        open.Announcement++;
+        (open.Round, open.IsPutOff, open.Ceiling) = (0, false, double.PositiveInfinity);
+        tasks.SetCalling(open, false);
+        open.Bids.Clear();
+        return !waits && host.CallsAtOnce(context, open.Task) ? Call(context, open) : null;
+    }
+
+    public Outcome? AnnounceAgain(AgentContext context, OpenTask open, Reason reason)
+    {
+        if (patience.IsHopeless(context, open, isRefused: false))
+        {
+            return awards.GiveUp(context, open, reason);
+        }
+
+        if (open.Calling)
+        {
+            open.RejectBids(context);
+        }
+
+        AgentId holder = open.Holder;
+        awards.End(context, open);
+        tasks.SetState(open, TaskState.Announced);
+        context.Emit(new TaskReannounced(open.Task.Id, reason));
+        open.Task = host.Revise(context, open.Task, holder, reason);
+
+        // Agents that keep returning a task must not keep the initiator busy.
+        bool waits = patience.IsKept(open) && holder != AgentId.None;
+        Outcome? outcome = Announce(context, open, waits);
+        return waits ? patience.PutOff(context, open, reason) : outcome;
+    }
+
+    public Outcome? Call(AgentContext context, OpenTask open)
+    {
+        open.ForgetAnswers();
+        open.Asked.Clear();
+        open.Ends.Clear();
+        open.Groups = 0;
+        return CallGroup(context, open, groups?.Next(context, open) ?? host.ParticipantsFor(context, open.Task));
+    }
+
+    /// <summary>Puts off a task that nobody takes, or gives it up.</summary>
+    public Outcome Retry(AgentContext context, OpenTask open, Reason reason) =>
+        patience.IsHopeless(context, open, isRefused: true)
+            ? awards.GiveUp(context, open, reason)
+            : patience.PutOff(context, open, reason);
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Propose propose)
+    {
+        if (tasks.FindPending(propose.Conversation, propose.Round) is not OpenTask open)
+        {
+            context.Emit(new BidCameLate(propose.Conversation.Task, bidder));
+            context.Send(bidder, new RejectProposal(propose.Conversation, propose.Round, RejectionReason.Late));
+            return [];
+        }
+
+        if (!double.IsFinite(propose.Cost) || !open.Awaited.Remove(bidder))
+        {
+            context.Send(bidder, new NotUnderstood(
+                propose.Conversation, propose.Round, "a proposal needs a call, comes once and has a finite cost"));
+            return [];
+        }
+
+        open.Bids[bidder.Index] = propose.Cost;
+        groups?.NoteProposal(open, bidder, propose);
+        return AfterAnswer(context, open, bidder);
+    }
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Refuse refuse)
+    {
+        if (tasks.FindPending(refuse.Conversation, refuse.Round) is not OpenTask open || !open.Awaited.Remove(bidder))
+        {
+            return [];
+        }
+
+        groups?.NoteRefusal(bidder, refuse, context.Now);
+        open.RefusalsOfRound++;
+        open.Refusals[refuse.Reason] = open.Refusals.GetValueOrDefault(refuse.Reason) + 1;
+        return AfterAnswer(context, open, bidder);
+    }
+
+    /// <summary>Decides a round whose answers are complete or whose deadline has come.</summary>
+    public IEnumerable<Outcome> Decide(AgentContext context, OpenTask open) =>
+        batch is null ? Outcome.Of(DecideAlone(context, open)) : DecideBatch(context, batch);
+
+    private IEnumerable<Outcome> AfterAnswer(AgentContext context, OpenTask open, AgentId bidder) =>
+        groups is not null && peers.IsSuspected(bidder) ? WelcomeBack(context, open, bidder)
+        : open.Awaited.Count == 0 ? Decide(context, open)
+        : [];
+
+    /// <summary>A directory names an agent last that was considered failed; its answer shows that it is up.</summary>
+    private IEnumerable<Outcome> WelcomeBack(AgentContext context, OpenTask open, AgentId bidder)
+    {
+        peers.Hear(bidder, context.Now);
+        yield return new Outcome.Back(bidder);
+        patience.Hurry(context);
+        foreach (Outcome outcome in open.Awaited.Count == 0 ? Decide(context, open) : [])
+        {
+            yield return outcome;
+        }
+    }
+
+    private Outcome? CallGroup(AgentContext context, OpenTask open, IReadOnlyList<AgentId> group)
+    {
+        open.Called.Clear();
+        open.Called.AddRange(group);
+        LastCallAt = open.Called.Count > 0 ? context.Now : LastCallAt;
+        return NextRound(context, open, double.PositiveInfinity);
+    }
+
+    /// <summary>The next, larger group of agents; null if all that may do the task have been called.</summary>
+    private List<AgentId>? NextGroup(AgentContext context, OpenTask open)
+    {
+        if (groups is null)
+        {
+            return null;
+        }
+
+        open.Groups++;
+        return groups.Next(context, open) is { Count: > 0 } group ? group : null;
+    }
+
+    private Outcome? NextRound(AgentContext context, OpenTask open, double ceiling)
+    {
+        open.Round++;
+        tasks.SetCalling(open, true);
+        open.Awaited.Clear();
+        open.Awaited.UnionWith(open.Called);
+        (open.RefusalsOfRound, open.ReplyBy) = (0, context.Now + options.ReplyWithin);
+        if (open.Called.Count == 0)
+        {
+            return DecideAlone(context, open);
+        }
+
+        ConversationId conversation = open.ConversationOf(context);
+        context.Broadcast(open.Called, new CallForProposals(conversation, open.Round, open.Task, open.ReplyBy, ceiling)
+        {
+            Terms = host.TermsOf(context, open.Task, AgentId.None),
+        });
+        context.Schedule(options.ReplyWithin, new ContractNetInitiator.ReplyByTag(conversation, open.Round));
+        return null;
+    }
+
+    private Outcome? DecideAlone(AgentContext context, OpenTask open)
+    {
+        Bid[] bids = EndRound(context, open);
+        AwardDecision decision = host.Decide(context, open.Task, bids)
+            ?? rule?.Decide(open.Round - open.Groups, bids, open.Ceiling) ?? AwardDecision.Nobody;
+        if (decision.Winner is Bid winner)
+        {
+            return awards.Grant(context, open, winner, decision.Team);
+        }
+
+        if (decision.Ceiling is not double ceiling)
+        {
+            return CallMoreOrRetry(context, open, hasBids: bids.Length > 0);
+        }
+
+        // Without a ceiling it is a new call, to which all may answer.
+        LastCallAt = double.IsPositiveInfinity(ceiling) ? context.Now : LastCallAt;
+        open.Ceiling = ceiling;
+        open.ForgetAnswers();
+        return NextRound(context, open, ceiling);
+    }
+
+    private Outcome? CallMoreOrRetry(AgentContext context, OpenTask open, bool hasBids)
+    {
+        if (NextGroup(context, open) is { } group)
+        {
+            return CallGroup(context, open, group);
+        }
+
+        open.RejectBids(context);
+        return Retry(context, open, hasBids ? ReasonCode.NoSufficientBid : open.WhyNobody());
+    }
+
+    /// <summary>Closes the current round.</summary>
+    /// <returns>The valid bids: a bid of an earlier round is binding until it is rejected, unless its bidder has failed
+    /// since.</returns>
+    private Bid[] EndRound(AgentContext context, OpenTask open)
+    {
+        tasks.SetCalling(open, false);
+        int answered = open.Called.Count - open.Awaited.Count;
+        context.Emit(new RoundDecided(
+            open.Task.Id, open.Round, open.Called.Count, answered - open.RefusalsOfRound, open.RefusalsOfRound));
+        open.Silent += open.Awaited.Count;
+        groups?.NoteSilent(open, context.Now);
+        IEnumerable<Bid> bids = open.Bids.Select(static bid => new Bid(new AgentId(bid.Key), bid.Value));
+        return [.. bids.Where(bid => !peers.IsSuspected(bid.Bidder))];
+    }
+
+    /// <summary>
+    /// Decides all calls that are fully answered or due, once no call is pending whose answers may still arrive before
+    /// its deadline: lost bids delay a batch no longer than a single call. Tasks with bids but without a winner are
+    /// called for again at once, as long as a batch awards something.
+    /// </summary>
+    private IEnumerable<Outcome> DecideBatch(AgentContext context, IBatchRule together)
+    {
+        OpenTask[] calling = [.. tasks.Calling];
+        OpenTask[] ready = [.. calling.Where(o => o.Awaited.Count == 0 || o.ReplyBy <= context.Now)];
+        if (ready.Length < calling.Length && !Array.Exists(calling, o => o.ReplyBy <= context.Now))
+        {
+            yield break;
+        }
+
+        BatchCall[] calls = [.. ready.Select(o => new BatchCall(o.Task, EndRound(context, o)))];
+        IReadOnlyList<Bid?> winners = together.Decide(calls, context.Now, context.Stream(StreamPurposes.Batch));
+        bool isAwarded = false;
+        for (int t = 0; t < ready.Length; t++)
+        {
+            if (winners[t] is Bid winner && IsUndecided(ready[t]))
+            {
+                isAwarded = true;
+                yield return awards.Grant(context, ready[t], winner);
+            }
+        }
+
+        for (int t = 0; t < ready.Length; t++)
+        {
+            if (winners[t] is null && IsUndecided(ready[t])
+                && CallAgain(context, ready[t], calls[t].Bids.Count > 0, isAwarded) is Outcome outcome)
+            {
+                yield return outcome;
+            }
+        }
+    }
+
+    /// <summary>The host may have closed or called for the task while another was awarded.</summary>
+    private bool IsUndecided(OpenTask open) =>
+        open is { State: TaskState.Announced, Calling: false } && tasks.Find(open.Task.Id) == open;
+
+    private Outcome? CallAgain(AgentContext context, OpenTask open, bool hasBids, bool isAnotherAwarded)
+    {
+        if (hasBids ? !isAnotherAwarded : host.Decide(context, open.Task, []) is not { Ceiling: not null })
+        {
+            return CallMoreOrRetry(context, open, hasBids: false);
+        }
+
+        open.RejectBids(context);
+        return Call(context, open);
+    }
+}

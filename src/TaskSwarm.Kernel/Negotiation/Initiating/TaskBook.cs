@@ -1,0 +1,71 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>The tasks that an initiator has announced, by number.</summary>
+internal sealed class TaskBook
+{
+    private readonly SortedDictionary<int, OpenTask> _open = [];
+    private readonly SortedSet<int> _calling = [];
+    private readonly SortedSet<int> _closed = [];
+
+    /// <summary>The open tasks without a holder; null until a host asks for them.</summary>
+    [Transient]
+    private SortedSet<int>? _unawarded;
+
+    public SortedDictionary<int, OpenTask>.ValueCollection Open => _open.Values;
+
+    public IEnumerable<OpenTask> Unawarded =>
+        (_unawarded ??= [.. _open.Where(static o => o.Value.State == TaskState.Announced).Select(static o => o.Key)])
+        .Select(task => _open[task]);
+
+    public IEnumerable<OpenTask> Calling => _calling.Select(task => _open[task]);
+
+    public bool IsCalling => _calling.Count > 0;
+
+    public OpenTask? Find(TaskId task) => _open.GetValueOrDefault(task.Number);
+
+    /// <summary>The task of a round that is still pending; null if the round is over.</summary>
+    public OpenTask? FindPending(ConversationId conversation, int round) =>
+        Find(conversation.Task) is { Calling: true } open && open.Announcement == conversation.Announcement
+        && open.Round == round ? open : null;
+
+    public OpenTask[] HeldBy(AgentId agent) => [.. _open.Values.Where(o => o.Holder == agent)];
+
+    /// <summary>Opens a task; null if it has been announced before.</summary>
+    public OpenTask? Add(TaskSpec task)
+    {
+        var open = new OpenTask(task);
+        if (_closed.Contains(task.Id.Number) || !_open.TryAdd(task.Id.Number, open))
+        {
+            return null;
+        }
+
+        _unawarded?.Add(task.Id.Number);
+        return open;
+    }
+
+    public void SetState(OpenTask open, TaskState state)
+    {
+        (open.State, open.AskedBack) = (state, null);
+        _ = state == TaskState.Announced
+            ? _unawarded?.Add(open.Task.Id.Number)
+            : _unawarded?.Remove(open.Task.Id.Number);
+    }
+
+    public void SetCalling(OpenTask open, bool isCalling)
+    {
+        open.Calling = isCalling;
+        _ = isCalling ? _calling.Add(open.Task.Id.Number) : _calling.Remove(open.Task.Id.Number);
+    }
+
+    public void Close(OpenTask open)
+    {
+        SetCalling(open, false);
+        _open.Remove(open.Task.Id.Number);
+        _unawarded?.Remove(open.Task.Id.Number);
+        _closed.Add(open.Task.Id.Number);
+    }
+}
