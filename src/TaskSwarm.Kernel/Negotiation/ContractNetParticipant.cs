@@ -155,11 +155,13 @@ public sealed class ContractNetParticipant
         var held = new HeldTask(accept.Conversation, accept.Round, accept.Attempt, accept.Task, Started: false)
         {
             LeasedFrom = accept.LeasedFrom ?? context.Now,
+            Terms = accept.Terms,
         };
         if (Find(accept.Task.Id) is HeldTask earlier)
         {
             // The initiator withdrew the earlier award of the same task; work started under it continues.
-            _held[_held.IndexOf(earlier)] = held with { Started = earlier.Started };
+            _held[_held.IndexOf(earlier)] = held = held with { Started = earlier.Started };
+            _host.OnAwardedAgain(context, held);
             return;
         }
 
@@ -312,6 +314,12 @@ public interface IParticipantHost
     /// <returns>False if the task has become infeasible: the initiator receives a <c>failure</c>.</returns>
     bool OnAwarded(AgentContext context, HeldTask held);
 
+    /// <summary>Called instead of <see cref="OnAwarded"/> when a task that is held is awarded again, perhaps on other
+    /// terms.</summary>
+    void OnAwardedAgain(AgentContext context, HeldTask held)
+    {
+    }
+
     /// <summary>Called when an award is withdrawn or its lease has expired.</summary>
     /// <returns>Whether the task is given up; false if it has been started irrevocably.</returns>
     bool OnCancelled(AgentContext context, HeldTask held, Reason reason);
@@ -365,4 +373,7 @@ public sealed record HeldTask(ConversationId Conversation, int Round, int Attemp
 {
     /// <summary>Start of the award's lease, never later than the initiator's grant or confirmation.</summary>
     public SimTime LeasedFrom { get; init; }
+
+    /// <summary>Kind-specific data of the award; see <see cref="IInitiatorHost.TermsOf"/>.</summary>
+    public IMessage? Terms { get; init; }
 }
