@@ -180,9 +180,33 @@ public abstract class ScenarioReading
     public void Problem(Problem problem) =>
         problems.Add(problem.Place.IsDefault ? problem with { Place = Place } : problem);
 
+    /// <summary>Reports each group with a name that is reserved or that an earlier agent has. <see cref="Assemble"/>
+    /// checks names too, but cannot point at the group.</summary>
+    /// <param name="groups">The name of each group as the file has it, and the names of its agents.</param>
+    /// <param name="reserved">The names of the agents that the kind adds.</param>
+    /// <returns>Whether all names are unique.</returns>
+    public bool RequireUniqueNames(
+        IEnumerable<(Located<string> Group, IEnumerable<string> Names)> groups, params IReadOnlyList<string> reserved)
+    {
+        var taken = new HashSet<string>(reserved, StringComparer.Ordinal);
+        bool areUnique = true;
+        foreach ((Located<string> group, IEnumerable<string> names) in groups)
+        {
+            if (names.Where(name => !taken.Add(name)).ToArray() is [string twice, ..])
+            {
+                Problem(group.Problem(
+                    $"two agents called \"{twice}\"", "unique names",
+                    reserved.Contains(twice) ? $"\"{twice}\" is reserved" : null));
+                areUnique = false;
+            }
+        }
+
+        return areUnique;
+    }
+
     /// <summary>Combines the kind's agents with the common sections: squads, network groups, faults, end and seed. The
     /// kind adds its own properties with <c>with</c>.</summary>
-    /// <param name="agents">The agents, with unique names. Squads set by the kind must be declared in the file.</param>
+    /// <param name="agents">The agents. Squads set by the kind must be declared in the file.</param>
     /// <returns>The simulation; not usable if problems were reported.</returns>
     public Simulation Assemble(IReadOnlyList<AgentBlueprint> agents)
     {
@@ -191,7 +215,11 @@ public abstract class ScenarioReading
             problems.Add(
                 Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}"));
         }
-        var roster = new Roster([.. agents.Select(agent => agent.IsEnvironment ? null : agent.Name)], problems);
+
+        RequireUniqueNames([(new("", Place, ""), agents.Where(a => !a.IsEnvironment).Select(a => a.Name))]);
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        string?[] names = [.. agents.Select(a => !a.IsEnvironment && seen.Add(a.Name) ? a.Name : null)];
+        var roster = new Roster(names, problems);
         var supervision = common.Supervision.ToPolicy();
         var squads = new SquadPlan(common.Squads, supervision, problems);
         var members = squads.Assign(agents, roster);
@@ -244,7 +272,6 @@ public abstract class ScenarioReading
             Allocation.Strategy.Name,
             options.Arms.Count > 0 ? options : options with { Arms = BatchStrategies.Arms });
     }
-
 }
 
 /// <summary>The section <c>allocation</c>: strategy, and failure detection.</summary>
