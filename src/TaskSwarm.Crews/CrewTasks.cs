@@ -181,23 +181,11 @@ internal sealed class CrewTasks
         };
     }
 
-    /// <summary>Topological sort (Kahn 1962), lowest task numbers first.</summary>
     private int[] TopologicalRanks()
     {
-        int[] predecessors = [.. _whole.Tasks.Select(t => t.Inputs.Count)];
-        var ready = new SortedSet<int>(Enumerable.Range(0, predecessors.Length).Where(t => predecessors[t] == 0));
-        int[] rank = new int[predecessors.Length];
-        int next = 0;
-        while (ready.Count > 0)
-        {
-            int task = ready.Min;
-            ready.Remove(task);
-            rank[task] = next++;
-            ready.UnionWith(_successors[task].Where(successor => --predecessors[successor] == 0));
-        }
-
-        return next == rank.Length
-            ? rank
+        List<int> order = TopologicalOrder.Of(_whole.Tasks.Count, SuccessorsOf);
+        return order.Count == _whole.Tasks.Count
+            ? [.. order.Index().OrderBy(task => task.Item).Select(task => task.Index)]
             : throw new ArgumentException("The inputs of the plan's tasks form a cycle.");
     }
 }

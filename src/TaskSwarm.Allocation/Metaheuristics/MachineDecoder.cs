@@ -273,8 +273,7 @@ internal sealed class MachineDecoder : IDecoder
     {
         AllocationTask t = _problem.Tasks[task];
         double sum = _weights.Cost > 0 ? _weights.Cost * _problem.Cost[agent, task] : 0;
-        sum += _weights.Tardiness * (Math.Max(0, end - t.Due.Micros) / 1e6);
-        sum += _weights.Response * ((end - t.Release.Micros) / 1e6);
+        sum = _weights.AddDelay(sum, t, end);
         return _weights.Worth > 0 ? sum - (_weights.Worth * PlacementBid.Worth(t, start)) : sum;
     }
 

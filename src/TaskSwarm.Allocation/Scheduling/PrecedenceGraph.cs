@@ -36,23 +36,8 @@ internal sealed class PrecedenceGraph
         [.. _successors[task].Where(s => --inDegrees[s.Task] == 0).Select(s => s.Task)];
 
     /// <summary>A topological order, by ascending key among ready tasks; ties go to the lower index.</summary>
-    public int[] Order(IReadOnlyList<double> keys)
-    {
-        int[] inDegrees = InDegrees();
-        var ready = new PriorityQueue<int, (double Key, int Task)>(
-            Enumerable.Range(0, inDegrees.Length).Where(t => inDegrees[t] == 0).Select(t => (t, (keys[t], t))));
-        int[] order = new int[inDegrees.Length];
-        for (int count = 0; ready.TryDequeue(out int task, out _); count++)
-        {
-            order[count] = task;
-            foreach (int next in Remove(task, inDegrees))
-            {
-                ready.Enqueue(next, (keys[next], next));
-            }
-        }
-
-        return order;
-    }
+    public int[] Order(IReadOnlyList<double> keys) =>
+        [.. TopologicalOrder.Of(_successors.Length, t => _successors[t].Select(s => s.Task), t => keys[t])];
 
     /// <summary>A topological order by a comparison.</summary>
     public int[] Order(Comparison<int> compare)

@@ -167,15 +167,12 @@ internal sealed class CalendarOptimum
     /// <summary>The part of the objective that adds up over tasks.</summary>
     private double SumOf(State state)
     {
-        AllocationObjective weights = _whole.Objective;
         double sum = 0;
         for (int t = 0; t < state.End.Length; t++)
         {
             if ((state.Done >> t & 1) == 1)
             {
-                AllocationTask task = _whole.Tasks[t];
-                sum += weights.Tardiness * (Math.Max(0, state.End[t] - task.Due.Micros) / 1e6);
-                sum += weights.Response * ((state.End[t] - task.Release.Micros) / 1e6);
+                sum = _whole.Objective.AddDelay(sum, _whole.Tasks[t], state.End[t]);
             }
         }
 

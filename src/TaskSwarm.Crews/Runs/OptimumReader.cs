@@ -140,12 +140,8 @@ internal static class ExecutedObjective
         double sum = weights.Unplaced * (problem.Tasks.Count - done.Select(d => d.Task).Distinct().Count());
         foreach (CrewExecution execution in done.OrderBy(d => d.Task))
         {
-            AllocationTask task = problem.Tasks[execution.Task];
             sum += execution.Agents.Sum(a => weights.Cost > 0 ? weights.Cost * problem.Cost[a, execution.Task] : 0);
-            sum += weights.Tardiness * (Math.Max(0, execution.End.Micros - task.Due.Micros) / 1e6);
-            sum += weights.Response * ((execution.End.Micros - task.Release.Micros) / 1e6);
-            double waited = Math.Max(0, execution.Start.Micros - task.Release.Micros) / 1e6;
-            sum -= weights.Worth > 0 ? weights.Worth * task.Value * Math.Exp(-task.Decay * waited) : 0;
+            sum = weights.AddTask(sum, problem.Tasks[execution.Task], execution.Start.Micros, execution.End.Micros);
         }
 
         sum += weights.Makespan > 0 ? weights.Makespan * ((LastOf(problem, done) - problem.Now).Micros / 1e6) : 0;
@@ -179,8 +175,7 @@ internal static class ExecutedObjective
         }
 
         double least = (weights.Makespan * ((end.Append(problem.Now.Micros).Max() - problem.Now.Micros) / 1e6))
-            + tasks.Sum(t => (weights.Tardiness * (Math.Max(0, end[t] - problem.Tasks[t].Due.Micros) / 1e6))
-                + (weights.Response * ((end[t] - problem.Tasks[t].Release.Micros) / 1e6)));
+            + tasks.Sum(t => weights.AddDelay(0, problem.Tasks[t], end[t]));
         return least <= weights.Unplaced ? least : double.NegativeInfinity;
     }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
@@ -55,21 +56,12 @@ internal sealed class TaskLayers
         return layers.Places().Select((at, i) => new TaskPlace(new TaskId(tasks[i]), at));
     }
 
-    /// <summary>Kahn's algorithm; vertices on a cycle stay in the first layer.</summary>
+    /// <summary>Vertices on a cycle do not push their successors into later layers.</summary>
     private void FindLayers()
     {
-        int[] open = [.. _before.Select(b => b.Count)];
-        var ready = new Queue<int>(Enumerable.Range(0, open.Length).Where(v => open[v] == 0));
-        while (ready.TryDequeue(out int vertex))
+        foreach (int vertex in TopologicalOrder.Of(_after.Length, v => _after[v]))
         {
-            foreach (int after in _after[vertex])
-            {
-                _layer[after] = Math.Max(_layer[after], _layer[vertex] + 1);
-                if (--open[after] == 0)
-                {
-                    ready.Enqueue(after);
-                }
-            }
+            _after[vertex].ForEach(after => _layer[after] = Math.Max(_layer[after], _layer[vertex] + 1));
         }
     }
 

@@ -248,6 +248,22 @@ public sealed record AllocationObjective
 
     /// <summary>Whether the objective depends on start and end times, not only on the assignment.</summary>
     public bool IsTimed => Makespan > 0 || Tardiness > 0 || Response > 0 || Worth > 0;
+
+    /// <summary>Adds the weighted tardiness and response time of a task to a sum.</summary>
+    /// <param name="sum">The sum so far. It is passed in because the order of additions decides the last bit.</param>
+    /// <param name="task">The task.</param>
+    /// <param name="end">When it ends, in microseconds.</param>
+    public double AddDelay(double sum, AllocationTask task, double end) =>
+        sum + (Tardiness * (Math.Max(0, end - task.Due.Micros) / 1e6))
+            + (Response * ((end - task.Release.Micros) / 1e6));
+
+    /// <summary>Adds <see cref="AddDelay"/> to a sum, and subtracts the weighted value of the task.</summary>
+    /// <param name="sum">The sum so far.</param>
+    /// <param name="task">The task.</param>
+    /// <param name="start">When it starts, in microseconds.</param>
+    /// <param name="end">When it ends, in microseconds.</param>
+    public double AddTask(double sum, AllocationTask task, long start, long end) =>
+        AddDelay(sum, task, end) - (Worth > 0 ? Worth * task.Value * PlacementBid.Decayed(task, start) : 0);
 }
 
 /// <summary>
@@ -271,8 +287,7 @@ public static class PlacementBid
         double end = start + duration;
         double bid = weights.Cost > 0 ? weights.Cost * problem.Cost[agent, task] : 0;
         bid += weights.Makespan * ((end - problem.Now.Micros) / 1e6);
-        bid += weights.Tardiness * (Math.Max(0, end - t.Due.Micros) / 1e6);
-        bid += weights.Response * ((end - t.Release.Micros) / 1e6);
+        bid = weights.AddDelay(bid, t, end);
         bid += weights.Imbalance > 0
             ? weights.Imbalance * ((load + t.LoadOf(new SimDuration((long)duration)).Micros) / 1e6)
             : 0;
@@ -280,6 +295,8 @@ public static class PlacementBid
     }
 
     /// <summary>A task's value if it starts at an instant; see <see cref="AllocationTask.Decay"/>.</summary>
-    public static double Worth(AllocationTask task, long start) =>
-        task.Value * Math.Exp(-task.Decay * (Math.Max(0, start - task.Release.Micros) / 1e6));
+    public static double Worth(AllocationTask task, long start) => task.Value * Decayed(task, start);
+
+    internal static double Decayed(AllocationTask task, long start) =>
+        Math.Exp(-task.Decay * (Math.Max(0, start - task.Release.Micros) / 1e6));
 }

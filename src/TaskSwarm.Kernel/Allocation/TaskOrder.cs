@@ -13,33 +13,13 @@ public static class TaskOrder
     {
         int count = problem.Tasks.Count;
         double[] mean = [.. Enumerable.Range(0, count).Select(t => MeanDuration(problem, t))];
-        (int[][] consumers, int[] waiting) = Consumers(problem);
-        double[] key = Keys(problem, mean, consumers, waiting);
-        var ready = new SortedSet<(int Priority, double Key, int Task)>();
-        for (int t = 0; t < count; t++)
-        {
-            if (waiting[t] == 0)
-            {
-                ready.Add((-problem.Tasks[t].Priority, key[t], t));
-            }
-        }
-
-        int[] order = new int[count];
-        for (int at = 0; at < count; at++)
-        {
-            (int Priority, double Key, int Task) next = ready.Min;
-            ready.Remove(next);
-            order[at] = next.Task;
-            foreach (int consumer in consumers[next.Task])
-            {
-                if (--waiting[consumer] == 0)
-                {
-                    ready.Add((-problem.Tasks[consumer].Priority, key[consumer], consumer));
-                }
-            }
-        }
-
-        return order;
+        ILookup<int, int> consumers = problem.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (i.Task, By: t)))
+            .ToLookup(edge => edge.Task, edge => edge.By);
+        List<int> forwards = TopologicalOrder.Of(count, t => consumers[t]);
+        double[] key = forwards.Count == count
+            ? Keys(problem, mean, consumers, Enumerable.Reverse(forwards))
+            : throw new ArgumentException("The inputs of the tasks form a cycle.", nameof(problem));
+        return TopologicalOrder.Of(count, t => consumers[t], t => (-problem.Tasks[t].Priority, key[t]));
     }
 
     /// <summary>Mean duration in microseconds over the agents that can do the task; 0 if none can.</summary>
@@ -57,14 +37,15 @@ public static class TaskOrder
         return able == 0 ? 0 : sum / able;
     }
 
-    private static double[] Keys(AllocationProblem problem, double[] mean, int[][] consumers, int[] waiting)
+    private static double[] Keys(
+        AllocationProblem problem, double[] mean, ILookup<int, int> consumers, IEnumerable<int> backwards)
     {
         int count = mean.Length;
         double slowness = MeanSlowness(problem);
         bool isTardy = problem.Objective.Tardiness > 0;
         bool isShort = problem.Objective is { Makespan: 0, Response: > 0 } && !problem.HasPrecedence;
         double[] key = new double[count];
-        foreach (int task in Backwards(problem, consumers, waiting))
+        foreach (int task in backwards)
         {
             double rank = 0;
             double slack = problem.Tasks[task].Due == Time.SimTime.Never
@@ -93,48 +74,5 @@ public static class TaskOrder
         }
 
         return problem.Agents.Count == 0 ? 0 : sum / problem.Agents.Count;
-    }
-
-    private static (int[][] Consumers, int[] Waiting) Consumers(AllocationProblem problem)
-    {
-        var consumers = new List<int>[problem.Tasks.Count];
-        int[] waiting = new int[consumers.Length];
-        for (int t = 0; t < consumers.Length; t++)
-        {
-            consumers[t] = [];
-        }
-
-        for (int t = 0; t < consumers.Length; t++)
-        {
-            foreach (TaskInput input in problem.Tasks[t].Inputs)
-            {
-                consumers[input.Task].Add(t);
-                waiting[t]++;
-            }
-        }
-
-        return ([.. consumers.Select(c => c.ToArray())], waiting);
-    }
-
-    // Reverse topological order: successors first.
-    private static IEnumerable<int> Backwards(AllocationProblem problem, int[][] consumers, int[] waiting)
-    {
-        int[] left = [.. waiting];
-        var order = new List<int>(left.Length);
-        order.AddRange(Enumerable.Range(0, left.Length).Where(t => left[t] == 0));
-        for (int at = 0; at < order.Count; at++)
-        {
-            foreach (int consumer in consumers[order[at]])
-            {
-                if (--left[consumer] == 0)
-                {
-                    order.Add(consumer);
-                }
-            }
-        }
-
-        return order.Count == problem.Tasks.Count
-            ? Enumerable.Reverse(order)
-            : throw new ArgumentException("The inputs of the tasks form a cycle.", nameof(problem));
     }
 }

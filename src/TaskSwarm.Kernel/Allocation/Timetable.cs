@@ -194,7 +194,6 @@ public sealed class Timetable
 
     private double ValueOf(int task, AllocationObjective weights)
     {
-        AllocationTask t = _problem.Tasks[task];
         double sum = 0;
         if (weights.Cost > 0)
         {
@@ -204,10 +203,7 @@ public sealed class Timetable
             }
         }
 
-        sum += weights.Tardiness * (Math.Max(0, _end[task] - t.Due.Micros) / 1e6);
-        sum += weights.Response * ((_end[task] - t.Release.Micros) / 1e6);
-        double waited = Math.Max(0, _start[task] - t.Release.Micros) / 1e6;
-        return sum - (weights.Worth > 0 ? weights.Worth * t.Value * Math.Exp(-t.Decay * waited) : 0);
+        return weights.AddTask(sum, _problem.Tasks[task], _start[task], _end[task]);
     }
 
     private double Imbalance()

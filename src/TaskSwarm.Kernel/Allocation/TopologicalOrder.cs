@@ -1,0 +1,41 @@
+namespace TaskSwarm.Kernel.Allocation;
+
+/// <summary>Sorts a directed graph so that each vertex follows its predecessors (Kahn, CACM 5(11), 1962).</summary>
+public static class TopologicalOrder
+{
+    /// <summary>The order that takes the lowest number among the vertices that are ready.</summary>
+    /// <inheritdoc cref="Of{TKey}"/>
+    public static List<int> Of(int count, Func<int, IEnumerable<int>> successors) =>
+        Of(count, successors, static _ => 0);
+
+    /// <summary>The order that takes the lowest key among the vertices that are ready, then the lowest number.</summary>
+    /// <param name="count">The vertices are 0 to <c>count - 1</c>.</param>
+    /// <param name="successors">The ends of the edges that leave a vertex.</param>
+    /// <param name="key">The key of a vertex.</param>
+    /// <returns>All vertices but those on or behind a cycle.</returns>
+    public static List<int> Of<TKey>(int count, Func<int, IEnumerable<int>> successors, Func<int, TKey> key)
+    {
+        int[] inDegrees = new int[count];
+        foreach (int successor in Enumerable.Range(0, count).SelectMany(successors))
+        {
+            inDegrees[successor]++;
+        }
+
+        var ready = new PriorityQueue<int, (TKey, int)>(
+            Enumerable.Range(0, count).Where(v => inDegrees[v] == 0).Select(v => (v, (key(v), v))));
+        var order = new List<int>(count);
+        while (ready.TryDequeue(out int vertex, out _))
+        {
+            order.Add(vertex);
+            foreach (int successor in successors(vertex))
+            {
+                if (--inDegrees[successor] == 0)
+                {
+                    ready.Enqueue(successor, (key(successor), successor));
+                }
+            }
+        }
+
+        return order;
+    }
+}
