@@ -66,7 +66,7 @@ public sealed class StoreTests(StoreTests.Databases databases) : IClassFixture<S
             databases.Sqlite, "fork", run.Run, "--at", "1h", "--set", "vehicles[0].count=5");
 
         more.Code.ShouldBe(2);
-        more.Error.ShouldContain("makes 13 agents of 11");
+        more.Error.ShouldContain("has 13 agents instead of 11");
     }
 
     private static TaskSwarmProcess.Ended Make(string scenario, string store, params string[] options)

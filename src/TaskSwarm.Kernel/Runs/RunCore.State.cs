@@ -31,7 +31,7 @@ public sealed partial class RunCore
         CaptureWith(_readers, writer);
     }
 
-    private void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
+    internal void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
     {
         CaptureCounters(writer);
 
@@ -72,6 +72,22 @@ public sealed partial class RunCore
             : throw new InvalidOperationException("the state holds more than the scenario's agents and readers");
     }
 
+    /// <summary>
+    /// Creates a run that shares this run's history and continues under a changed scenario. Agents keep their states
+    /// and use the changed values from now on; pending faults are replaced by those of the changed scenario, and an
+    /// ongoing fault is changed or ended now. Agents learn of added tasks and of another strategy by
+    /// <see cref="Agent.OnScenarioChanged"/>. History is not undone: earlier crashes and awards remain.
+    /// </summary>
+    /// <param name="changed">The changed scenario, with the same agents and the same seed.</param>
+    /// <param name="regions">Number of regions, at least 1.</param>
+    /// <param name="at">When the change takes effect; faults between then and this window's end are applied at that
+    /// end.</param>
+    /// <exception cref="InvalidOperationException">The state cannot continue under the changed scenario; the message
+    /// gives the reason.</exception>
+    public RunCore Branch(Simulation changed, int regions, SimTime at) => changed.Seed == Simulation.Seed
+        ? new StateTransfer(this, new RunCore(regions, changed)).TakeOver(at)
+        : throw new InvalidOperationException("it changes the seed, which would change the past too");
+
     /// <summary>The result of a run up to a snapshot. Of a snapshot by another version, the agents' digests are missing
     /// if this one cannot read them.</summary>
     /// <param name="simulation">The simulation of the captured run.</param>
@@ -111,7 +127,7 @@ public sealed partial class RunCore
         }
     }
 
-    private void RestoreFrom(StateReader state, IReadOnlyList<IRunReader> readers)
+    internal void RestoreFrom(StateReader state, IReadOnlyList<IRunReader> readers)
     {
         RestoreCounters(state);
         bool hasReadersLast = state.Former?.HasReadersLast == true;

@@ -1,7 +1,4 @@
-using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
-using System.Text;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -17,6 +14,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// The run as the kernel drives it, whatever the host: it opens windows and, when every region has closed one, commits
 /// the regions' output in key order. Hosts only choose the threads on which regions run.
 /// </summary>
+/// <remarks>Four files: this one, the commit, snapshots, and distribution over processes. Each reads or writes all of
+/// the run's state, so separate classes would have to share every field.</remarks>
 public sealed partial class RunCore
 {
     private readonly List<byte[]> _spacers = [];
@@ -27,9 +26,12 @@ public sealed partial class RunCore
     /// <summary>The agents that faults of the scenario make crash.</summary>
     private readonly HashSet<AgentId> _fragile;
     private readonly bool _hasGroups;
+    private RegionCore[] _regions;
+    private int[] _regionOf = [];
     private int[] _groupOf = [];
     private int[] _due = [];
     private Window _window;
+    private long _inputs;
 
     /// <summary>Creates a run in which the agents' starts and the scenario's faults are pending.</summary>
     /// <param name="simulation">The simulation.</param>
@@ -45,7 +47,7 @@ public sealed partial class RunCore
     /// <param name="regions">Number of regions, at least 1.</param>
     /// <param name="simulation">The simulation.</param>
     /// <param name="share">The regions of a process that commits no events; null for a whole run.</param>
-    private RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null)
+    internal RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
         Simulation = simulation;
@@ -98,6 +100,9 @@ public sealed partial class RunCore
     public RunProgress Progress { get; } = new();
 
     internal bool ReadsMessages => _messageReaders.Length > 0;
+
+    /// <summary>The task ledger first.</summary>
+    internal IRunReader[] Readers => _readers;
 
     internal int CellCount => _cells.Count;
 
@@ -168,6 +173,90 @@ public sealed partial class RunCore
         }
 
         return events;
+    }
+
+    /// <summary>The regions.</summary>
+    public IReadOnlyList<RegionCore> Regions => _regions;
+
+    /// <summary>The number of the region in which an agent lives.</summary>
+    public int RegionOf(AgentId agent) => _regions.Length == 1 ? 0 : _regionOf[agent.Index];
+
+    /// <summary>Changes the number of regions between two windows. The result of the run stays the same.</summary>
+    /// <param name="regions">Number of regions, at least 1; at most one for each agent is used.</param>
+    /// <exception cref="InvalidOperationException">Other processes carry some of the regions.</exception>
+    public void Repartition(int regions)
+    {
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("The regions of a distributed run are the same in every process.");
+        }
+
+        RegionCore[] before = _regions;
+        _regions = CreateRegions(regions, before);
+        for (int agent = 0; agent < _cells.Count; agent++)
+        {
+            _regionOf[agent] = RegionFor(agent, _cells.Count, _regions.Length);
+        }
+
+        Array.ForEach(before, region => region.EndWindow(_window.Start));
+        Array.ForEach(before, static region => region.MoveEvents());
+    }
+
+    /// <summary>Creates the regions that there are not yet. Each is followed by some unused memory: processors slow
+    /// each other down if they write to the same cache lines.</summary>
+    private RegionCore[] CreateRegions(int count, RegionCore[] existing)
+    {
+        var regions = new RegionCore[Math.Clamp(count, 1, Math.Max(1, Simulation.Agents.Count))];
+        for (int i = 0; i < regions.Length; i++)
+        {
+            regions[i] = i < existing.Length ? existing[i] : new RegionCore(this, i);
+            _spacers.Add(new byte[256]);
+        }
+
+        return regions;
+    }
+
+    /// <summary>The region of an agent in a partition. Contiguous blocks keep squads together: their members are
+    /// usually adjacent in the scenario.</summary>
+    /// <param name="agent">The agent's number.</param>
+    /// <param name="agents">Number of agents.</param>
+    /// <param name="regions">Number of regions.</param>
+    public static int RegionFor(int agent, int agents, int regions) => (int)((long)agent * regions / agents);
+
+    /// <summary>Receives what agents send to <see cref="AgentId.Outside"/>, with the agent, on the threads that execute
+    /// regions; null: nobody listens. The run does not depend on it.</summary>
+    public Action<AgentId, IMessage>? Outlet { get; set; }
+
+    /// <summary>Delivers a message from outside, between two windows. It becomes an event of the run:
+    /// <see cref="InputReceived"/>.</summary>
+    /// <param name="to">The receiver.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="at">The instant; the end of the last window if that is later.</param>
+    /// <exception cref="InvalidOperationException">Other processes execute a part of the run.</exception>
+    public void Deliver(AgentId to, IMessage message, SimTime at)
+    {
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("A run on several nodes takes no messages from outside.");
+        }
+
+        Push(new Envelope(SimTime.Max(at, Now), to, AgentId.Outside, _inputs++, message));
+    }
+
+    /// <summary>Delivers the messages from outside that an earlier execution of the same run received.</summary>
+    /// <param name="events">Its events; those before the end of the last window are ignored.</param>
+    public void RepeatInputs(IEnumerable<EventRecord> events)
+    {
+        ArgumentNullException.ThrowIfNull(events);
+        RemovePending(static e => e.Sender == AgentId.Outside);
+        foreach (EventRecord record in events)
+        {
+            if (record.Event is InputReceived input && record.Time >= Now)
+            {
+                Push(new Envelope(record.Time, record.Agent, AgentId.Outside, input.Number, input.Message));
+                _inputs = Math.Max(_inputs, input.Number + 1);
+            }
+        }
     }
 
     internal void Import(RegionCore to, in Window window, EventQueue queue)
@@ -360,32 +449,6 @@ public sealed partial class RunCore
         }
     }
 
-    private void Tell(AgentId agent, SimTime at, IMessage message) =>
+    internal void Tell(AgentId agent, SimTime at, IMessage message) =>
         Push(new Envelope(at, agent, AgentId.Environment, _environmentSequence++, message));
-}
-
-/// <summary>What the digest of a run contains of one agent.</summary>
-/// <param name="Name">The agent's name.</param>
-/// <param name="Hash">The hash of all events that it handled or emitted.</param>
-/// <param name="Emitted">Number of events that it emitted.</param>
-/// <param name="Status">Its state at the end.</param>
-internal readonly record struct AgentDigest(string Name, ulong Hash, long Emitted, AgentStatus Status)
-{
-    /// <summary>The digest of a run: SHA-256 over its agents in the order of their numbers, so that it does not depend
-    /// on the partition.</summary>
-    public static string Combine(IEnumerable<AgentDigest> agents)
-    {
-        using var sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        Span<byte> numbers = stackalloc byte[20];
-        foreach (AgentDigest agent in agents)
-        {
-            sha.AppendData(Encoding.UTF8.GetBytes(agent.Name));
-            BinaryPrimitives.WriteUInt64LittleEndian(numbers, agent.Hash);
-            BinaryPrimitives.WriteInt64LittleEndian(numbers[8..], agent.Emitted);
-            BinaryPrimitives.WriteInt32LittleEndian(numbers[16..], (int)agent.Status);
-            sha.AppendData(numbers);
-        }
-
-        return Convert.ToHexStringLower(sha.GetHashAndReset().AsSpan(0, 16));
-    }
 }

@@ -50,7 +50,7 @@ public sealed class ForkTests
     [Fact]
     public void A_task_that_agents_know_is_not_replaced() =>
         Should.Throw<InvalidOperationException>(() => Fork("assignment", 20, "tasks[4].name=other")).Message
-            .ShouldContain("it leaves out inspect, or puts other in its place, though agents know that task already");
+            .ShouldContain("it replaces inspect, which is already announced, with other");
 
     /// <summary>By the incident's own time the signal has been dark for two minutes.</summary>
     [Fact]
