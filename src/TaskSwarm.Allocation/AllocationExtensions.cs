@@ -25,7 +25,7 @@ internal static class AllocationExtensions
         long pairs = (long)problem.Agents.Count * problem.Tasks.Count;
         return pairs <= mostPairs ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"{strategy} reaches {mostPairs:N0} pairs of agent and task, the problem has {pairs:N0}");
+            $"{strategy} supports up to {mostPairs:N0} pairs of agent and task, the problem has {pairs:N0}");
     }
 
     /// <summary>Why a strategy that forms no coalitions cannot answer a problem; null if it can.</summary>

@@ -16,7 +16,7 @@ public static class ShippedStrategies
     /// <summary>All strategies, in the order of user-facing lists.</summary>
     public static IReadOnlyList<Strategy> All { get; } =
     [
-        Central("static", "fixed beforehand: round robin, by skill or by a table", o => new StaticAllocator(o)) with
+        Central("static", "fixed in advance: round robin, by skill or by a table", o => new StaticAllocator(o)) with
         {
             Rules = StaticAllocator.Rules,
             Replans = false,
@@ -40,14 +40,14 @@ public static class ShippedStrategies
         Central("genetic", "evolution of plans with local improvement", o => new GeneticAllocator(o)),
         Central("annealing", "simulated annealing of plans", o => new AnnealingAllocator(o)),
         Central("quantum-annealing", "path-integral annealing of a QUBO", o => new QuantumAnnealer(o)),
-        Central("adaptive", "learns which strategy serves best (bandit)", o => new AdaptiveAllocator(o)),
+        Central("adaptive", "learns which strategy works best (bandit)", o => new AdaptiveAllocator(o)),
         new("contract-net", StrategyFamily.ContractNet, "each task to the lowest bid (FIPA contract net)")
         {
             Rules = ContractNetAllocator.Rules,
             AwardRule = _ => new LowestCost(),
             Allocator = o => new ContractNetAllocator("contract-net", o, goesOn: false),
         },
-        new("iterated-contract-net", StrategyFamily.ContractNet, "bids are asked for again while they fall")
+        new("iterated-contract-net", StrategyFamily.ContractNet, "repeats the call while bids improve")
         {
             Rules = ContractNetAllocator.Rules,
             AwardRule = o => new IteratedLowestCost(o.MaxRounds),
@@ -69,7 +69,7 @@ public static class ShippedStrategies
             Allocator = _ => new ConsensusBundleAllocator(),
         },
         Central(
-            "large-neighbourhood-search", "routes of vehicles by insertion, strings torn out and annealing",
+            "large-neighbourhood-search", "vehicle routes by ruin and recreate, with annealing",
             _ => new RoutesOnly("large-neighbourhood-search")) with
         {
             Router = o => new LargeNeighbourhoodSearch(o.Effort),

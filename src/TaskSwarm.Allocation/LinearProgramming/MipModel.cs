@@ -6,10 +6,11 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Allocation.LinearProgramming;
 
 /// <summary>
-/// The exact model of an allocation problem: the assignment (this file), its times and travel (<c>Schedule</c>), and
-/// its value (<c>Objective</c>). Identical agents form one group with a common capacity. The solution is mapped to
-/// single agents afterwards: in the order of their starts, tasks always find a free agent.
+/// The exact model of an allocation problem. Identical agents form one group with a common capacity. The solution is
+/// mapped to single agents afterwards: in the order of their starts, tasks always find a free agent.
 /// </summary>
+/// <remarks>Three files, since all constrain the same variables: the assignment (this one), its times and travel
+/// (<c>Schedule</c>), and its value (<c>Objective</c>).</remarks>
 internal sealed partial class MipModel
 {
     public const long MostPairs = 200_000;

@@ -74,7 +74,7 @@ public sealed class LpTests
         {
             Agents = [.. Enumerable.Range(0, 1000).Select(Agent)],
             Tasks = [.. Enumerable.Range(0, 10_000).Select(Task)],
-        }).ShouldBe("lp reaches 200,000 pairs of agent and task, the problem has 10,000,000");
+        }).ShouldBe("lp supports up to 200,000 pairs of agent and task, the problem has 10,000,000");
         new LpAllocator().Objection(new AllocationProblem
         {
             Agents = [Agent(0)],

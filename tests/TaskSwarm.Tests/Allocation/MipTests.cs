@@ -64,7 +64,7 @@ public sealed class MipTests
     {
         Agents = [.. Enumerable.Range(0, 1000).Select(Agent)],
         Tasks = [.. Enumerable.Range(0, 10_000).Select(Task)],
-    }).ShouldBe("mip reaches 200,000 pairs of agent and task, the problem has 10,000,000");
+    }).ShouldBe("mip supports up to 200,000 pairs of agent and task, the problem has 10,000,000");
 
     private static Assignment Solve(AllocationProblem problem)
     {
