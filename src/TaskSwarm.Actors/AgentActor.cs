@@ -163,8 +163,6 @@ internal sealed class AgentTurn : INotInfluenceReceiveTimeout
 internal sealed class AgentCrashException(AgentCell cell, AgentCrash crash)
     : Exception($"Agent {cell.Name} crashed: {crash.Cause}.")
 {
-    public string Agent => cell.Name;
-
     /// <summary>The squad's index in the simulation's list.</summary>
     public int Squad => cell.Squad;
 

@@ -45,7 +45,7 @@ internal sealed class RunLoop(
         catch (Exception error)
         {
             throw new ActorRuntimeException(
-                $"The run could not go on after window [{run.Window.Number}] at {run.Progress.Now}: {error.Message}",
+                $"The run failed after window [{run.Window.Number}] at {run.Progress.Now}: {error.Message}",
                 error);
         }
     }

@@ -84,7 +84,7 @@ public sealed class ActorHostTests
             })],
         };
         ActorRuntimeException error = Should.Throw<ActorRuntimeException>(() => Run(simulation));
-        error.Message.ShouldBe("The run could not go on after window [2] at 0.02s: cannot count");
+        error.Message.ShouldBe("The run failed after window [2] at 0.02s: cannot count");
     }
 
     [Fact]

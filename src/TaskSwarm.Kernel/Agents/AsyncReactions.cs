@@ -30,8 +30,8 @@ internal static class AsyncReactions
                     && method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))
                 {
                     throw new NotSupportedException(
-                        $"{type.Name}.{method.Name} is async, but await waits by the clock of the machine, so each run "
-                        + "would be another one. Remove async; to wait in simulated time, call "
+                        $"{type.Name}.{method.Name} is async, but await waits in wall-clock time, so every run "
+                        + "would differ. Remove async; to wait in simulated time, call "
                         + "context.Schedule(delay, tag) and go on in OnTimer.");
                 }
             }

@@ -8,7 +8,7 @@ public static class TopologicalOrder
     public static List<int> Of(int count, Func<int, IEnumerable<int>> successors) =>
         Of(count, successors, static _ => 0);
 
-    /// <summary>The order that takes the lowest key among the vertices that are ready, then the lowest number.</summary>
+    /// <summary>The order that takes the lowest key among the ready vertices, then the lowest number.</summary>
     /// <param name="count">The vertices are 0 to <c>count - 1</c>.</param>
     /// <param name="successors">The ends of the edges that leave a vertex.</param>
     /// <param name="key">The key of a vertex.</param>

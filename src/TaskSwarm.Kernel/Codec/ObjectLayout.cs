@@ -388,7 +388,8 @@ internal sealed class PartCodec
     {
         MemberExpression held = Expression.Field(value, field.Field);
         return IsHeldObject(field)
-            ? Expression.Call(typeof(ObjectCodec<>).MakeGenericType(held.Type), "WriteHeld", null, writer, held)
+            ? Expression.Call(
+                typeof(ObjectCodec<>).MakeGenericType(held.Type), nameof(ObjectCodec<>.WriteHeld), null, writer, held)
             : field.Role == FieldRole.Value ? FieldTypes.WriteOf(held.Type, writer, held)
             : Call(field.Role, held.Type, isWrite: true, writer, held);
     }
@@ -398,7 +399,7 @@ internal sealed class PartCodec
         MemberExpression held = Expression.Field(value, field.Field);
         return IsHeldObject(field)
             ? Expression.Assign(held, Expression.Call(
-                typeof(ObjectCodec<>).MakeGenericType(held.Type), "ReadHeld", null, reader, held))
+                typeof(ObjectCodec<>).MakeGenericType(held.Type), nameof(ObjectCodec<>.ReadHeld), null, reader, held))
             : field.Role == FieldRole.Value ? Expression.Assign(held, FieldTypes.ReadOf(held.Type, reader))
             : Call(field.Role, held.Type, isWrite: false, reader, held);
     }
@@ -409,8 +410,10 @@ internal sealed class PartCodec
     private static MethodCallExpression Call(
         FieldRole role, Type type, bool isWrite, Expression stream, Expression held)
     {
-        string name = role == FieldRole.Part ? "" : type.IsArray ? "Items" : "Contents";
-        MethodInfo method = typeof(PartCodec).GetMethod((isWrite ? "Write" : "Read") + name)!;
+        (string write, string read) = role == FieldRole.Part ? (nameof(Write), nameof(Read))
+            : type.IsArray ? (nameof(WriteItems), nameof(ReadItems))
+            : (nameof(WriteContents), nameof(ReadContents));
+        MethodInfo method = typeof(PartCodec).GetMethod(isWrite ? write : read)!;
         return Expression.Call(
             role == FieldRole.Part ? method : method.MakeGenericMethod(type.IsArray ? type.GetElementType()! : type),
             stream, held);

@@ -10,8 +10,6 @@ internal sealed class WrittenObjects
 {
     private readonly Dictionary<object, int> _numbers = new(ReferenceEqualityComparer.Instance);
 
-    public void Clear() => _numbers.Clear();
-
     /// <summary>Assigns the next number to an object.</summary>
     /// <returns>Whether the object is new; else <paramref name="number"/> is its existing number.</returns>
     public bool TryAdd(object value, out int number)
