@@ -106,6 +106,21 @@ public sealed class FormerLayoutTests
         (now.Total, now.Unit, string.Join(' ', now.Names)).ShouldBe((2L, "pieces", "lamp book"));
     }
 
+    [Fact]
+    public void A_field_that_has_gained_an_underscore_is_the_same_field()
+    {
+        var then = new CounterThen();
+        then.Count("lamp");
+        var writer = new StateWriter();
+        AgentState.Write(writer, then);
+        string state = LineOf($"state {Here}CounterThen ").Replace(" _", " ", StringComparison.Ordinal);
+        var now = new CounterThen();
+
+        AgentState.Read(new StateReader(writer.ToArray()) { Former = Former(state) }, now);
+
+        now.ToString().ShouldBe("1 4");
+    }
+
     [Theory]
     [InlineData("Id:long Weight:double Note:text", true)]
     [InlineData("Id:long Weight:double", false)]
