@@ -52,6 +52,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [InlineData("genetic", 0.01, 3)]
     [InlineData("annealing", 0.01, 3)]
     [InlineData("mip", 0.01, 10)]

@@ -29,6 +29,7 @@ public sealed class TimeDivisionTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(All))]
     public void The_parts_add_up_to_the_whole_in_every_shipped_scenario(string scenario) =>
         Check(scenario, SimTime.Never);

@@ -48,6 +48,7 @@ public sealed class RouteSheetAudit : DispatcherTest
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Seeds))]
     public void They_add_up_on_many_days(int seed) => Driving_service_breaks_and_waiting_add_up(seed);
 
