@@ -1,4 +1,3 @@
-using System.Reflection;
 using Shouldly;
 using Xunit;
 
@@ -19,18 +18,10 @@ namespace TaskSwarm.Conventions.Tests;
 /// </remarks>
 public sealed class PublicApiTests
 {
-    /// <summary>The assemblies of all packages. The tool's own has no public types.</summary>
-    private static readonly IReadOnlyList<Assembly> Packaged =
-    [
-        .. Directory.EnumerateFiles(Source.At("src"), "*.csproj", SearchOption.AllDirectories)
-            .Select(file => Path.GetFileNameWithoutExtension(file)!).Where(name => name != "TaskSwarm.Cli")
-            .Order(StringComparer.Ordinal).Select(Assembly.Load),
-    ];
-
     [Fact]
     public void What_a_release_offers_to_programs_is_still_there()
     {
-        var now = Packaged.ToDictionary(a => a.GetName().Name!, ApiSurface.Of);
+        var now = Source.Packaged.ToDictionary(a => a.GetName().Name!, ApiSurface.Of);
         foreach ((string assembly, var api) in now)
         {
             Release.New?.Write(assembly, api);

@@ -29,6 +29,14 @@ internal static class Source
     public static readonly IReadOnlyList<Assembly> Deciding =
         [Kernel, Allocation, Learning, Scenarios, Policies, Crews, .. Kinds];
 
+    /// <summary>The assemblies of all packages. The tool's own has no types but its entry point.</summary>
+    public static readonly IReadOnlyList<Assembly> Packaged =
+    [
+        .. Directory.EnumerateFiles(At("src"), "*.csproj", SearchOption.AllDirectories)
+            .Select(file => Path.GetFileNameWithoutExtension(file)!).Where(name => name != "TaskSwarm.Cli")
+            .Order(StringComparer.Ordinal).Select(Assembly.Load),
+    ];
+
     private static readonly ConcurrentDictionary<string, IReadOnlyList<SourceFile>> Read = new();
 
     public static string At(params string[] parts) => Path.Combine([Root, .. parts]);

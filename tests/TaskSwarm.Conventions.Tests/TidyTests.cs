@@ -9,6 +9,7 @@ public sealed partial class TidyTests
 {
     private const int LongestLine = 120;
     private const int LongestFunction = 70;
+    private const int LongestFile = 500;
 
     /// <summary>The words are split, so that this file does not contain them.</summary>
     private static readonly (string Word, string Instead, string Folders)[] BannedWords =
@@ -43,6 +44,10 @@ public sealed partial class TidyTests
         .SelectMany(f => Functions(f.Lines).Where(b => b.Length > LongestFunction)
             .Select(b => $"{f.Name}:{b.Line}: {b.Length} lines"))
         .ShouldBeEmpty();
+
+    [Fact]
+    public void No_file_is_longer_than_500_lines() => Everything()
+        .Where(f => f.Lines.Length > LongestFile).Select(f => $"{f.Name}: {f.Lines.Length} lines").ShouldBeEmpty();
 
     [Fact]
     public void No_banned_word_is_used()

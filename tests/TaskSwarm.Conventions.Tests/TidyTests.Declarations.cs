@@ -1,0 +1,32 @@
+using System.Text.RegularExpressions;
+using Shouldly;
+using Xunit;
+
+namespace TaskSwarm.Conventions.Tests;
+
+/// <content>Declarations that are dead, scattered, or named like others.</content>
+public sealed partial class TidyTests
+{
+    [Fact]
+    public void Every_declaration_outside_the_public_API_is_used() => DeadCode.Find().ShouldBeEmpty();
+
+    [Fact]
+    public void A_class_in_more_than_two_files_says_why() => (
+        from file in Source.Files("src")
+        let text = string.Join('\n', file.Lines)
+        from part in PartialType().Matches(text)
+        group part by (Path.GetDirectoryName(file.Name), part.Groups["name"].Value) into parts
+        where parts.Count() > 2 && !parts.Any(p => p.Groups["docs"].Value.Contains(" files", StringComparison.Ordinal))
+        select $"{parts.Key.Value} has {parts.Count()} files: make parts, or give the reason in its summary")
+        .ShouldBeEmpty();
+
+    [Fact]
+    public void No_two_types_have_one_name() => Source.Packaged.SelectMany(assembly => assembly.GetTypes())
+        .Where(type => !type.IsNested && type.Namespace?.StartsWith("TaskSwarm", StringComparison.Ordinal) == true)
+        .GroupBy(type => type.Name).Where(twins => twins.Count() > 1)
+        .Select(twins => string.Join(" and ", twins.Select(type => type.FullName)))
+        .ShouldBeEmpty();
+
+    [GeneratedRegex(@"(?m)(?<docs>(^///.*\n)*)^\w[\w ]* partial (class|record|struct) (?<name>\w+)")]
+    private static partial Regex PartialType();
+}
