@@ -7,7 +7,7 @@ namespace TaskSwarm.Foraging;
 
 /// <summary>
 /// The kind <c>foraging</c>: players of different strength collect loads on a grid, and heavy ones only together
-/// (level-based foraging). They bid, follow a rule, search for the best way, or do what they have learnt.
+/// (level-based foraging). They bid, follow a rule, search for the best way, or follow a learned policy.
 /// </summary>
 public sealed class ForagingKind : IScenarioKind<ForagingSections>
 {
@@ -167,7 +167,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
         bool isByBids = scenario.Allocation.Strategy.Name == Bidding;
         return scenario.Assemble(agents) with
         {
-            // A training lasts as long as its episodes: nobody can tell how much simulated time they take.
+            // A training lasts as long as its episodes: their simulated time is not known in advance.
             End = plan.IsTraining ? LongestTraining : scenario.End,
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new ForagingLog(), new LearningLog(learning, scenario.Name)]

@@ -25,7 +25,6 @@ public sealed record ForagingSections(
     [Field("how players learn, with the strategy learned", Default = "{}")] LearningSection Learning)
     : ICheckedSection
 {
-    /// <summary>The rules of a field.</summary>
     internal FieldRules Rules => new(
         Size, Players, Foods, Sight ?? Size,
         Coop ? LoadLevels.Highest : Levels == HighestLevel.Sum ? LoadLevels.Any : LoadLevels.Lower, Penalty);
@@ -60,7 +59,6 @@ internal sealed record ForagingPlan
     /// <summary>The rules of every field.</summary>
     public required FieldRules Rules { get; init; }
 
-    /// <summary>Number of fields.</summary>
     public required int Fields { get; init; }
 
     /// <summary>Episodes on each field.</summary>
@@ -87,14 +85,10 @@ internal sealed record ForagingPlan
     /// <summary>The agent of a field; its players come before it.</summary>
     public AgentId FieldAt(int field) => new(FirstAgent + ((field + 1) * (Rules.Players + 1)) - 1);
 
-    /// <summary>The agent of a player.</summary>
     public AgentId PlayerAt(int field, int player) =>
         new(FirstAgent + (field * (Rules.Players + 1)) + player);
 
-    /// <summary>The task of collecting a load.</summary>
-    /// <param name="field">The field.</param>
-    /// <param name="episode">The episode on it.</param>
-    /// <param name="load">The load's number at the start of the episode.</param>
+    /// <summary>The task of collecting a load, which is numbered as at the start of its episode.</summary>
     public TaskId TaskOf(int field, int episode, int load) =>
         new((((field * Episodes) + episode) * Rules.Loads) + load);
 

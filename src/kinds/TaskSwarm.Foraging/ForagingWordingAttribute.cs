@@ -4,7 +4,6 @@ using TaskSwarm.Foraging;
 
 namespace TaskSwarm.Foraging;
 
-/// <summary>Words for the events of a game.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class ForagingWordingAttribute : EventWordingAttribute
 {

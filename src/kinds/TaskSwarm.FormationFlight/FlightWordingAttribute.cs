@@ -5,7 +5,6 @@ using TaskSwarm.FormationFlight;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Words for the events of a flight.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class FlightWordingAttribute : EventWordingAttribute
 {

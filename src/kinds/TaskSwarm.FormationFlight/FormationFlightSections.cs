@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record FormationFlightSections(
     [Field("the drones")] DronesSection Drones,
     [Field("the wind", Default = "{}")] WindSection Wind,
@@ -61,7 +60,6 @@ internal sealed record DronesSection(
     }
 }
 
-/// <summary>Motion model of the drones.</summary>
 internal enum Dynamics
 {
     /// <summary>Point mass with drag, limits and wind.</summary>

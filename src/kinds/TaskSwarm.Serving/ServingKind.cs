@@ -143,19 +143,15 @@ internal sealed class ServingFacts(ServingPlan plan) : IScenarioFacts
 {
     public ServingPlan Plan => plan;
 
-    /// <inheritdoc/>
     public IReadOnlyList<AgentId> Workers => plan.Members;
 
-    /// <inheritdoc/>
     public TaskId? Find(string taskName) =>
         plan.Requests.FirstOrDefault(r => plan.NameOf(r) == taskName) is { } request
             ? new TaskId(request.Number)
             : null;
 
-    /// <inheritdoc/>
     public string? NameOf(TaskId task) =>
         (uint)task.Number < (uint)plan.Requests.Count ? plan.NameOf(plan.Requests[task.Number]) : null;
 
-    /// <inheritdoc/>
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
 }

@@ -64,7 +64,7 @@ internal sealed record ServingPlan
     /// <summary>How many instances are first called for a request; null: all.</summary>
     public int? FirstCalled { get; init; }
 
-    /// <summary>How instances learn what to bid, or what they have learnt; null with other strategies.</summary>
+    /// <summary>The training or the policy of learned bids; null with other strategies.</summary>
     public LearningPlan? Learning { get; init; }
 
     /// <summary>When each episode of a training ends; empty in other runs.</summary>
@@ -102,7 +102,6 @@ internal sealed record ServingPlan
 
     public StreamSection StreamOf(Request request) => Streams[request.Stream];
 
-    /// <summary>The name of a request.</summary>
     public string NameOf(Request request) => Invariant($"{StreamOf(request).Name}-{request.Number + 1}");
 
     /// <summary>Share of right answers of a model to such requests.</summary>

@@ -6,7 +6,6 @@ using TaskSwarm.Serving.Requests;
 namespace TaskSwarm.Serving;
 
 /// <summary>Makes the plan of a run from a scenario.</summary>
-/// <param name="scenario">The scenario; receives problems.</param>
 internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenario)
 {
     /// <summary>Accelerators from which on vLLM takes larger defaults, GiB.</summary>
@@ -74,7 +73,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             return null;
         }
 
-        // What instances have learnt to bid cannot be told from their reports.
+        // Learned bids cannot be predicted from load reports.
         AllocationSettings allocation = isLearned
             ? scenario.Allocation
             : scenario.ForFleet(instances.Length, ServingPlan.SmallFleet, FirstCalled);

@@ -3,7 +3,6 @@ using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record ServingSections(
     [Field("the language models", MinItems = 1, MaxItems = 1000)] IReadOnlyList<ModelSection> Models,
     [Field("accelerators beside H100, A100 and L40S", MaxItems = 1000, Default = "[]")]

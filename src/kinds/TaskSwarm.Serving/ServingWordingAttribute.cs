@@ -5,7 +5,6 @@ using TaskSwarm.Serving.Agents;
 
 namespace TaskSwarm.Serving;
 
-/// <summary>Words for the events of instances.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class ServingWordingAttribute : EventWordingAttribute
 {

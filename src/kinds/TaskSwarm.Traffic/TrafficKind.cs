@@ -152,21 +152,17 @@ internal sealed class TrafficFacts(TrafficPlan plan) : IScenarioFacts
 {
     public TrafficPlan Plan => plan;
 
-    /// <inheritdoc/>
     public IReadOnlyList<AgentId> Workers { get; } =
         [.. Enumerable.Range(0, plan.Trips.Count).Select(plan.Agents.VehicleOf)];
 
-    /// <inheritdoc/>
     public TaskId? Find(string taskName) =>
         plan.Trips.Index().FirstOrDefault(t => t.Item.Name == taskName) is { Item: not null } found
             ? new TaskId(found.Index)
             : null;
 
-    /// <inheritdoc/>
     public string? NameOf(TaskId task) =>
         (uint)task.Number < (uint)plan.Trips.Count ? plan.Trips[task.Number].Name : null;
 
-    /// <inheritdoc/>
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) =>
         plan.Agents.VehicleOf(task.Number) == agent ? null : new UnmetConstraint(Obstacle.Other, "is another vehicle");
 }

@@ -40,14 +40,13 @@ internal sealed record TrafficPlan
     /// <summary>The agent that knows the travel times; null if drivers do not ask.</summary>
     public required AgentId? Information { get; init; }
 
-    /// <summary>Finds the quickest ways.</summary>
     public required RouteFinder Finder { get; init; }
 
     /// <summary>How signals decide and learn; null with other strategies.</summary>
     public LearningPlan? Learning { get; init; }
 
-    /// <summary>Whether signals learn: the vehicles then drive the same ways in every episode, and do not tell of
-    /// it.</summary>
+    /// <summary>Whether signals learn: vehicles then take the same routes in every episode, and emit no
+    /// events.</summary>
     public bool IsTraining => Learning is { IsTraining: true };
 
     /// <summary>The share of the vehicles that drive in an episode of a training: all in half of the episodes, from 30%
@@ -62,7 +61,6 @@ internal sealed record TrafficPlan
     public bool InformsVehicles => Information is not null
         || Control == ControlMethod.Auction;
 
-    /// <summary>The end of the run.</summary>
     public required SimTime End { get; init; }
 
     /// <summary>Seconds between two reports to the controllers of signals; null if they decide nothing.</summary>

@@ -3,7 +3,6 @@ using TaskSwarm.Traffic.Signals;
 namespace TaskSwarm.Traffic;
 
 /// <summary>Makes the plan of a run from a scenario.</summary>
-/// <param name="scenario">The scenario; receives problems.</param>
 internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenario)
 {
     /// <summary>Messages must arrive within the second to which they belong.</summary>

@@ -2,7 +2,6 @@ using TaskSwarm.Traffic.Driving;
 
 namespace TaskSwarm.Traffic;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record TrafficSections(
     [Field("a grid of crossings, instead of crossings, exits and roads")] GridSection? Grid,
     [Field("crossings with signals", MaxItems = 10_000, Default = "[]")] IReadOnlyList<CrossingSection> Crossings,
@@ -34,7 +33,6 @@ internal sealed record TrafficSections(
     }
 }
 
-/// <summary>How drivers choose their way.</summary>
 internal enum RouteChoice
 {
     Given,
@@ -126,7 +124,6 @@ internal sealed record RoadSection(
     IReadOnlyList<Vec3> Bends,
     [Inline] LaneSection Lanes);
 
-/// <summary>Fields about the lanes of a road.</summary>
 [Section("lanes")]
 internal sealed record LaneSection(
     [Field("its lanes from left to right, each by the turns that it serves", MinItems = 1, MaxItems = 20,

@@ -4,9 +4,6 @@ using TaskSwarm.Traffic.Driving;
 namespace TaskSwarm.Traffic;
 
 /// <summary>Makes the vehicles of a scenario, with their routes.</summary>
-/// <param name="scenario">The scenario; receives problems.</param>
-/// <param name="network">The road network.</param>
-/// <param name="names">Finds roads and junctions by name.</param>
 internal sealed class TripBuilder(
     ScenarioReading<TrafficSections> scenario, RoadNetwork network, NetworkBuilder names)
 {
@@ -17,7 +14,6 @@ internal sealed class TripBuilder(
     private readonly ILookup<string, string> _destinations = scenario.Sections.Vehicles.Where(s => s.From is not null)
         .ToLookup(s => s.From!.Value.Value, s => s.To!.Value.Value);
 
-    /// <summary>Finds the quickest ways.</summary>
     public RouteFinder Finder { get; } = new(network);
 
     /// <summary>The types of vehicles: cars, unless the scenario has its own, and those of the scenario.</summary>

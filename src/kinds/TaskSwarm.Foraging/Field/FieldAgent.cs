@@ -2,8 +2,6 @@ namespace TaskSwarm.Foraging.Field;
 
 /// <summary>A field, part of the environment: it asks all players at once, and lets them act when all have
 /// answered.</summary>
-/// <param name="plan">The plan.</param>
-/// <param name="number">The field's number.</param>
 internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
 {
     private const string Pieces = "pieces";
@@ -25,7 +23,6 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
     [Transient]
     private readonly double[] _rewards = new double[plan.Rules.Players];
 
-    /// <inheritdoc/>
     public override void OnStart(AgentContext context)
     {
         Begin(context);
@@ -33,7 +30,6 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
         context.Schedule(plan.Patience, SilenceTimer.Instance);
     }
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is FieldIsDone)
@@ -58,7 +54,6 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
         }
     }
 
-    /// <inheritdoc/>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         if (tag is StepTimer)

@@ -12,9 +12,7 @@ namespace TaskSwarm.Foraging.Field;
 internal readonly record struct FieldSeen(
     long Round, int Episode, float Reward, int Left, int Row, int Column, Percept Percept) : IMessage;
 
-/// <summary>A player answers.</summary>
-/// <param name="Round">The round of the question: a late answer does not count for the next one.</param>
-/// <param name="Action">What it does.</param>
+/// <summary>A player's action. It names its round, so that a late answer does not count for the next one.</summary>
 internal readonly record struct ActionChosen(long Round, PlayerAction Action) : IMessage;
 
 /// <summary>Timer of a field: the next step is due.</summary>
@@ -29,7 +27,7 @@ internal sealed record SilenceTimer : IMessage
     public static readonly SilenceTimer Instance = new();
 }
 
-/// <summary>A field tells the first one that its episodes are over.</summary>
+/// <summary>A field reports to the first one that its episodes are over.</summary>
 internal sealed record FieldIsDone : IMessage
 {
     public static readonly FieldIsDone Instance = new();
@@ -41,20 +39,12 @@ internal sealed record ClosingTimer : IMessage
     public static readonly ClosingTimer Instance = new();
 }
 
-/// <summary>An episode has ended.</summary>
-/// <param name="Episode">Its number on this field, from 0.</param>
-/// <param name="Return">Sum of all rewards; 1 if everything was collected without penalties.</param>
-/// <param name="Steps">Number of steps.</param>
-/// <param name="Collected">Number of loads that were collected.</param>
-/// <param name="Loads">Number of loads at its start.</param>
+/// <summary>An episode, numbered from 0 on its field, has ended. The return is the sum of all rewards: 1 if every load
+/// was collected without penalties.</summary>
 internal sealed record EpisodeEnded(int Episode, double Return, int Steps, int Collected, int Loads) : DomainEvent;
 
-/// <summary>Players have collected a load.</summary>
-/// <param name="Level">Its level.</param>
-/// <param name="Players">Who lifted it.</param>
-/// <param name="Episode">The episode, from 0.</param>
-/// <param name="Step">The step, from 1.</param>
-/// <param name="Since">When the step began.</param>
+/// <summary>Players have collected a load, in a step that began at <paramref name="Since"/>. Episodes count from 0,
+/// steps from 1.</summary>
 internal sealed record LoadCollected(int Level, IReadOnlyList<AgentId> Players, int Episode, int Step, SimTime Since)
     : DomainEvent, INotableEvent, IExplainedEvent
 {
@@ -64,7 +54,6 @@ internal sealed record LoadCollected(int Level, IReadOnlyList<AgentId> Players, 
         Invariant($"loses a load of level {Level} to {Players.Count} players in step {Step}"), Other: Players[0]);
 }
 
-/// <summary>A player has moved.</summary>
 internal sealed record PlayerMoved(Vec3 From, Vec3 To, SimTime Arrival) : DomainEvent, IMovementEvent
 {
     Movement IMovementEvent.Movement => new(From, To, Arrival: Arrival);

@@ -52,10 +52,7 @@ internal enum PlayerAction
     Lift,
 }
 
-/// <summary>A player or a load.</summary>
-/// <param name="Row">From 0 at the top.</param>
-/// <param name="Column">From 0 at the left.</param>
-/// <param name="Level">Its level.</param>
+/// <summary>A player or a load. Rows count from 0 at the top, columns from 0 at the left.</summary>
 internal readonly record struct Piece(int Row, int Column, int Level)
 {
     /// <summary>What an observation has in the place of a piece that is not seen.</summary>
@@ -74,6 +71,5 @@ internal readonly record struct Piece(int Row, int Column, int Level)
         _ => this,
     };
 
-    /// <summary>Whether both are in the same cell.</summary>
     public bool IsAt(Piece other) => Row == other.Row && Column == other.Column;
 }

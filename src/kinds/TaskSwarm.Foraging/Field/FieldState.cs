@@ -1,7 +1,6 @@
 namespace TaskSwarm.Foraging.Field;
 
 /// <summary>The state of a field during an episode.</summary>
-/// <param name="rules">The rules.</param>
 internal sealed class FieldState(FieldRules rules)
 {
     private const int MostDraws = 1000;
@@ -25,10 +24,8 @@ internal sealed class FieldState(FieldRules rules)
     /// <summary>What was collected in the last step.</summary>
     public IReadOnlyList<Collection> Collected => _collected;
 
-    /// <summary>Steps of the episode so far.</summary>
     public int Step { get; private set; }
 
-    /// <summary>Whether the episode has ended.</summary>
     public bool IsOver => _loads.Count == 0 || Step >= FieldRules.Steps;
 
     /// <summary>Begins an episode with random pieces.</summary>
@@ -120,9 +117,8 @@ internal sealed class FieldState(FieldRules rules)
         Step = 0;
     }
 
-    /// <summary>Lets all players act at once.</summary>
-    /// <param name="actions">The action of each player. Impossible ones count as none.</param>
-    /// <param name="rewards">Receives the reward of each player.</param>
+    /// <summary>Applies the actions of all players at once, and writes their rewards. Impossible actions count as
+    /// none.</summary>
     public void Act(ReadOnlySpan<PlayerAction> actions, Span<double> rewards)
     {
         Step++;
@@ -145,7 +141,6 @@ internal sealed class FieldState(FieldRules rules)
         Lift(actions, rewards);
     }
 
-    /// <summary>What a player sees.</summary>
     public Percept Observe(int player)
     {
         Piece self = _players[player];
@@ -264,7 +259,5 @@ internal sealed class FieldState(FieldRules rules)
     };
 }
 
-/// <summary>A load that was collected.</summary>
-/// <param name="Load">The load.</param>
-/// <param name="Players">Who lifted it: bit 0 for player 0.</param>
+/// <summary>A collected load, and a bit mask of the players who lifted it.</summary>
 internal readonly record struct Collection(Piece Load, int Players);

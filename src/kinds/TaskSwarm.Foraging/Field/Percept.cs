@@ -1,16 +1,10 @@
 namespace TaskSwarm.Foraging.Field;
 
-/// <summary>
-/// What a player sees: first the loads, then the player itself, then others; see <see cref="FieldRules.Inputs"/>. Each
-/// piece takes 16 bits, so that the many messages of a training take no new memory.
-/// </summary>
-/// <param name="First">The first four pieces.</param>
-/// <param name="Second">The next four.</param>
-/// <param name="Third">The next four.</param>
-/// <param name="Fourth">The last four.</param>
+/// <summary>What a player sees: first the loads, then the player itself, then others; see
+/// <see cref="FieldRules.Inputs"/>. Each piece takes 16 bits, four to a field, so that the many messages of a training
+/// allocate no memory.</summary>
 internal readonly record struct Percept(ulong First, ulong Second, ulong Third, ulong Fourth)
 {
-    /// <summary>Maximum number of pieces.</summary>
     public const int MostPieces = 16;
 
     /// <summary>Maximum size of a field: coordinates take 6 bits, and one number stands for pieces that are not seen.

@@ -3,14 +3,11 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Foraging.Players;
 
-/// <summary>What a call or an award tells of a load beside its task.</summary>
-/// <param name="Load">The load.</param>
-/// <param name="Team">Who lifts it; empty in a call.</param>
+/// <summary>The terms of a call or an award: the load, and in an award the team that lifts it.</summary>
 internal sealed record LoadTerms(Piece Load, ImmutableArray<AgentId> Team) : IMessage;
 
-/// <summary>The winner of a load asks another player to lift it with it.</summary>
-/// <param name="Load">The load.</param>
-/// <param name="Episode">The episode: a late request does not count for the next one.</param>
+/// <summary>The winner of a load asks another player for help. It names the episode, so that a late request does not
+/// count for the next one.</summary>
 internal sealed record HelpWanted(Piece Load, int Episode) : INegotiationMessage;
 
 /// <summary>
@@ -47,7 +44,6 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
         _initiator = player == 0 ? new ContractNetInitiator(options, rule, this) : null;
     }
 
-    /// <inheritdoc/>
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _around.Update(seen);
@@ -69,7 +65,6 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
         return _around.GoTo(load, context.Random);
     }
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is HelpWanted wanted)
@@ -89,14 +84,12 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
         }
     }
 
-    /// <inheritdoc/>
     public override void OnRestart(AgentContext context)
     {
         _participant.OnRestart(context);
         _initiator?.OnRestart(context);
     }
 
-    /// <inheritdoc/>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         if (!_participant.OnTimer(context, tag))
@@ -107,14 +100,11 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
 
     // ---- The first player calls for proposals. ----------------------------------------------------------------------
 
-    /// <inheritdoc/>
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
         [.. Enumerable.Range(0, _plan.Rules.Players).Select(player => _plan.PlayerAt(_field, player))];
 
-    /// <inheritdoc/>
     public bool CallsAtOnce(AgentContext context, TaskSpec task) => false;
 
-    /// <inheritdoc/>
     public IMessage TermsOf(AgentContext context, TaskSpec task, AgentId winner) =>
         winner == AgentId.None ? _awards[task.Id.Number] with { Team = [] } : _awards[task.Id.Number];
 
@@ -152,7 +142,6 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
         return AwardDecision.Award(winners[0], ids[1..]);
     }
 
-    /// <inheritdoc/>
     public void OnClosed(AgentContext context, TaskSpec task, TaskState final) => _awards.Remove(task.Id.Number);
 
     private void Announce(AgentContext context)
@@ -205,12 +194,10 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
 
     // ---- All players bid. -------------------------------------------------------------------------------------------
 
-    /// <inheritdoc/>
     public BidDecision Evaluate(AgentContext context, CallForProposals call) => _target is not null
         ? BidDecision.Refuse("carries another load")
         : BidDecision.Propose(_around.Self.DistanceTo(((LoadTerms)call.Terms!).Load));
 
-    /// <inheritdoc/>
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
         if (_target is not null || held.Task.Locations.Count == 0)
@@ -230,7 +217,6 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost, IInitiat
         return true;
     }
 
-    /// <inheritdoc/>
     public bool OnCancelled(AgentContext context, HeldTask held, Reason reason) => true;
 
     private bool IsOf(HeldTask held, Piece load) =>

@@ -4,13 +4,11 @@ namespace TaskSwarm.Foraging.Players;
 /// Heads for the nearest load that it can lift, or that the players in sight can lift together; those count the way of
 /// the farthest. Without a word players who see the same choose the same.
 /// </summary>
-/// <param name="rules">The rules.</param>
 internal sealed class GreedyPlayer(FieldRules rules) : PlayerStrategy
 {
     [Transient]
     private readonly Surroundings _around = new(rules);
 
-    /// <inheritdoc/>
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _around.Update(seen);

@@ -28,7 +28,6 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
             : null;
     }
 
-    /// <inheritdoc/>
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _around.Update(seen);
@@ -54,9 +53,6 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
 }
 
 /// <summary>Searches for the shortest joint plan that collects all loads.</summary>
-/// <param name="size">Cells along each side.</param>
-/// <param name="players">The players.</param>
-/// <param name="loads">The loads.</param>
 internal sealed class JointSearch(int size, Piece[] players, Piece[] loads)
 {
     private const int Actions = 5;

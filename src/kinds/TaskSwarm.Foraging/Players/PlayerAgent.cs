@@ -1,9 +1,7 @@
 namespace TaskSwarm.Foraging.Players;
 
-/// <summary>A player: asks its <see cref="PlayerStrategy"/> what to do in each step.</summary>
-/// <param name="plan">The plan.</param>
-/// <param name="field">Its field.</param>
-/// <param name="strategy">Its strategy, which no other player has.</param>
+/// <summary>A player: asks its <see cref="PlayerStrategy"/>, which no other player shares, what to do in each
+/// step.</summary>
 internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy strategy) : Agent
 {
     private readonly PlayerStrategy _strategy = strategy;
@@ -11,13 +9,11 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
     private int _column;
     private int _episode = -1;
 
-    /// <summary>A player who has crashed goes on with what it had learnt and agreed.</summary>
+    /// <summary>A player keeps its policy and its awards across a crash.</summary>
     public override bool KeepsJournal => true;
 
-    /// <inheritdoc/>
     public override void OnRestart(AgentContext context, bool restored) => _strategy.OnRestart(context);
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is not FieldSeen seen)
@@ -38,7 +34,6 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
         }
     }
 
-    /// <inheritdoc/>
     public override void OnTimer(AgentContext context, IMessage tag) => _strategy.OnTimer(context, tag);
 
     private void TellMovement(AgentContext context, in FieldSeen seen)
@@ -54,12 +49,9 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
     }
 }
 
-/// <summary>How a player decides.</summary>
 internal abstract class PlayerStrategy
 {
-    /// <summary>Chooses an action.</summary>
-    /// <param name="context">The player's context.</param>
-    /// <param name="seen">What it sees. Also called after the last episode, when the answer does not count.</param>
+    /// <summary>Chooses an action. Also called after the last episode, when the answer does not count.</summary>
     public abstract PlayerAction Act(AgentContext context, in FieldSeen seen);
 
     /// <summary>Handles messages of other agents than the field.</summary>
@@ -72,7 +64,6 @@ internal abstract class PlayerStrategy
     {
     }
 
-    /// <summary>Handles the player's timers.</summary>
     public virtual void OnTimer(AgentContext context, IMessage tag)
     {
     }
@@ -81,15 +72,12 @@ internal abstract class PlayerStrategy
 /// <summary>Does anything, each action with the same chance.</summary>
 internal sealed class RandomPlayer : PlayerStrategy
 {
-    /// <inheritdoc/>
     public override PlayerAction Act(AgentContext context, in FieldSeen seen) =>
         (PlayerAction)context.Random.NextInt(ForagingKind.Actions);
 }
 
-/// <summary>Does what it has learnt, and goes on learning in a training.</summary>
-/// <param name="plan">The plan.</param>
-/// <param name="name">The player's name.</param>
-/// <param name="player">Its number on its field, which the policy gets as well, since players share it.</param>
+/// <summary>Follows its policy, and trains it in a training run. Players share the policy, so it also gets the player's
+/// number on its field.</summary>
 internal sealed class LearnedPlayer(ForagingPlan plan, string name, int player) : PlayerStrategy
 {
     private readonly AgentPolicy _policy = plan.Learning!.PolicyOf(name);
@@ -100,7 +88,6 @@ internal sealed class LearnedPlayer(ForagingPlan plan, string name, int player) 
     /// <summary>Numbers that the policy gets: the observation, and the player's number one-hot.</summary>
     public static int InputsOf(FieldRules rules) => rules.Inputs + rules.Players;
 
-    /// <inheritdoc/>
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
         _policy.Reward(seen.Reward);
@@ -121,7 +108,6 @@ internal sealed class LearnedPlayer(ForagingPlan plan, string name, int player) 
         return (PlayerAction)_policy.Act(context, _observation);
     }
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message) =>
         _policy.OnMessage(message);
 }

@@ -1,7 +1,6 @@
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>What a player knows of the field around it, in absolute coordinates, and ways through it.</summary>
-/// <param name="rules">The rules.</param>
 internal sealed class Surroundings(FieldRules rules)
 {
     private const int Far = int.MaxValue;
@@ -15,7 +14,6 @@ internal sealed class Surroundings(FieldRules rules)
     [Transient]
     private readonly Queue<Piece> _open = [];
 
-    /// <summary>The player itself.</summary>
     public Piece Self { get; private set; }
 
     /// <summary>The loads in sight, in row-major order.</summary>
@@ -77,7 +75,6 @@ internal sealed class Surroundings(FieldRules rules)
         return random.NextInt(8) == 0 ? PlayerAction.None : best;
     }
 
-    /// <summary>A random move.</summary>
     public static PlayerAction Wander(RandomStream random) => Moves[random.NextInt(Moves.Length)];
 
     /// <summary>Breadth-first search from the free cells beside a load.</summary>

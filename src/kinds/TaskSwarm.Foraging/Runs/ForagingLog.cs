@@ -13,7 +13,6 @@ internal sealed class ForagingLog : IRunReader
     private long _loads;
     private long _complete;
 
-    /// <summary>The metrics and their better direction.</summary>
     public static IReadOnlyList<MetricGoal> Goals { get; } =
     [
         new("foraging.return.mean", MetricDirection.Higher),
@@ -23,7 +22,6 @@ internal sealed class ForagingLog : IRunReader
         new("foraging.*", MetricDirection.Unknown, IsShown: false),
     ];
 
-    /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is EpisodeEnded ended)
@@ -38,7 +36,6 @@ internal sealed class ForagingLog : IRunReader
         }
     }
 
-    /// <inheritdoc/>
     public void Report(MetricSet metrics)
     {
         if (_episodes == 0)

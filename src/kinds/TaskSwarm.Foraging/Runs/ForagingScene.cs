@@ -10,11 +10,7 @@ internal static class ForagingScene
     /// <summary>More tasks with places would only slow the page down.</summary>
     private const int MostTasks = 10_000;
 
-    /// <summary>The scene of a run.</summary>
-    /// <param name="plan">The plan.</param>
-    /// <param name="seed">The scenario's seed.</param>
-    /// <param name="fields">Names of the fields.</param>
-    /// <param name="hasTasks">Whether loads are tasks, which appear where they lie.</param>
+    /// <summary>The scene of a run. Where loads are tasks, they appear as tasks instead of marks.</summary>
     public static Scene Of(ForagingPlan plan, ulong seed, IReadOnlyList<string> fields, bool hasTasks)
     {
         int episodes = hasTasks ? Math.Clamp(MostTasks / plan.Fields / plan.Rules.Loads, 1, plan.Episodes) : 1;
@@ -72,28 +68,23 @@ internal static class ForagingScene
 }
 
 /// <summary>The loads by name, for explanations.</summary>
-/// <param name="plan">The plan.</param>
 internal sealed class ForagingFacts(ForagingPlan plan) : IScenarioFacts
 {
     private int Count => plan.Fields * plan.Episodes * plan.Rules.Loads;
 
-    /// <inheritdoc/>
     public IReadOnlyList<AgentId> Workers =>
     [
         .. Enumerable.Range(0, plan.Fields * plan.Rules.Players).Select(
             number => plan.PlayerAt(number / plan.Rules.Players, number % plan.Rules.Players)),
     ];
 
-    /// <inheritdoc/>
     public TaskId? Find(string taskName)
     {
         int number = Enumerable.Range(0, Count).FirstOrDefault(task => plan.NameOf(new TaskId(task)) == taskName, -1);
         return number < 0 ? null : new TaskId(number);
     }
 
-    /// <inheritdoc/>
     public string? NameOf(TaskId task) => (uint)task.Number < (uint)Count ? plan.NameOf(task) : null;
 
-    /// <inheritdoc/>
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
 }

@@ -25,7 +25,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     private SimTime _heardGround;
     private SimTime _nextBatteryCheck;
 
-    /// <summary>A drone waiting on its pad.</summary>
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
     {
         (_plan, _number) = (plan, number);

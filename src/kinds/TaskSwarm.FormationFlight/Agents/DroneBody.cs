@@ -68,9 +68,7 @@ internal sealed class DroneBody(FlightPlan plan)
         WatchObstacles(context);
     }
 
-    /// <summary>Moves for one tick and publishes the motion.</summary>
-    /// <param name="context">The drone's context.</param>
-    /// <param name="setpoint">What to fly; null to stay on the ground with the rotors off.</param>
+    /// <summary>Moves for one tick and publishes the motion. Without a setpoint, the rotors stay off.</summary>
     public void Move(AgentContext context, Setpoint? setpoint)
     {
         double seconds = plan.Tick.Seconds;

@@ -20,14 +20,12 @@ internal sealed record DroneSampled(
 
 /// <summary>Two drones came closer than the collision distance; reported once per encounter by the drone with the lower
 /// number.</summary>
-/// <param name="Other">The other drone.</param>
 internal sealed record DronesCollided(AgentId Other) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("collides with another drone", IsFault: true, Other);
 }
 
 /// <summary>A drone touched an obstacle; reported once per encounter.</summary>
-/// <param name="Obstacle">The obstacle's name.</param>
 internal sealed record ObstacleHit(string Obstacle) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"hits {Obstacle}", IsFault: true);
@@ -47,26 +45,19 @@ internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new("has little energy left, and lands", IsFault: true);
 }
 
-/// <summary>A leg of the mission began.</summary>
-/// <param name="Leg">Its number, from 0.</param>
-/// <param name="Formation">The formation's name.</param>
-/// <param name="Slots">Number of slots.</param>
+/// <summary>A leg of the mission, numbered from 0, has begun.</summary>
 internal sealed record LegBegan(int Leg, string Formation, int Slots) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"begins leg {Leg + 1}: {Formation} of {Slots}"));
 }
 
 /// <summary>The formation lost its last slot, because there are fewer drones than slots.</summary>
-/// <param name="Leg">Number of the leg.</param>
-/// <param name="Slots">Number of slots left.</param>
 internal sealed record FormationShrank(int Leg, int Slots) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"shrinks the formation to {Slots}"));
 }
 
 /// <summary>All drones of the leg reported to be in their slots, or the deadline passed.</summary>
-/// <param name="Leg">Number of the leg.</param>
-/// <param name="Complete">Whether every drone was in its slot.</param>
 internal sealed record FormationReady(int Leg, bool Complete) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
@@ -74,29 +65,23 @@ internal sealed record FormationReady(int Leg, bool Complete) : DomainEvent, INo
 }
 
 /// <summary>A leg of the mission was completed.</summary>
-/// <param name="Leg">Number of the leg.</param>
 internal sealed record LegEnded(int Leg) : DomainEvent;
 
-/// <summary>A leg ends although a drone has not arrived in its slot.</summary>
-/// <param name="Leg">Number of the leg.</param>
-/// <param name="Drone">The drone.</param>
-/// <param name="Metres">The way that it had left.</param>
+/// <summary>A leg ends although a drone is still <paramref name="Metres"/> from its slot.</summary>
 internal sealed record SlotMissed(int Leg, AgentId Drone, double Metres) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
         new(Invariant($"gives up waiting for a drone {Metres:0.#} m from its slot"), IsFault: true, Drone);
 }
 
-/// <summary>No drone is left that could fly on, so this leg and all later ones are not flown.</summary>
-/// <param name="Leg">Number of the leg.</param>
-/// <param name="Reason">Why most drones have left.</param>
+/// <summary>No drone can fly on, so this leg and all later ones are not flown. The reason is the most frequent
+/// one.</summary>
 internal sealed record MissionGivenUp(int Leg, string Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"gives up the mission: {Reason}", IsFault: true);
 }
 
 /// <summary>A drone leaves the mission for another reason than its battery, and lands.</summary>
-/// <param name="Reason">The reason.</param>
 internal sealed record DroneWithdrew(string Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"leaves the mission: {Reason}", IsFault: true);
@@ -120,7 +105,6 @@ internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEv
 }
 
 /// <summary>A drone has lost its thrust, and falls.</summary>
-/// <param name="Cause">What happened to it.</param>
 internal sealed record DroneFell(string Cause) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);

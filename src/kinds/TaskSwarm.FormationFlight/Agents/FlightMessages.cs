@@ -85,8 +85,6 @@ internal static class Withdrawals
 }
 
 /// <summary>A drone's state, sent to its neighbours in consensus.</summary>
-/// <param name="Slot">Its slot.</param>
-/// <param name="Body">Position and velocity.</param>
 internal sealed record ConsensusState(int Slot, Body Body) : IMessage
 {
     public int SizeBytes => 72;

@@ -94,7 +94,6 @@ internal enum BidMeasure
     Energy,
 }
 
-/// <summary>Cost for a drone to reach a slot.</summary>
 internal static class BidCost
 {
     /// <summary>Cost in the unit of the measure: metres, seconds or joules.</summary>

@@ -3,10 +3,7 @@ using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
-/// <summary>A drone nearby.</summary>
-/// <param name="Id">The drone.</param>
-/// <param name="Body">Its position and velocity now.</param>
-/// <param name="IsDown">Whether its computer has crashed, so that it only brakes.</param>
+/// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>
 internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown)
 {
     public bool IsAirborne => Body.Position.Z > 0;

@@ -1,6 +1,5 @@
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>Formation control law.</summary>
 internal enum ControlLaw
 {
     /// <summary>Every drone tracks its point of a planned rigid body (Lewis and Tan, Autonomous Robots 4, 1997).

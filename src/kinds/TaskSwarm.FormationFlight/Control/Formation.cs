@@ -6,8 +6,6 @@ namespace TaskSwarm.FormationFlight.Control;
 /// A formation: the offsets of its slots in its own frame (x ahead, y to the left, z up; metres). Slot 0 is the
 /// leader's. Slots are listed by descending priority: with too few drones the last ones stay empty.
 /// </summary>
-/// <param name="Name">Name in scenario and messages.</param>
-/// <param name="Offsets">Offsets of slots, leader first.</param>
 internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 {
     private readonly Lazy<double> _smallestSpacing = new(() => ProximityPairs.SmallestDistance(Offsets));

@@ -75,10 +75,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         _limits.Clear();
     }
 
-    /// <summary>Keeps the separation from a drone.</summary>
-    /// <param name="p">The distances.</param>
-    /// <param name="other">Its body.</param>
-    /// <param name="takesShare">Whether it runs its own guard; otherwise its stopping point must be at rest.</param>
+    /// <summary>Keeps the separation from a drone. Unless that <paramref name="takesShare"/> by running its own guard,
+    /// its stopping point must be at rest.</summary>
     public void Avoid(GuardParameters p, Body other, bool takesShare)
     {
         Vec3 apart = p.Flatten(_self.Position - other.Position);

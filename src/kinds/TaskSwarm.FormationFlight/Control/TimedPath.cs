@@ -36,7 +36,6 @@ internal sealed record TimedPath(string Name, IReadOnlyList<PathPoint> Points)
     private int IndexAt(double seconds) => Sorted.LastUpTo(Points, seconds, static point => point.Seconds);
 }
 
-/// <summary>Binary search by a key.</summary>
 internal static class Sorted
 {
     /// <summary>Index of the last item whose key is at most <paramref name="value"/>; 0 if there is none.</summary>

@@ -43,7 +43,6 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private bool _isGivenUp;
     private bool _hasFailedTasks;
 
-    /// <summary>A ground station before the first leg.</summary>
     public GroundAgent(FlightPlan plan, ContractNetOptions options, IAwardRule rule)
         : this(plan, ground => new ContractNetInitiator(options, new FreeDroneRule(rule, ground.IsFree), ground))
     {

@@ -16,7 +16,6 @@ internal sealed class SearchTender
     private readonly TaskEnds _visits;
     private readonly TaskEnds _strips;
 
-    /// <summary>A choice among the tasks that wait now.</summary>
     public SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
     {
         (_plan, _leg, _fleet) = (plan, leg, fleet);

@@ -22,10 +22,8 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
     /// <summary>How drones fly to their slots; null if each flies at its own pace.</summary>
     public Transit? Transit { get; private set; }
 
-    /// <summary>Matches the free drones to the slots of a leg and to the places in reserve.</summary>
-    /// <param name="leg">The leg.</param>
-    /// <param name="slots">Its number of slots; at most that of free drones.</param>
-    /// <param name="from">When the drones can set off.</param>
+    /// <summary>Matches the free drones, of which there are at least <paramref name="slots"/>, to the slots of a leg
+    /// and to the places in reserve. They can set off at <paramref name="from"/>.</summary>
     public void Begin(FormationLeg leg, int slots, SimTime from)
     {
         (_matched, _calls, Transit) = ([], new int[slots], null);

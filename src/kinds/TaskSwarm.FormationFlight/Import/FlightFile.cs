@@ -60,7 +60,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     /// <summary>A number of things: <c>1 path</c>, <c>2 paths</c>.</summary>
     public static string Count(int count, string thing) => Invariant($"{count} {thing}{(count == 1 ? "" : "s")}");
 
-    /// <summary>Tells the user what was left out or guessed.</summary>
+    /// <summary>Adds a note on what was left out or guessed.</summary>
     public void Note(string sentence) =>
         note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
 

@@ -72,7 +72,6 @@ internal readonly record struct JsonPart(JsonInstance File, JsonElement Value, s
             ? number
             : throw Error(Invariant($"a number from {min} to {max}"));
 
-    /// <summary>The error to throw.</summary>
     public FlightFileException Error(string expected, string? hint = null)
     {
         File.Add(Path, Exists ? InstanceText.Quoted(Value.GetRawText()) : "nothing", expected);

@@ -41,9 +41,7 @@ internal sealed class ScenarioText
     /// <summary>Adds a line; its numbers have a decimal point.</summary>
     public void Line(FormattableString line) => _text.Append(Invariant(line)).Append('\n');
 
-    /// <summary>Adds a field, and breaks a long list after its items.</summary>
-    /// <param name="key">What stands before the colon, with its indent.</param>
-    /// <param name="value">The value.</param>
+    /// <summary>Adds a field, and breaks a long list after its items. The key includes its indent.</summary>
     public void Field(string key, JsonNode value)
     {
         string indent = new(' ', key.Length - key.TrimStart().Length + 2);

@@ -1,6 +1,5 @@
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>The metrics specific to formation flight.</summary>
 internal static class FlightMetrics
 {
     /// <summary>Most slots for which the spectrum of the consensus graph is computed.</summary>
@@ -124,7 +123,6 @@ internal static class FlightMetrics
     }
 }
 
-/// <summary>Distance of drones from their target positions.</summary>
 internal static class FormationError
 {
     /// <summary>Root of the mean squared distance between positions and their targets, m; 0 for none.</summary>

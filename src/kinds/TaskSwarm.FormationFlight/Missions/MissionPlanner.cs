@@ -1,8 +1,6 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Makes the legs of a mission from its sections, and reports what keeps one from being flown.</summary>
-/// <param name="scenario">The scenario.</param>
-/// <param name="plan">The flight, as yet without legs.</param>
 internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
 {
     /// <summary>Acceleration of the frame, m/s^2: low enough for drones to hold their slots.</summary>

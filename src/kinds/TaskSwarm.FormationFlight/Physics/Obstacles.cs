@@ -54,7 +54,6 @@ internal abstract record SolidObstacle
     }
 }
 
-/// <summary>A sphere.</summary>
 [Section("a sphere")]
 internal sealed record SphereObstacle(
     [Place("middle of a ball", Key = "sphere")] Vec3 Centre,

@@ -74,10 +74,8 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         Search.Drop();
     }
 
-    /// <summary>What to fly in this tick; null to stay on the ground.</summary>
-    /// <param name="context">The drone's context.</param>
-    /// <param name="body">The drone.</param>
-    /// <param name="forced">Where to land whatever the mission says.</param>
+    /// <summary>What to fly in this tick; null to stay on the ground. A <paramref name="forced"/> landing overrides the
+    /// mission.</summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced)
     {
         (Vec3? hover, _hover) = (_hover, null);

@@ -37,7 +37,6 @@ internal sealed class Leadership
     public bool ShouldClaim(int slot, SimTime now, SimDuration timeout, SimDuration step) =>
         Term == 0 ? slot == 0 : now - _heard > timeout + (step * slot);
 
-    /// <summary>Claims the next term.</summary>
     public void Claim(AgentId self, SimTime now) => (Term, Leader, Beacon, _heard) = (Term + 1, self, null, now);
 
     /// <summary>Gives up leadership and restarts the timeout: a restarted drone has missed beacons.</summary>

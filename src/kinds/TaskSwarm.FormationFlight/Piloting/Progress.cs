@@ -1,6 +1,6 @@
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Tells for how long a distance has not reached a new low.</summary>
+/// <summary>Measures for how long a distance has not reached a new low.</summary>
 internal sealed class Progress
 {
     /// <summary>What counts as nearer, m.</summary>
@@ -15,9 +15,7 @@ internal sealed class Progress
 
     public void Reset() => _least = double.PositiveInfinity;
 
-    /// <summary>Seconds without progress.</summary>
-    /// <param name="now">The present.</param>
-    /// <param name="metres">The distance now; null while waiting for a good reason.</param>
+    /// <summary>Seconds without progress. The distance is null while waiting for a good reason.</summary>
     public double StalledFor(SimTime now, double? metres)
     {
         _least += metres - _last is double growth and > Jump ? growth : 0;

@@ -45,7 +45,6 @@ internal sealed class Stippling
         return [.. stippling._dots.Select(dot => dot.At)];
     }
 
-    /// <summary>The distance between the two nearest dots.</summary>
     public static double SmallestGap(IReadOnlyList<Vec3> dots) => new Formation("", dots).SmallestSpacing();
 
     /// <summary>The dots from the one nearest to a place, each as far as possible from those before it: if the last are

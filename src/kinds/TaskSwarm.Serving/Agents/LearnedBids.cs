@@ -4,13 +4,11 @@ using TaskSwarm.Serving.Requests;
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>
-/// By how much an instance raises or lowers its bids, as it has learnt or is learning. The expected cost of a request
+/// The learned factor by which an instance raises or lowers its bids. The expected cost of a request
 /// leaves out what other requests lose by it: those that the instance serves already, and those still to come.
 /// </summary>
 /// <remarks>All instances lose for each answer of any of them that misses the service level: if each gained for its own
 /// answers only, all would bid as low as they can.</remarks>
-/// <param name="plan">The plan.</param>
-/// <param name="self">The instance.</param>
 internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrategyPart
 {
     /// <summary>Numbers of an observation.</summary>
@@ -19,7 +17,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
     /// <summary>What a late answer loses.</summary>
     private const double Loss = 0.05;
 
-    /// <summary>The strategy: the contract net, with bids that are learnt.</summary>
+    /// <summary>The strategy: the contract net, with learned bids.</summary>
     public static readonly Strategy Strategy = new(
         LearningPlan.Strategy, StrategyFamily.ContractNet, "bids raised or lowered as instances have learnt")
     {
@@ -86,7 +84,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
         return message is AnswerWasLate || _policy.OnMessage(message);
     }
 
-    /// <summary>Tells all instances of an answer that missed the service level, if they learn.</summary>
+    /// <summary>In a training, notifies all instances of an answer that missed the service level.</summary>
     public void OnAnswer(AgentContext context, StreamSection stream, SimTime arrival, ServedRequest served, int output)
     {
         if (IsLearning && !stream.IsWithinLevel(arrival, served.FirstToken, served.End, output))
@@ -96,10 +94,6 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
     }
 
     /// <summary>The factor on the bid for a request.</summary>
-    /// <param name="context">The agent's context.</param>
-    /// <param name="stream">The stream of the request.</param>
-    /// <param name="expected">Its expected latency.</param>
-    /// <param name="load">The load.</param>
     public double FactorFor(AgentContext context, StreamSection stream, LatencyEstimate expected, EngineLoad load)
     {
         int span = SpanAt(context.Now);
@@ -134,7 +128,7 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
 }
 
 /// <summary>
-/// The late answers of an episode, held against earlier episodes with the same requests. Only the difference tells how
+/// The late answers of an episode, held against earlier episodes with the same requests. Only the difference shows how
 /// good decisions were: how many answers are late depends far more on the requests than on the bids (Mao et al.,
 /// Variance reduction for reinforcement learning in input-driven environments, ICLR 2019).
 /// </summary>

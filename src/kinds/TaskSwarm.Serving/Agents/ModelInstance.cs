@@ -4,8 +4,8 @@ using TaskSwarm.Serving.Requests;
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>
-/// An instance of a model on its accelerators: bids for requests, serves them by its engine, and tells its load. A
-/// crash loses all requests in the engine; the model must be loaded again.
+/// An instance of a model on its accelerators: bids for requests, serves them by its engine, and reports its load.
+/// A crash loses all requests in the engine; the model must be loaded again.
 /// </summary>
 internal sealed class ModelInstance : Agent, IParticipantHost
 {

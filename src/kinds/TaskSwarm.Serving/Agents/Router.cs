@@ -229,7 +229,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ContractNet.Announce(context, new TaskSpec(new TaskId(number), _plan.NameOf(request))
             {
                 Release = new SimTime(at),
-                // For metrics; nobody decides by it, since it tells the length of the output.
+                // For metrics; nobody decides by it, since it reveals the length of the output.
                 Due = new SimTime(at) + stream.LevelFor(request.Output),
                 Deadline = stream.Deadline is { } deadline ? new SimTime(at) + deadline : SimTime.Never,
             });
@@ -266,7 +266,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
-    /// <summary>Ends the run when all routers are done: the others tell the first one, until the run ends.</summary>
+    /// <summary>Ends the run when all routers are done: the others report to the first one until then.</summary>
     private void FinishIfDone(AgentContext context)
     {
         if (_coming.Count > 0 || ContractNet.OpenCount > 0)

@@ -2,7 +2,7 @@ using TaskSwarm.Serving.Fleet;
 
 namespace TaskSwarm.Serving.Agents;
 
-/// <summary>What a call or an award tells of a request beside its task.</summary>
+/// <summary>The terms of a call or an award for a request.</summary>
 /// <param name="Request">Its number; its text is simulated by its size.</param>
 /// <param name="ExpectedOutput">Tokens of output that the router expects.</param>
 /// <param name="PromptTokens">Tokens of its prompt.</param>
@@ -10,14 +10,10 @@ internal sealed record RequestTerms(int Request, double ExpectedOutput, int Prom
 {
     private const int BytesPerToken = 4;
 
-    /// <inheritdoc/>
     public int SizeBytes => 16 + (BytesPerToken * PromptTokens);
 }
 
-/// <summary>An instance tells its load.</summary>
-/// <param name="SentAt">When.</param>
-/// <param name="Model">Whether it can take requests.</param>
-/// <param name="Load">The load.</param>
+/// <summary>An instance reports its load.</summary>
 internal sealed record LoadReport(SimTime SentAt, ModelState Model, EngineLoad Load) : IMessage;
 
 /// <summary>What an instance does with its model. Only a ready one takes requests; a draining one serves those that it
@@ -30,14 +26,13 @@ internal enum ModelState
     Draining,
 }
 
-/// <summary>A router tells an instance on standby to load its model, or to give it up.</summary>
-/// <param name="Loads">Whether to load.</param>
+/// <summary>A router orders an instance on standby to load or unload its model.</summary>
 internal sealed record ScaleOrder(bool Loads) : IMessage;
 
 /// <summary>A router has no open requests left and expects no more; repeated until the run ends.</summary>
 internal sealed record RouterIsDone : IMessage;
 
-/// <summary>In a training, an instance tells that an answer has missed the service level.</summary>
+/// <summary>In a training, an instance reports that an answer has missed the service level.</summary>
 internal sealed record AnswerWasLate : IMessage, IStrategyPart;
 
 /// <summary>An instance has answered a request.</summary>
@@ -51,7 +46,6 @@ internal sealed record RequestAnswered(
     TaskId Task, SimTime FirstToken, SimTime End, int Cached, int Preemptions, bool IsAccepted)
     : DomainEvent, IExplainedEvent
 {
-    /// <inheritdoc/>
     public EventExplanation? Explain() => new(
         ExplanationKind.Work, Task,
         (IsAccepted ? "has answered it" : "has answered it doubtfully, so a dearer model is asked")
@@ -59,16 +53,12 @@ internal sealed record RequestAnswered(
 }
 
 /// <summary>An engine has worked for some time.</summary>
-/// <param name="From">Since when.</param>
-/// <param name="Until">Until when.</param>
 internal sealed record EngineWorked(SimTime From, SimTime Until) : DomainEvent, IExplainedEvent
 {
-    /// <inheritdoc/>
     public WorkInterval? Work() => new(From, Until);
 }
 
 /// <summary>An instance has loaded its model, or begins to do so.</summary>
-/// <param name="IsReady">Whether it is loaded.</param>
 internal sealed record ModelLoaded(bool IsReady) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(IsReady ? "has loaded its model" : "loads its model");

@@ -58,13 +58,11 @@ internal sealed class InferenceEngine
     /// <summary>End of the planned steps, after which something may have changed; only while busy.</summary>
     public SimTime PlanEnd => Ceiling(_startPicos + Duration(_planned));
 
-    /// <summary>Number of sequences that run.</summary>
     public int Running => _running.Count;
 
     /// <summary>Number of requests that wait for a place in the batch.</summary>
     public int Waiting => _waiting.Count;
 
-    /// <summary>The memory.</summary>
     public KvCache Cache => _cache;
 
     /// <summary>The load, for estimates of waiting times.</summary>
@@ -347,8 +345,6 @@ internal sealed class InferenceEngine
     }
 }
 
-/// <summary>A request in the engine.</summary>
-/// <param name="request">The request.</param>
 internal sealed class Sequence(Request request)
 {
     public Request Request { get; set; } = request;
@@ -396,10 +392,5 @@ internal sealed class Sequence(Request request)
 }
 
 /// <summary>A request that an engine has served.</summary>
-/// <param name="Request">Its number.</param>
-/// <param name="FirstToken">When its first token was computed.</param>
-/// <param name="End">When its last token was computed.</param>
-/// <param name="Cached">Tokens of its prompt that were cached.</param>
-/// <param name="Preemptions">How often it lost its memory.</param>
 internal readonly record struct ServedRequest(
     int Request, SimTime FirstToken, SimTime End, int Cached, int Preemptions);

@@ -11,10 +11,8 @@ internal readonly record struct PrefixSegment(long Id, int Tokens);
 /// The memory for keys and values in blocks of 16 tokens, as vLLM divides it. Segments of prompts that no sequence uses
 /// any more stay cached until their memory is needed: the least recently used goes first, and of one prompt its end.
 /// </summary>
-/// <param name="blocks">Number of blocks.</param>
 internal sealed class KvCache(int blocks)
 {
-    /// <summary>Tokens of a block.</summary>
     public const int BlockTokens = 16;
 
     private readonly SortedDictionary<long, CachedSegment> _segments = [];
@@ -30,7 +28,6 @@ internal sealed class KvCache(int blocks)
     /// <summary>Blocks that sequences can get; cached segments make room for them.</summary>
     public int Available => blocks - Used;
 
-    /// <summary>Number of blocks for some tokens.</summary>
     public static int BlocksFor(int tokens) => (tokens + BlockTokens - 1) / BlockTokens;
 
     /// <summary>Takes blocks for the whole context of a sequence, and finds the prefix of its prompt that is cached.
@@ -61,7 +58,6 @@ internal sealed class KvCache(int blocks)
     /// <summary>Tokens of a prompt that are cached.</summary>
     public int CachedTokens(Request request) => Find(request).Tokens;
 
-    /// <summary>Forgets everything.</summary>
     public void Reset()
     {
         _segments.Clear();
@@ -182,7 +178,6 @@ internal sealed class KvCache(int blocks)
     }
 }
 
-/// <summary>A segment of a prompt in the cache.</summary>
 internal sealed class CachedSegment
 {
     public long Id { get; set; }

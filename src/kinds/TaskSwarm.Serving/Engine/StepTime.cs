@@ -4,16 +4,8 @@ namespace TaskSwarm.Serving.Engine;
 /// The constants of the time that one step of an inference engine takes, as people write them; see docs/serving.md for
 /// the model and where its values come from.
 /// </summary>
-/// <param name="Fixed">Fixed time of a step, ms.</param>
-/// <param name="Weights">Reading the weights, ms; hidden behind computing in large steps.</param>
-/// <param name="Compute">Computing, microseconds a token.</param>
-/// <param name="Token">Overhead of small steps, microseconds a token.</param>
-/// <param name="Traffic">Traffic between the accelerators of one instance, microseconds a token.</param>
-/// <param name="Context">Reading the KV cache, microseconds a token of context.</param>
-/// <param name="Skew">Share of the gap between mean and longest context by which reading the KV cache takes longer: a
-/// kernel is done when its longest sequence is.</param>
-/// <param name="Mixed">Factor on <paramref name="Context"/> in steps that also compute prompts.</param>
-/// <param name="Attention">Attention of prompts, ns a pair of tokens.</param>
+/// <remarks>Large steps hide the reading of weights behind computing. The skew accounts for a kernel being done only
+/// when its longest sequence is.</remarks>
 [Section("the time of a step")]
 internal sealed record StepConstants(
     [Field("fixed time of a step, ms", Min = 0, Max = 10_000)] double Fixed,
@@ -52,9 +44,6 @@ internal readonly record struct StepTime(
 
     /// <summary>The effective number of tokens in the contexts of some sequences. Each further step adds one per
     /// sequence.</summary>
-    /// <param name="sum">Sum of the contexts.</param>
-    /// <param name="longest">The longest of them.</param>
-    /// <param name="count">Number of sequences.</param>
     public long ContextOf(long sum, long longest, int count) =>
         sum + (SkewMillionths * ((longest * count) - sum) / 1_000_000);
 

@@ -10,18 +10,14 @@ internal sealed class FitCommand : IFileCommand
 
     private static readonly string[] Columns = Header.Split(',');
 
-    /// <inheritdoc/>
     public string Name => "model fit";
 
-    /// <inheritdoc/>
     public string Description => "Fit the time of a step, for instances in scenarios of the kind serving.";
 
-    /// <inheritdoc/>
     public string FileDescription =>
         $"Measured steps, one a line, after the line {Header}: tokens of prompts computed, tokens of these prompts "
         + "computed before, sequences that decode, tokens of their contexts, time.";
 
-    /// <inheritdoc/>
     public FileAnswer Run(string text, string file)
     {
         var problems = new List<Problem>();

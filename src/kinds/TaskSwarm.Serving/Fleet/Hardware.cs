@@ -41,9 +41,8 @@ internal sealed record ModelShape(
     /// <summary>Bytes that a token takes in the KV cache, in bf16.</summary>
     public long TokenBytes => 4L * Layers * KeyValueHeads * HeadSize;
 
-    /// <summary>The constants of a step on some accelerators of one kind; docs/serving.md has the formulas.</summary>
-    /// <param name="accelerator">The accelerator.</param>
-    /// <param name="count">How many share the model (tensor parallelism).</param>
+    /// <summary>The constants of a step on <paramref name="count"/> accelerators of one kind (tensor parallelism);
+    /// docs/serving.md has the formulas.</summary>
     public StepConstants On(AcceleratorSection accelerator, int count)
     {
         double read = count * accelerator.Bandwidth * 1e12;
@@ -92,7 +91,6 @@ internal sealed record AcceleratorSection(
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class KnownModelAttribute() : FieldAttribute("a public model with the same shape")
 {
-    /// <inheritdoc/>
     protected override Shape? ShapeOf(Type type) =>
         type == typeof(ModelShape) ? Scenarios.Format.Shape.Choice([.. ModelShape.Known]) : null;
 }

@@ -23,11 +23,7 @@ internal sealed record InstancePlan(
     public bool CanHold(Request request) => request.Prompt + request.Output <= Context;
 
     /// <summary>Estimates the latency of a request from the load, as if all outputs were as long as its own is expected
-    /// to be.</summary>
-    /// <param name="load">The load.</param>
-    /// <param name="prompt">Tokens of the prompt.</param>
-    /// <param name="cached">Tokens of the prompt that are cached.</param>
-    /// <param name="output">Expected tokens of the output.</param>
+    /// to be. Lengths are in tokens.</summary>
     public LatencyEstimate Expect(EngineLoad load, int prompt, int cached, double output)
     {
         int requests = load.Running + load.Waiting + 1;
@@ -60,6 +56,4 @@ internal readonly record struct EngineLoad(int Running, int Waiting, long Tokens
 }
 
 /// <summary>Estimated latency of a request, in seconds.</summary>
-/// <param name="FirstToken">Time to the first token.</param>
-/// <param name="PerToken">Time per output token after it.</param>
 internal readonly record struct LatencyEstimate(double FirstToken, double PerToken);

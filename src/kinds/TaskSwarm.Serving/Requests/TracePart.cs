@@ -77,10 +77,8 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         return part;
     }
 
-    /// <summary>Reads the trace once.</summary>
-    /// <param name="requests">The trace.</param>
-    /// <param name="origin">When the trace begins; if null, receives the time of its first request.</param>
-    /// <param name="earliest">The earliest time that was read.</param>
+    /// <summary>Reads the trace once. An <paramref name="origin"/> of null becomes the time of its first
+    /// request.</summary>
     private List<TracedRequest> Scan(IEnumerable<TracedRequest> requests, ref long? origin, out long earliest)
     {
         var taken = new List<TracedRequest>();

@@ -8,7 +8,6 @@ namespace TaskSwarm.Serving.Routing;
 /// What a router knows of the instances: their last reports, and the requests that it has sent since. Other routers'
 /// requests show only in the next report.
 /// </summary>
-/// <param name="plan">The plan.</param>
 internal sealed class FleetView(ServingPlan plan)
 {
     private readonly List<KnownInstance> _known =
@@ -22,7 +21,6 @@ internal sealed class FleetView(ServingPlan plan)
     [Transient]
     private ReadyInstances[]? _ready;
 
-    /// <summary>Takes note of a report.</summary>
     public void OnReport(AgentId instance, LoadReport report)
     {
         KnownInstance known = _known[instance.Index];
@@ -205,10 +203,9 @@ internal sealed class FleetView(ServingPlan plan)
     private double LevelOf(int instance) => plan.Models[plan.Instances[instance].Model].Price.Level;
 }
 
-/// <summary>An instance as a router knows it.</summary>
 internal sealed class KnownInstance
 {
-    /// <summary>As it has reported, or was told since.</summary>
+    /// <summary>As it has reported, or was ordered since.</summary>
     public ModelState Model { get; set; }
 
     /// <summary>The load in its last report.</summary>
@@ -221,9 +218,7 @@ internal sealed class KnownInstance
     public List<(SimTime At, int Prompt)> Since { get; } = [];
 
     /// <summary>The load by the last report and the requests sent since, without the prompts that may be computed by
-    /// now.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="compute">Microseconds to compute a token.</param>
+    /// now, at <paramref name="compute"/> microseconds a token.</summary>
     public EngineLoad LoadAt(SimTime now, double compute)
     {
         EngineLoad load = Since.Aggregate(Load, static (load, award) => load.With(award.Prompt));

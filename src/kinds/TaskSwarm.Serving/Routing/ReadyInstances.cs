@@ -38,7 +38,6 @@ internal sealed class ReadyInstances
         _byLoad.Add((outstanding, instance));
     }
 
-    /// <summary>Removes an instance, if it is there.</summary>
     public void Remove(int instance)
     {
         if (_outstanding.Remove(instance, out int before))

@@ -6,7 +6,6 @@ namespace TaskSwarm.Serving.Routing;
 /// Strategies that choose an instance for each request by itself, from what the router has heard. An instance has a
 /// slot in use (<see cref="AllocationAgent.FreeFrom"/>) for each request that it has not served yet.
 /// </summary>
-/// <param name="name">The strategy's name.</param>
 internal abstract class RoutingRule(string name) : IAllocator
 {
     /// <summary>The strategies of this kind beside the common ones.</summary>
@@ -47,17 +46,13 @@ internal abstract class RoutingRule(string name) : IAllocator
         return new Assignment(placements, cost) { Effort = (long)placements.Length * problem.Agents.Count };
     }
 
-    /// <summary>A few instances of a large fleet, among which is the one that the rule would choose from all.</summary>
-    /// <param name="sorts">The instances that can take a request; no sort is empty.</param>
-    /// <param name="random">The strategy's random numbers.</param>
+    /// <summary>A few instances of a large fleet, including the one that the rule would choose from all. No sort is
+    /// empty.</summary>
     public virtual IEnumerable<int> Candidates(IReadOnlyList<ReadyInstances> sorts, RandomStream random) =>
         sorts.Select(static sort => sort.LeastLoaded);
 
-    /// <summary>Chooses an agent for a task.</summary>
-    /// <param name="problem">The problem.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="able">Agents that can do it, ascending; at least one.</param>
-    /// <param name="random">The strategy's random numbers.</param>
+    /// <summary>Chooses an agent for a task among the <paramref name="able"/> ones: at least one, in ascending
+    /// order.</summary>
     protected abstract int Choose(AllocationProblem problem, int task, int[] able, RandomStream random);
 
     private static Strategy Of(string name, string description, Func<string, IAllocator> rule) =>

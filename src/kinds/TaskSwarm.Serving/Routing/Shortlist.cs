@@ -10,8 +10,6 @@ namespace TaskSwarm.Serving.Routing;
 /// <remarks>Costs are estimated for a random sample of each sort. That takes the same time in any fleet, and requests
 /// that arrive together do not all go where the last report was best (Mitzenmacher, How useful is old information?,
 /// IEEE TPDS 11(1), 2000).</remarks>
-/// <param name="plan">The plan.</param>
-/// <param name="fleet">What the router knows of the instances.</param>
 internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
 {
     /// <summary>Instances of each sort that are drawn for each one that is called.</summary>
@@ -22,11 +20,9 @@ internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
     private SortedDictionary<long, int> _formerHolders = [];
     private long _tokens;
 
-    /// <summary>The instances to call, in ascending order; none if no instance is known to be able and ready.</summary>
-    /// <param name="context">The router's context.</param>
-    /// <param name="request">The request.</param>
-    /// <param name="output">Expected tokens of its output.</param>
-    /// <param name="count">How many are chosen by their load.</param>
+    /// <summary>The instances to call, in ascending order; none if no instance is known to be able and ready.
+    /// <paramref name="count"/> of them are chosen by their load, for the expected tokens of
+    /// <paramref name="output"/>.</summary>
     public SortedSet<int> For(AgentContext context, Request request, double output, int count)
     {
         RandomStream random = context.Stream(StreamPurposes.Allocation);

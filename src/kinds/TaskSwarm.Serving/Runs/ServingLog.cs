@@ -34,7 +34,6 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
         _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
     }
 
-    /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
         _last = record.Time;
@@ -75,7 +74,6 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
         }
     }
 
-    /// <inheritdoc/>
     public void Report(MetricSet metrics)
     {
         ReportLatency(metrics);
@@ -97,11 +95,9 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
         ReportInstances(metrics);
     }
 
-    /// <inheritdoc/>
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         ServingPicture.Of(_name, _plan, _answered, _spans, _failures, _last);
 
-    /// <inheritdoc/>
     public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(_plan, _spans, _last);
 
     /// <summary>Ends the loading of a model that a crash interrupts.</summary>
@@ -179,13 +175,6 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
 }
 
 /// <summary>A request with its answer.</summary>
-/// <param name="Arrival">When it arrived.</param>
-/// <param name="FirstToken">When its first token was computed.</param>
-/// <param name="End">When its last token was computed.</param>
-/// <param name="Output">Tokens of the output.</param>
-/// <param name="Model">Index of the model.</param>
-/// <param name="IsRight">Whether the answer is right.</param>
-/// <param name="IsWithinLevel">Whether the service level was met.</param>
 internal readonly record struct AnsweredRequest(
     SimTime Arrival, SimTime FirstToken, SimTime End, int Output, int Model, bool IsRight, bool IsWithinLevel)
 {

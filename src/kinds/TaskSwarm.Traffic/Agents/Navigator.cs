@@ -3,8 +3,8 @@ using TaskSwarm.Traffic.Runs;
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>
-/// Knows how long roads take: collects what is measured, and what drivers have booked with the crossings, and tells
-/// drivers who ask.
+/// The traffic information service: collects measured travel times and the bookings of roads, and answers the
+/// queries of drivers.
 /// </summary>
 internal sealed class TrafficInformation : Agent
 {
@@ -49,7 +49,6 @@ internal sealed class BookingTable
     private readonly SortedDictionary<(int Road, int Minute), int> _counts = [];
     private readonly SortedDictionary<int, SimTime> _told = [];
 
-    /// <summary>Takes a booking or its end.</summary>
     public void Add(AgentContext context, AgentId information, in RoadBooked booked)
     {
         (int road, int now) = (booked.Road, (int)(context.Now.Seconds / 60));
@@ -73,7 +72,6 @@ internal sealed class BookingTable
 }
 
 /// <summary>Chooses a driver's way by the traffic information, and books it with the crossings.</summary>
-/// <param name="plan">The plan of the run.</param>
 internal sealed class Navigator(TrafficPlan plan)
 {
     /// <summary>How long a driver waits for the traffic information before the start.</summary>
@@ -87,7 +85,6 @@ internal sealed class Navigator(TrafficPlan plan)
 
     private readonly List<RoadBooked> _booked = [];
 
-    /// <summary>Whether it has asked for the traffic information.</summary>
     public bool HasAsked { get; private set; }
 
     public void Ask(AgentContext context)
@@ -96,12 +93,8 @@ internal sealed class Navigator(TrafficPlan plan)
         context.Send(plan.Information!.Value, TimesAsked.Instance);
     }
 
-    /// <summary>A quicker way; null to go on as before.</summary>
-    /// <param name="context">The vehicle's context.</param>
-    /// <param name="told">The traffic information.</param>
-    /// <param name="route">The way so far.</param>
-    /// <param name="leg">Place of the present road in it; -1 before the start. The road after it is certain, since
-    /// the vehicle is on its lane.</param>
+    /// <summary>A quicker route; null to keep the present one. <paramref name="leg"/> is the index of the present road,
+    /// -1 before the start. The road after it is fixed, since the vehicle is on its lane.</summary>
     public ImmutableArray<int>? Choose(AgentContext context, TimesTold told, ImmutableArray<int> route, int leg)
     {
         int open = leg < 0 ? 0 : leg + 1;

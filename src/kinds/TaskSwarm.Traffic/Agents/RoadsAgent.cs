@@ -6,7 +6,7 @@ namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>
 /// The roads that lead to a crossing, with their vehicles and signals: a part of the environment. It moves the vehicles
-/// once a second, tells drivers and the signal's controller what they see, and neighbouring sections who comes.
+/// once a second, reports to drivers and to the signal's controller, and hands vehicles over to adjacent sections.
 /// </summary>
 internal sealed class RoadsAgent : Agent
 {
@@ -330,7 +330,7 @@ internal sealed class RoadsAgent : Agent
         ReportIfComplete(context);
     }
 
-    /// <summary>Reports to the controller once all neighbours have told what happened in the last second.</summary>
+    /// <summary>Reports to the controller once all neighbours have sent their borders of the last second.</summary>
     private void ReportIfComplete(AgentContext context)
     {
         if (_plan.ReportEvery is not int every || _borders < _section.Neighbours.Count || _second % every != 0)

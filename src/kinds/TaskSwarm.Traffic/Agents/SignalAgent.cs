@@ -2,7 +2,6 @@ using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic.Agents;
 
-/// <summary>The controller of a crossing's signal.</summary>
 internal sealed class SignalAgent : Agent
 {
     private readonly TrafficPlan _plan;

@@ -2,16 +2,10 @@ using TaskSwarm.Traffic.Driving;
 
 namespace TaskSwarm.Traffic.Agents;
 
-/// <summary>A vehicle wants to set out.</summary>
-/// <param name="Vehicle">Its number.</param>
-/// <param name="Route">Numbers of the roads from the first to the last.</param>
-/// <param name="SpeedFactor">Factor on its highest speed.</param>
+/// <summary>A vehicle departs on a route of road numbers, with a factor on its highest speed.</summary>
 internal sealed record Departure(int Vehicle, ImmutableArray<int> Route, double SpeedFactor) : IMessage;
 
-/// <summary>A vehicle takes another way from its next road on, or changes its speed.</summary>
-/// <param name="Vehicle">Its number.</param>
-/// <param name="Route">All roads from the first to the last.</param>
-/// <param name="SpeedFactor">Factor on its highest speed.</param>
+/// <summary>A vehicle changes its route from the next road on, or the factor on its highest speed.</summary>
 internal sealed record DriverChange(int Vehicle, ImmutableArray<int> Route, double SpeedFactor) : IMessage;
 
 /// <summary>A vehicle has entered a road.</summary>
@@ -21,17 +15,12 @@ internal sealed record DriverChange(int Vehicle, ImmutableArray<int> Route, doub
 internal readonly record struct RoadEntered(int Leg, int Lane, int Exit) : IMessage;
 
 /// <summary>A vehicle has driven to the end of its lane, or to a queue.</summary>
-/// <param name="Road">Number of the road.</param>
-/// <param name="IsHalt">Whether it stands in a queue.</param>
-/// <param name="Drive">The drive.</param>
 internal readonly record struct DriveEnded(int Road, bool IsHalt, StraightDrive Drive) : IMessage;
 
 /// <summary>A vehicle has left the map.</summary>
-/// <param name="Second">The second in which it left.</param>
-/// <param name="Log">What it went through.</param>
 internal readonly record struct TripEnded(int Second, TripLog Log) : IMessage;
 
-/// <summary>What neighbouring sections tell each other after each second.</summary>
+/// <summary>What adjacent sections exchange after each second.</summary>
 /// <param name="Second">The second.</param>
 /// <param name="Cars">Vehicles that have driven to lanes of the receiver.</param>
 /// <param name="Tails">The ends of the lanes from the receiver to the sender; empty if all are as before and empty.
@@ -57,8 +46,6 @@ internal sealed record PassedCar(
         lane, car.Number, car.Leg, car.CameBy, car.Metres, car.Speed, car.SpeedFactor, car.Log, car.Route);
 
     /// <summary>The vehicle on its new lane.</summary>
-    /// <param name="type">Its type.</param>
-    /// <param name="second">The second in which it came.</param>
     public Car ToCar(VehicleType type, int second) => new()
     {
         Number = Vehicle,
@@ -116,7 +103,7 @@ internal readonly record struct GreenBid(
 /// <summary>A vehicle has to pay for green that it had.</summary>
 internal readonly record struct GreenCharged(double Amount) : IMessage;
 
-/// <summary>A signal tells the next one which vehicles it lets drive there, so that they can bid early.</summary>
+/// <summary>A signal announces to the next one the vehicles that it releases, so that they can bid early.</summary>
 /// <param name="Bids">Their bids, as they will be on the road between the two; lanes are not known yet.</param>
 internal sealed record PlatoonAnnounced(ImmutableArray<GreenBid> Bids) : IMessage;
 
@@ -127,7 +114,6 @@ internal readonly record struct PhaseOrder(int Phase) : IMessage;
 /// <param name="Seconds">By the numbers of the roads, s.</param>
 internal sealed record TimesMeasured(IReadOnlyList<KeyValuePair<int, double>> Seconds) : IMessage;
 
-/// <summary>A driver asks for the traffic information.</summary>
 internal sealed record TimesAsked : IMessage
 {
     public static readonly TimesAsked Instance = new();
@@ -144,10 +130,7 @@ internal sealed record TimesTold(ImmutableArray<double> Seconds, ImmutableArray<
 /// <param name="Change">1 for a booking, -1 for its end.</param>
 internal readonly record struct RoadBooked(int Road, int Minute, int Change) : IMessage;
 
-/// <summary>The bookings of a road.</summary>
-/// <param name="Road">Number of the road.</param>
-/// <param name="First">The minute of the first count.</param>
-/// <param name="Counts">Vehicles that will come, minute by minute.</param>
+/// <summary>How many vehicles have booked a road, for each minute from the <paramref name="First"/>.</summary>
 internal sealed record RoadBookings(int Road, int First, ImmutableArray<int> Counts) : IMessage
 {
     /// <summary>Vehicles that come in a minute of the run.</summary>

@@ -4,9 +4,7 @@ using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic.Agents;
 
-/// <summary>The driver of a vehicle: sets out, chooses the way and bids for green.</summary>
-/// <param name="plan">The plan of the run.</param>
-/// <param name="number">The vehicle's number.</param>
+/// <summary>The driver of a vehicle: departs, chooses the route and bids for green.</summary>
 internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
 {
     private readonly Trip _trip = plan.Trips[number];
@@ -30,13 +28,13 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
         }
     }
 
-    /// <summary>Sets out. In a training this comes again in each episode, at another time, and at times without this
+    /// <summary>Departs. In a training this comes again in each episode, at another time, and at times without this
     /// vehicle, so that signals learn more than one hour.</summary>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         if (_navigator is { HasAsked: false })
         {
-            // If there is no answer, it sets out on the given way.
+            // If there is no answer, it departs on the given route.
             _navigator.Ask(context);
             SetOutAt(context, context.Now + Navigator.Patience);
         }
@@ -100,7 +98,7 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
         }
     }
 
-    /// <summary>Takes another way if that is quicker; before the start, it then sets out.</summary>
+    /// <summary>Takes another route if that is quicker, and departs if it has not yet.</summary>
     private void ChooseWay(AgentContext context, TimesTold told)
     {
         if (_navigator!.Choose(context, told, _route, _leg) is { } better)

@@ -39,7 +39,6 @@ internal sealed class Car
     /// <summary>The second in which it entered the crossing; <see cref="int.MaxValue"/> outside.</summary>
     public int EnteredCrossing { get; set; } = int.MaxValue;
 
-    /// <summary>The vehicle to which it gives way.</summary>
     public Car? GivesWayTo { get; set; }
 
     /// <summary>Where and when its present drive in a straight line began.</summary>
@@ -92,8 +91,6 @@ internal readonly record struct NextState(int Place, double Metres, double Speed
 internal readonly record struct DriveStart(double Metres, int Second);
 
 /// <summary>What a vehicle went through.</summary>
-/// <param name="Stops">How often it stopped.</param>
-/// <param name="StoppedSeconds">How long it stood.</param>
 internal readonly record struct TripLog(int Stops, int StoppedSeconds)
 {
     /// <summary>A slower vehicle counts as stopped, m/s: the first one before a red signal creeps up to the

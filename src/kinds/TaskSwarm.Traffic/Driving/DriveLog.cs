@@ -4,7 +4,6 @@ using TaskSwarm.Traffic.Runs;
 namespace TaskSwarm.Traffic.Driving;
 
 /// <summary>What happened to the vehicles of a section in the present second.</summary>
-/// <param name="meter">Counts the traffic.</param>
 internal sealed class DriveLog(TrafficMeter meter)
 {
     public TrafficMeter Meter => meter;
@@ -35,9 +34,6 @@ internal sealed class DriveLog(TrafficMeter meter)
     }
 
     /// <summary>Notes where a vehicle is at the end of the second.</summary>
-    /// <param name="car">The vehicle.</param>
-    /// <param name="lane">Its lane.</param>
-    /// <param name="wasStopped">Whether it stood at the start of the second.</param>
     public void Note(Car car, Stretch lane, bool wasStopped)
     {
         meter.Add(car, lane);

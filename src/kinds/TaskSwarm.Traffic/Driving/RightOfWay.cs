@@ -5,7 +5,6 @@ namespace TaskSwarm.Traffic.Driving;
 /// <summary>
 /// Who drives first where two paths through a crossing meet. On each path the next vehicle claims the point.
 /// </summary>
-/// <param name="plan">The section.</param>
 internal sealed class RightOfWay(SectionPlan plan)
 {
     /// <summary>Vehicles that give way stop so far before the point, m.</summary>
@@ -24,11 +23,8 @@ internal sealed class RightOfWay(SectionPlan plan)
         }
     }
 
-    /// <summary>The highest speed of a vehicle on a path, m/s.</summary>
-    /// <param name="path">The path.</param>
-    /// <param name="car">The vehicle.</param>
-    /// <param name="at">Its distance from the start of the path, m; negative before it.</param>
-    /// <param name="givesWayTo">The vehicle to which it gives way.</param>
+    /// <summary>The highest speed of a vehicle, m/s, that is <paramref name="at"/> metres from the start of a path
+    /// (negative before it).</summary>
     public double SpeedOn(Stretch path, Car car, double at, out Car? givesWayTo)
     {
         foreach (ref readonly ConflictPoint point in CollectionsMarshal.AsSpan(path.Conflicts))
@@ -78,11 +74,8 @@ internal sealed class RightOfWay(SectionPlan plan)
         }
     }
 
-    /// <summary>Whether a vehicle may pass a point without regard to the vehicle on the other path.</summary>
-    /// <param name="car">The vehicle.</param>
-    /// <param name="turn">Its turn.</param>
-    /// <param name="point">The point.</param>
-    /// <param name="distance">Distance of the point, m.</param>
+    /// <summary>Whether a vehicle may pass a point, <paramref name="distance"/> metres ahead, without regard to the
+    /// vehicle on the other path.</summary>
     private bool MayPass(Car car, Turn turn, in ConflictPoint point, double distance)
     {
         (Car? other, double otherDistance) = _claims[point.Other];

@@ -58,7 +58,6 @@ internal sealed class SectionTraffic
         ? Math.Max(0, (int)((last.Metres - last.Type.Length) / (last.Type.Length + last.Type.Gap)))
         : int.MaxValue;
 
-    /// <summary>Removes all vehicles.</summary>
     public void Clear()
     {
         Array.ForEach(_cars, static cars => cars.Clear());
@@ -76,9 +75,6 @@ internal sealed class SectionTraffic
     }
 
     /// <summary>Updates what is known of the last vehicle on a lane ahead.</summary>
-    /// <param name="lane">The lane.</param>
-    /// <param name="tail">The vehicle.</param>
-    /// <param name="type">Its type.</param>
     public void SetTail(int lane, in LaneTail tail, VehicleType type)
     {
         List<Car> cars = _cars[lane];
@@ -110,7 +106,6 @@ internal sealed class SectionTraffic
                 : LaneTail.None;
     }
 
-    /// <summary>Whether a lane is blocked.</summary>
     public bool IsClosed(int lane) => _cars[lane].Exists(static c => c.IsObstacle);
 
     /// <summary>Blocks a lane in the middle, or clears it.</summary>

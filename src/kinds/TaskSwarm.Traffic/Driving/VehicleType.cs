@@ -28,7 +28,6 @@ internal sealed record VehicleType(
     public static readonly VehicleType Usual =
         new(Car, 5, 2.5, 60 / 3.6, 2, 4.5, null, null, SimDuration.FromMillis(1500), 1400, 1, null);
 
-    /// <summary>Seconds of a headway.</summary>
     private readonly double _headway = Headway.Seconds;
 
     private readonly double _usualBraking = UsualBraking ?? Braking;

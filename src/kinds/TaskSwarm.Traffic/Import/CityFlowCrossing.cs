@@ -17,11 +17,6 @@ internal sealed class CityFlowCrossing
     private readonly bool _hasUsualTurns;
 
     /// <summary>Converts an intersection that has links.</summary>
-    /// <param name="from">The intersection.</param>
-    /// <param name="here">Its junction.</param>
-    /// <param name="roads">The roads that begin or end there, by number.</param>
-    /// <param name="roadOf">Finds what has become of a road.</param>
-    /// <param name="notes">Receives what is assumed.</param>
     public CityFlowCrossing(
         Intersection from, Junction here, Road[] roads, Func<RoadnetRoad, Road> roadOf, ImportNotes notes)
     {

@@ -43,7 +43,7 @@ internal sealed class CityFlowVehicles
         }
     }
 
-    /// <summary>Length of the run, which CityFlow's files do not tell: at least an hour from the first vehicle.
+    /// <summary>Length of the run, which CityFlow's files lack: at least an hour from the first vehicle.
     /// </summary>
     public int Hours { get; }
 

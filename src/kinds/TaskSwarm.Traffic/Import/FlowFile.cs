@@ -17,7 +17,6 @@ internal sealed class FlowFile
         Flows = [.. Json.RootList(text, MostFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
     }
 
-    /// <summary>Collects problems.</summary>
     public JsonInstance Json { get; }
 
     public IReadOnlyList<Flow> Flows { get; }

@@ -38,7 +38,6 @@ internal sealed class RoadnetFile
         }
     }
 
-    /// <summary>Collects problems.</summary>
     public JsonInstance Json { get; }
 
     public IReadOnlyList<Intersection> Intersections => _intersections.Values;
@@ -207,13 +206,13 @@ internal sealed record RoadnetRoad(string Id, Intersection From, Intersection To
 /// <param name="To">The road behind it.</param>
 /// <param name="Turn">Its type.</param>
 /// <param name="Lanes">The lanes from which it is taken, from the left and from 0.</param>
-/// <param name="Start">Where its first path begins, if the intersection has no width and the file tells.</param>
+/// <param name="Start">Where its first path begins, if the intersection has no width and the file has it.</param>
 internal sealed record RoadLink(RoadnetRoad From, RoadnetRoad To, Turn Turn, int[] Lanes, Vec3? Start)
 {
     public bool IsWayBack => From.From == To.To;
 }
 
 /// <summary>A phase of a signal.</summary>
-/// <param name="Seconds">How long it lasts; 0 if the file does not tell.</param>
+/// <param name="Seconds">How long it lasts; 0 if the file has no time.</param>
 /// <param name="Green">What it lets through.</param>
 internal sealed record LightPhase(double Seconds, RoadLink[] Green);

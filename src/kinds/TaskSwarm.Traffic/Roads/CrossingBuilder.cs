@@ -1,15 +1,12 @@
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>Makes the movements and phases of crossings.</summary>
-/// <param name="scenario">The scenario; receives problems.</param>
 internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
 {
     private readonly SignalSection _signals = scenario.Sections.Signals;
 
-    /// <summary>The crossing at a junction; null if problems were reported.</summary>
-    /// <param name="junction">The junction.</param>
-    /// <param name="roads">The roads that begin or end there.</param>
-    /// <param name="section">Its entry in the scenario; null in a grid.</param>
+    /// <summary>The crossing at a junction with its roads; null if problems were reported. A grid has no
+    /// sections.</summary>
     public Crossing? At(Junction junction, Road[] roads, CrossingSection? section)
     {
         Movement?[] found = section?.Turns is [_, ..] turns

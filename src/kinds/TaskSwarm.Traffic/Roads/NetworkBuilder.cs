@@ -1,7 +1,6 @@
 namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>Makes the road network of a scenario.</summary>
-/// <param name="scenario">The scenario; receives problems.</param>
 internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 {
     /// <summary>Unknown names that get a suggestion; each is compared with all names of the city.</summary>

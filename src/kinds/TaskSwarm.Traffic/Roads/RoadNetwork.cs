@@ -142,7 +142,6 @@ internal sealed record Movement(int Number, Road From, Road To, Turn Turn)
 /// <param name="IsGreen">For each movement of the crossing.</param>
 internal sealed record Phase(ImmutableArray<bool> IsGreen);
 
-/// <summary>Lines of straight pieces.</summary>
 internal static class Polyline
 {
     private const int CurvePieces = 10;

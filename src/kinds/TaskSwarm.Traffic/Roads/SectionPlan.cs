@@ -9,9 +9,6 @@ internal sealed class SectionPlan
 {
     private readonly List<Stretch> _stretches = [];
 
-    /// <summary>Plans the section of a crossing.</summary>
-    /// <param name="network">The network.</param>
-    /// <param name="crossing">The crossing.</param>
     public SectionPlan(RoadNetwork network, Crossing crossing)
     {
         Crossing = crossing;
@@ -79,13 +76,10 @@ internal sealed class SectionPlan
     /// <summary>Number of points at which two paths meet.</summary>
     public int Conflicts { get; private set; }
 
-    /// <summary>Index of a lane.</summary>
     public int LaneOf(int road, int lane) =>
         Array.FindIndex(Stretches, s => s.Road?.Number == road && s.Lane == lane);
 
-    /// <summary>The lanes of a road that serve a turn.</summary>
-    /// <param name="road">Number of the road.</param>
-    /// <param name="next">Number of the road after it; -1 for none.</param>
+    /// <summary>The lanes of a road that lead to the <paramref name="next"/> one; all of them for -1.</summary>
     public IEnumerable<int> LanesTo(int road, int next) => Stretches.Take(OwnLanes)
         .Where(l => l.Road!.Number == road
             && (next < 0 || l.Paths.Any(p => Stretches[p].Movement!.To.Number == next)))
@@ -245,10 +239,8 @@ internal sealed record Neighbour(int Crossing, ImmutableArray<int> Entrances, Im
 
 internal static class LaneUses
 {
-    /// <summary>Whether a lane serves a movement.</summary>
     public static bool IsServedBy(this Movement movement, Stretch lane) => movement.Lanes.Contains(lane.Lane);
 
-    /// <summary>Whether a lane serves a turn.</summary>
     public static bool IsServedBy(this Turn turn, LaneUse use) => use switch
     {
         LaneUse.Left => turn == Turn.Left,

@@ -22,9 +22,6 @@ internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, Straigh
 }
 
 /// <summary>A vehicle has reached its destination.</summary>
-/// <param name="Travel">Time since its planned start.</param>
-/// <param name="Delay">How much longer that was than on empty roads.</param>
-/// <param name="Log">What it went through.</param>
 internal sealed record VehicleArrived(SimDuration Travel, SimDuration Delay, TripLog Log) : DomainEvent;
 
 /// <summary>A vehicle has paid for green.</summary>
@@ -35,7 +32,6 @@ internal sealed record GreenPaid(double Amount) : DomainEvent, INotableEvent
 }
 
 /// <summary>A vehicle takes another way.</summary>
-/// <param name="Saved">The time that it expects to save.</param>
 internal sealed record RouteChanged(SimDuration Saved) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"takes another way, to save {Saved}");

@@ -44,7 +44,6 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         _roads = [.. plan.Network.Roads.Select(r => new RoadCount(r.Number, 0, 0, 0, 0))];
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> Troubles
     {
         get
@@ -60,7 +59,6 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         }
     }
 
-    /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
         _now = record.Time;
@@ -81,7 +79,6 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         }
     }
 
-    /// <inheritdoc/>
     public void Report(MetricSet metrics)
     {
         int seconds = (int)Math.Ceiling(_now.Seconds);
@@ -110,7 +107,6 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         metrics.Set("traffic.fairness.directions", Fairness());
     }
 
-    /// <inheritdoc/>
     public RunPlot Plot(IReadOnlyList<string> agentNames) => new(
         _name,
         [

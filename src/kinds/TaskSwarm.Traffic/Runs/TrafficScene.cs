@@ -127,7 +127,7 @@ internal sealed class TrafficScene : ISceneReader
         }
     }
 
-    /// <summary>A count tells of the time since the one before: see <see cref="RoadsAgent.CountEvery"/>.</summary>
+    /// <summary>A count covers the time since the one before: see <see cref="RoadsAgent.CountEvery"/>.</summary>
     private void ShowSpeeds(int crossing, SimTime at, TrafficCounted counted, ISceneChanges changes)
     {
         foreach (Road road in _plan.Sections[crossing].OwnRoads)

@@ -231,7 +231,7 @@ internal sealed class GreenAuction : SignalControl
         }
     }
 
-    /// <summary>Tells the neighbours which vehicles a phase lets drive to them, and when these arrive.</summary>
+    /// <summary>Announces to the neighbours the vehicles that a phase releases, with their arrivals.</summary>
     private void Announce(AgentContext context, int phase, int now)
     {
         var platoons = new SortedDictionary<int, ImmutableArray<GreenBid>.Builder>();

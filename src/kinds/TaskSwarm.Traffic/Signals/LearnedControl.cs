@@ -3,7 +3,7 @@ using TaskSwarm.Traffic.Agents;
 namespace TaskSwarm.Traffic.Signals;
 
 /// <summary>
-/// Control by a policy that the signal has learnt, or is learning. It sees the traffic by phases, not by lanes, so that
+/// Control by a learned policy, which a training run improves. It sees the traffic by phases, not by lanes, so that
 /// signals of unlike crossings can share one policy, and loses for each vehicle that stands.
 /// </summary>
 internal sealed class LearnedControl : SignalControl

@@ -13,12 +13,10 @@ internal enum ControlMethod
 }
 
 /// <summary>Decides which phase a crossing shows, from what its detectors see.</summary>
-/// <param name="section">The crossing with its roads.</param>
 internal abstract class SignalControl(SectionPlan section)
 {
     protected SectionPlan Section => section;
 
-    /// <summary>Called when the controller starts.</summary>
     public virtual void OnStart(AgentContext context)
     {
     }
@@ -28,15 +26,11 @@ internal abstract class SignalControl(SectionPlan section)
     {
     }
 
-    /// <summary>Called for timers.</summary>
     public virtual void OnTimer(AgentContext context, IMessage tag)
     {
     }
 
-    /// <summary>Chooses the next phase.</summary>
-    /// <param name="context">The controller's context.</param>
-    /// <param name="report">What the detectors see.</param>
-    /// <param name="phase">The last phase that was chosen.</param>
+    /// <summary>Chooses the phase that follows <paramref name="phase"/>, the last one chosen.</summary>
     public abstract int Choose(AgentContext context, in TrafficReport report, int phase);
 
     /// <summary>The first of the phases with the highest score.</summary>

@@ -27,10 +27,8 @@ internal sealed class SignalLights
     private int _next;
     private int _yellowLeft;
 
-    /// <summary>Creates lights that show the first phase.</summary>
-    /// <param name="crossing">The crossing.</param>
-    /// <param name="signals">The timing.</param>
-    /// <param name="patience">Seconds without an order after which the fixed program runs; 0 if it always runs.</param>
+    /// <summary>Creates lights that show the first phase. After <paramref name="patience"/> seconds without an order
+    /// the fixed program runs; with 0 it always does.</summary>
     public SignalLights(Crossing crossing, SignalSection signals, int patience)
     {
         _program = crossing.Program;
@@ -55,7 +53,6 @@ internal sealed class SignalLights
     public ReadOnlySpan<bool> IsGreen =>
         IsDark ? _greens[^1] : _step is null ? _greens[Shown + 1] : _step.IsGreen.AsSpan();
 
-    /// <summary>Takes an order of the controller.</summary>
     public void Order(int phase, int second) => (_ordered, _lastOrder) = (phase, second);
 
     /// <summary>Shows what is due in a second.</summary>

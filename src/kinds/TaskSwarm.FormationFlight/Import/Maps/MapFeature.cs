@@ -38,11 +38,8 @@ internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOn
         _ => ZoneRole.Area,
     };
 
-    /// <summary>The map of a file's geometries.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="site">Gets the map's origin.</param>
-    /// <param name="features">The geometries in order.</param>
-    /// <param name="origin">The origin that the file states; null to take its middle.</param>
+    /// <summary>The map of a file's geometries. Anchors the site at the file's <paramref name="origin"/>, or else at
+    /// their middle.</summary>
     public static FlightMap ToMap(
         FlightFile file, MapSite site, IReadOnlyList<MapFeature> features, GeoPlace? origin = null)
     {

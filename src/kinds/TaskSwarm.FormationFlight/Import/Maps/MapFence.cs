@@ -7,11 +7,8 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <param name="KeepOut">What they stay outside.</param>
 internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
 {
-    /// <summary>The fence of some polygons. Its area is the one that is called a fence, or else the largest; others
-    /// that reach into it are kept out of.</summary>
-    /// <param name="file">Receives what was guessed.</param>
-    /// <param name="zones">The polygons.</param>
-    /// <param name="home">The launch point, which chooses among several fences.</param>
+    /// <summary>The fence of some polygons. Its area is the one that is called a fence, preferably around the launch
+    /// point, or else the largest; others that reach into it are kept out of.</summary>
     public static MapFence Of(FlightFile file, IReadOnlyList<MapZone> zones, Vec3? home)
     {
         MapZone[] allowed = [.. zones.Where(zone => zone.Role != ZoneRole.Exclusion)

@@ -3,7 +3,7 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Writes the scenario that flies a show. Its limits are those of the drones that fly such shows, not those
-/// that this show needs: the run is to tell where it breaks them.</summary>
+/// that this show needs: the run is to show where it breaks them.</summary>
 internal static class ShowScenario
 {
     /// <summary>A show that is smaller in every direction takes place in a room, m.</summary>
