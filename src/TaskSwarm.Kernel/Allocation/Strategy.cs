@@ -21,7 +21,8 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
     /// <summary>Whether an idle agent triggers planning.</summary>
     public bool WatchesIdle { get; init; }
 
-    /// <summary>Makes the centralised form, which every strategy has.</summary>
+    /// <summary>Makes the centralised form, which every strategy has, except that of a
+    /// <see cref="ControlMethod"/>.</summary>
     public required Func<StrategyOptions, IAllocator> Allocator { get; init; }
 
     /// <summary>Makes the award rule, in the family <see cref="StrategyFamily.ContractNet"/>.</summary>

@@ -34,10 +34,10 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     /// <inheritdoc/>
     public IReadOnlyList<Strategy> Strategies { get; } =
     [
-        Of(LearningPlan.Strategy, "what players have learnt, or are learning"),
-        Of(Greedy, "the nearest load that the players in sight can lift"),
-        Of(Optimal, "fewest steps, by exact search; for small fields"),
-        Of(Random, "any action with the same chance"),
+        new ControlMethod(LearningPlan.Strategy, "what players have learnt, or are learning").Strategy,
+        new ControlMethod(Greedy, "the nearest load that the players in sight can lift").Strategy,
+        new ControlMethod(Optimal, "fewest steps, by exact search; for small fields").Strategy,
+        new ControlMethod(Random, "any action with the same chance").Strategy,
     ];
 
     /// <inheritdoc/>
@@ -186,11 +186,5 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
             Optimal => new OptimalPlayer(plan.Rules, player),
             Random => new RandomPlayer(),
             _ => new BiddingPlayer(plan, scenario.Allocation.ContractNet, scenario.AwardRule, field, player),
-        };
-
-    private static Strategy Of(string name, string description) =>
-        new(name, StrategyFamily.Central, description)
-        {
-            Allocator = _ => throw new NotSupportedException($"With {name}, players decide step by step."),
         };
 }

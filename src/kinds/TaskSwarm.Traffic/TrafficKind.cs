@@ -24,7 +24,7 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
     public string DefaultStrategy => "auction";
 
     /// <inheritdoc/>
-    public IReadOnlyList<Strategy> Strategies { get; } = [.. ControlMethods.Strategies];
+    public IReadOnlyList<Strategy> Strategies { get; } = [.. SignalMethod.All.Select(method => method.Strategy)];
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers { get; } = [new CityFlowImporter()];

@@ -20,7 +20,7 @@ internal sealed record TrafficPlan
 
     public required SignalSection Signals { get; init; }
 
-    public required ControlMethod Control { get; init; }
+    public required SignalMethod Control { get; init; }
 
     public required RouteChoice Routes { get; init; }
 
@@ -59,17 +59,14 @@ internal sealed record TrafficPlan
 
     /// <summary>Whether vehicles must know on which road they are.</summary>
     public bool InformsVehicles => Information is not null
-        || Control == ControlMethod.Auction;
+        || Control == SignalMethod.Auction;
 
     public required SimTime End { get; init; }
 
     /// <summary>Seconds between two reports to the controllers of signals; null if they decide nothing.</summary>
-    public int? ReportEvery => Control switch
-    {
-        ControlMethod.FixedTime => null,
-        ControlMethod.MaxPressure => (int)Signals.Every.Seconds,
-        _ => 1,
-    };
+    public int? ReportEvery => Control == SignalMethod.FixedTime ? null
+        : Control == SignalMethod.MaxPressure ? (int)Signals.Every.Seconds
+        : 1;
 
     private readonly ILookup<int, Incident> _incidents = Enumerable.Empty<Incident>().ToLookup(i => i.Crossing);
 

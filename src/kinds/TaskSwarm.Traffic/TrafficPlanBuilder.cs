@@ -35,11 +35,11 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
         }
 
         var agents = new AgentNumbers(network.Crossings.Count, vehicles.Count);
-        ControlMethod control = ControlMethods.Of(scenario.Allocation.Strategy);
-        LearningPlan? learning = control != ControlMethod.Learned ? null : LearningPlan.Of(
+        SignalMethod control = SignalMethod.All.First(method => method.Strategy == scenario.Allocation.Strategy);
+        LearningPlan? learning = control != SignalMethod.Learned ? null : LearningPlan.Of(
             scenario, _sections.Learning, [.. network.Crossings.Select(c => c.Junction.Name)], LearnedControl.Inputs,
             LearnedControl.MostPhases, new AgentId(agents.Count));
-        if (control == ControlMethod.Learned && learning is null)
+        if (control == SignalMethod.Learned && learning is null)
         {
             return null;
         }

@@ -18,12 +18,12 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
     private const double Loss = 0.05;
 
     /// <summary>The strategy: the contract net, with learned bids.</summary>
-    public static readonly Strategy Strategy = new(
-        LearningPlan.Strategy, StrategyFamily.ContractNet, "bids raised or lowered as instances have learnt")
-    {
-        AwardRule = _ => new LowestCost(),
-        Allocator = _ => throw new NotSupportedException("Instances bid by what they have learnt."),
-    };
+    public static readonly Strategy Strategy =
+        new ControlMethod(LearningPlan.Strategy, "bids raised or lowered as instances have learnt").Strategy with
+        {
+            Family = StrategyFamily.ContractNet,
+            AwardRule = _ => new LowestCost(),
+        };
 
     /// <summary>The factors on a bid, one for each action.</summary>
     public static readonly ImmutableArray<double> Factors = [0.5, 0.7, 1, 1.4, 2];

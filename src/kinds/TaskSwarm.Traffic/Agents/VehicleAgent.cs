@@ -119,7 +119,7 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
     /// <summary>Bids for green at the end of the road.</summary>
     private void Bid(AgentContext context, in RoadEntered entered)
     {
-        if (plan.Control != ControlMethod.Auction || entered.Exit < 0)
+        if (plan.Control != SignalMethod.Auction || entered.Exit < 0)
         {
             return;
         }

@@ -6,7 +6,7 @@ namespace TaskSwarm.Traffic.Signals;
 /// Control by a learned policy, which a training run improves. It sees the traffic by phases, not by lanes, so that
 /// signals of unlike crossings can share one policy, and loses for each vehicle that stands.
 /// </summary>
-internal sealed class LearnedControl : SignalControl
+internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : SignalControl(section)
 {
     /// <summary>The most phases of a crossing that a policy knows.</summary>
     public const int MostPhases = 8;
@@ -18,25 +18,16 @@ internal sealed class LearnedControl : SignalControl
     /// <summary>So many vehicles count as 1.</summary>
     private const float Scale = 10;
 
-    private readonly AgentPolicy _policy;
-    private readonly int _every;
-    private readonly int _episode;
-    private readonly int _episodes;
+    private readonly AgentPolicy _policy = plan.Learning!.PolicyOf(section.Crossing.Junction.Name);
+    private readonly int _every = (int)plan.Signals.Every.Seconds;
+    private readonly int _episode = plan.EpisodeSeconds;
+    private readonly int _episodes = plan.IsTraining ? plan.Learning!.Episodes : int.MaxValue;
 
     [Transient]
     private readonly float[] _observation = new float[Inputs];
 
     [Transient]
-    private readonly bool[] _allowed = new bool[MostPhases];
-
-    public LearnedControl(LearningPlan learning, SectionPlan section, TrafficPlan plan)
-        : base(section)
-    {
-        _policy = learning.PolicyOf(section.Crossing.Junction.Name);
-        (_every, _episode) = ((int)plan.Signals.Every.Seconds, plan.EpisodeSeconds);
-        _episodes = learning.IsTraining ? learning.Episodes : int.MaxValue;
-        _allowed.AsSpan(0, Math.Min(MostPhases, section.Greens.Count)).Fill(true);
-    }
+    private readonly bool[] _allowed = [.. Enumerable.Range(0, MostPhases).Select(i => i < section.Greens.Count)];
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message) =>
         _policy.OnMessage(message);

@@ -2,16 +2,6 @@ using TaskSwarm.Traffic.Agents;
 
 namespace TaskSwarm.Traffic.Signals;
 
-/// <summary>How signals are controlled: the strategies of the kind.</summary>
-internal enum ControlMethod
-{
-    FixedTime,
-    Actuated,
-    MaxPressure,
-    Auction,
-    Learned,
-}
-
 /// <summary>Decides which phase a crossing shows, from what its detectors see.</summary>
 internal abstract class SignalControl(SectionPlan section)
 {
