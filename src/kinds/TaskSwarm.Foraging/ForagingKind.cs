@@ -88,10 +88,8 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
         string[] fields = [.. NumberedNames.Of("field", sections.Fields)];
         string[] players =
         [
-            .. fields.SelectMany(field => Enumerable.Range(1, rules.Players)
-                .Select(player => sections.Fields == 1
-                    ? Invariant($"player-{player}")
-                    : Invariant($"player{field["field".Length..]}-{player}"))),
+            .. NumberedNames.Of("player", sections.Fields)
+                .SelectMany(name => Enumerable.Range(1, rules.Players), (name, n) => Invariant($"{name}-{n}")),
         ];
         LearningPlan? learning = null;
         if (strategy == LearningPlan.Strategy)
@@ -112,18 +110,18 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
         }
 
         bool isTraining = learning is { IsTraining: true };
-        int episodes = isTraining ? sections.Learning.Episodes : sections.Episodes;
+        int episodes = ((isTraining ? sections.Learning.Episodes : sections.Episodes) + fields.Length - 1)
+            / fields.Length;
         var plan = new ForagingPlan
         {
             Rules = rules,
             Fields = sections.Fields,
-            Episodes = (episodes + sections.Fields - 1) / sections.Fields,
+            Episodes = episodes,
             Step = isTraining ? SimDuration.Zero : sections.Step,
             Patience = sections.Patience,
             Closing = scenario.TalkTime * 4,
-            Learning = learning,
+            Learning = learning is null ? null : learning with { Episodes = episodes },
         };
-        plan = plan with { Learning = learning is null ? null : learning with { Episodes = plan.Episodes } };
         return Assemble(scenario, plan, fields, players);
     }
 
@@ -139,24 +137,12 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     private static Simulation Assemble(
         ScenarioReading scenario, ForagingPlan plan, string[] fields, string[] players)
     {
-        var agents = new List<AgentBlueprint>();
-        if (plan.Learning?.Learner is { } learner)
+        List<AgentBlueprint> agents = plan.Learning?.Learner is { } learner ? [learner] : [];
+        foreach ((int field, string[] names) in players.Chunk(plan.Rules.Players).Index())
         {
-            agents.Add(learner);
-        }
-
-        for (int field = 0; field < fields.Length; field++)
-        {
-            int number = field;
-            for (int player = 0; player < plan.Rules.Players; player++)
-            {
-                int place = player;
-                string name = players[(field * plan.Rules.Players) + player];
-                agents.Add(new AgentBlueprint(
-                    name, () => new PlayerAgent(plan, number, StrategyOf(scenario, plan, name, number, place))));
-            }
-
-            agents.Add(new AgentBlueprint(fields[field], () => new FieldAgent(plan, number)) { IsEnvironment = true });
+            agents.AddRange(names.Select((name, player) => new AgentBlueprint(
+                name, () => new PlayerAgent(plan, field, StrategyOf(scenario, plan, name, field, player)))));
+            agents.Add(new AgentBlueprint(fields[field], () => new FieldAgent(plan, field)) { IsEnvironment = true });
         }
 
         if (plan.Learning?.Critic is { } critic)

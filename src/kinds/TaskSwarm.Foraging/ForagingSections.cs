@@ -88,6 +88,9 @@ internal sealed record ForagingPlan
     public AgentId PlayerAt(int field, int player) =>
         new(FirstAgent + (field * (Rules.Players + 1)) + player);
 
+    public IEnumerable<AgentId> PlayersOf(int field) =>
+        Enumerable.Range(0, Rules.Players).Select(player => PlayerAt(field, player));
+
     /// <summary>The task of collecting a load, which is numbered as at the start of its episode.</summary>
     public TaskId TaskOf(int field, int episode, int load) =>
         new((((field * Episodes) + episode) * Rules.Loads) + load);

@@ -99,17 +99,12 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
     private void Step(AgentContext context)
     {
         _state.Act(_actions, _rewards);
-        double reward = 0;
-        foreach (double one in _rewards)
-        {
-            reward += one;
-        }
-
+        double reward = _rewards.Sum();
         _return += reward;
         _collected += _state.Collected.Count;
         if (!plan.IsTraining)
         {
-            TellCollected(context);
+            EmitCollected(context);
         }
 
         if (_state.IsOver)
@@ -148,17 +143,12 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
         }
     }
 
-    private void TellCollected(AgentContext context)
+    private void EmitCollected(AgentContext context)
     {
         foreach ((Piece load, int players) in _state.Collected)
         {
-            context.Emit(new LoadCollected(
-                load.Level,
-                [
-                    .. Enumerable.Range(0, plan.Rules.Players).Where(player => (players >> player & 1) == 1)
-                        .Select(player => plan.PlayerAt(number, player)),
-                ],
-                _episode, _state.Step, _asked));
+            AgentId[] lifters = [.. plan.PlayersOf(number).Where((_, player) => (players >> player & 1) == 1)];
+            context.Emit(new LoadCollected(load.Level, lifters, _episode, _state.Step, _asked));
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
 
         if (!plan.IsTraining)
         {
-            TellMovement(context, seen);
+            EmitMovement(context, seen);
         }
 
         PlayerAction action = _strategy.Act(context, seen);
@@ -36,7 +36,7 @@ internal sealed class PlayerAgent(ForagingPlan plan, int field, PlayerStrategy s
 
     public override void OnTimer(AgentContext context, IMessage tag) => _strategy.OnTimer(context, tag);
 
-    private void TellMovement(AgentContext context, in FieldSeen seen)
+    private void EmitMovement(AgentContext context, in FieldSeen seen)
     {
         if ((seen.Row, seen.Column, seen.Episode) != (_row, _column, _episode) && seen.Episode < plan.Episodes)
         {

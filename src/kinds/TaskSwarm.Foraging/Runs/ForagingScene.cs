@@ -59,9 +59,9 @@ internal static class ForagingScene
 
         private void SetPlayers(int field, SimTime from, AgentActivity activity, ISceneChanges changes)
         {
-            for (int player = 0; player < plan.Rules.Players; player++)
+            foreach (AgentId player in plan.PlayersOf(field))
             {
-                changes.SetActivity(plan.PlayerAt(field, player), from, activity);
+                changes.SetActivity(player, from, activity);
             }
         }
     }
@@ -72,11 +72,7 @@ internal sealed class ForagingFacts(ForagingPlan plan) : IScenarioFacts
 {
     private int Count => plan.Fields * plan.Episodes * plan.Rules.Loads;
 
-    public IReadOnlyList<AgentId> Workers =>
-    [
-        .. Enumerable.Range(0, plan.Fields * plan.Rules.Players).Select(
-            number => plan.PlayerAt(number / plan.Rules.Players, number % plan.Rules.Players)),
-    ];
+    public IReadOnlyList<AgentId> Workers => [.. Enumerable.Range(0, plan.Fields).SelectMany(plan.PlayersOf)];
 
     public TaskId? Find(string taskName)
     {
