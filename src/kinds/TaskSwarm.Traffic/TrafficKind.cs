@@ -121,7 +121,7 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
         {
             int vehicle = i;
             agents[plan.Agents.VehicleOf(i).Index] =
-                new AgentBlueprint(plan.Trips[i].Name, () => new VehicleAgent(plan, vehicle));
+                new AgentBlueprint(plan.Trips[i].Name, () => new DriverAgent(plan, vehicle));
         }
 
         if (agents.GroupBy(a => a.Name).FirstOrDefault(g => g.Count() > 1) is { } twice)

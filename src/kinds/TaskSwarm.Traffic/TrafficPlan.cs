@@ -16,7 +16,7 @@ internal sealed record TrafficPlan
     public required IReadOnlyList<VehicleType> Types { get; init; }
 
     /// <summary>The vehicles, in the order in which they start.</summary>
-    public required IReadOnlyList<Trip> Trips { get; init; }
+    public required IReadOnlyList<PlannedTrip> Trips { get; init; }
 
     public required SignalSection Signals { get; init; }
 
@@ -81,7 +81,7 @@ internal sealed record TrafficPlan
         .Where(i => i.IsOn(second)).Select(i => i.Factor).FirstOrDefault(1);
 
     /// <summary>How long a trip takes on empty roads without signals.</summary>
-    public SimDuration FreeTime(Trip trip) => SimDuration.FromSeconds(
+    public SimDuration FreeTime(PlannedTrip trip) => SimDuration.FromSeconds(
         trip.Route.Sum(road => (Network.Roads[road].Length + (2 * Network.Roads[road].To.Width))
             / Math.Min(Network.Roads[road].Limit, Types[trip.Type].Speed)));
 
@@ -93,7 +93,7 @@ internal sealed record TrafficPlan
 /// <param name="Type">Index of its type.</param>
 /// <param name="Start">The second in which it starts.</param>
 /// <param name="Route">Numbers of the roads from the first to the last.</param>
-internal sealed record Trip(string Name, int Type, int Start, ImmutableArray<int> Route);
+internal sealed record PlannedTrip(string Name, int Type, int Start, ImmutableArray<int> Route);
 
 /// <summary>
 /// The numbers of the agents. A region of a run has consecutive agents, so each crossing is followed by its share of

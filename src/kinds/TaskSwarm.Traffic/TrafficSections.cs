@@ -11,7 +11,7 @@ internal sealed record TrafficSections(
     IReadOnlyList<RoadSection> Roads,
     [Field("the signals", Default = "{}")] SignalSection Signals,
     [Field("types of vehicles beside car", MaxItems = 1000, Default = "[]")] IReadOnlyList<VehicleType> Types,
-    [Field("vehicles and where they drive", MinItems = 1, MaxItems = 200_000)] IReadOnlyList<StreamSection> Vehicles,
+    [Field("vehicles and where they drive", MinItems = 1, MaxItems = 200_000)] IReadOnlyList<VehicleSection> Vehicles,
     [Field("when the last vehicles may start; the end of the run if left out", Max = "3650d")] SimDuration? Until,
     [Field(
         "how drivers choose their way: given by the scenario; shortest on empty roads; current: again at each road, by "
@@ -148,7 +148,7 @@ internal sealed record SignalSection(
 
 /// <summary>An entry of <c>vehicles</c>.</summary>
 [Section("vehicles")]
-internal sealed record StreamSection(
+internal sealed record VehicleSection(
     [Name("what their names begin with", Default = "vehicle")] string Name,
     [Name("their type", Default = VehicleType.Car)] Located<string> Type,
     [Name("the exit or crossing where they start, instead of a route")] Located<string>? From,

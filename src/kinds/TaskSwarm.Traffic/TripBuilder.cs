@@ -22,20 +22,20 @@ internal sealed class TripBuilder(
         : [VehicleType.Usual, .. scenario.Sections.Types];
 
     /// <summary>All vehicles in the order in which they start; null if problems were reported.</summary>
-    public IReadOnlyList<Trip>? Build()
+    public IReadOnlyList<PlannedTrip>? Build()
     {
-        var trips = new List<Trip>();
+        var trips = new List<PlannedTrip>();
         bool isGood = true;
         for (int i = 0; i < scenario.Sections.Vehicles.Count; i++)
         {
-            StreamSection stream = scenario.Sections.Vehicles[i];
+            VehicleSection stream = scenario.Sections.Vehicles[i];
             int type = TypeOf(stream.Type);
             ImmutableArray<int> route = RouteOf(stream);
             isGood &= type >= 0 && !route.IsEmpty;
             if (isGood)
             {
                 trips.AddRange(StartsOf(stream, i).Take(MostVehicles + 1 - trips.Count)
-                    .Select(start => new Trip(stream.Name, type, start, route)));
+                    .Select(start => new PlannedTrip(stream.Name, type, start, route)));
             }
         }
 
@@ -51,9 +51,9 @@ internal sealed class TripBuilder(
     }
 
     /// <summary>Vehicles of one name are numbered in the order in which they start.</summary>
-    private static IReadOnlyList<Trip> Named(List<Trip> trips)
+    private static IReadOnlyList<PlannedTrip> Named(List<PlannedTrip> trips)
     {
-        Trip[] ordered = [.. trips.OrderBy(t => t.Start)];
+        PlannedTrip[] ordered = [.. trips.OrderBy(t => t.Start)];
         Dictionary<string, IEnumerator<string>> names = ordered.GroupBy(t => t.Name)
             .ToDictionary(g => g.Key, g => NumberedNames.Of(g.Key, g.Count()).GetEnumerator());
         return
@@ -82,7 +82,7 @@ internal sealed class TripBuilder(
     }
 
     /// <summary>The seconds in which the vehicles of a stream start.</summary>
-    private IEnumerable<int> StartsOf(StreamSection stream, int number)
+    private IEnumerable<int> StartsOf(VehicleSection stream, int number)
     {
         SimTime until = (stream.Until ?? scenario.Sections.Until) is { } last
             ? SimTime.Min(SimTime.Zero + last + new SimDuration(1), scenario.End)
@@ -98,7 +98,7 @@ internal sealed class TripBuilder(
         }
     }
 
-    private ImmutableArray<int> RouteOf(StreamSection stream)
+    private ImmutableArray<int> RouteOf(VehicleSection stream)
     {
         if (stream is { From: { } from, To: { } to })
         {

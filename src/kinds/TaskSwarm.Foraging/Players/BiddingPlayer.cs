@@ -16,7 +16,7 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     public const string TimeIsUp = "the episode is over";
 
     private readonly ForagingPlan _plan;
-    private readonly Surroundings _around;
+    private readonly PlayerView _around;
     private readonly int _field;
     private readonly ContractNetParticipant _participant;
     private readonly LoadAuctioneer? _auctioneer;
@@ -27,7 +27,7 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     public BiddingPlayer(ForagingPlan plan, ContractNetOptions options, IAwardRule rule, int field, int player)
     {
         (_plan, _field) = (plan, field);
-        _around = new Surroundings(plan.Rules);
+        _around = new PlayerView(plan.Rules);
         _participant = new ContractNetParticipant(options, this);
         _auctioneer = player == 0 ? new LoadAuctioneer(plan, options, rule, field, _around) : null;
     }

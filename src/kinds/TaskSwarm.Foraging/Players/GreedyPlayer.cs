@@ -7,7 +7,7 @@ namespace TaskSwarm.Foraging.Players;
 internal sealed class GreedyPlayer(FieldRules rules) : PlayerStrategy
 {
     [Transient]
-    private readonly Surroundings _around = new(rules);
+    private readonly PlayerView _around = new(rules);
 
     public override PlayerAction Act(AgentContext context, in FieldSeen seen)
     {
@@ -20,7 +20,7 @@ internal sealed class GreedyPlayer(FieldRules rules) : PlayerStrategy
             (nearest, least) = steps < least ? (load, steps) : (nearest, least);
         }
 
-        return nearest is { } target ? _around.GoTo(target, context.Random) : Surroundings.Wander(context.Random);
+        return nearest is { } target ? _around.GoTo(target, context.Random) : PlayerView.Wander(context.Random);
     }
 
     private int StepsTo(Piece load)

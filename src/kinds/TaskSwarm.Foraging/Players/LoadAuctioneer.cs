@@ -10,13 +10,13 @@ namespace TaskSwarm.Foraging.Players;
 internal sealed class LoadAuctioneer : IInitiatorHost
 {
     private readonly ForagingPlan _plan;
-    private readonly Surroundings _around;
+    private readonly PlayerView _around;
     private readonly int _field;
     private readonly SortedDictionary<int, LoadTerms> _awards = [];
 
     /// <summary>The rule is not asked: loads go to teams by <see cref="Decide"/>.</summary>
     public LoadAuctioneer(
-        ForagingPlan plan, ContractNetOptions options, IAwardRule rule, int field, Surroundings around)
+        ForagingPlan plan, ContractNetOptions options, IAwardRule rule, int field, PlayerView around)
     {
         (_plan, _field, _around) = (plan, field, around);
         Initiator = new ContractNetInitiator(options, rule, this);

@@ -15,7 +15,7 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
     private int _next;
 
     [Transient]
-    private readonly Surroundings _around = new(rules);
+    private readonly PlayerView _around = new(rules);
 
     /// <summary>Why the search cannot be used on a field, for users; null if it can.</summary>
     public static string? Objection(FieldRules rules)

@@ -182,7 +182,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
         bool wasAirborne = _body.IsAirborne;
         _body.Move(context, setpoint);
-        _pilot.Formation.TellNeighbours(context, _body.Estimate);
+        _pilot.Formation.SendToNeighbours(context, _body.Estimate);
         if (!_body.IsAirborne && _body.FallCause is string cause)
         {
             context.Emit(new AgentCrashed($"fell: {cause}", SupervisionDirective.Stop, SimTime.Never));

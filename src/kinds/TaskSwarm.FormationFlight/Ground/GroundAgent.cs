@@ -26,7 +26,7 @@ internal interface ILegControl
 /// </summary>
 internal sealed class GroundAgent : Agent, IInitiatorHost
 {
-    private static readonly SimDuration TellEvery = SimDuration.FromMillis(500);
+    private static readonly SimDuration BroadcastEvery = SimDuration.FromMillis(500);
 
     private readonly FlightPlan _plan;
     private readonly ContractNetInitiator _contracts;
@@ -81,14 +81,14 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             _contracts.Watch(context, drone);
         }
 
-        context.Schedule(TellEvery, new ReportTick());
+        context.Schedule(BroadcastEvery, new ReportTick());
     }
 
     public override void OnRestart(AgentContext context, bool restored)
     {
         _contracts.OnRestart(context);
         _formation.Excuse();
-        context.Schedule(TellEvery, new ReportTick());
+        context.Schedule(BroadcastEvery, new ReportTick());
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -111,11 +111,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             return;
         }
 
-        context.Schedule(TellEvery, tag);
+        context.Schedule(BroadcastEvery, tag);
         IReadOnlyList<TaskSpec> begun = Proceed(context);
 
         // The calls follow the state, so that a drone knows the leg for which it bids.
-        Tell(context);
+        BroadcastState(context);
         foreach (TaskSpec task in begun)
         {
             _contracts.Announce(context, task);
@@ -206,7 +206,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    private void Tell(AgentContext context)
+    private void BroadcastState(AgentContext context)
     {
         MissionState state = MissionState.None with { Version = ++_version, Leg = _leg, Released = _released };
         bool isFormation = _leg >= 0 && _plan.Legs[_leg] is FormationLeg;

@@ -108,7 +108,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     }
 
     /// <summary>In consensus, sends the drone's state to the holders of the neighbouring slots.</summary>
-    public void TellNeighbours(AgentContext context, Body body)
+    public void SendToNeighbours(AgentContext context, Body body)
     {
         if (plan.Graph is null || !HasSlot)
         {

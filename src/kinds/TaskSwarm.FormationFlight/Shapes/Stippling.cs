@@ -2,7 +2,7 @@ namespace TaskSwarm.FormationFlight.Shapes;
 
 /// <summary>
 /// Places a given number of dots along strokes. Ends and corners get one first, since the eye reads a figure by them.
-/// The others are shared among the stretches between by D'Hondt's method, and then moved by a local search that widens
+/// The others are shared among the parts between by D'Hondt's method, and then moved by a local search that widens
 /// the smallest gaps, which are where strokes meet or run side by side.
 /// </summary>
 internal sealed class Stippling
@@ -13,7 +13,7 @@ internal sealed class Stippling
     /// <summary>Places for each dot that are tried when a crowded one is moved elsewhere.</summary>
     private const int PlacesTried = 6;
 
-    private readonly Stretch[] _stretches;
+    private readonly StrokePart[] _parts;
     private readonly double _pitch;
     private readonly List<Dot> _dots = [];
 
@@ -24,7 +24,7 @@ internal sealed class Stippling
     {
         double length = strokes.Sum(stroke => stroke.Zip(stroke.Skip(1), (from, to) => from.DistanceTo(to)).Sum());
         _pitch = length > 0 ? length / count : 1e-9;
-        _stretches = [.. strokes.SelectMany(stroke => Stretch.Of(stroke, _pitch / 4))];
+        _parts = [.. strokes.SelectMany(stroke => StrokePart.Of(stroke, _pitch / 4))];
     }
 
     /// <summary>The dots, all in different places.</summary>
@@ -68,7 +68,7 @@ internal sealed class Stippling
 
     private void PinCorners(int count)
     {
-        Dot[] corners = [.. _stretches.SelectMany(s => new[] { new Dot(s, 0), new Dot(s, s.Length) })];
+        Dot[] corners = [.. _parts.SelectMany(s => new[] { new Dot(s, 0), new Dot(s, s.Length) })];
         var kept = new List<Dot>();
         for (double apart = 0.7 * _pitch; kept.Count == 0 || kept.Count > count; apart *= 1.2)
         {
@@ -87,24 +87,24 @@ internal sealed class Stippling
 
     private void Fill(int count)
     {
-        var inner = new int[_stretches.Length];
-        var widest = new PriorityQueue<int, (double, int)>(_stretches.Select((s, i) => (i, (-s.Length, i))));
+        var inner = new int[_parts.Length];
+        var widest = new PriorityQueue<int, (double, int)>(_parts.Select((s, i) => (i, (-s.Length, i))));
         for (int placed = _dots.Count; placed < count; placed++)
         {
             int i = widest.Dequeue();
-            widest.Enqueue(i, (-_stretches[i].Length / (++inner[i] + 1), i));
+            widest.Enqueue(i, (-_parts[i].Length / (++inner[i] + 1), i));
         }
 
-        foreach ((Stretch stretch, int dots) in _stretches.Zip(inner))
+        foreach ((StrokePart part, int dots) in _parts.Zip(inner))
         {
             for (int k = 1; k <= dots; k++)
             {
-                Add(new Dot(stretch, stretch.Length * k / (dots + 1)), isPinned: false);
+                Add(new Dot(part, part.Length * k / (dots + 1)), isPinned: false);
             }
         }
     }
 
-    /// <summary>Moves each dot along its stretch, in ever smaller steps, while that takes it away from the nearest.
+    /// <summary>Moves each dot along its part, in ever smaller steps, while that takes it away from the nearest.
     /// </summary>
     private void Slide()
     {
@@ -113,8 +113,8 @@ internal sealed class Stippling
             double step = _pitch / (5 + (3 * slide));
             foreach (Dot dot in _dots.Where(dot => !dot.IsPinned))
             {
-                double Room(double along) => RoomAt(dot.Stretch.At(along), dot);
-                Move(dot, dot.Stretch, new[] { dot.Along, dot.Along - step, dot.Along + step }.MaxBy(Room));
+                double Room(double along) => RoomAt(dot.Part.At(along), dot);
+                Move(dot, dot.Part, new[] { dot.Along, dot.Along - step, dot.Along + step }.MaxBy(Room));
             }
         }
     }
@@ -123,8 +123,8 @@ internal sealed class Stippling
     private void MoveCrowded()
     {
         var gaps = new Queue<(Dot Place, double Room)>(
-            _stretches.SelectMany(stretch => Enumerable.Range(0, 1 + (int)(PlacesTried * stretch.Length / _pitch))
-                    .Select(k => new Dot(stretch, k * _pitch / PlacesTried)))
+            _parts.SelectMany(part => Enumerable.Range(0, 1 + (int)(PlacesTried * part.Length / _pitch))
+                    .Select(k => new Dot(part, k * _pitch / PlacesTried)))
                 .Select(place => (place, Room: RoomAt(place.At, null))).OrderByDescending(gap => gap.Room));
         foreach (Dot dot in _dots.Where(dot => !dot.IsPinned).OrderBy(dot => RoomAt(dot.At, dot)).ToList())
         {
@@ -136,7 +136,7 @@ internal sealed class Stippling
 
             if (gaps.TryPeek(out (Dot Place, double Room) best) && best.Room > 1.1 * RoomAt(dot.At, dot))
             {
-                Move(dot, best.Place.Stretch, best.Place.Along);
+                Move(dot, best.Place.Part, best.Place.Along);
             }
         }
     }
@@ -167,10 +167,10 @@ internal sealed class Stippling
         Neighbours(dot).Add(dot);
     }
 
-    private void Move(Dot dot, Stretch stretch, double along)
+    private void Move(Dot dot, StrokePart part, double along)
     {
         Neighbours(dot).Remove(dot);
-        (dot.Stretch, dot.Along, dot.At) = (stretch, Math.Clamp(along, 0, stretch.Length), stretch.At(along));
+        (dot.Part, dot.Along, dot.At) = (part, Math.Clamp(along, 0, part.Length), part.At(along));
         Neighbours(dot).Add(dot);
     }
 
@@ -180,13 +180,13 @@ internal sealed class Stippling
     private (long X, long Y) CellOf(Vec3 at) =>
         ((long)Math.Floor(at.X / (2 * _pitch)), (long)Math.Floor(at.Y / (2 * _pitch)));
 
-    private sealed class Dot(Stretch stretch, double along)
+    private sealed class Dot(StrokePart part, double along)
     {
-        public Stretch Stretch { get; set; } = stretch;
+        public StrokePart Part { get; set; } = part;
 
         public double Along { get; set; } = along;
 
-        public Vec3 At { get; set; } = stretch.At(along);
+        public Vec3 At { get; set; } = part.At(along);
 
         public bool IsPinned { get; set; }
     }

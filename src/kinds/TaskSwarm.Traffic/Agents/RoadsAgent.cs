@@ -80,8 +80,8 @@ internal sealed class RoadsAgent : Agent
             Enter(context, car);
         }
 
-        TellDrivers(context);
-        TellNeighbours(context);
+        NotifyDrivers(context);
+        SendBorders(context);
         _second++;
         _borders = 0;
         if (!_plan.IsTraining && (_second % CountEvery == 0 || SimTime.FromSeconds(_second) >= _plan.End))
@@ -181,9 +181,9 @@ internal sealed class RoadsAgent : Agent
     /// is.</summary>
     private void LetWait(AgentContext context, Departure departure)
     {
-        Trip trip = _plan.Trips[departure.Vehicle];
+        PlannedTrip trip = _plan.Trips[departure.Vehicle];
         int[] lanes = [.. _section.LanesTo(departure.Route[0], departure.Route.Length > 1 ? departure.Route[1] : -1)];
-        int[] open = [.. lanes.Where(lane => !IsClosed(_section.Stretches[lane]))];
+        int[] open = [.. lanes.Where(lane => !IsClosed(_section.Drivables[lane]))];
         lanes = open.Length > 0 ? open : lanes;
         _traffic.Wait(
             new Car
@@ -202,7 +202,7 @@ internal sealed class RoadsAgent : Agent
         if (_plan.InformsVehicles || (car.Leg == 0 && !_plan.IsTraining))
         {
             context.Send(_plan.Agents.VehicleOf(car.Number), new RoadEntered(
-                car.Leg, car.Place, car.Path < 0 ? -1 : _section.Stretches[car.Path].To));
+                car.Leg, car.Place, car.Path < 0 ? -1 : _section.Drivables[car.Path].To));
         }
     }
 
@@ -217,11 +217,11 @@ internal sealed class RoadsAgent : Agent
 
         int after = car.Leg + 2 < car.Route.Length ? car.Route[car.Leg + 2] : -1;
         (int Path, int Cost) best = (-1, int.MaxValue);
-        foreach (int index in _section.Stretches[car.Place].Paths)
+        foreach (int index in _section.Drivables[car.Place].Paths)
         {
-            Stretch path = _section.Stretches[index];
+            Drivable path = _section.Drivables[index];
             int cost = path.Lane + (after < 0 || path.Onwards.Contains(after) ? 0 : 10_000)
-                + (IsClosed(_section.Stretches[path.To]) ? 100 : 0);
+                + (IsClosed(_section.Drivables[path.To]) ? 100 : 0);
             if (path.Movement!.To.Number == car.Route[car.Leg + 1] && cost < best.Cost)
             {
                 best = (index, cost);
@@ -231,7 +231,7 @@ internal sealed class RoadsAgent : Agent
         return best.Path;
     }
 
-    private bool IsClosed(Stretch lane) => _plan.IsClosed(lane.Road!, lane.Lane, _second);
+    private bool IsClosed(Drivable lane) => _plan.IsClosed(lane.Road!, lane.Lane, _second);
 
     /// <summary>A driver can change the way from the road after the next on, since the lane serves one turn.</summary>
     private void Change(DriverChange change)
@@ -256,7 +256,7 @@ internal sealed class RoadsAgent : Agent
         }
     }
 
-    private void TellDrivers(AgentContext context)
+    private void NotifyDrivers(AgentContext context)
     {
         if (_plan.IsTraining)
         {
@@ -274,9 +274,9 @@ internal sealed class RoadsAgent : Agent
         }
     }
 
-    private void TellNeighbours(AgentContext context)
+    private void SendBorders(AgentContext context)
     {
-        foreach (Neighbour neighbour in _section.Neighbours)
+        foreach (AdjacentSection neighbour in _section.Neighbours)
         {
             foreach (int lane in neighbour.Exits)
             {
@@ -304,7 +304,7 @@ internal sealed class RoadsAgent : Agent
         }
     }
 
-    private void Receive(AgentContext context, Neighbour neighbour, in SectionBorder border)
+    private void Receive(AgentContext context, AdjacentSection neighbour, in SectionBorder border)
     {
         for (int i = 0; i < neighbour.Exits.Length; i++)
         {
@@ -354,10 +354,11 @@ internal sealed class RoadsAgent : Agent
     }
 
     private int SecondsToLine(int lane) => _traffic.On(lane) is [{ IsObstacle: false } first, ..]
-        ? (int)((_section.Stretches[lane].Length - first.Metres) / Math.Max(1, first.Speed))
+        ? (int)((_section.Drivables[lane].Length - first.Metres) / Math.Max(1, first.Speed))
         : -1;
 
-    private sealed record StepTag : IMessage
+    /// <summary>The only timer of roads, and of drivers.</summary>
+    internal sealed record StepTag : IMessage
     {
         public static readonly StepTag Instance = new();
     }

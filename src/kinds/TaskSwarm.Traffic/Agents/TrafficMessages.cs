@@ -15,7 +15,7 @@ internal sealed record DriverChange(int Vehicle, ImmutableArray<int> Route, doub
 internal readonly record struct RoadEntered(int Leg, int Lane, int Exit) : IMessage;
 
 /// <summary>A vehicle has driven to the end of its lane, or to a queue.</summary>
-internal readonly record struct DriveEnded(int Road, bool IsHalt, StraightDrive Drive) : IMessage;
+internal readonly record struct DriveEnded(int Road, bool IsHalt, Movement Drive) : IMessage;
 
 /// <summary>A vehicle has left the map.</summary>
 internal readonly record struct TripEnded(int Second, TripLog Log) : IMessage;

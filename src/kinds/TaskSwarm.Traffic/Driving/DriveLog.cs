@@ -34,7 +34,7 @@ internal sealed class DriveLog(TrafficMeter meter)
     }
 
     /// <summary>Notes where a vehicle is at the end of the second.</summary>
-    public void Note(Car car, Stretch lane, bool wasStopped)
+    public void Note(Car car, Drivable lane, bool wasStopped)
     {
         meter.Add(car, lane);
         if (car.IsStopped && !wasStopped && !car.HasStopped)
@@ -49,9 +49,9 @@ internal sealed class DriveLog(TrafficMeter meter)
     }
 
     /// <summary>Adds a drive on a lane that ends now.</summary>
-    public void AddDrive(Car car, Stretch lane, double metres, bool isHalt = false) => Drives.Add((
+    public void AddDrive(Car car, Drivable lane, double metres, bool isHalt = false) => Drives.Add((
         car.Number,
-        new DriveEnded(lane.Road!.Number, isHalt, new StraightDrive(
+        new DriveEnded(lane.Road!.Number, isHalt, new Movement(
             lane.Road.PlaceOn(lane.Lane, car.Since.Metres), lane.Road.PlaceOn(lane.Lane, metres),
             SimTime.FromSeconds(car.Since.Second), SimTime.FromSeconds(Second)))));
 }
@@ -71,7 +71,7 @@ internal sealed class TrafficMeter
     }
 
     /// <summary>Counts a vehicle for a second.</summary>
-    public void Add(Car car, Stretch lane)
+    public void Add(Car car, Drivable lane)
     {
         ref RoadCount road = ref _roads[lane.RoadIndex];
         road = new RoadCount(

@@ -17,7 +17,7 @@ internal sealed class RightOfWay(SectionPlan plan)
     public void Claim(SectionTraffic traffic, ReadOnlySpan<bool> isGreen)
     {
         Array.Clear(_claims);
-        foreach (Stretch path in plan.Stretches.AsSpan(plan.LaneCount))
+        foreach (Drivable path in plan.Drivables.AsSpan(plan.LaneCount))
         {
             Claim(traffic, path, isGreen[path.Movement!.Number]);
         }
@@ -25,7 +25,7 @@ internal sealed class RightOfWay(SectionPlan plan)
 
     /// <summary>The highest speed of a vehicle, m/s, that is <paramref name="at"/> metres from the start of a path
     /// (negative before it).</summary>
-    public double SpeedOn(Stretch path, Car car, double at, out Car? givesWayTo)
+    public double SpeedOn(Drivable path, Car car, double at, out Car? givesWayTo)
     {
         foreach (ref readonly ConflictPoint point in CollectionsMarshal.AsSpan(path.Conflicts))
         {
@@ -40,7 +40,7 @@ internal sealed class RightOfWay(SectionPlan plan)
         return double.PositiveInfinity;
     }
 
-    private void Claim(SectionTraffic traffic, Stretch path, bool isGreen)
+    private void Claim(SectionTraffic traffic, Drivable path, bool isGreen)
     {
         List<ConflictPoint> points = path.Conflicts;
         int open = points.Count - 1;
@@ -66,7 +66,7 @@ internal sealed class RightOfWay(SectionPlan plan)
         IReadOnlyList<Car> waiting = traffic.On(path.From);
         if (open >= 0 && isGreen && waiting.Count > 0 && waiting[0].Path == path.Index)
         {
-            double distance = plan.Stretches[path.From].Length - waiting[0].Metres;
+            double distance = plan.Drivables[path.From].Length - waiting[0].Metres;
             for (; open >= 0; open--)
             {
                 _claims[points[open].Own] = (waiting[0], distance + points[open].At);

@@ -30,13 +30,13 @@ internal sealed class SectionTraffic
     public SectionTraffic(SectionPlan plan)
     {
         _plan = plan;
-        _cars = [.. plan.Stretches.Select(_ => new List<Car>())];
+        _cars = [.. plan.Drivables.Select(_ => new List<Car>())];
         _outside = [.. Enumerable.Range(0, plan.OwnLanes).Select(_ => new Queue<Car>())];
         _rightOfWay = new RightOfWay(plan);
     }
 
     /// <summary>The vehicles on a lane or path, the first one first; of lanes ahead only the last one.</summary>
-    public IReadOnlyList<Car> On(int stretch) => _cars[stretch];
+    public IReadOnlyList<Car> On(int drivable) => _cars[drivable];
 
     /// <summary>Vehicles that wait before a lane on which there is no room.</summary>
     public IReadOnlyCollection<Car> OutsideOf(int lane) => _outside[lane];
@@ -98,7 +98,7 @@ internal sealed class SectionTraffic
     public LaneTail TailOf(int lane)
     {
         int count = _cars[lane].Count;
-        double length = _plan.Stretches[lane].Length;
+        double length = _plan.Drivables[lane].Length;
         return count > 0 && _cars[lane][^1] is { } last
             ? new LaneTail(count, last.Number, last.CameBy, last.Metres, last.Speed)
             : length < ShortLane && LastBeyond(lane) is { } beyond
@@ -112,7 +112,7 @@ internal sealed class SectionTraffic
     public void Close(int lane, bool isClosed)
     {
         List<Car> cars = _cars[lane];
-        double middle = _plan.Stretches[lane].Length / 2;
+        double middle = _plan.Drivables[lane].Length / 2;
         cars.RemoveAll(static c => c.IsObstacle);
         if (isClosed)
         {
@@ -123,9 +123,8 @@ internal sealed class SectionTraffic
     /// <summary>The nearest vehicle on the paths that begin at a lane.</summary>
     private Car? LastBeyond(int lane)
     {
-        Stretch stretch = _plan.Stretches[lane];
         Car? nearest = null;
-        foreach (int path in stretch.Paths)
+        foreach (int path in _plan.Drivables[lane].Paths)
         {
             nearest = Last(path) is { } car && (nearest is null || car.Metres < nearest.Metres) ? car : nearest;
         }
@@ -141,7 +140,7 @@ internal sealed class SectionTraffic
         LetIn(log);
         _rightOfWay.Claim(this, isGreen);
         _moved.Clear();
-        foreach (Stretch on in _plan.Stretches)
+        foreach (Drivable on in _plan.Drivables)
         {
             if (!on.IsAhead)
             {
@@ -154,7 +153,7 @@ internal sealed class SectionTraffic
             ChangePlace(car, log);
         }
 
-        foreach (Stretch on in _plan.Stretches)
+        foreach (Drivable on in _plan.Drivables)
         {
             if (!on.IsAhead)
             {
@@ -178,7 +177,7 @@ internal sealed class SectionTraffic
         }
     }
 
-    private void Drive(Stretch on, ReadOnlySpan<bool> isGreen)
+    private void Drive(Drivable on, ReadOnlySpan<bool> isGreen)
     {
         Car? ahead = null;
         foreach (Car car in _cars[on.Index])
@@ -187,9 +186,9 @@ internal sealed class SectionTraffic
             double way = speed < 0 ? car.Type.StoppingDistance(car.Speed) : (car.Speed + speed) / 2;
             double metres = car.Metres + way;
             int place = on.Index;
-            while (place >= 0 && metres > _plan.Stretches[place].Length && !_plan.Stretches[place].IsAhead)
+            while (place >= 0 && metres > _plan.Drivables[place].Length && !_plan.Drivables[place].IsAhead)
             {
-                metres -= _plan.Stretches[place].Length;
+                metres -= _plan.Drivables[place].Length;
                 place = After(place, car);
             }
 
@@ -216,9 +215,9 @@ internal sealed class SectionTraffic
     }
 
     private int After(int place, Car car) =>
-        _plan.Stretches[place].IsPath ? _plan.Stretches[place].To : place < _plan.Incoming ? car.Path : -1;
+        _plan.Drivables[place].IsPath ? _plan.Drivables[place].To : place < _plan.Incoming ? car.Path : -1;
 
-    private (double Speed, Car? GivesWayTo) NextSpeed(Car car, Stretch on, Car? ahead, ReadOnlySpan<bool> isGreen)
+    private (double Speed, Car? GivesWayTo) NextSpeed(Car car, Drivable on, Car? ahead, ReadOnlySpan<bool> isGreen)
     {
         VehicleType type = car.Type;
         double highest = type.Speed * car.SpeedFactor;
@@ -245,7 +244,7 @@ internal sealed class SectionTraffic
     private double SpeedAtLine(Car car, double distance, ReadOnlySpan<bool> isGreen, out Car? givesWayTo)
     {
         givesWayTo = null;
-        Stretch path = _plan.Stretches[car.Path];
+        Drivable path = _plan.Drivables[car.Path];
         bool hasRoom = Last(path.To) is not { } last
             || last.Metres > 2 * car.Type.Length || last.Speed >= Crawling;
         if (!(isGreen[path.Movement!.Number] && hasRoom) && car.Type.StoppingDistance(car.Speed) <= distance)
@@ -258,7 +257,7 @@ internal sealed class SectionTraffic
     }
 
     /// <summary>The vehicle ahead on the way of another, as far as that looks, and the gap between them.</summary>
-    private Car? LeaderOf(Car car, Stretch on, Car? ahead, out double gap)
+    private Car? LeaderOf(Car car, Drivable on, Car? ahead, out double gap)
     {
         if (ahead is not null)
         {
@@ -285,13 +284,13 @@ internal sealed class SectionTraffic
                 }
             }
 
-            way += _plan.Stretches[next].Length;
+            way += _plan.Drivables[next].Length;
             if (nearest is not null || way > car.Type.Sight)
             {
                 return nearest;
             }
 
-            next = _plan.Stretches[next].To;
+            next = _plan.Drivables[next].To;
         }
 
         Car? last = Last(next);
@@ -299,7 +298,7 @@ internal sealed class SectionTraffic
         return last;
     }
 
-    private Car? Last(int stretch) => _cars[stretch].Count > 0 ? _cars[stretch][^1] : null;
+    private Car? Last(int drivable) => _cars[drivable].Count > 0 ? _cars[drivable][^1] : null;
 
     /// <summary>Takes a vehicle from its lane or path to the next.</summary>
     private void ChangePlace(Car car, DriveLog log)
@@ -308,7 +307,7 @@ internal sealed class SectionTraffic
         _cars[car.Place].Remove(car);
         if (car.Place < _plan.LaneCount)
         {
-            log.AddDrive(car, _plan.Stretches[car.Place], _plan.Stretches[car.Place].Length);
+            log.AddDrive(car, _plan.Drivables[car.Place], _plan.Drivables[car.Place].Length);
         }
 
         car.Place = place;
@@ -318,7 +317,7 @@ internal sealed class SectionTraffic
             return;
         }
 
-        Stretch to = _plan.Stretches[place];
+        Drivable to = _plan.Drivables[place];
         _cars[place].Add(car);
         car.EnteredCrossing = to.IsPath ? log.Second : int.MaxValue;
         if (to.IsPath)
@@ -342,7 +341,7 @@ internal sealed class SectionTraffic
         }
     }
 
-    private void EndSecond(Stretch on, DriveLog log)
+    private void EndSecond(Drivable on, DriveLog log)
     {
         foreach (Car car in _cars[on.Index])
         {

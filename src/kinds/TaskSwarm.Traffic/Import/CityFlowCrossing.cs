@@ -25,7 +25,7 @@ internal sealed class CityFlowCrossing
         [
             .. from.Links.GroupBy(link => (From: roadOf(link.From), To: roadOf(link.To)))
                 .OrderBy(links => (links.Key.From.Number, links.Key.To.Number))
-                .Select((links, i) => new Movement(i, links.Key.From, links.Key.To, links.First().Turn)
+                .Select((links, i) => new TurnMovement(i, links.Key.From, links.Key.To, links.First().Turn)
                 {
                     Lanes = links.SelectMany(link => link.Lanes).Distinct().Order().ToArray() is [_, ..] lanes
                         ? [.. lanes]
@@ -37,7 +37,7 @@ internal sealed class CityFlowCrossing
             notes.Add("roadLinks without laneLinks may be taken from all lanes", from.Id);
         }
 
-        IReadOnlyList<Movement> usual = MovementRules.At(here, roads);
+        IReadOnlyList<TurnMovement> usual = MovementRules.At(here, roads);
         _hasUsualTurns = usual.Count == Movements.Count && usual.Zip(Movements).All(
             pair => pair is var (a, b) && (a.From, a.To, a.Turn) == (b.From, b.To, b.Turn)
                 && a.Lanes.SequenceEqual(b.Lanes));
@@ -46,7 +46,7 @@ internal sealed class CityFlowCrossing
     }
 
     /// <summary>The ways through it, in the order of their roads.</summary>
-    public IReadOnlyList<Movement> Movements { get; }
+    public IReadOnlyList<TurnMovement> Movements { get; }
 
     /// <summary>What its signal shows in turn; nothing if the file has no phases.</summary>
     public IReadOnlyList<ProgramStep> Program { get; }
@@ -61,7 +61,7 @@ internal sealed class CityFlowCrossing
         if (!_hasUsualTurns)
         {
             yaml.Append("    turns:\n");
-            foreach (Movement m in Movements)
+            foreach (TurnMovement m in Movements)
             {
                 yaml.Append(Invariant($"      - {{ from: {m.From.Name}, to: {m.To.Name}, "))
                     .Append(Invariant($"turn: {CityFlowNetwork.WordOf(m.Turn)}, lanes: {FromOne(m.Lanes)} }}\n"));

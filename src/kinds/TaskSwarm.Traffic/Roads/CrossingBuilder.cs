@@ -7,9 +7,9 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
 
     /// <summary>The crossing at a junction with its roads; null if problems were reported. A grid has no
     /// sections.</summary>
-    public Crossing? At(Junction junction, Road[] roads, CrossingSection? section)
+    public SignalCrossing? At(Junction junction, Road[] roads, CrossingSection? section)
     {
-        Movement?[] found = section?.Turns is [_, ..] turns
+        TurnMovement?[] found = section?.Turns is [_, ..] turns
             ? [.. turns.Select((turn, i) => MovementOf(i, turn, junction, roads))]
             : [.. MovementRules.At(junction, roads)];
         if (found.Length == 0)
@@ -24,7 +24,7 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
             return null;
         }
 
-        Movement[] movements = found!;
+        TurnMovement[] movements = found!;
         if (section?.Program is [_, ..] program && (_signals.Programs || program.Count == 1))
         {
             return WithProgram(junction, movements, program);
@@ -32,14 +32,15 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
 
         if (section?.Phases is { Count: > 0 } given)
         {
-            Phase[] phases = [.. given.Select(phase => PhaseOf(movements, phase))];
-            return new Crossing(junction, movements, phases, Math.Min(section.Cycle ?? phases.Length, phases.Length));
+            SignalPhase[] phases = [.. given.Select(phase => PhaseOf(movements, phase))];
+            return new SignalCrossing(
+                junction, movements, phases, Math.Min(section.Cycle ?? phases.Length, phases.Length));
         }
 
         return UsualPhases.Of(junction, movements, _signals.RightOnRed);
     }
 
-    private Movement? MovementOf(int number, TurnSection turn, Junction junction, Road[] roads)
+    private TurnMovement? MovementOf(int number, TurnSection turn, Junction junction, Road[] roads)
     {
         Road? Find(Located<string> name, Func<Road, Junction> end, string verb)
         {
@@ -60,7 +61,7 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
             return null;
         }
 
-        var movement = new Movement(number, from, to, turn.Turn);
+        var movement = new TurnMovement(number, from, to, turn.Turn);
         movement = turn.Lanes.Count == 0 ? movement : movement with { Lanes = [.. turn.Lanes.Select(l => l - 1)] };
         if (movement.Lanes.IsEmpty || movement.Lanes.Max() >= from.Lanes.Count)
         {
@@ -73,7 +74,7 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
         return movement;
     }
 
-    private Crossing? WithProgram(Junction junction, Movement[] movements, IReadOnlyList<StepSection> program)
+    private SignalCrossing? WithProgram(Junction junction, TurnMovement[] movements, IReadOnlyList<StepSection> program)
     {
         int highest = program.SelectMany(step => step.Green).DefaultIfEmpty().Max();
         if (highest > movements.Length)
@@ -89,12 +90,12 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
             .. program.Select(step => new ProgramStep(
                 step.For, [.. movements.Select(m => step.Green.Contains(m.Number + 1))], step.Clearing)),
         ];
-        Phase[] phases = [.. steps.Where(step => !step.IsClearing).Select(step => new Phase(step.IsGreen))];
-        return new Crossing(junction, movements, phases, phases.Length) { Program = new SignalProgram(steps) };
+        SignalPhase[] phases = [.. steps.Where(step => !step.IsClearing).Select(step => new SignalPhase(step.IsGreen))];
+        return new SignalCrossing(junction, movements, phases, phases.Length) { Program = new SignalProgram(steps) };
     }
 
-    private Phase PhaseOf(Movement[] movements, IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>> green) =>
-        new(
+    private SignalPhase PhaseOf(
+        TurnMovement[] movements, IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>> green) => new(
         [
             .. movements.Select(m => (m.Turn == Turn.Right && _signals.RightOnRed)
                 || green.Any(g => g.Key == m.From.Name && g.Value.Contains(m.Turn))),

@@ -24,7 +24,7 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 
         ILookup<int, Road> roadsAt = RoadNetwork.ByJunction(_roads);
         var builder = new CrossingBuilder(scenario);
-        Crossing?[] crossings =
+        SignalCrossing?[] crossings =
         [
             .. _junctions.Where(j => !j.IsExit)
                 .Select(j => builder.At(j, [.. roadsAt[j.Number]], _sections.Crossings.ElementAtOrDefault(j.Number))),
@@ -159,9 +159,9 @@ internal static class MovementRules
 {
     /// <summary>The movements at a crossing: from each road to all others but the one back, if a lane serves
     /// them.</summary>
-    public static IReadOnlyList<Movement> At(Junction junction, IReadOnlyList<Road> roads)
+    public static IReadOnlyList<TurnMovement> At(Junction junction, IReadOnlyList<Road> roads)
     {
-        var movements = new List<Movement>();
+        var movements = new List<TurnMovement>();
         foreach (Road from in roads.Where(r => r.To == junction))
         {
             foreach (Road to in roads.Where(r => r.From == junction))
@@ -169,7 +169,7 @@ internal static class MovementRules
                 if (TurnBetween(from.EndHeading, to.StartHeading) is Turn turn
                     && from.Lanes.Any(use => turn.IsServedBy(use)))
                 {
-                    movements.Add(new Movement(movements.Count, from, to, turn));
+                    movements.Add(new TurnMovement(movements.Count, from, to, turn));
                 }
             }
         }
@@ -194,7 +194,7 @@ internal static class MovementRules
 /// </summary>
 internal static class UsualPhases
 {
-    public static Crossing Of(Junction junction, IReadOnlyList<Movement> movements, bool rightOnRed)
+    public static SignalCrossing Of(Junction junction, IReadOnlyList<TurnMovement> movements, bool rightOnRed)
     {
         Road[][] axes =
         [
@@ -202,14 +202,14 @@ internal static class UsualPhases
                 .GroupBy(r => (int)Math.Round(r.Angle % 180 / 60) % 3).OrderBy(g => g.Key)
                 .Select(g => (Road[])[.. g.OrderBy(r => r.Angle).Select(r => r.Road)]),
         ];
-        var phases = new List<Phase>();
-        void Add(Func<Movement, bool> hasGreen)
+        var phases = new List<SignalPhase>();
+        void Add(Func<TurnMovement, bool> hasGreen)
         {
             ImmutableArray<bool> green =
                 [.. movements.Select(m => hasGreen(m) || (m.Turn == Turn.Right && rightOnRed))];
             if (movements.Any(hasGreen) && !phases.Any(p => p.IsGreen.SequenceEqual(green)))
             {
-                phases.Add(new Phase(green));
+                phases.Add(new SignalPhase(green));
             }
         }
 
@@ -227,7 +227,7 @@ internal static class UsualPhases
             Add(m => m.From == road);
         }
 
-        return new Crossing(junction, movements, phases, cycle);
+        return new SignalCrossing(junction, movements, phases, cycle);
     }
 
     /// <summary>Degrees from the east, anticlockwise, from 0; a heading just south of east counts as 0.</summary>

@@ -6,7 +6,7 @@ namespace TaskSwarm.Traffic.Roads;
 /// <param name="Crossings">The movements and phases of each crossing; as many as crossings.</param>
 [Immutable]
 internal sealed record RoadNetwork(
-    IReadOnlyList<Junction> Junctions, IReadOnlyList<Road> Roads, IReadOnlyList<Crossing> Crossings)
+    IReadOnlyList<Junction> Junctions, IReadOnlyList<Road> Roads, IReadOnlyList<SignalCrossing> Crossings)
 {
     /// <summary>The roads onto which a vehicle can drive from each road.</summary>
     public ILookup<int, int> Onwards { get; } = Crossings.SelectMany(c => c.Movements)
@@ -119,19 +119,19 @@ internal enum Turn
 /// <param name="Movements">The ways from road to road, by number.</param>
 /// <param name="Phases">The green phases.</param>
 /// <param name="Cycle">How many of the phases, from the first, the fixed program shows in turn.</param>
-internal sealed record Crossing(
-    Junction Junction, IReadOnlyList<Movement> Movements, IReadOnlyList<Phase> Phases, int Cycle)
+internal sealed record SignalCrossing(
+    Junction Junction, IReadOnlyList<TurnMovement> Movements, IReadOnlyList<SignalPhase> Phases, int Cycle)
 {
     /// <summary>Its own fixed program; null if that shows the phases of the cycle with yellow between them.</summary>
     public SignalProgram? Program { get; init; }
 
     /// <summary>Whether controllers take it that a movement needs no phase: it has green in the whole program, or
     /// without one is a right turn.</summary>
-    public bool IsFree(Movement movement) => Program?.IsAlwaysGreen[movement.Number] ?? movement.Turn == Turn.Right;
+    public bool IsFree(TurnMovement movement) => Program?.IsAlwaysGreen[movement.Number] ?? movement.Turn == Turn.Right;
 }
 
 /// <summary>The way from one road to another at a crossing.</summary>
-internal sealed record Movement(int Number, Road From, Road To, Turn Turn)
+internal sealed record TurnMovement(int Number, Road From, Road To, Turn Turn)
 {
     /// <summary>The lanes from which it is taken, from the left and from 0: unless given, those for its turn.</summary>
     public ImmutableArray<int> Lanes { get; init; } =
@@ -140,7 +140,7 @@ internal sealed record Movement(int Number, Road From, Road To, Turn Turn)
 
 /// <summary>Movements that have green at the same time.</summary>
 /// <param name="IsGreen">For each movement of the crossing.</param>
-internal sealed record Phase(ImmutableArray<bool> IsGreen);
+internal sealed record SignalPhase(ImmutableArray<bool> IsGreen);
 
 internal static class Polyline
 {

@@ -7,9 +7,9 @@ namespace TaskSwarm.Traffic.Roads;
 [Immutable]
 internal sealed class SectionPlan
 {
-    private readonly List<Stretch> _stretches = [];
+    private readonly List<Drivable> _drivables = [];
 
-    public SectionPlan(RoadNetwork network, Crossing crossing)
+    public SectionPlan(RoadNetwork network, SignalCrossing crossing)
     {
         Crossing = crossing;
         Junction here = crossing.Junction;
@@ -24,29 +24,29 @@ internal sealed class SectionPlan
             AddLanes(roads[i], i);
         }
 
-        LaneCount = _stretches.Count;
-        OwnLanes = _stretches.Count(s => !s.IsAhead);
-        Incoming = _stretches.Count(s => s.Road!.To == here);
+        LaneCount = _drivables.Count;
+        OwnLanes = _drivables.Count(s => !s.IsAhead);
+        Incoming = _drivables.Count(s => s.Road!.To == here);
         AddPaths(network);
-        Stretches = [.. _stretches];
+        Drivables = [.. _drivables];
         FindConflicts();
         Neighbours =
         [
             .. roads.SelectMany(r => new[] { r.From, r.To }).Distinct().Where(j => j != here && !j.IsExit)
-                .OrderBy(j => j.Number).Select(j => new Neighbour(
+                .OrderBy(j => j.Number).Select(j => new AdjacentSection(
                     j.Number,
-                    [.. Stretches.Take(LaneCount).Where(s => s.Road!.From == j).Select(s => s.Index)],
-                    [.. Stretches.Take(LaneCount).Where(s => s.Road!.To == j).Select(s => s.Index)])),
+                    [.. Drivables.Take(LaneCount).Where(s => s.Road!.From == j).Select(s => s.Index)],
+                    [.. Drivables.Take(LaneCount).Where(s => s.Road!.To == j).Select(s => s.Index)])),
         ];
         Greens = [.. crossing.Phases.Select(GreenPaths)];
         Waiting = [.. crossing.Phases.Select(phase => LanesOf(phase, path => path.From))];
         Behind = [.. crossing.Phases.Select(phase => LanesOf(phase, path => path.To))];
     }
 
-    public Crossing Crossing { get; }
+    public SignalCrossing Crossing { get; }
 
     /// <summary>Lanes that lead to the crossing, lanes to exits, lanes ahead to other crossings, and paths.</summary>
-    public Stretch[] Stretches { get; }
+    public Drivable[] Drivables { get; }
 
     /// <summary>Number of lanes, which come before the paths.</summary>
     public int LaneCount { get; }
@@ -61,7 +61,7 @@ internal sealed class SectionPlan
     public int Incoming { get; }
 
     /// <summary>The crossings that a road connects with this one.</summary>
-    public IReadOnlyList<Neighbour> Neighbours { get; }
+    public IReadOnlyList<AdjacentSection> Neighbours { get; }
 
     /// <summary>For each phase the first and the last lane of each path that has green.</summary>
     public IReadOnlyList<IReadOnlyList<(int From, int To)>> Greens { get; }
@@ -77,19 +77,19 @@ internal sealed class SectionPlan
     public int Conflicts { get; private set; }
 
     public int LaneOf(int road, int lane) =>
-        Array.FindIndex(Stretches, s => s.Road?.Number == road && s.Lane == lane);
+        Array.FindIndex(Drivables, s => s.Road?.Number == road && s.Lane == lane);
 
     /// <summary>The lanes of a road that lead to the <paramref name="next"/> one; all of them for -1.</summary>
-    public IEnumerable<int> LanesTo(int road, int next) => Stretches.Take(OwnLanes)
+    public IEnumerable<int> LanesTo(int road, int next) => Drivables.Take(OwnLanes)
         .Where(l => l.Road!.Number == road
-            && (next < 0 || l.Paths.Any(p => Stretches[p].Movement!.To.Number == next)))
+            && (next < 0 || l.Paths.Any(p => Drivables[p].Movement!.To.Number == next)))
         .Select(l => l.Index);
 
     private void AddLanes(Road road, int index)
     {
         for (int lane = 0; lane < road.Lanes.Count; lane++)
         {
-            _stretches.Add(new Stretch(_stretches.Count, road.Length, road.Limit)
+            _drivables.Add(new Drivable(_drivables.Count, road.Length, road.Limit)
             {
                 Road = road,
                 RoadIndex = index,
@@ -102,18 +102,18 @@ internal sealed class SectionPlan
     /// <summary>Connects every lane that serves a movement with every lane of the next road.</summary>
     private void AddPaths(RoadNetwork network)
     {
-        Stretch[] lanes = [.. _stretches];
+        Drivable[] lanes = [.. _drivables];
         double width = Crossing.Junction.Width;
-        foreach (Movement movement in Crossing.Movements)
+        foreach (TurnMovement movement in Crossing.Movements)
         {
-            foreach (Stretch from in lanes.Where(l => l.Road == movement.From && movement.IsServedBy(l)))
+            foreach (Drivable from in lanes.Where(l => l.Road == movement.From && movement.IsServedBy(l)))
             {
-                foreach (Stretch to in lanes.Where(l => l.Road == movement.To))
+                foreach (Drivable to in lanes.Where(l => l.Road == movement.To))
                 {
                     Vec3[] line = Polyline.Curve(
                         movement.From.PlaceOn(from.Lane, movement.From.Length), movement.To.PlaceOn(to.Lane, 0),
                         movement.From.EndHeading * width, movement.To.StartHeading * width);
-                    _stretches.Add(new Stretch(_stretches.Count, Polyline.LengthOf(line), double.PositiveInfinity)
+                    _drivables.Add(new Drivable(_drivables.Count, Polyline.LengthOf(line), double.PositiveInfinity)
                     {
                         Line = line,
                         Movement = movement,
@@ -122,14 +122,14 @@ internal sealed class SectionPlan
                         Lane = Math.Abs(from.Lane - to.Lane),
                         Onwards = OnwardsOf(network, to),
                     });
-                    from.Paths.Add(_stretches.Count - 1);
+                    from.Paths.Add(_drivables.Count - 1);
                 }
             }
         }
     }
 
     /// <summary>Numbers of the roads onto which a lane leads.</summary>
-    private static ImmutableArray<int> OnwardsOf(RoadNetwork network, Stretch lane) => lane.Road!.To.IsExit
+    private static ImmutableArray<int> OnwardsOf(RoadNetwork network, Drivable lane) => lane.Road!.To.IsExit
         ? []
         :
         [
@@ -139,11 +139,11 @@ internal sealed class SectionPlan
 
     private void FindConflicts()
     {
-        for (int a = LaneCount; a < Stretches.Length; a++)
+        for (int a = LaneCount; a < Drivables.Length; a++)
         {
-            for (int b = a + 1; b < Stretches.Length; b++)
+            for (int b = a + 1; b < Drivables.Length; b++)
             {
-                (Stretch first, Stretch second) = (Stretches[a], Stretches[b]);
+                (Drivable first, Drivable second) = (Drivables[a], Drivables[b]);
                 if (Polyline.Meet(first.Line, second.Line) is var (onFirst, onSecond))
                 {
                     first.Conflicts.Add(new ConflictPoint(
@@ -155,7 +155,7 @@ internal sealed class SectionPlan
             }
         }
 
-        foreach (Stretch path in Stretches.AsSpan(LaneCount))
+        foreach (Drivable path in Drivables.AsSpan(LaneCount))
         {
             ConflictPoint[] ordered = [.. path.Conflicts.OrderBy(c => c.At)];
             path.Conflicts.Clear();
@@ -163,24 +163,24 @@ internal sealed class SectionPlan
         }
     }
 
-    private ImmutableArray<int> LanesOf(Phase phase, Func<Stretch, int> lane) =>
+    private ImmutableArray<int> LanesOf(SignalPhase phase, Func<Drivable, int> lane) =>
     [
-        .. Stretches.Skip(LaneCount)
+        .. Drivables.Skip(LaneCount)
             .Where(p => phase.IsGreen[p.Movement!.Number] && !Crossing.IsFree(p.Movement)).Select(lane).Distinct(),
     ];
 
-    private (int From, int To)[] GreenPaths(Phase phase) =>
+    private (int From, int To)[] GreenPaths(SignalPhase phase) =>
     [
-        .. Stretches.Skip(LaneCount).Where(p => phase.IsGreen[p.Movement!.Number]).Select(p => (p.From, p.To)),
+        .. Drivables.Skip(LaneCount).Where(p => phase.IsGreen[p.Movement!.Number]).Select(p => (p.From, p.To)),
     ];
 }
 
-/// <summary>A lane, or a path through a crossing: vehicles drive on it one after another.</summary>
+/// <summary>A lane, or a path through a crossing: vehicles drive on it in single file (CityFlow's term).</summary>
 /// <param name="index">Its index in the section.</param>
 /// <param name="length">Length, m.</param>
 /// <param name="limit">Speed limit, m/s.</param>
 [Immutable]
-internal sealed class Stretch(int index, double length, double limit)
+internal sealed class Drivable(int index, double length, double limit)
 {
     public int Index => index;
 
@@ -201,7 +201,7 @@ internal sealed class Stretch(int index, double length, double limit)
     public bool IsAhead { get; init; }
 
     /// <summary>The movement of a path; null for a lane.</summary>
-    public Movement? Movement { get; init; }
+    public TurnMovement? Movement { get; init; }
 
     /// <summary>Index of the lane from which a path leads.</summary>
     public int From { get; init; } = -1;
@@ -235,11 +235,11 @@ internal readonly record struct ConflictPoint(double At, int Own, int Other, Tur
 /// <param name="Crossing">Its number.</param>
 /// <param name="Entrances">Lanes from it to this crossing, in the order in which it knows them.</param>
 /// <param name="Exits">Lanes from this crossing to it.</param>
-internal sealed record Neighbour(int Crossing, ImmutableArray<int> Entrances, ImmutableArray<int> Exits);
+internal sealed record AdjacentSection(int Crossing, ImmutableArray<int> Entrances, ImmutableArray<int> Exits);
 
 internal static class LaneUses
 {
-    public static bool IsServedBy(this Movement movement, Stretch lane) => movement.Lanes.Contains(lane.Lane);
+    public static bool IsServedBy(this TurnMovement movement, Drivable lane) => movement.Lanes.Contains(lane.Lane);
 
     public static bool IsServedBy(this Turn turn, LaneUse use) => use switch
     {

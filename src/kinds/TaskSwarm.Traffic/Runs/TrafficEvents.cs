@@ -7,10 +7,10 @@ namespace TaskSwarm.Traffic.Runs;
 /// <param name="Road">Name of the road.</param>
 /// <param name="IsHalt">Whether it then had to stand.</param>
 /// <param name="Drive">The drive.</param>
-internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, StraightDrive Drive)
+internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, Movement Drive)
     : DomainEvent, IMovementEvent, IExplainedEvent
 {
-    StraightDrive IMovementEvent.Movement => Drive;
+    Movement IMovementEvent.Movement => Drive;
 
     WorkInterval? IExplainedEvent.Work() => new(Drive.Departure!.Value, Drive.Arrival, Task: Trip)
     {

@@ -58,7 +58,7 @@ internal sealed class Corridor
             uses[road]++;
         }
 
-        Movement[] straight =
+        TurnMovement[] straight =
             [.. plan.Network.Crossings.SelectMany(c => c.Movements).Where(m => m.Turn == Turn.Straight)];
         Road first = plan.Network.Roads.OrderByDescending(r => uses[r.Number]).First();
         _roads.Add(first);
@@ -137,8 +137,8 @@ internal sealed class Corridor
 
     private List<(double From, double To)> RedsOf(int index, Road road, double end)
     {
-        Crossing crossing = _plan.Network.Crossings[road.To.Number];
-        Movement? straight = crossing.Movements.FirstOrDefault(m => m.From == road && m.Turn == Turn.Straight);
+        SignalCrossing crossing = _plan.Network.Crossings[road.To.Number];
+        TurnMovement? straight = crossing.Movements.FirstOrDefault(m => m.From == road && m.Turn == Turn.Straight);
         var reds = new List<(double, double)>();
         double? since = null;
         foreach ((_, double seconds, int phase) in _phases.Where(p => p.Crossing == index).Prepend((index, 0, 0)))

@@ -109,14 +109,14 @@ internal sealed class TrafficScene : ISceneReader
     /// <summary>A lane for several turns shows the signal of the one with the right of way.</summary>
     private void ShowSignals(int number, SimTime at, ISceneChanges changes)
     {
-        Crossing crossing = _plan.Network.Crossings[number];
+        SignalCrossing crossing = _plan.Network.Crossings[number];
         (int shown, int green) = _phases[number];
         int second = (int)at.Seconds % _plan.EpisodeSeconds;
         bool isDark = _plan.IncidentsAt(number).Any(i => i is Incident.DarkSignal && i.IsOn(second));
-        foreach (IGrouping<(int Road, int Lane), Movement> lane in crossing.Movements
+        foreach (IGrouping<(int Road, int Lane), TurnMovement> lane in crossing.Movements
             .SelectMany(m => m.Lanes, (m, lane) => (m, lane)).GroupBy(l => (l.m.From.Number, l.lane), l => l.m))
         {
-            Movement main = lane.MaxBy(m => m.Turn)!;
+            TurnMovement main = lane.MaxBy(m => m.Turn)!;
             bool isFree = crossing.IsFree(main) && (_plan.Signals.RightOnRed || crossing.Program is not null);
             changes.SetSignal(
                 lane.Key.Road, lane.Key.Lane, at,

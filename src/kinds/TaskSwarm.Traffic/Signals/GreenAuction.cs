@@ -59,7 +59,7 @@ internal sealed class GreenAuction : SignalControl
 
     public override void OnStart(AgentContext context)
     {
-        foreach (Neighbour neighbour in Section.Neighbours)
+        foreach (AdjacentSection neighbour in Section.Neighbours)
         {
             _neighbours.Watch(_plan.Agents.SignalOf(neighbour.Crossing), context.Now);
         }
@@ -70,7 +70,7 @@ internal sealed class GreenAuction : SignalControl
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         _heartbeat.Begin(context);
-        foreach (Neighbour neighbour in Section.Neighbours)
+        foreach (AdjacentSection neighbour in Section.Neighbours)
         {
             _heartbeat.Send(context, _plan.Agents.SignalOf(neighbour.Crossing));
         }

@@ -29,7 +29,7 @@ internal sealed class SignalLights
 
     /// <summary>Creates lights that show the first phase. After <paramref name="patience"/> seconds without an order
     /// the fixed program runs; with 0 it always does.</summary>
-    public SignalLights(Crossing crossing, SignalSection signals, int patience)
+    public SignalLights(SignalCrossing crossing, SignalSection signals, int patience)
     {
         _program = crossing.Program;
         bool[] yellow =

@@ -50,7 +50,7 @@ public sealed class RoadnetFormsTests
     [Fact]
     public void Every_phase_is_shown_for_its_time()
     {
-        Crossing crossing = Plan(Import()).Network.Crossings.ShouldHaveSingleItem();
+        SignalCrossing crossing = Plan(Import()).Network.Crossings.ShouldHaveSingleItem();
         var lights = new SignalLights(crossing, Plan(Import()).Signals, patience: 0);
         string GreenAt(int second)
         {

@@ -17,8 +17,9 @@ internal static class PolynomialPaths
 
     public static IReadOnlyList<TimedPath> Read(FlightFile show, IReadOnlyList<ShowTable> tables, PointBudget budget)
     {
-        (string Name, Piece[] Pieces)[] files = [.. tables.Select(table => (table.File.Name, PiecesOf(table, budget)))];
-        (string Name, Piece[] Pieces)[][] folders =
+        (string Name, Polynomial[] Pieces)[] files =
+            [.. tables.Select(table => (table.File.Name, PiecesOf(table, budget)))];
+        (string Name, Polynomial[] Pieces)[][] folders =
             [.. files.GroupBy(file => Path.GetDirectoryName(file.Name)).Select(folder => folder.ToArray())];
         if (folders.Length > 1 && folders.All(folder => folder.Length > 1 && folder.Zip(folder.Skip(1)).All(
             pair => pair.First.Pieces[^1].End.DistanceTo(pair.Second.Pieces[0].At(0)) < Seam)))
@@ -46,12 +47,12 @@ internal static class PolynomialPaths
         .Where(step => step.First.Position.Z < 0.01)
         .Sum(step => step.First.Position.DistanceTo(step.Second.Position)) > 0.5;
 
-    private static Piece[] PiecesOf(ShowTable table, PointBudget budget)
+    private static Polynomial[] PiecesOf(ShowTable table, PointBudget budget)
     {
-        var pieces = new List<Piece>();
+        var pieces = new List<Polynomial>();
         foreach ((int Line, string[] Cells) row in table.Rows)
         {
-            var piece = new Piece(
+            var piece = new Polynomial(
                 table.Number(row, 0, 0, 1e6),
                 [.. Enumerable.Range(1, ShowTable.PolynomialColumns - 1).Select(i => table.Number(row, i, -1e9, 1e9))]);
             budget.Take(Math.Max(Coefficients, piece.Seconds * Rate), table.File, row.Line);
@@ -65,11 +66,11 @@ internal static class PolynomialPaths
             : throw table.File.Error(1, "show", "a header without rows", "at least one polynomial piece");
     }
 
-    private static List<PathPoint> Sample(Piece[] pieces)
+    private static List<PathPoint> Sample(Polynomial[] pieces)
     {
         var points = new List<PathPoint>();
         double begin = 0;
-        foreach (Piece piece in pieces)
+        foreach (Polynomial piece in pieces)
         {
             while (points.Count / Rate is var time && time < begin + piece.Seconds)
             {
@@ -90,7 +91,7 @@ internal static class PolynomialPaths
     }
 
     /// <summary>A piece of a trajectory: its duration, and the coefficients of x, y and z.</summary>
-    private sealed record Piece(double Seconds, double[] Terms)
+    private sealed record Polynomial(double Seconds, double[] Terms)
     {
         public Vec3 End => At(Seconds);
 

@@ -5,10 +5,10 @@ using TaskSwarm.Traffic.Signals;
 namespace TaskSwarm.Traffic.Agents;
 
 /// <summary>The driver of a vehicle: departs, chooses the route and bids for green.</summary>
-internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
+internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
 {
-    private readonly Trip _trip = plan.Trips[number];
-    private readonly Navigator? _navigator = plan.Information is null ? null : new Navigator(plan);
+    private readonly PlannedTrip _trip = plan.Trips[number];
+    private readonly RoutePlanner? _routePlanner = plan.Information is null ? null : new RoutePlanner(plan);
     private ImmutableArray<int> _route = plan.Trips[number].Route;
     private int _leg = -1;
     private bool _hasSetOut;
@@ -32,11 +32,11 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
     /// vehicle, so that signals learn more than one hour.</summary>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
-        if (_navigator is { HasAsked: false })
+        if (_routePlanner is { HasAsked: false })
         {
             // If there is no answer, it departs on the given route.
-            _navigator.Ask(context);
-            SetOutAt(context, context.Now + Navigator.Patience);
+            _routePlanner.Ask(context);
+            SetOutAt(context, context.Now + RoutePlanner.Patience);
         }
         else if (!plan.IsTraining)
         {
@@ -80,7 +80,7 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
                 }
 
                 _leg = entered.Leg;
-                _navigator?.Ask(context);
+                _routePlanner?.Ask(context);
                 Bid(context, entered);
                 break;
             case TimesTold told:
@@ -101,7 +101,7 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
     /// <summary>Takes another route if that is quicker, and departs if it has not yet.</summary>
     private void ChooseWay(AgentContext context, TimesTold told)
     {
-        if (_navigator!.Choose(context, told, _route, _leg) is { } better)
+        if (_routePlanner!.Choose(context, told, _route, _leg) is { } better)
         {
             _route = better;
             if (_leg >= 0)
@@ -138,11 +138,11 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
     {
         if (at > context.Now)
         {
-            context.Schedule(at - context.Now, StartTag.Instance);
+            context.Schedule(at - context.Now, RoadsAgent.StepTag.Instance);
         }
         else
         {
-            OnTimer(context, StartTag.Instance);
+            OnTimer(context, RoadsAgent.StepTag.Instance);
         }
     }
 
@@ -161,9 +161,4 @@ internal sealed class VehicleAgent(TrafficPlan plan, int number) : Agent
 
     /// <summary>The agent that moves the vehicles on a road.</summary>
     private AgentId RoadsOf(int road) => plan.Agents.RoadsOf(plan.Network.Roads[road].SectionCrossing.Number);
-
-    private sealed record StartTag : IMessage
-    {
-        public static readonly StartTag Instance = new();
-    }
 }

@@ -44,7 +44,7 @@ internal sealed class TrafficInformation : Agent
 internal sealed class BookingTable
 {
     /// <summary>The traffic information hears of changes at most so often.</summary>
-    private static readonly SimDuration TellEvery = 10.Seconds();
+    private static readonly SimDuration ReportEvery = 10.Seconds();
 
     private readonly SortedDictionary<(int Road, int Minute), int> _counts = [];
     private readonly SortedDictionary<int, SimTime> _told = [];
@@ -53,7 +53,7 @@ internal sealed class BookingTable
     {
         (int road, int now) = (booked.Road, (int)(context.Now.Seconds / 60));
         _counts[(road, booked.Minute)] = _counts.GetValueOrDefault((road, booked.Minute)) + booked.Change;
-        if (_told.TryGetValue(road, out SimTime last) && context.Now - last < TellEvery)
+        if (_told.TryGetValue(road, out SimTime last) && context.Now - last < ReportEvery)
         {
             return;
         }
@@ -72,7 +72,7 @@ internal sealed class BookingTable
 }
 
 /// <summary>Chooses a driver's way by the traffic information, and books it with the crossings.</summary>
-internal sealed class Navigator(TrafficPlan plan)
+internal sealed class RoutePlanner(TrafficPlan plan)
 {
     /// <summary>How long a driver waits for the traffic information before the start.</summary>
     public static readonly SimDuration Patience = 2.Seconds();

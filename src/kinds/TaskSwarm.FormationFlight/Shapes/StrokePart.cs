@@ -1,24 +1,24 @@
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>A part of a stroke from one corner or end to the next.</summary>
-internal sealed class Stretch
+/// <summary>A piece of a stroke from one corner or end to the next.</summary>
+internal sealed class StrokePart
 {
     /// <summary>Cosine of 40 degrees: a stroke that turns by more has a corner.</summary>
     private const double Straight = 0.766;
 
     private readonly List<(double Along, Vec3 At)> _points;
 
-    private Stretch(Vec3 start) => _points = [(0, start)];
+    private StrokePart(Vec3 start) => _points = [(0, start)];
 
     public double Length => _points[^1].Along;
 
-    /// <summary>The stretches of a stroke.</summary>
+    /// <summary>The parts of a stroke.</summary>
     /// <param name="stroke">Its points; one for a dot.</param>
     /// <param name="reach">The length before and after a point over which a turn is measured, so that a slightly
     /// rounded corner is one and a ripple is none.</param>
-    public static IEnumerable<Stretch> Of(IReadOnlyList<Vec3> stroke, double reach)
+    public static IEnumerable<StrokePart> Of(IReadOnlyList<Vec3> stroke, double reach)
     {
-        var whole = new Stretch(stroke[0]);
+        var whole = new StrokePart(stroke[0]);
         foreach (Vec3 point in stroke)
         {
             whole.Add(point);
@@ -26,19 +26,19 @@ internal sealed class Stretch
 
         double[] straightness = [.. whole._points.Select(p => p.Along == 0 || p.Along == whole.Length ? 1
             : (p.At - whole.At(p.Along - reach)).Normalized().Dot((whole.At(p.Along + reach) - p.At).Normalized()))];
-        var stretch = new Stretch(stroke[0]);
+        var part = new StrokePart(stroke[0]);
         for (int i = 1; i < straightness.Length; i++)
         {
-            stretch.Add(whole._points[i].At);
+            part.Add(whole._points[i].At);
             if (straightness[i] < Straight && whole.Within(i, reach).All(
                 other => other < i ? straightness[i] < straightness[other] : straightness[i] <= straightness[other]))
             {
-                yield return stretch;
-                stretch = new Stretch(whole._points[i].At);
+                yield return part;
+                part = new StrokePart(whole._points[i].At);
             }
         }
 
-        yield return stretch;
+        yield return part;
     }
 
     /// <summary>The place at a distance from the start; the ends beyond them.</summary>

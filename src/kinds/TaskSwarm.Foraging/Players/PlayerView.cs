@@ -1,7 +1,7 @@
 namespace TaskSwarm.Foraging.Players;
 
 /// <summary>What a player knows of the field around it, in absolute coordinates, and ways through it.</summary>
-internal sealed class Surroundings(FieldRules rules)
+internal sealed class PlayerView(FieldRules rules)
 {
     private const int Far = int.MaxValue;
 
