@@ -55,8 +55,8 @@ internal static class FlightMetrics
         standing.Report(metrics, "formation.rmse.formed.m");
         metrics.Set("formation.rmse.final.m", reader.Instants.LastOrDefault(i => i.Holders > 0).Error);
         metrics.Set("order.correlation.mean", order.Mean);
-        Times(reader.TimesToForm(), metrics, "formation.time.to.form.seconds");
-        Times(reader.TimesToReform(), metrics, "formation.time.to.reform.seconds");
+        reader.TimesToForm().ToDistribution().Report(metrics, "formation.time.to.form.seconds");
+        reader.TimesToReform().ToDistribution().Report(metrics, "formation.time.to.reform.seconds");
         metrics.Set("formation.losses", reader.Losses);
         metrics.Set("formation.losses.recovered", reader.TimesToReform().Count());
     }
@@ -76,17 +76,6 @@ internal static class FlightMetrics
             "order.final", SwarmMeasures.Order([.. reader.LastFlying.Select(s => s.Velocity)], graph));
         metrics.Set("order.union.final", SwarmMeasures.Union(graph));
         metrics.Set("order.connectivity.final", SwarmMeasures.Connectivity(graph));
-    }
-
-    private static void Times(IEnumerable<double> seconds, MetricSet metrics, string name)
-    {
-        var distribution = new Distribution();
-        foreach (var s in seconds)
-        {
-            distribution.Add(s);
-        }
-
-        distribution.Report(metrics, name);
     }
 
     /// <summary>Order parameters, averaged over the second half of the run to exclude the transient.</summary>
@@ -143,24 +132,8 @@ internal static class FormationError
     /// </summary>
     public static double ShapeRms(IReadOnlyList<Vec3> positions, IReadOnlyList<Vec3> offsets)
     {
-        if (positions.Count == 0)
-        {
-            return 0;
-        }
-
-        var origin = BestOrigin(positions, offsets);
-        return Rms(positions, [.. offsets.Take(positions.Count).Select(o => origin + o)]);
-    }
-
-    /// <summary>The origin with the least squared error: mean of position minus offset.</summary>
-    public static Vec3 BestOrigin(IReadOnlyList<Vec3> positions, IReadOnlyList<Vec3> offsets)
-    {
-        var sum = Vec3.Zero;
-        for (var i = 0; i < positions.Count; i++)
-        {
-            sum += positions[i] - offsets[i];
-        }
-
-        return positions.Count == 0 ? sum : sum * (1.0 / positions.Count);
+        Vec3 origin = positions.Zip(offsets, (position, offset) => position - offset)
+            .Aggregate(Vec3.Zero, (sum, term) => sum + term) * (1.0 / positions.Count);
+        return Rms(positions, [.. offsets.Take(positions.Count).Select(offset => origin + offset)]);
     }
 }

@@ -145,12 +145,7 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
 
         void Report(string name, IEnumerable<double> samples)
         {
-            var distribution = new Distribution();
-            foreach (double sample in samples)
-            {
-                distribution.Add(sample);
-            }
-
+            Distribution distribution = samples.ToDistribution();
             distribution.Report(metrics, name);
             metrics.Set(name + ".p99", distribution.Percentile(0.99));
         }

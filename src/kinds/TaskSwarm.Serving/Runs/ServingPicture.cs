@@ -35,16 +35,9 @@ internal static class ServingPicture
         Series Percentile(string label, double share)
         {
             int[] used = [.. Enumerable.Range(0, Intervals).Where(first.Contains)];
-            return new Series(label, [.. used.Select(i => seconds[i])], [.. used.Select(i =>
-            {
-                var distribution = new Distribution();
-                foreach (double sample in first[i])
-                {
-                    distribution.Add(sample);
-                }
-
-                return distribution.Percentile(share);
-            })]);
+            return new Series(
+                label, [.. used.Select(i => seconds[i])],
+                [.. used.Select(i => first[i].ToDistribution().Percentile(share))]);
         }
     }
 

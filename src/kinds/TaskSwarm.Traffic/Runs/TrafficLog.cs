@@ -84,7 +84,7 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         int seconds = (int)Math.Ceiling(_now.Seconds);
         int[] started = [.. Enumerable.Range(0, _plan.Trips.Count).Where(i => _plan.Trips[i].Start < seconds)];
         VehicleArrived[] arrived = [.. _arrived.OfType<VehicleArrived>()];
-        Report(metrics, "traffic.travel.seconds", started.Select(i => TravelSeconds(i, seconds)));
+        started.Select(i => TravelSeconds(i, seconds)).ToDistribution().Report(metrics, "traffic.travel.seconds");
         foreach (IGrouping<int, int> type in started.GroupBy(i => _plan.Trips[i].Type))
         {
             if (type.Count() < started.Length)
@@ -95,7 +95,7 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
             }
         }
 
-        Report(metrics, "traffic.delay.seconds", arrived.Select(a => a.Delay.Seconds));
+        arrived.Select(a => a.Delay.Seconds).ToDistribution().Report(metrics, "traffic.delay.seconds");
         metrics.Set("traffic.vehicles.arrived", arrived.Length);
         metrics.Set("traffic.vehicles.underway", started.Length - arrived.Length);
         metrics.Set("traffic.throughput.per.hour", arrived.Length * 3600.0 / seconds);
@@ -120,17 +120,6 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
                     i.From, $"{_plan.Network.Junctions[i.Crossing].Name} {i.Text}"))]),
             _corridor.Plot(_now.Seconds),
         ]);
-
-    private static void Report(MetricSet metrics, string name, IEnumerable<double> samples)
-    {
-        var distribution = new Distribution();
-        foreach (double sample in samples)
-        {
-            distribution.Add(sample);
-        }
-
-        distribution.Report(metrics, name);
-    }
 
     /// <summary>Time since the planned start of a vehicle until its arrival, or until now.</summary>
     private double TravelSeconds(int vehicle, int now) =>

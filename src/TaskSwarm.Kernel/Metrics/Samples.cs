@@ -1,0 +1,17 @@
+namespace TaskSwarm.Kernel.Metrics;
+
+/// <summary>Operations on sequences of samples.</summary>
+public static class Samples
+{
+    /// <summary>The distribution of the samples.</summary>
+    public static Distribution ToDistribution(this IEnumerable<double> samples)
+    {
+        var distribution = new Distribution();
+        foreach (double sample in samples)
+        {
+            distribution.Add(sample);
+        }
+
+        return distribution;
+    }
+}
