@@ -52,9 +52,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             .. groups.SelectMany((group, i) => NumberedNames.Of(group!.Name, _sections.Instances[i].Count)
                 .Select(name => group with { Name = name })),
         ];
-        IEnumerable<string> agents = instances.Select(i => i.Name)
-            .Concat(NumberedNames.Of("router", _sections.Routing.Routers));
-        if (HasTwice(nameof(_sections.Instances), agents)
+        if (!scenario.RequireUniqueNames(
+                _sections.Instances.Select(i => (i.Name, NumberedNames.Of(i.Name.Value, i.Count))),
+                [.. NumberedNames.Of("router", _sections.Routing.Routers)])
             || HasTwice(nameof(_sections.Models), _sections.Models.Select(m => m.Name))
             || HasTwice(nameof(_sections.Requests), _sections.Requests.Select(r => r.Name)))
         {
@@ -130,9 +130,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         string? twice = names.FirstOrDefault(name => !known.Add(name));
         if (twice is not null)
         {
-            scenario.Problem(
-                section, $"two called \"{twice}\"",
-                "names that differ, also from those of numbered groups and routers");
+            scenario.Problem(section, $"two called \"{twice}\"", "unique names");
         }
 
         return twice is not null;

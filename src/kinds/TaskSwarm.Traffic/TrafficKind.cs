@@ -107,29 +107,17 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
         }
 
         var agents = new AgentBlueprint[plan.Agents.Count];
-        for (int i = 0; i < plan.Sections.Count; i++)
+        foreach (Junction crossing in plan.Network.Crossings.Select(c => c.Junction))
         {
-            int crossing = i;
-            string name = plan.Sections[i].Crossing.Junction.Name;
-            agents[plan.Agents.SignalOf(i).Index] =
-                new AgentBlueprint(name, () => new SignalAgent(plan, crossing));
+            int i = crossing.Number;
+            agents[plan.Agents.SignalOf(i).Index] = new AgentBlueprint(crossing.Name, () => new SignalAgent(plan, i));
             agents[plan.Agents.RoadsOf(i).Index] =
-                new AgentBlueprint(name + ".roads", () => new RoadsAgent(plan, crossing)) { IsEnvironment = true };
+                new AgentBlueprint(crossing.RoadsName, () => new RoadsAgent(plan, i)) { IsEnvironment = true };
         }
 
-        for (int i = 0; i < plan.Trips.Count; i++)
+        foreach ((int i, PlannedTrip trip) in plan.Trips.Index())
         {
-            int vehicle = i;
-            agents[plan.Agents.VehicleOf(i).Index] =
-                new AgentBlueprint(plan.Trips[i].Name, () => new DriverAgent(plan, vehicle));
-        }
-
-        if (agents.GroupBy(a => a.Name).FirstOrDefault(g => g.Count() > 1) is { } twice)
-        {
-            scenario.Problem(
-                nameof(scenario.Sections.Vehicles), $"two agents called \"{twice.Key}\"",
-                "names that differ, also from those of crossings");
-            return null;
+            agents[plan.Agents.VehicleOf(i).Index] = new AgentBlueprint(trip.Name, () => new DriverAgent(plan, i));
         }
 
         Simulation simulation = scenario.Assemble([.. agents, .. others]);

@@ -58,7 +58,7 @@ internal sealed record GridSection(
 /// <summary>An entry of <c>crossings</c>.</summary>
 [Section("a crossing")]
 internal sealed record CrossingSection(
-    [Name("its name")] string Name,
+    [Name("its name")] Located<string> Name,
     [Field("its centre", Dimensions = 2, Unit = "m")] Vec3 At,
     [Field("distance from its centre to the stop lines", Above = "0m", Max = "1km", Default = "30m")] double Width,
     [Field(
@@ -149,7 +149,7 @@ internal sealed record SignalSection(
 /// <summary>An entry of <c>vehicles</c>.</summary>
 [Section("vehicles")]
 internal sealed record VehicleSection(
-    [Name("what their names begin with", Default = "vehicle")] string Name,
+    [Name("what their names begin with", Default = "vehicle")] Located<string> Name,
     [Name("their type", Default = VehicleType.Car)] Located<string> Type,
     [Name("the exit or crossing where they start, instead of a route")] Located<string>? From,
     [Name("the exit or crossing where they go")] Located<string>? To,

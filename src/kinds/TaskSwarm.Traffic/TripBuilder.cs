@@ -35,7 +35,7 @@ internal sealed class TripBuilder(
             if (isGood)
             {
                 trips.AddRange(StartsOf(stream, i).Take(MostVehicles + 1 - trips.Count)
-                    .Select(start => new PlannedTrip(stream.Name, type, start, route)));
+                    .Select(start => new PlannedTrip(stream.Name.Value, type, start, route)));
             }
         }
 
@@ -50,21 +50,25 @@ internal sealed class TripBuilder(
         return isGood ? Named(trips) : null;
     }
 
-    /// <summary>Vehicles of one name are numbered in the order in which they start.</summary>
-    private static IReadOnlyList<PlannedTrip> Named(List<PlannedTrip> trips)
+    /// <summary>Numbers the vehicles of each name in the order in which they start; null if two agents would have the
+    /// same name.</summary>
+    private PlannedTrip[]? Named(List<PlannedTrip> trips)
     {
-        PlannedTrip[] ordered = [.. trips.OrderBy(t => t.Start)];
-        Dictionary<string, IEnumerator<string>> names = ordered.GroupBy(t => t.Name)
-            .ToDictionary(g => g.Key, g => NumberedNames.Of(g.Key, g.Count()).GetEnumerator());
-        return
+        Dictionary<string, Queue<string>> numbered = trips.CountBy(trip => trip.Name)
+            .ToDictionary(group => group.Key, group => new Queue<string>(NumberedNames.Of(group.Key, group.Value)));
+
+        // The crossings of a grid have no entries; they come first and differ, so they are never reported.
+        IEnumerable<(Located<string>, IEnumerable<string>)> groups =
         [
-            .. ordered.Select(trip =>
-            {
-                IEnumerator<string> next = names[trip.Name];
-                next.MoveNext();
-                return trip with { Name = next.Current };
-            }),
+            .. network.Crossings.Select((crossing, i) => (
+                scenario.Sections.Crossings.ElementAtOrDefault(i)?.Name ?? default,
+                new[] { crossing.Junction.Name, crossing.Junction.RoadsName })),
+            .. scenario.Sections.Vehicles.Select(stream => stream.Name).DistinctBy(name => name.Value)
+                .Select(name => (name, numbered.GetValueOrDefault(name.Value, []))),
         ];
+        return scenario.RequireUniqueNames(groups)
+            ? [.. trips.OrderBy(trip => trip.Start).Select(trip => trip with { Name = numbered[trip.Name].Dequeue() })]
+            : null;
     }
 
     private int TypeOf(Located<string> name)

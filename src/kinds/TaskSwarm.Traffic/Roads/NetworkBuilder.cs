@@ -97,7 +97,7 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
         bool isGood = true;
         foreach (CrossingSection crossing in _sections.Crossings)
         {
-            isGood &= Add(crossing.Name, crossing.At, crossing.Width);
+            isGood &= Add(crossing.Name.Value, crossing.At, crossing.Width);
         }
 
         foreach (ExitSection exit in _sections.Exits)

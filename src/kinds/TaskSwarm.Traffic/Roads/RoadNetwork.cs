@@ -30,6 +30,9 @@ internal sealed record RoadNetwork(
 internal sealed record Junction(int Number, string Name, Vec3 At, double Width)
 {
     public bool IsExit => Width == 0;
+
+    /// <summary>The name of the agent of a crossing's roads; its signal has the name itself.</summary>
+    public string RoadsName => Name + ".roads";
 }
 
 /// <summary>The lanes from one junction to the next; traffic keeps to the right of the road's line.</summary>

@@ -142,7 +142,7 @@ public sealed class ServingInputTests
     [InlineData("model: small", "model: smal", "did you mean")]
     [InlineData("accelerator: H100", "accelerator: H200", "found \"H200\"; expected an accelerator: H100")]
     [InlineData("Qwen2.5-3B", "Llama-3.1-70B", "more accelerators can share it")]
-    [InlineData("{ name: one,", "{ name: router,", "two called \"router\"")]
+    [InlineData("{ name: one,", "{ name: router,", "two agents called \"router\"")]
     [InlineData("accelerator: H100", "accelerator: H100, standby: true", "expected the section scaling")]
     [InlineData(
         "trace: { file: trace.csv,  }", "arrivals: { every: 1s, count: 1, prompt: 131000, output: 73 }",

@@ -156,6 +156,9 @@ public sealed class TrafficScenarioTests
     [InlineData("vehicles: [ { from: west-1, to: east-9 } ]", "the name of a crossing or exit")]
     [InlineData("vehicles: [ { from: west-1, to: west-1 } ]", "no way at \"west-1\"")]
     [InlineData("vehicles: [ { from: west-1, to: east-1, type: tram } ]", "a type of vehicles: car")]
+    [InlineData(
+        "vehicles: [ { name: crossing-1-1.roads, from: west-1, to: east-1 } ]",
+        "vehicles[0].name: found two agents called \"crossing-1-1.roads\"")]
     [InlineData(Car + "incidents: [ { at: 1s, dark: west-1 } ]", "\"west-1\", an exit")]
     [InlineData(Car + "incidents: [ { at: 1s, close: west-1.crossing-1-1, lane: 4 } ]", "one of its 3 lanes")]
     [InlineData(Car + "network: { latency: 300ms }\nallocation: { replyWithin: 1s }", "at most 0.1s")]
