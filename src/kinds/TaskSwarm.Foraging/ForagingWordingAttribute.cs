@@ -4,7 +4,6 @@ using TaskSwarm.Foraging;
 
 namespace TaskSwarm.Foraging;
 
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class ForagingWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -21,21 +21,12 @@ internal sealed record ServingPlan
             field = value;
             Members = [.. Enumerable.Range(0, value.Count).Select(i => new AgentId(i))];
             CacheTokens = value.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
-            var numbers = new Dictionary<(int, StepConstants, EngineLimits), int>();
-            var sorts = new List<InstancePlan>();
-            var sortOf = new int[value.Count];
-            for (int i = 0; i < sortOf.Length; i++)
-            {
-                (int, StepConstants, EngineLimits) key = (value[i].Model, value[i].Constants, value[i].Limits);
-                if (numbers.TryAdd(key, sorts.Count))
-                {
-                    sorts.Add(value[i]);
-                }
+            Sorts = [.. value.DistinctBy(KeyOf)];
+            Dictionary<(int, StepConstants, EngineLimits), int> numbers =
+                Sorts.Index().ToDictionary(sort => KeyOf(sort.Item), sort => sort.Index);
+            SortOf = [.. value.Select(instance => numbers[KeyOf(instance)])];
 
-                sortOf[i] = numbers[key];
-            }
-
-            (Sorts, SortOf) = (sorts, sortOf);
+            static (int, StepConstants, EngineLimits) KeyOf(InstancePlan i) => (i.Model, i.Constants, i.Limits);
         }
     }
 
@@ -102,6 +93,8 @@ internal sealed record ServingPlan
 
     public StreamSection StreamOf(Request request) => Streams[request.Stream];
 
+    public PriceSection PriceOf(InstancePlan instance) => Models[instance.Model].Price;
+
     public string NameOf(Request request) => Invariant($"{StreamOf(request).Name}-{request.Number + 1}");
 
     /// <summary>Share of right answers of a model to such requests.</summary>
@@ -122,7 +115,7 @@ internal sealed record ServingPlan
 
     /// <summary>Whether a dearer model could answer a request again: only in a cascade.</summary>
     public bool CanEscalate(int model) =>
-        IsCascade && Sorts.Any(i => Models[i.Model].Price.Level > Models[model].Price.Level);
+        IsCascade && Sorts.Any(i => PriceOf(i).Level > Models[model].Price.Level);
 
     /// <summary>Whether the judge of a cascade accepts an answer; it errs independently for each model.</summary>
     public bool IsAccepted(int model, Request request) =>
@@ -137,7 +130,7 @@ internal sealed record ServingPlan
     {
         StreamSection stream = StreamOf(request);
         double used = (expected.FirstToken / stream.FirstToken.Seconds) + (expected.PerToken / stream.PerToken.Seconds);
-        return Models[instance.Model].Price.OfThousand(request.Prompt, cached, output)
+        return PriceOf(instance).OfThousand(request.Prompt, cached, output)
             + (stream.Worth * (1 - QualityOf(instance.Model, request))) + (stream.Late * used);
     }
 

@@ -5,7 +5,6 @@ using TaskSwarm.Serving.Agents;
 
 namespace TaskSwarm.Serving;
 
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class ServingWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

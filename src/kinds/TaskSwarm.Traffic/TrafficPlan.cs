@@ -24,15 +24,10 @@ internal sealed record TrafficPlan
 
     public required RouteChoice Routes { get; init; }
 
-    public required IReadOnlyList<Incident> Incidents
-    {
-        get;
-        init
-        {
-            field = value;
-            _incidents = value.ToLookup(i => i.Crossing);
-        }
-    }
+    public required IReadOnlyList<Incident> Incidents { get; init; }
+
+    /// <summary>The incidents by the number of their crossing.</summary>
+    public required ILookup<int, Incident> IncidentsAt { get; init; }
 
     /// <summary>The agents: for each crossing its controller and its roads, and between them the vehicles.</summary>
     public required AgentNumbers Agents { get; init; }
@@ -68,16 +63,12 @@ internal sealed record TrafficPlan
         : Control == SignalMethod.MaxPressure ? (int)Signals.Every.Seconds
         : 1;
 
-    private readonly ILookup<int, Incident> _incidents = Enumerable.Empty<Incident>().ToLookup(i => i.Crossing);
-
-    public IEnumerable<Incident> IncidentsAt(int crossing) => _incidents[crossing];
-
     /// <summary>Whether nobody can pass a lane.</summary>
-    public bool IsClosed(Road road, int lane, int second) => _incidents[road.SectionCrossing.Number].Any(
+    public bool IsClosed(Road road, int lane, int second) => IncidentsAt[road.SectionCrossing.Number].Any(
         i => i is Incident.ClosedLane closed && closed.Road == road && closed.Lane == lane && closed.IsOn(second));
 
     /// <summary>How many times the vehicles a crossing's detectors count.</summary>
-    public double DetectorFactor(int crossing, int second) => _incidents[crossing].OfType<Incident.LyingDetector>()
+    public double DetectorFactor(int crossing, int second) => IncidentsAt[crossing].OfType<Incident.LyingDetector>()
         .Where(i => i.IsOn(second)).Select(i => i.Factor).FirstOrDefault(1);
 
     /// <summary>How long a trip takes on empty roads without signals.</summary>
@@ -100,15 +91,10 @@ internal sealed record PlannedTrip(string Name, int Type, int Start, ImmutableAr
 /// the vehicles: the work is then divided evenly.
 /// </summary>
 [Immutable]
-internal sealed class AgentNumbers
+internal sealed class AgentNumbers(int crossings, int vehicles)
 {
-    private readonly int _crossings;
-    private readonly int _vehicles;
-
-    public AgentNumbers(int crossings, int vehicles) => (_crossings, _vehicles) = (crossings, vehicles);
-
     /// <summary>Number of agents of crossings and vehicles.</summary>
-    public int Count => (2 * _crossings) + _vehicles;
+    public int Count => (2 * crossings) + vehicles;
 
     /// <summary>The controller of a crossing's signal.</summary>
     public AgentId SignalOf(int crossing) => new((2 * crossing) + FirstVehicle(crossing));
@@ -117,10 +103,10 @@ internal sealed class AgentNumbers
     public AgentId RoadsOf(int crossing) => new(SignalOf(crossing).Index + 1);
 
     public AgentId VehicleOf(int vehicle) =>
-        new(vehicle + (2 * (1 + (int)((((long)vehicle + 1) * _crossings - 1) / _vehicles))));
+        new(vehicle + (2 * (1 + (int)((((long)vehicle + 1) * crossings - 1) / vehicles))));
 
     /// <summary>The first vehicle after a crossing.</summary>
-    public int FirstVehicle(int crossing) => (int)((long)crossing * _vehicles / _crossings);
+    private int FirstVehicle(int crossing) => (int)((long)crossing * vehicles / crossings);
 }
 
 /// <summary>Something that goes wrong on the road or at a signal.</summary>

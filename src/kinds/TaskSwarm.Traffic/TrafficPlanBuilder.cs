@@ -61,6 +61,7 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
             EpisodeSeconds = (int)scenario.End.Seconds,
             Routes = _sections.Routes,
             Incidents = incidents!,
+            IncidentsAt = incidents.OfType<Incident>().ToLookup(incident => incident.Crossing),
             Agents = agents,
             End = scenario.End,
         };

@@ -153,7 +153,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         int cached = _engine.Cache.CachedTokens(request);
         EngineLoad load = _engine.Load;
         LatencyEstimate expected = _self.Expect(load, request.Prompt, cached, terms.ExpectedOutput);
-        double price = _plan.Models[_self.Model].Price.OfThousand(request.Prompt, cached, terms.ExpectedOutput);
+        double price = _plan.PriceOf(_self).OfThousand(request.Prompt, cached, terms.ExpectedOutput);
         StreamSection stream = _plan.StreamOf(request);
         if (price > stream.Budget)
         {

@@ -20,19 +20,18 @@ internal sealed record EngineLimits(int Sequences, int StepTokens, int Blocks, b
 /// together, and their time is a closed sum. So the cost follows from requests, not from steps, and the result is that
 /// of single steps. All methods first carry out the steps that are over.
 /// </remarks>
-internal sealed class InferenceEngine
+internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
 {
     /// <summary>Most steps of a plan: sums of their times stay far below 64 bits.</summary>
     private const int MostSteps = 4096;
 
-    private readonly EngineLimits _limits;
-    private readonly KvCache _cache;
+    private readonly KvCache _cache = new(limits.Blocks);
     private readonly List<Sequence> _running = [];
     private readonly List<Sequence> _waiting = [];
     private readonly List<int> _admitted = [];
     private readonly List<ServedRequest> _served = [];
-    private StepTime _time;
-    private StepTime _nextTime;
+    private StepTime _time = initial;
+    private StepTime _nextTime = initial;
 
     // The step in progress, its start in microseconds and further picoseconds, and how many alike are planned from it.
     private long _step;
@@ -44,13 +43,6 @@ internal sealed class InferenceEngine
     private long _tokens;
     private long _context;
     private long _pairs;
-
-    public InferenceEngine(EngineLimits limits, StepTime time)
-    {
-        _limits = limits;
-        _cache = new KvCache(limits.Blocks);
-        (_time, _nextTime) = (time, time);
-    }
 
     /// <summary>Whether there is a step in progress.</summary>
     public bool IsBusy => _planned > 0;
@@ -86,7 +78,7 @@ internal sealed class InferenceEngine
             return;
         }
 
-        sequence.EarliestStep += _limits.IsAsynchronous ? 2 : 1;
+        sequence.EarliestStep += limits.IsAsynchronous ? 2 : 1;
         if (_waiting.Count == 1)
         {
             // Behind others that wait, it changes nothing.
@@ -148,19 +140,16 @@ internal sealed class InferenceEngine
     }
 
     /// <summary>The requests that entered the batch for the first time since the last call.</summary>
-    public int[] TakeAdmitted()
-    {
-        int[] admitted = [.. _admitted];
-        _admitted.Clear();
-        return admitted;
-    }
+    public int[] TakeAdmitted() => Drain(_admitted);
 
     /// <summary>The requests that were served since the last call, in order.</summary>
-    public ServedRequest[] TakeServed()
+    public ServedRequest[] TakeServed() => Drain(_served);
+
+    private static T[] Drain<T>(List<T> items)
     {
-        ServedRequest[] served = [.. _served];
-        _served.Clear();
-        return served;
+        T[] all = [.. items];
+        items.Clear();
+        return all;
     }
 
     private SimTime Ceiling(long picos) =>
@@ -241,7 +230,7 @@ internal sealed class InferenceEngine
     private void Schedule()
     {
         _time = _nextTime;
-        int budget = _limits.StepTokens;
+        int budget = limits.StepTokens;
         if (TryScheduleRunning(ref budget))
         {
             Admit(ref budget);
@@ -302,7 +291,7 @@ internal sealed class InferenceEngine
             _step = Math.Max(_step, _waiting[0].EarliestStep);
         }
 
-        while (_waiting.Count > 0 && _running.Count < _limits.Sequences && budget > 0
+        while (_waiting.Count > 0 && _running.Count < limits.Sequences && budget > 0
             && _waiting[0].EarliestStep <= _step && _cache.TryAdmit(_waiting[0]))
         {
             Sequence sequence = _waiting[0];

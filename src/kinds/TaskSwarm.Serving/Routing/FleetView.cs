@@ -84,16 +84,8 @@ internal sealed class FleetView(ServingPlan plan)
         int[] able = [.. candidates.Where(IsReady)];
         EngineLoad[] loads = [.. able.Select(i => LoadOf(i, now))];
         bool isBatch = plan.PlansBatches;
-        var costs = new double[able.Length * requests.Count];
-        var durations = new double[costs.Length];
-        for (int a = 0; a < able.Length; a++)
-        {
-            for (int t = 0; t < requests.Count; t++)
-            {
-                (costs[(a * requests.Count) + t], durations[(a * requests.Count) + t]) =
-                    Expect(able[a], loads[a], requests[t], expectedOutput(requests[t]));
-            }
-        }
+        (double Cost, double Micros)[][] expected =
+            [.. able.Select((i, a) => requests.Select(r => Expect(i, loads[a], r, expectedOutput(r))).ToArray())];
 
         double Computing(int a, long prompts) => prompts * plan.Instances[able[a]].Constants.Compute / 1e6;
         double level = requests.Min(r => plan.StreamOf(r).FirstToken.Seconds);
@@ -113,8 +105,8 @@ internal sealed class FleetView(ServingPlan plan)
                 }),
             ],
             Tasks = [.. requests.Select(r => new AllocationTask(new TaskId(r.Number), plan.NameOf(r)))],
-            Cost = PairTable.Of(able.Length, requests.Count, (a, t) => costs[(a * requests.Count) + t]),
-            Duration = PairTable.Of(able.Length, requests.Count, (a, t) => durations[(a * requests.Count) + t]),
+            Cost = PairTable.Of(able.Length, requests.Count, (a, t) => expected[a][t].Cost),
+            Duration = PairTable.Of(able.Length, requests.Count, (a, t) => expected[a][t].Micros),
             Need = isBatch
                 ? PairTable.Of(able.Length, requests.Count, (a, t) => Computing(a, requests[t].Prompt))
                 : PairTable.Same(0),
@@ -179,7 +171,7 @@ internal sealed class FleetView(ServingPlan plan)
     private bool IsAllowed(int instance, Request request, double output)
     {
         InstancePlan its = plan.Instances[instance];
-        double price = plan.Models[its.Model].Price.OfThousand(request.Prompt, 0, output);
+        double price = plan.PriceOf(its).OfThousand(request.Prompt, 0, output);
         return its.CanHold(request) && !(price > plan.StreamOf(request).Budget)
             && (plan.Allocation.Strategy.Name != RoutingRule.Cheapest || plan.IsGoodEnough(its.Model, request))
             && LevelOf(instance) > _dearerThan.GetValueOrDefault(request.Number, -1);
@@ -190,7 +182,7 @@ internal sealed class FleetView(ServingPlan plan)
     private (double Cost, double Micros) Expect(int instance, EngineLoad load, Request request, double output)
     {
         InstancePlan its = plan.Instances[instance];
-        double price = plan.Models[its.Model].Price.OfThousand(request.Prompt, 0, output);
+        double price = plan.PriceOf(its).OfThousand(request.Prompt, 0, output);
         LatencyEstimate expected = its.Expect(load, request.Prompt, 0, output);
         bool isPriceOnly = plan.Allocation.Strategy.Name is RoutingRule.Cheapest or RoutingRule.Cascade;
         return (
@@ -200,7 +192,7 @@ internal sealed class FleetView(ServingPlan plan)
                 : double.PositiveInfinity);
     }
 
-    private double LevelOf(int instance) => plan.Models[plan.Instances[instance].Model].Price.Level;
+    private double LevelOf(int instance) => plan.PriceOf(plan.Instances[instance]).Level;
 }
 
 internal sealed class KnownInstance

@@ -10,14 +10,12 @@ namespace TaskSwarm.Serving.Runs;
 /// Computes latencies, service level, quality, cost, energy and utilisation of a run, and its plot. An answer counts
 /// for its request once the router has received it; every answer costs.
 /// </summary>
-internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
+internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, IPlotSource, IActivitySource
 {
-    private readonly ServingPlan _plan;
-    private readonly string _name;
     private readonly List<AnsweredRequest> _answered = [];
     private readonly SortedDictionary<int, SimTime> _open = [];
     private readonly SortedDictionary<(int Request, int Instance), RequestAnswered> _answers = [];
-    private readonly List<InstanceRecord> _instances;
+    private readonly List<InstanceRecord> _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
     private readonly List<Moment> _failures = [];
     private readonly List<InstanceSpan> _spans = [];
     private SimTime _last;
@@ -27,12 +25,6 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
     private long _cached;
     private long _preemptions;
     private long _doubtful;
-
-    public ServingLog(ServingPlan plan, string name)
-    {
-        (_plan, _name) = (plan, name);
-        _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
-    }
 
     public void OnEvent(in EventRecord record)
     {
@@ -58,7 +50,7 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
                 _instances[agent].OnSince ??= record.Time;
                 if (!loaded.IsReady)
                 {
-                    SimTime ready = record.Time + _plan.Instances[agent].Loading;
+                    SimTime ready = record.Time + plan.Instances[agent].Loading;
                     _spans.Add(new InstanceSpan(agent, record.Time, ready, IsLoading: true));
                 }
 
@@ -69,7 +61,7 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
             case AgentCrashed when agent < _instances.Count:
                 _instances[agent].TurnOff(record.Time);
                 CutShort(agent, record.Time);
-                _failures.Add(new Moment(record.Time.Seconds, _plan.Instances[agent].Name + " fails"));
+                _failures.Add(new Moment(record.Time.Seconds, plan.Instances[agent].Name + " fails"));
                 break;
         }
     }
@@ -85,10 +77,10 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
         metrics.Set("prompts.cached.share", (double)_cached / _prompts);
         metrics.Set("cost.usd", _cost);
         metrics.Set("cost.per.thousand.usd", 1000 * _cost / _answered.Count);
-        for (int model = 0; model < _plan.Models.Count; model++)
+        for (int model = 0; model < plan.Models.Count; model++)
         {
             metrics.Set(
-                $"requests.share.{_plan.Models[model].Name}",
+                $"requests.share.{plan.Models[model].Name}",
                 (double)_answered.Count(a => a.Model == model) / _answered.Count);
         }
 
@@ -96,9 +88,9 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        ServingPicture.Of(_name, _plan, _answered, _spans, _failures, _last);
+        ServingPicture.Of(title, plan, _answered, _spans, _failures, _last);
 
-    public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(_plan, _spans, _last);
+    public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(plan, _spans, _last);
 
     /// <summary>Ends the loading of a model that a crash interrupts.</summary>
     private void CutShort(int instance, SimTime now)
@@ -112,13 +104,13 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
 
     private void Count(int instance, RequestAnswered answer)
     {
-        Request request = _plan.Requests[answer.Task.Number];
+        Request request = plan.Requests[answer.Task.Number];
         _prompts += request.Prompt;
         _cached += answer.Cached;
         _preemptions += answer.Preemptions;
         _doubtful += answer.IsAccepted ? 0 : 1;
-        _cost += _plan.Models[_plan.Instances[instance].Model].Price
-            .OfThousand(request.Prompt, answer.Cached, request.Output) / 1000;
+        PriceSection price = plan.PriceOf(plan.Instances[instance]);
+        _cost += price.OfThousand(request.Prompt, answer.Cached, request.Output) / 1000;
         if (answer.IsAccepted)
         {
             _answers[(request.Number, instance)] = answer;
@@ -127,13 +119,13 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
 
     private void Complete(TaskCompleted done)
     {
-        Request request = _plan.Requests[done.Task.Number];
-        StreamSection stream = _plan.StreamOf(request);
-        int model = _plan.Instances[done.By.Index].Model;
+        Request request = plan.Requests[done.Task.Number];
+        StreamSection stream = plan.StreamOf(request);
+        int model = plan.Instances[done.By.Index].Model;
         _answers.Remove((request.Number, done.By.Index), out RequestAnswered? answer);
         _open.Remove(request.Number, out SimTime arrival);
         _answered.Add(new AnsweredRequest(
-            arrival, answer!.FirstToken, answer.End, request.Output, model, _plan.IsRight(model, request),
+            arrival, answer!.FirstToken, answer.End, request.Output, model, plan.IsRight(model, request),
             stream.IsWithinLevel(arrival, answer.FirstToken, answer.End, request.Output)));
     }
 
@@ -156,11 +148,11 @@ internal sealed class ServingLog : IRunReader, IPlotSource, IActivitySource
         (double worked, double on, double joules) = (0, 0, 0);
         for (int i = 0; i < _instances.Count; i++)
         {
-            InstancePlan plan = _plan.Instances[i];
+            InstancePlan instance = plan.Instances[i];
             double its = _instances[i].OnUntil(_last).Seconds;
             double busy = _instances[i].Worked.Seconds;
             (worked, on) = (worked + busy, on + its);
-            joules += (busy * plan.Power) + (Math.Max(0, its - busy) * plan.IdlePower);
+            joules += (busy * instance.Power) + (Math.Max(0, its - busy) * instance.IdlePower);
         }
 
         metrics.Set("instances.hours", on / 3600);

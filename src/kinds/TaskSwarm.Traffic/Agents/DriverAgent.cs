@@ -38,14 +38,7 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
             _routePlanner.Ask(context);
             SetOutAt(context, context.Now + RoutePlanner.Patience);
         }
-        else if (!plan.IsTraining)
-        {
-            if (!_hasSetOut)
-            {
-                SetOut(context);
-            }
-        }
-        else
+        else if (plan.IsTraining)
         {
             int episode = (int)(context.Now.Seconds / plan.EpisodeSeconds);
             if (context.Random.NextDouble() < TrafficPlan.ShareOfVehicles(episode))
@@ -56,15 +49,13 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
             int start = Math.Clamp(_trip.Start + context.Random.NextInt(121) - 60, 0, plan.EpisodeSeconds - 1);
             SetOutAt(context, SimTime.FromSeconds(((episode + 1) * plan.EpisodeSeconds) + start));
         }
-    }
-
-    public override void OnSpeedChanged(AgentContext context)
-    {
-        if (_leg >= 0)
+        else if (!_hasSetOut)
         {
-            context.Send(RoadsOf(_route[_leg]), new DriverChange(number, _route, context.SpeedFactor));
+            SetOut(context);
         }
     }
+
+    public override void OnSpeedChanged(AgentContext context) => ReportChange(context);
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
@@ -104,15 +95,20 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
         if (_routePlanner!.Choose(context, told, _route, _leg) is { } better)
         {
             _route = better;
-            if (_leg >= 0)
-            {
-                context.Send(RoadsOf(_route[_leg]), new DriverChange(number, _route, context.SpeedFactor));
-            }
+            ReportChange(context);
         }
 
         if (!_hasSetOut)
         {
             SetOut(context);
+        }
+    }
+
+    private void ReportChange(AgentContext context)
+    {
+        if (_leg >= 0)
+        {
+            context.Send(RoadsOf(_route[_leg]), new DriverChange(number, _route, context.SpeedFactor));
         }
     }
 

@@ -47,7 +47,7 @@ internal sealed class RoadsAgent : Agent
     public override bool IsOutdated => IsDarkAt(_second - 1) != _lights.IsDark
         || Enumerable.Range(0, _section.LaneCount).Any(l => IsClosedAt(_second - 1, l) != _traffic.IsClosed(l));
 
-    private IEnumerable<Incident> Incidents => _plan.IncidentsAt(_section.Crossing.Junction.Number);
+    private IEnumerable<Incident> Incidents => _plan.IncidentsAt[_section.Crossing.Junction.Number];
 
     public override void OnStart(AgentContext context) => context.Schedule(Middle, StepTag.Instance);
 

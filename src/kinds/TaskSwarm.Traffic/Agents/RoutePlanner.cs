@@ -6,15 +6,13 @@ namespace TaskSwarm.Traffic.Agents;
 /// The traffic information service: collects measured travel times and the bookings of roads, and answers the
 /// queries of drivers.
 /// </summary>
-internal sealed class TrafficInformation : Agent
+internal sealed class TrafficInformation(TrafficPlan plan) : Agent
 {
-    private readonly double[] _seconds;
+    private readonly double[] _seconds = [.. plan.Network.Roads.Select(r => r.FreeSeconds)];
     private readonly SortedDictionary<int, RoadBookings> _booked = [];
 
     [Transient]
     private TimesTold? _told;
-
-    public TrafficInformation(TrafficPlan plan) => _seconds = [.. plan.Network.Roads.Select(r => r.FreeSeconds)];
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {

@@ -57,18 +57,10 @@ internal sealed class DriveLog(TrafficMeter meter)
 }
 
 /// <summary>Counts vehicles and queues on the lanes of a section.</summary>
-internal sealed class TrafficMeter
+internal sealed class TrafficMeter(SectionPlan plan)
 {
-    private readonly SectionPlan _plan;
-    private readonly RoadCount[] _roads;
+    private readonly RoadCount[] _roads = [.. plan.OwnRoads.Select(road => RoadCount.None(road.Number))];
     private double _carbon;
-
-    public TrafficMeter(SectionPlan plan)
-    {
-        _plan = plan;
-        _roads = new RoadCount[plan.OwnRoads.Length];
-        Clear();
-    }
 
     /// <summary>Counts a vehicle for a second.</summary>
     public void Add(Car car, Drivable lane)
@@ -86,17 +78,12 @@ internal sealed class TrafficMeter
     public TrafficCounted Take()
     {
         var counted = new TrafficCounted([.. _roads.Where(r => r.Vehicles > 0)], _carbon);
-        Clear();
-        return counted;
-    }
-
-    private void Clear()
-    {
-        for (int i = 0; i < _roads.Length; i++)
+        foreach (ref RoadCount road in _roads.AsSpan())
         {
-            _roads[i] = new RoadCount(_plan.OwnRoads[i].Number, 0, 0, 0, 0);
+            road = RoadCount.None(road.Road);
         }
 
         _carbon = 0;
+        return counted;
     }
 }

@@ -6,7 +6,7 @@ namespace TaskSwarm.Traffic.Driving;
 /// The vehicles of a section. They move once a second, all by the state before it, as in CityFlow (Zhang et al., WWW
 /// 2019): a vehicle follows the one ahead, stops at red and before a full road, and gives way in the crossing.
 /// </summary>
-internal sealed class SectionTraffic
+internal sealed class SectionTraffic(SectionPlan plan)
 {
     /// <summary>Highest speed in a turn, m/s.</summary>
     public const double TurningSpeed = 8.3333;
@@ -17,29 +17,17 @@ internal sealed class SectionTraffic
     /// <summary>Beyond an empty lane of less length, a driver before it sees the next vehicle, m.</summary>
     private const double ShortLane = 70;
 
-    private readonly SectionPlan _plan;
-    private readonly List<Car>[] _cars;
-    private readonly Queue<Car>[] _outside;
+    private readonly List<Car>[] _cars = [.. plan.Drivables.Select(_ => new List<Car>())];
+    private readonly Queue<Car>[] _outside = [.. Enumerable.Range(0, plan.OwnLanes).Select(_ => new Queue<Car>())];
 
     [Transient]
-    private readonly RightOfWay _rightOfWay;
+    private readonly RightOfWay _rightOfWay = new(plan);
 
     [Transient]
     private readonly List<Car> _moved = [];
 
-    public SectionTraffic(SectionPlan plan)
-    {
-        _plan = plan;
-        _cars = [.. plan.Drivables.Select(_ => new List<Car>())];
-        _outside = [.. Enumerable.Range(0, plan.OwnLanes).Select(_ => new Queue<Car>())];
-        _rightOfWay = new RightOfWay(plan);
-    }
-
     /// <summary>The vehicles on a lane or path, the first one first; of lanes ahead only the last one.</summary>
     public IReadOnlyList<Car> On(int drivable) => _cars[drivable];
-
-    /// <summary>Vehicles that wait before a lane on which there is no room.</summary>
-    public IReadOnlyCollection<Car> OutsideOf(int lane) => _outside[lane];
 
     /// <summary>Vehicles that stand on a lane.</summary>
     public int QueueOn(int lane)
@@ -98,7 +86,7 @@ internal sealed class SectionTraffic
     public LaneTail TailOf(int lane)
     {
         int count = _cars[lane].Count;
-        double length = _plan.Drivables[lane].Length;
+        double length = plan.Drivables[lane].Length;
         return count > 0 && _cars[lane][^1] is { } last
             ? new LaneTail(count, last.Number, last.CameBy, last.Metres, last.Speed)
             : length < ShortLane && LastBeyond(lane) is { } beyond
@@ -112,7 +100,7 @@ internal sealed class SectionTraffic
     public void Close(int lane, bool isClosed)
     {
         List<Car> cars = _cars[lane];
-        double middle = _plan.Drivables[lane].Length / 2;
+        double middle = plan.Drivables[lane].Length / 2;
         cars.RemoveAll(static c => c.IsObstacle);
         if (isClosed)
         {
@@ -124,7 +112,7 @@ internal sealed class SectionTraffic
     private Car? LastBeyond(int lane)
     {
         Car? nearest = null;
-        foreach (int path in _plan.Drivables[lane].Paths)
+        foreach (int path in plan.Drivables[lane].Paths)
         {
             nearest = Last(path) is { } car && (nearest is null || car.Metres < nearest.Metres) ? car : nearest;
         }
@@ -140,7 +128,7 @@ internal sealed class SectionTraffic
         LetIn(log);
         _rightOfWay.Claim(this, isGreen);
         _moved.Clear();
-        foreach (Drivable on in _plan.Drivables)
+        foreach (Drivable on in plan.Drivables)
         {
             if (!on.IsAhead)
             {
@@ -153,7 +141,7 @@ internal sealed class SectionTraffic
             ChangePlace(car, log);
         }
 
-        foreach (Drivable on in _plan.Drivables)
+        foreach (Drivable on in plan.Drivables)
         {
             if (!on.IsAhead)
             {
@@ -186,9 +174,9 @@ internal sealed class SectionTraffic
             double way = speed < 0 ? car.Type.StoppingDistance(car.Speed) : (car.Speed + speed) / 2;
             double metres = car.Metres + way;
             int place = on.Index;
-            while (place >= 0 && metres > _plan.Drivables[place].Length && !_plan.Drivables[place].IsAhead)
+            while (place >= 0 && metres > plan.Drivables[place].Length && !plan.Drivables[place].IsAhead)
             {
-                metres -= _plan.Drivables[place].Length;
+                metres -= plan.Drivables[place].Length;
                 place = After(place, car);
             }
 
@@ -215,7 +203,7 @@ internal sealed class SectionTraffic
     }
 
     private int After(int place, Car car) =>
-        _plan.Drivables[place].IsPath ? _plan.Drivables[place].To : place < _plan.Incoming ? car.Path : -1;
+        plan.Drivables[place].IsPath ? plan.Drivables[place].To : place < plan.Incoming ? car.Path : -1;
 
     private (double Speed, Car? GivesWayTo) NextSpeed(Car car, Drivable on, Car? ahead, ReadOnlySpan<bool> isGreen)
     {
@@ -244,7 +232,7 @@ internal sealed class SectionTraffic
     private double SpeedAtLine(Car car, double distance, ReadOnlySpan<bool> isGreen, out Car? givesWayTo)
     {
         givesWayTo = null;
-        Drivable path = _plan.Drivables[car.Path];
+        Drivable path = plan.Drivables[car.Path];
         bool hasRoom = Last(path.To) is not { } last
             || last.Metres > 2 * car.Type.Length || last.Speed >= Crawling;
         if (!(isGreen[path.Movement!.Number] && hasRoom) && car.Type.StoppingDistance(car.Speed) <= distance)
@@ -284,13 +272,13 @@ internal sealed class SectionTraffic
                 }
             }
 
-            way += _plan.Drivables[next].Length;
+            way += plan.Drivables[next].Length;
             if (nearest is not null || way > car.Type.Sight)
             {
                 return nearest;
             }
 
-            next = _plan.Drivables[next].To;
+            next = plan.Drivables[next].To;
         }
 
         Car? last = Last(next);
@@ -305,9 +293,9 @@ internal sealed class SectionTraffic
     {
         int place = car.Next.Place;
         _cars[car.Place].Remove(car);
-        if (car.Place < _plan.LaneCount)
+        if (car.Place < plan.LaneCount)
         {
-            log.AddDrive(car, _plan.Drivables[car.Place], _plan.Drivables[car.Place].Length);
+            log.AddDrive(car, plan.Drivables[car.Place], plan.Drivables[car.Place].Length);
         }
 
         car.Place = place;
@@ -317,7 +305,7 @@ internal sealed class SectionTraffic
             return;
         }
 
-        Drivable to = _plan.Drivables[place];
+        Drivable to = plan.Drivables[place];
         _cars[place].Add(car);
         car.EnteredCrossing = to.IsPath ? log.Second : int.MaxValue;
         if (to.IsPath)

@@ -37,30 +37,23 @@ internal sealed record Junction(int Number, string Name, Vec3 At, double Width)
 
 /// <summary>The lanes from one junction to the next; traffic keeps to the right of the road's line.</summary>
 [Immutable]
-internal sealed class Road
+internal sealed class Road(int number, string name, Junction from, Junction to, RoadShape shape)
 {
-    private readonly Vec3[] _line;
+    private readonly Vec3[] _line = [from.At, .. shape.Bends, to.At];
 
-    public Road(int number, string name, Junction from, Junction to, RoadShape shape)
-    {
-        (Number, Name, From, To, Shape) = (number, name, from, to, shape);
-        _line = [from.At, .. shape.Bends, to.At];
-        Length = Polyline.LengthOf(_line) - from.Width - to.Width;
-    }
+    public int Number { get; } = number;
 
-    public int Number { get; }
+    public string Name { get; } = name;
 
-    public string Name { get; }
+    public Junction From { get; } = from;
 
-    public Junction From { get; }
-
-    public Junction To { get; }
+    public Junction To { get; } = to;
 
     /// <summary>The crossing whose section has the road: the one at its end, or before an exit the one at its start.
     /// </summary>
     public Junction SectionCrossing => To.IsExit ? From : To;
 
-    public RoadShape Shape { get; }
+    public RoadShape Shape { get; } = shape;
 
     /// <summary>The lanes from left to right.</summary>
     public IReadOnlyList<LaneUse> Lanes => Shape.Lanes;
@@ -69,7 +62,7 @@ internal sealed class Road
     public double Limit => Shape.Limit;
 
     /// <summary>Length between the crossings, m.</summary>
-    public double Length { get; }
+    public double Length { get; } = Polyline.LengthOf([from.At, .. shape.Bends, to.At]) - from.Width - to.Width;
 
     /// <summary>Time that the road takes when it is empty, s.</summary>
     public double FreeSeconds => Length / Limit;
@@ -131,6 +124,10 @@ internal sealed record SignalCrossing(
     /// <summary>Whether controllers take it that a movement needs no phase: it has green in the whole program, or
     /// without one is a right turn.</summary>
     public bool IsFree(TurnMovement movement) => Program?.IsAlwaysGreen[movement.Number] ?? movement.Turn == Turn.Right;
+
+    /// <summary>Whether a movement keeps its green while the others have yellow.</summary>
+    public bool StaysGreen(TurnMovement movement, SignalSection signals) =>
+        IsFree(movement) && (signals.RightOnRed || Program is not null);
 }
 
 /// <summary>The way from one road to another at a crossing.</summary>

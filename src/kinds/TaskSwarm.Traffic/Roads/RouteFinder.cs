@@ -2,12 +2,9 @@ namespace TaskSwarm.Traffic.Roads;
 
 /// <summary>Finds the quickest ways through a network (Dijkstra 1959).</summary>
 [Immutable]
-internal sealed class RouteFinder
+internal sealed class RouteFinder(RoadNetwork network)
 {
-    private readonly int[][] _onwards;
-
-    public RouteFinder(RoadNetwork network) =>
-        _onwards = [.. network.Roads.Select(r => (int[])[.. network.Onwards[r.Number].Order()])];
+    private readonly int[][] _onwards = [.. network.Roads.Select(r => (int[])[.. network.Onwards[r.Number].Order()])];
 
     /// <summary>The quickest way from one of some roads to another, both included; empty if there is none.</summary>
     /// <param name="from">Numbers of the roads where it may begin.</param>

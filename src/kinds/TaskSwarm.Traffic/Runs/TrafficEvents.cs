@@ -67,4 +67,7 @@ internal sealed record TrafficCounted(IReadOnlyList<RoadCount> Roads, double Car
 /// <param name="Standing">Vehicles that stood.</param>
 /// <param name="Metres">Way that they drove, m.</param>
 /// <param name="Spilled">Lanes whose queue reached back to the crossing before.</param>
-internal readonly record struct RoadCount(int Road, int Vehicles, int Standing, double Metres, int Spilled);
+internal readonly record struct RoadCount(int Road, int Vehicles, int Standing, double Metres, int Spilled)
+{
+    public static RoadCount None(int road) => new(road, 0, 0, 0, 0);
+}

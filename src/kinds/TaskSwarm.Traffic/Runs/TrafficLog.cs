@@ -41,7 +41,7 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         _arrived = new VehicleArrived?[plan.Trips.Count];
         _corridor = new Corridor(plan);
         _standstills = new Standstill[plan.Network.Roads.Count];
-        _roads = [.. plan.Network.Roads.Select(r => new RoadCount(r.Number, 0, 0, 0, 0))];
+        _roads = [.. plan.Network.Roads.Select(r => RoadCount.None(r.Number))];
     }
 
     public IReadOnlyList<string> Troubles

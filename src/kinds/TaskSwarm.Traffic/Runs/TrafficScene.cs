@@ -5,23 +5,15 @@ namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>The map on which the vehicles of a run are animated, with its signals and the speeds on its roads.
 /// </summary>
-internal sealed class TrafficScene : ISceneReader
+internal sealed class TrafficScene(TrafficPlan plan) : ISceneReader
 {
-    private readonly TrafficPlan _plan;
-    private readonly Dictionary<AgentId, int> _crossings;
+    private readonly Dictionary<AgentId, int> _crossings =
+        Enumerable.Range(0, plan.Sections.Count).ToDictionary(plan.Agents.RoadsOf);
 
     /// <summary>For each crossing the phase that it shows, and the last one that was not yellow.</summary>
-    private readonly (int Shown, int Green)[] _phases;
+    private readonly (int Shown, int Green)[] _phases = new (int, int)[plan.Sections.Count];
 
-    private readonly SimTime[] _counted;
-
-    private TrafficScene(TrafficPlan plan)
-    {
-        _plan = plan;
-        _crossings = Enumerable.Range(0, plan.Sections.Count).ToDictionary(plan.Agents.RoadsOf);
-        _phases = new (int, int)[plan.Sections.Count];
-        _counted = new SimTime[plan.Sections.Count];
-    }
+    private readonly SimTime[] _counted = new SimTime[plan.Sections.Count];
 
     public static Scene Of(TrafficPlan plan) => new()
     {
@@ -54,14 +46,14 @@ internal sealed class TrafficScene : ISceneReader
 
     public void OnStart(ISceneChanges changes)
     {
-        for (int vehicle = 0; vehicle < _plan.Trips.Count; vehicle++)
+        for (int vehicle = 0; vehicle < plan.Trips.Count; vehicle++)
         {
-            changes.SetActivity(_plan.Agents.VehicleOf(vehicle), SimTime.Zero, AgentActivity.Absent);
+            changes.SetActivity(plan.Agents.VehicleOf(vehicle), SimTime.Zero, AgentActivity.Absent);
         }
 
-        for (int crossing = 0; crossing < _plan.Sections.Count; crossing++)
+        for (int crossing = 0; crossing < plan.Sections.Count; crossing++)
         {
-            changes.SetActivity(_plan.Agents.RoadsOf(crossing), SimTime.Zero, AgentActivity.Absent);
+            changes.SetActivity(plan.Agents.RoadsOf(crossing), SimTime.Zero, AgentActivity.Absent);
             ShowSignals(crossing, SimTime.Zero, changes);
         }
     }
@@ -109,19 +101,18 @@ internal sealed class TrafficScene : ISceneReader
     /// <summary>A lane for several turns shows the signal of the one with the right of way.</summary>
     private void ShowSignals(int number, SimTime at, ISceneChanges changes)
     {
-        SignalCrossing crossing = _plan.Network.Crossings[number];
+        SignalCrossing crossing = plan.Network.Crossings[number];
         (int shown, int green) = _phases[number];
-        int second = (int)at.Seconds % _plan.EpisodeSeconds;
-        bool isDark = _plan.IncidentsAt(number).Any(i => i is Incident.DarkSignal && i.IsOn(second));
+        int second = (int)at.Seconds % plan.EpisodeSeconds;
+        bool isDark = plan.IncidentsAt[number].Any(i => i is Incident.DarkSignal && i.IsOn(second));
         foreach (IGrouping<(int Road, int Lane), TurnMovement> lane in crossing.Movements
             .SelectMany(m => m.Lanes, (m, lane) => (m, lane)).GroupBy(l => (l.m.From.Number, l.lane), l => l.m))
         {
             TurnMovement main = lane.MaxBy(m => m.Turn)!;
-            bool isFree = crossing.IsFree(main) && (_plan.Signals.RightOnRed || crossing.Program is not null);
             changes.SetSignal(
                 lane.Key.Road, lane.Key.Lane, at,
                 isDark ? SignalAspect.Dark
-                : isFree ? SignalAspect.Green
+                : crossing.StaysGreen(main, plan.Signals) ? SignalAspect.Green
                 : !crossing.Phases[green].IsGreen[main.Number] ? SignalAspect.Red
                 : shown == SignalLights.Yellow ? SignalAspect.Yellow : SignalAspect.Green);
         }
@@ -130,7 +121,7 @@ internal sealed class TrafficScene : ISceneReader
     /// <summary>A count covers the time since the one before: see <see cref="RoadsAgent.CountEvery"/>.</summary>
     private void ShowSpeeds(int crossing, SimTime at, TrafficCounted counted, ISceneChanges changes)
     {
-        foreach (Road road in _plan.Sections[crossing].OwnRoads)
+        foreach (Road road in plan.Sections[crossing].OwnRoads)
         {
             RoadCount count = counted.Roads.FirstOrDefault(c => c.Road == road.Number);
             changes.SetSpeed(

@@ -11,7 +11,7 @@ namespace TaskSwarm.Traffic.Signals;
 /// </summary>
 /// <remarks>Neighbours announce platoons to each other. One that is silent is taken to have failed: its announcements
 /// are forgotten until it is heard again.</remarks>
-internal sealed class GreenAuction : SignalControl
+internal sealed class GreenAuction(TrafficPlan plan, SectionPlan section) : SignalControl(section)
 {
     /// <summary>Seconds for which green is planned.</summary>
     private const int Horizon = 60;
@@ -40,28 +40,19 @@ internal sealed class GreenAuction : SignalControl
 
     private static readonly SimDuration HeartbeatEvery = 5.Seconds();
 
-    private readonly TrafficPlan _plan;
-    private readonly int _yellow;
-    private readonly List<GreenBid>[] _bids;
-    private readonly List<GreenBid>[] _announced;
+    private readonly int _yellow = (int)plan.Signals.Yellow.Seconds;
+    private readonly List<GreenBid>[] _bids = ListsFor(section);
+    private readonly List<GreenBid>[] _announced = ListsFor(section);
     private readonly PeerWatch _neighbours = new(HeartbeatEvery * 3);
     private readonly HeartbeatSender _heartbeat = new(HeartbeatEvery);
     private int _since;
     private double _price;
 
-    public GreenAuction(TrafficPlan plan, SectionPlan section)
-        : base(section)
-    {
-        (_plan, _yellow) = (plan, (int)plan.Signals.Yellow.Seconds);
-        _bids = [.. Enumerable.Range(0, section.Incoming).Select(_ => new List<GreenBid>())];
-        _announced = [.. Enumerable.Range(0, section.Incoming).Select(_ => new List<GreenBid>())];
-    }
-
     public override void OnStart(AgentContext context)
     {
         foreach (AdjacentSection neighbour in Section.Neighbours)
         {
-            _neighbours.Watch(_plan.Agents.SignalOf(neighbour.Crossing), context.Now);
+            _neighbours.Watch(plan.Agents.SignalOf(neighbour.Crossing), context.Now);
         }
 
         _heartbeat.Begin(context);
@@ -72,13 +63,13 @@ internal sealed class GreenAuction : SignalControl
         _heartbeat.Begin(context);
         foreach (AdjacentSection neighbour in Section.Neighbours)
         {
-            _heartbeat.Send(context, _plan.Agents.SignalOf(neighbour.Crossing));
+            _heartbeat.Send(context, plan.Agents.SignalOf(neighbour.Crossing));
         }
 
         foreach (AgentId silent in _neighbours.FindSilent(context.Now))
         {
             context.Emit(new FailureDetected(silent));
-            foreach (int lane in Section.Neighbours.First(n => _plan.Agents.SignalOf(n.Crossing) == silent).Entrances)
+            foreach (int lane in Section.Neighbours.First(n => plan.Agents.SignalOf(n.Crossing) == silent).Entrances)
             {
                 _announced[lane].Clear();
             }
@@ -151,6 +142,9 @@ internal sealed class GreenAuction : SignalControl
         return best;
     }
 
+    private static List<GreenBid>[] ListsFor(SectionPlan section) =>
+        [.. Enumerable.Range(0, section.Incoming).Select(_ => new List<GreenBid>())];
+
     /// <summary>What the vehicles of a phase bid for a second of green, at the length of green for which that is
     /// most. Who has red or no room behind the crossing does not count, nor do those who wait behind.</summary>
     private double OfferOf(int phase, in TrafficReport report, bool isOn)
@@ -216,7 +210,7 @@ internal sealed class GreenAuction : SignalControl
         {
             if (bids[i].Pays && _price > 0)
             {
-                context.Send(_plan.Agents.VehicleOf(bids[i].Vehicle), new GreenCharged(bids[i].Amount * _price));
+                context.Send(plan.Agents.VehicleOf(bids[i].Vehicle), new GreenCharged(bids[i].Amount * _price));
             }
         }
 
@@ -243,12 +237,12 @@ internal sealed class GreenAuction : SignalControl
                 next = Math.Max(next, bid.Arrival - now);
                 if (bid.After >= 0 && next < Horizon)
                 {
-                    Road road = _plan.Network.Roads[bid.Next];
+                    Road road = plan.Network.Roads[bid.Next];
                     platoons.TryAdd(road.To.Number, ImmutableArray.CreateBuilder<GreenBid>());
                     platoons[road.To.Number].Add(bid with
                     {
                         Exit = -1,
-                        Lane = _plan.Sections[road.To.Number].LanesTo(road.Number, bid.After).First(),
+                        Lane = plan.Sections[road.To.Number].LanesTo(road.Number, bid.After).First(),
                         Arrival = now + (int)(next + CrossingTime + road.FreeSeconds),
                     });
                 }
@@ -259,7 +253,7 @@ internal sealed class GreenAuction : SignalControl
 
         foreach ((int crossing, ImmutableArray<GreenBid>.Builder bids) in platoons)
         {
-            context.Send(_plan.Agents.SignalOf(crossing), new PlatoonAnnounced(bids.ToImmutable()));
+            context.Send(plan.Agents.SignalOf(crossing), new PlatoonAnnounced(bids.ToImmutable()));
         }
     }
 }

@@ -32,8 +32,7 @@ internal sealed class SignalLights
     public SignalLights(SignalCrossing crossing, SignalSection signals, int patience)
     {
         _program = crossing.Program;
-        bool[] yellow =
-            [.. crossing.Movements.Select(m => crossing.IsFree(m) && (signals.RightOnRed || _program is not null))];
+        bool[] yellow = [.. crossing.Movements.Select(m => crossing.StaysGreen(m, signals))];
         bool[] dark = [.. crossing.Movements.Select(_ => true)];
         _greens = [yellow, .. crossing.Phases.Select(p => p.IsGreen.ToArray()), dark];
         (_green, _yellow) = ((int)signals.Green.Seconds, (int)signals.Yellow.Seconds);
