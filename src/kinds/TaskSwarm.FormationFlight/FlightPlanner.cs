@@ -1,4 +1,4 @@
-using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.FormationFlight.Import.Shows;
 
 namespace TaskSwarm.FormationFlight;
 
@@ -60,7 +60,7 @@ internal static class FlightPlanner
             Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
             Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
             Guard = isIdeal || show is not null || control.Separation <= 0 ? null : GuardOf(scenario, plan, legs),
-            Findings = show is null ? [] : ShowCheck.Findings(plan, show),
+            Findings = show is null ? [] : new ShowCheck(plan, show).Findings(),
         };
         plan.Findings.ToList().ForEach(scenario.Note);
         PreflightCheck.Run(scenario, plan);
@@ -70,7 +70,7 @@ internal static class FlightPlanner
     private static IReadOnlyList<TimedPath>? ShowOf(
         ScenarioReading<FormationFlightSections> scenario, Located<string> file)
     {
-        IReadOnlyList<TimedPath>? paths = ShowFile.Read(scenario, file);
+        IReadOnlyList<TimedPath>? paths = ShowFiles.Read(scenario, file);
         if (scenario.Sections.Drones.Count is int count && paths is not null && count != paths.Count)
         {
             scenario.Problem(file.Problem(

@@ -5,7 +5,6 @@ using TaskSwarm.FormationFlight;
 
 namespace TaskSwarm.FormationFlight;
 
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class FlightWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -91,7 +91,6 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     /// <inheritdoc/>
     Simulation? IScenarioKind<FormationFlightSections>.Build(ScenarioReading<FormationFlightSections> scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         if (FlightPlanner.Plan(scenario) is not { } plan)
         {
             return null;

@@ -128,3 +128,7 @@ internal sealed record TargetFound(int Target) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"finds target {Target + 1}"));
 }
+
+/// <summary>A drone's light changed. Lights are dark at the start.</summary>
+/// <param name="Rgb">The colour from now on, 0xRRGGBB; 0 is dark.</param>
+internal sealed record LightChanged(int Rgb) : DomainEvent, ILightEvent;

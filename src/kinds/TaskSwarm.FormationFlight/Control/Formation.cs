@@ -75,12 +75,7 @@ internal sealed record ColumnPlan([Spacing] double Spacing) : FormationPlan
 [Section("a circle", Word = "circle")]
 internal sealed record CirclePlan([Spacing] double Spacing) : FormationPlan
 {
-    public override Formation Make(int count)
-    {
-        var radius = count < 2 ? 0 : Spacing / (2 * Math.Sin(Math.PI / count));
-        return Make("circle", count, k => new Vec3(
-            radius * Math.Cos(2 * Math.PI * k / count), radius * Math.Sin(2 * Math.PI * k / count), 0));
-    }
+    public override Formation Make(int count) => new("circle", [.. Polygon.Regular(Vec3.Zero, Spacing, count)]);
 }
 
 /// <summary>Rows of a near-square grid, the leader in the first row, filled row by row from the front.</summary>

@@ -209,7 +209,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private void BroadcastState(AgentContext context)
     {
         MissionState state = MissionState.None with { Version = ++_version, Leg = _leg, Released = _released };
-        bool isFormation = _leg >= 0 && _plan.Legs[_leg] is FormationLeg;
+        bool isFormation = _plan.LegAt(_leg) is FormationLeg;
         state = isFormation ? _formation.Describe(state) : state;
         bool hasReserve = isFormation && !_isClosing && _formation.IsManned;
         int rank = 0;

@@ -92,12 +92,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     {
         SearchSection search = Leg.Search;
         double apart = Math.Max(1, 2 * plan.Control.Separation);
-        double radius = search.Call < 2 ? 0 : apart / (2 * Math.Sin(Math.PI / search.Call));
         double height = Math.Min(plan.Airspace.Ceiling, search.Height + apart);
-        for (int k = 0; k < search.Call; k++)
+        Vec3 above = search.Targets[target] + new Vec3(0, 0, height);
+        foreach ((int k, Vec3 place) in Polygon.Regular(above, apart, search.Call).Index())
         {
-            double angle = 2 * Math.PI * k / search.Call;
-            Vec3 place = search.Targets[target] + new Vec3(radius * Math.Cos(angle), radius * Math.Sin(angle), height);
             TaskSpec visit = Leg.MakeTask(
                 Leg.Strips.Count + (target * search.Call) + k, Invariant($"target-{target + 1}-visit-{k + 1}"),
                 context.Now,

@@ -2,7 +2,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
 /// visit to a find, or else the nearest strip.</summary>
-internal sealed class SearchTender
+internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
     private const int MostWithoutReach = 50;
@@ -10,18 +10,8 @@ internal sealed class SearchTender
     /// <summary>A task is within reach of drones up to so many lengths of the longest strip away.</summary>
     private const double ReachInStrips = 1.5;
 
-    private readonly FlightPlan _plan;
-    private readonly SearchLeg _leg;
-    private readonly Fleet _fleet;
-    private readonly TaskEnds _visits;
-    private readonly TaskEnds _strips;
-
-    public SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
-    {
-        (_plan, _leg, _fleet) = (plan, leg, fleet);
-        _visits = new TaskEnds([.. waiting.Where(task => !leg.IsStrip(task.Id))]);
-        _strips = new TaskEnds([.. waiting.Where(task => leg.IsStrip(task.Id))]);
-    }
+    private readonly TaskEnds _visits = new([.. waiting.Where(task => !leg.IsStrip(task.Id))]);
+    private readonly TaskEnds _strips = new([.. waiting.Where(task => leg.IsStrip(task.Id))]);
 
     /// <summary>
     /// The tasks to call for. In a large search the drone that is free first may be kilometres from a task that
@@ -30,12 +20,12 @@ internal sealed class SearchTender
     /// </summary>
     public List<TaskId> Choose()
     {
-        double reach = _plan.Drones.Count <= MostWithoutReach
+        double reach = plan.Drones.Count <= MostWithoutReach
             ? double.PositiveInfinity
-            : ReachInStrips * _leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
+            : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
         List<TaskId> chosen = [];
         List<AgentId> left = [];
-        foreach (AgentId drone in _fleet.Free)
+        foreach (AgentId drone in fleet.Free)
         {
             if (Take(drone, reach) is TaskId task)
             {
@@ -52,7 +42,7 @@ internal sealed class SearchTender
             return chosen;
         }
 
-        foreach (AgentId drone in _plan.Drones.Where(drone => _fleet.IsAble(drone) && !_fleet.IsFree(drone)))
+        foreach (AgentId drone in plan.Drones.Where(drone => fleet.IsAble(drone) && !fleet.IsFree(drone)))
         {
             Take(drone, reach);
         }
@@ -60,8 +50,8 @@ internal sealed class SearchTender
         return [.. chosen, .. left.Select(drone => Take(drone, double.PositiveInfinity)).OfType<TaskId>()];
     }
 
-    private TaskId? Take(AgentId drone, double reach) => _visits.TakeNearest(_fleet.PositionOf(drone), reach)
-        ?? (_leg.Detection[drone.Index] > 0 ? _strips.TakeNearest(_fleet.PositionOf(drone), reach) : null);
+    private TaskId? Take(AgentId drone, double reach) => _visits.TakeNearest(fleet.PositionOf(drone), reach)
+        ?? (leg.Detection[drone.Index] > 0 ? _strips.TakeNearest(fleet.PositionOf(drone), reach) : null);
 
     /// <summary>Tasks by the places at which they can be begun, two for each.</summary>
     private sealed class TaskEnds(TaskSpec[] tasks)

@@ -64,6 +64,9 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public void Note(string sentence) =>
         note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
 
+    /// <summary>Adds a note that names the file already.</summary>
+    public void AddNote(string complete) => note(complete);
+
     /// <summary>The error to throw.</summary>
     /// <param name="line">From 1; 0 for the whole file.</param>
     /// <param name="what">The part of the file.</param>

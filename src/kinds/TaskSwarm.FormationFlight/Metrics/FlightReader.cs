@@ -105,16 +105,10 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
 
     /// <summary>Seconds from each leg's start until its formation was first complete; other legs are left
     /// out.</summary>
-    public IEnumerable<double> TimesToForm() => _legs
-        .Select(leg => (leg.At, Formed: FirstFormed(leg.At, leg.Leg)))
-        .Where(leg => leg.Formed < SimTime.Never)
-        .Select(leg => (leg.Formed - leg.At).Seconds);
+    public IEnumerable<double> TimesToForm() => _legs.Select(leg => SecondsToForm(leg.At, leg.Leg)).OfType<double>();
 
     /// <summary>Seconds from each loss of a drone until the formation was complete again.</summary>
-    public IEnumerable<double> TimesToReform() => _losses
-        .Select(at => (At: at, Formed: FirstFormed(at, null)))
-        .Where(loss => loss.Formed < SimTime.Never)
-        .Select(loss => (loss.Formed - loss.At).Seconds);
+    public IEnumerable<double> TimesToReform() => _losses.Select(at => SecondsToForm(at, null)).OfType<double>();
 
     /// <summary>Number of slots whose drones were lost in flight.</summary>
     public int Losses => _losses.Count;
@@ -128,18 +122,18 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     public bool IsFormed(in FlightInstant instant) =>
         instant.Slots > 0 && instant.Holders >= instant.Slots && instant.WorstError <= plan.Control.Tolerance;
 
-    private SimTime FirstFormed(SimTime after, int? leg)
+    private double? SecondsToForm(SimTime after, int? leg)
     {
         for (int i = Sorted.LastUpTo(_instants, after.Micros, static i => i.At.Micros); i < _instants.Count; i++)
         {
             FlightInstant instant = _instants[i];
             if (instant.At > after && (leg is null || instant.Leg == leg) && IsFormed(instant))
             {
-                return instant.At;
+                return (instant.At - after).Seconds;
             }
         }
 
-        return SimTime.Never;
+        return null;
     }
 
     private void Lose(in EventRecord record)

@@ -30,8 +30,7 @@ internal static class FlightScene
 
     private static IEnumerable<TaskPlace> TasksOf(FlightPlan plan, MissionLeg leg) => leg switch
     {
-        FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Select(
-            (offset, slot) => new TaskPlace(leg.TaskOf(slot), flown.Course.End.Place(offset))),
+        FormationLeg flown => flown.EndPlaces.Select((place, slot) => new TaskPlace(leg.TaskOf(slot), place)),
         SearchLeg search => search.Strips.Select((strip, i) => new TaskPlace(leg.TaskOf(i), strip.From, strip.To)),
         LandingLeg { Place: LandingPlace.Home } => plan.Pads.Select(
             (pad, drone) => new TaskPlace(leg.TaskOf(drone), VectorMath.Horizontal(pad))),
@@ -63,18 +62,10 @@ internal static class FlightScene
         }
     }
 
-    private static SceneArea AreaOf(SolidObstacle obstacle) => obstacle switch
-    {
-        SphereObstacle sphere => Round(
-            sphere.Name, AreaForm.Sphere, sphere.Centre, sphere.Radius, -sphere.Radius, sphere.Radius),
-        CylinderObstacle cylinder => Round(
-            cylinder.Name, AreaForm.Cylinder, cylinder.Base, cylinder.Radius, 0, cylinder.Height),
-        BoxObstacle box => new SceneArea(box.Name, AreaForm.Box, box.Low, box.High, IsObstacle: true),
-        _ => throw new ArgumentException($"An obstacle of an unknown form: {obstacle}.", nameof(obstacle)),
-    };
-
-    private static SceneArea Round(string name, AreaForm form, Vec3 at, double radius, double down, double up) => new(
-        name, form, at + new Vec3(-radius, -radius, down), at + new Vec3(radius, radius, up), IsObstacle: true);
+    private static SceneArea AreaOf(SolidObstacle obstacle) => new(
+        obstacle.Name,
+        obstacle is SphereObstacle ? AreaForm.Sphere : obstacle is CylinderObstacle ? AreaForm.Cylinder : AreaForm.Box,
+        obstacle.Bounds.Low, obstacle.Bounds.High, IsObstacle: true);
 
     /// <summary>Drones in the air are busy, also between two slots and on their way home.</summary>
     private sealed class Flying : ISceneReader

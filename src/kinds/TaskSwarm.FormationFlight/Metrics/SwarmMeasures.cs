@@ -12,20 +12,10 @@ internal static class SwarmMeasures
     public static double Order(IReadOnlyList<Vec3> velocities, InteractionGraph graph)
     {
         var directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
-        var (sum, counted) = (0.0, 0);
-        for (var i = 0; i < directions.Length; i++)
-        {
-            var neighbours = graph.Neighbours(i);
-            if (neighbours.Count == 0 || directions[i] == Vec3.Zero)
-            {
-                continue;
-            }
-
-            sum += neighbours.Sum(j => directions[i].Dot(directions[j])) / neighbours.Count;
-            counted++;
-        }
-
-        return counted == 0 ? 1 : sum / counted;
+        return Enumerable.Range(0, directions.Length)
+            .Where(i => graph.Neighbours(i).Count > 0 && directions[i] != Vec3.Zero)
+            .Select(i => graph.Neighbours(i).Average(j => directions[i].Dot(directions[j])))
+            .DefaultIfEmpty(1).Average();
     }
 
     /// <summary>1 when the swarm is one connected group, 0 when every drone is alone:
@@ -138,16 +128,8 @@ internal static class FlockMeasures
         return counted == 0 ? 0 : total / counted;
     }
 
-    private static double MeanPenetration(IReadOnlyList<Vec3> positions, Arena? arena)
-    {
-        if (arena is null)
-        {
-            return 0;
-        }
-
-        var outside = positions.Select(arena.Penetration).Where(d => d > 0).ToArray();
-        return outside.Length == 0 ? 0 : outside.Sum() / outside.Length;
-    }
+    private static double MeanPenetration(IReadOnlyList<Vec3> positions, Arena? arena) =>
+        arena is null ? 0 : positions.Select(arena.Penetration).Where(depth => depth > 0).DefaultIfEmpty().Average();
 }
 
 /// <summary>

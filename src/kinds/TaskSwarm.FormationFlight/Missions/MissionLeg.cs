@@ -33,6 +33,9 @@ internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Cour
     private const double ReserveSpacing = 6;
     private const int LongestColumn = 4;
 
+    /// <summary>Where the slots come to rest, m.</summary>
+    public IEnumerable<Vec3> EndPlaces => Shape.With(Slots).Offsets.Select(Course.End.Place);
+
     /// <summary>The offset of a spare drone in the frame: behind and above the formation, in a column, or in a block if
     /// there are many.</summary>
     public Vec3 ReservePlace(FlightPlan plan, int slots, int rank)

@@ -64,8 +64,7 @@ internal static class PreflightCheck
 
     private static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
-        FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Select(flown.Course.End.Place)
-            .Concat(flown.Route.Waypoints),
+        FormationLeg flown => flown.EndPlaces.Concat(flown.Route.Waypoints),
         SearchLeg search => search.Strips.SelectMany(strip => new[] { strip.From, strip.To }),
         _ => [],
     });
@@ -73,7 +72,7 @@ internal static class PreflightCheck
     private static void CheckSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
         Formation shape = leg.Shape.With(leg.Slots);
-        Vec3[] places = [.. shape.Offsets.Select(leg.Course.End.Place)];
+        Vec3[] places = [.. leg.EndPlaces];
         foreach ((Vec3 place, int slot, string? why) in places
             .Select((place, slot) => (place, slot, Why: Obstruction(plan, place)))
             .Where(slot => slot.Why is not null).Take(MostNamed))

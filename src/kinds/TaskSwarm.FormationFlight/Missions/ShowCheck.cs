@@ -1,7 +1,7 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Finds where the paths of a show break the limits of the drones, the separation or the airspace.</summary>
-internal sealed class ShowCheck
+internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
 {
     private const double StepSeconds = 0.25;
     private const double MostSteps = 20_000;
@@ -9,50 +9,44 @@ internal sealed class ShowCheck
     /// <summary>Limits may be exceeded by this factor: files round their positions.</summary>
     private const double Rounding = 1.02;
 
-    private readonly FlightPlan _plan;
-    private readonly IReadOnlyList<TimedPath> _paths;
-    private readonly double _step;
+    private readonly double _step = Math.Max(StepSeconds, paths.Max(path => path.End) / MostSteps);
     private readonly SortedDictionary<string, Breach> _breaches = new(StringComparer.Ordinal);
 
-    private ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths) =>
-        (_plan, _paths, _step) = (plan, paths, Math.Max(StepSeconds, paths.Max(path => path.End) / MostSteps));
-
     /// <summary>One clause for each limit that is broken, with the worst instance and the number of drones.</summary>
-    public static IReadOnlyList<string> Findings(FlightPlan plan, IReadOnlyList<TimedPath> paths)
+    public IReadOnlyList<string> Findings()
     {
-        var check = new ShowCheck(plan, paths);
         double end = paths.Max(path => path.End);
-        for (int k = 0; k * check._step <= end; k++)
+        for (int k = 0; k * _step <= end; k++)
         {
-            check.CheckInstant(k * check._step);
+            CheckInstant(k * _step);
         }
 
         return
         [
-            .. check._breaches.Select(breach => Invariant(
+            .. _breaches.Select(breach => Invariant(
                 $"the show breaks {breach.Key} with {breach.Value.Drones.Count} of {paths.Count} drones, ")
                 + $"worst {breach.Value.Text}"),
         ];
     }
 
-    private string NameOf(int drone) => FlightPlan.NameOf(drone, _paths.Count);
+    private string NameOf(int drone) => FlightPlan.NameOf(drone, paths.Count);
 
     private void CheckInstant(double seconds)
     {
-        Vec3[] now = [.. _paths.Select(path => path.PositionAt(seconds))];
-        Vec3[] steps = [.. _paths.Select((path, i) => path.PositionAt(seconds + _step) - now[i])];
-        DroneModel model = _plan.Model;
+        Vec3[] now = [.. paths.Select(path => path.PositionAt(seconds))];
+        Vec3[] steps = [.. paths.Select((path, i) => path.PositionAt(seconds + _step) - now[i])];
+        DroneModel model = plan.Model;
         for (int i = 0; i < now.Length; i++)
         {
             // Over two steps on each side, since the corners of a sampled path are not flown.
-            Vec3 bend = _paths[i].PositionAt(seconds + (2 * _step))
-                + _paths[i].PositionAt(seconds - (2 * _step)) - (now[i] * 2);
+            Vec3 bend = paths[i].PositionAt(seconds + (2 * _step))
+                + paths[i].PositionAt(seconds - (2 * _step)) - (now[i] * 2);
             double acceleration = seconds < 2 * _step ? 0 : bend.Length / (4 * _step * _step);
             Limit("drones.maxSpeed", steps[i].Length / _step, model.MaxSpeed, "m/s", i, seconds);
             Limit("drones.maxClimb", steps[i].Z / _step, model.MaxClimb, "m/s", i, seconds);
             Limit("drones.maxDescent", -steps[i].Z / _step, model.MaxDescent, "m/s", i, seconds);
             Limit("drones.maxAcceleration", acceleration, model.MaxAcceleration, "m/s2", i, seconds);
-            if (PreflightCheck.Obstruction(_plan, now[i]) is { } where)
+            if (PreflightCheck.Obstruction(plan, now[i]) is { } where)
             {
                 Note("the airspace", -now[i].Z, [i], Invariant($"{NameOf(i)} at {seconds:0.#} s: {where}"));
             }
@@ -63,8 +57,8 @@ internal sealed class ShowCheck
 
     private void CheckSeparation(Vec3[] now, Vec3[] steps, double seconds)
     {
-        double asked = _plan.Control.Separation;
-        var shape = new GuardParameters(asked, Math.Max(asked, _plan.Control.Downwash ?? 0), asked, asked);
+        double asked = plan.Control.Separation;
+        var shape = new GuardParameters(asked, Math.Max(asked, plan.Control.Downwash ?? 0), asked, asked);
         double reach = shape.Downwash + (2 * steps.Max(step => step.Length));
         foreach ((int a, int b, _) in asked > 0 ? ProximityPairs.Within(now, reach) : [])
         {
@@ -80,7 +74,7 @@ internal sealed class ShowCheck
 
     private void Limit(string field, double value, double limit, string unit, int drone, double seconds)
     {
-        if (value > limit * Rounding && !_plan.Ideal)
+        if (value > limit * Rounding && !plan.Ideal)
         {
             Note(field, value, [drone], Invariant(
                 $"{NameOf(drone)} at {seconds:0.#} s: {value:0.#} {unit} instead of {limit:0.#}"));

@@ -29,6 +29,19 @@ internal sealed record FenceSection(
 /// <summary>Level polygons, as lists of their corners.</summary>
 internal static class Polygon
 {
+    /// <summary>A regular polygon with its corners on a circle, anticlockwise from the east.</summary>
+    public static IEnumerable<Vec3> Inscribed(Vec3 centre, double radius, int corners) =>
+        Enumerable.Range(0, corners).Select(i => centre + new Vec3(
+            radius * Math.Cos(2 * Math.PI * i / corners), radius * Math.Sin(2 * Math.PI * i / corners), 0));
+
+    /// <summary>A regular polygon whose sides touch a circle.</summary>
+    public static IEnumerable<Vec3> Circumscribed(Vec3 centre, double radius, int corners) =>
+        Inscribed(centre, radius / Math.Cos(Math.PI / corners), corners);
+
+    /// <summary>A regular polygon by the length of its sides; a single corner is at the centre.</summary>
+    public static IEnumerable<Vec3> Regular(Vec3 centre, double side, int corners) =>
+        Inscribed(centre, corners < 2 ? 0 : side / (2 * Math.Sin(Math.PI / corners)), corners);
+
     public static IEnumerable<(Vec3 From, Vec3 To)> Sides(IReadOnlyList<Vec3> corners) =>
         corners.Select((corner, i) => (corner, corners[(i + 1) % corners.Count]));
 
@@ -78,35 +91,29 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance)
 }
 
 /// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence.</summary>
+/// <param name="obstacles">The obstacles.</param>
+/// <param name="clearance">Distance to keep from them, m.</param>
+/// <param name="fence">The fence; null for none.</param>
+/// <param name="fenceMargin">Distance to keep from the fence and its ceiling, m.</param>
 [Immutable]
-internal sealed class Airspace
+internal sealed class Airspace(
+    IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)
 {
     /// <summary>A distance from a solid that counts as none, m.</summary>
     public const double Touching = 0.01;
 
-    /// <summary>Creates the airspace.</summary>
-    /// <param name="obstacles">The obstacles.</param>
-    /// <param name="clearance">Distance to keep from them, m.</param>
-    /// <param name="fence">The fence; null for none.</param>
-    /// <param name="fenceMargin">Distance to keep from the fence and its ceiling, m.</param>
-    public Airspace(IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)
-    {
-        Fence = fence;
-        Ceiling = fence?.Ceiling is double top ? Math.Max(top / 2, top - fenceMargin) : double.PositiveInfinity;
-        Hazards =
-        [
-            .. obstacles.Select(obstacle => new Hazard(obstacle, clearance)),
-            .. (fence?.Polygons ?? []).SelectMany(Polygon.Sides).Select(
-                side => new Hazard(new FenceWall(side.From, side.To) { Name = "the fence" }, fenceMargin)),
-        ];
-    }
-
-    public FenceSection? Fence { get; }
+    public FenceSection? Fence { get; } = fence;
 
     /// <summary>The greatest height at which drones fly, m.</summary>
-    public double Ceiling { get; }
+    public double Ceiling { get; } =
+        fence?.Ceiling is double top ? Math.Max(top / 2, top - fenceMargin) : double.PositiveInfinity;
 
-    public IReadOnlyList<Hazard> Hazards { get; }
+    public IReadOnlyList<Hazard> Hazards { get; } =
+    [
+        .. obstacles.Select(obstacle => new Hazard(obstacle, clearance)),
+        .. (fence?.Polygons ?? []).SelectMany(Polygon.Sides).Select(
+            side => new Hazard(new FenceWall(side.From, side.To) { Name = "the fence" }, fenceMargin)),
+    ];
 
     /// <summary>Whether a drone can stay at a place and keep all its distances.</summary>
     public bool IsFree(Vec3 place) => place.Z >= 0 && place.Z <= Ceiling && Nearby(place, 0) is null

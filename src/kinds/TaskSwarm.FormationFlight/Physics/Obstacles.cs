@@ -41,17 +41,8 @@ internal abstract record SolidObstacle
         return to;
     }
 
-    /// <summary>A regular polygon around a circle.</summary>
-    protected static IReadOnlyList<Vec3> CircleOutline(Vec3 centre, double radius)
-    {
-        const int Corners = 8;
-        radius /= Math.Cos(Math.PI / Corners);
-        return
-        [
-            .. Enumerable.Range(0, Corners).Select(k => centre + new Vec3(
-                radius * Math.Cos(2 * Math.PI * k / Corners), radius * Math.Sin(2 * Math.PI * k / Corners), 0)),
-        ];
-    }
+    protected static IReadOnlyList<Vec3> CircleOutline(Vec3 centre, double radius) =>
+        [.. Polygon.Circumscribed(centre, radius, corners: 8)];
 }
 
 [Section("a sphere")]

@@ -44,13 +44,6 @@ internal static class PowerModel
     /// <summary>Power in still hover, W.</summary>
     public static double HoverWatts(DroneModel model) => CruiseWatts(model, Vec3.Zero, Vec3.Zero);
 
-    /// <summary>
-    /// Speed at which the four rotors of a quadrotor with thrust constant <paramref name="thrustConstant"/> (N per
-    /// rpm^2 and rotor) produce <paramref name="thrustToWeight"/> times its weight, rpm.
-    /// </summary>
-    public static double RotorRpm(double massKg, double gravity, double thrustConstant, double thrustToWeight = 1) =>
-        Math.Sqrt(thrustToWeight * massKg * gravity / (4 * thrustConstant));
-
     /// <summary>The induced velocity v, m/s, with v sqrt(edgewise^2 + (axial + v)^2) = hover^2. Newton's method starts
     /// from the solution without edgewise flow, which lies above.</summary>
     private static double Induced(double hoverSquared, double axial, double edgewiseSquared)

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>
@@ -7,31 +9,20 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// </summary>
 /// <remarks>Smooth in place and time, bounded, two octaves; not fitted to a measured spectrum (a Dryden filter is, but
 /// it ties the gusts to one body's path, so neighbours would not feel the same gust).</remarks>
-internal sealed class WindField
+/// <param name="mean">Steady wind vector, m/s, pointing downwind.</param>
+/// <param name="gust">Largest deviation on each axis, m/s (>= 0); half of it vertically.</param>
+/// <param name="scale">Size of a gust, m (> 0).</param>
+/// <param name="persistence">Time constant of the pattern's own change, s (> 0).</param>
+/// <param name="seed">Seed of the gusts.</param>
+internal sealed class WindField(Vec3 mean, double gust, double scale, double persistence, ulong seed)
 {
-    private readonly ulong _seed;
-    private readonly double _perScale;
-    private readonly double _perPersistence;
+    private readonly ulong _seed = seed;
+    private readonly double _perScale = 1 / scale;
+    private readonly double _perPersistence = 1 / persistence;
 
-    /// <summary>Creates a wind field.</summary>
-    /// <param name="mean">Steady wind vector, m/s, pointing downwind.</param>
-    /// <param name="gust">Largest deviation on each axis, m/s (>= 0); half of it vertically.</param>
-    /// <param name="scale">Size of a gust, m (> 0).</param>
-    /// <param name="persistence">Time constant of the pattern's own change, s (> 0).</param>
-    /// <param name="seed">Seed of the gusts.</param>
-    public WindField(Vec3 mean, double gust, double scale, double persistence, ulong seed)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(gust);
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(scale);
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(persistence);
-        (Mean, Gust, _perScale, _perPersistence, _seed) = (mean, gust, 1 / scale, 1 / persistence, seed);
-    }
+    public Vec3 Mean { get; } = mean;
 
-    /// <summary>The steady part, m/s.</summary>
-    public Vec3 Mean { get; }
-
-    /// <summary>Largest deviation on each horizontal axis, m/s.</summary>
-    public double Gust { get; }
+    public double Gust { get; } = gust;
 
     /// <summary>The wind at a place and a time (seconds since the start), m/s.</summary>
     public Vec3 At(Vec3 position, double seconds)
@@ -85,12 +76,6 @@ internal sealed class WindField
 
     private static double Unit(ulong bits) => ((bits & 0x1FFFFF) * (2.0 / 0x1FFFFF)) - 1;
 
-    /// <summary>Finaliser of SplitMix64 (Steele, Lea and Flood 2014).</summary>
-    private static ulong Mix(ulong z)
-    {
-        z += 0x9E3779B97F4A7C15UL;
-        z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9UL;
-        z = (z ^ (z >> 27)) * 0x94D049BB133111EBUL;
-        return z ^ (z >> 31);
-    }
+    /// <summary>A step of SplitMix64 (Steele, Lea and Flood 2014).</summary>
+    private static ulong Mix(ulong z) => StableHash.Mix(z + 0x9E3779B97F4A7C15UL);
 }

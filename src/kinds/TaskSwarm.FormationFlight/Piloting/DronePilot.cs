@@ -28,8 +28,6 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// <summary>Whether it is on the way to a landing, or has landed.</summary>
     public bool IsLanding => Lander.Place is not null;
 
-    private MissionLeg? Leg => _mission.Leg >= 0 && _mission.Leg < plan.Legs.Count ? plan.Legs[_mission.Leg] : null;
-
     Body ITrack.At(double seconds) => Body.At(_hover!.Value);
 
     /// <summary>Seconds since the frame of the current leg set off; 0 before.</summary>
@@ -79,7 +77,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced)
     {
         (Vec3? hover, _hover) = (_hover, null);
-        LandingPlace? planned = (Leg as LandingLeg)?.Place;
+        LandingPlace? planned = (plan.LegAt(_mission.Leg) as LandingLeg)?.Place;
         Lander.Aim(planned == LandingPlace.Here ? planned : forced ?? planned, body);
         Setpoint? setpoint = IsLanding ? Lander.Steer(context, body, _navigator)
             : Show is not null ? Show.Steer(context, body)

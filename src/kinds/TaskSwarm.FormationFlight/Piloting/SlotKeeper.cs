@@ -29,9 +29,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// </summary>
     public int Light { get; private set; }
 
-    private FormationLeg? Leg => _mission.Leg < plan.Legs.Count && _mission.Leg >= 0
-        ? plan.Legs[_mission.Leg] as FormationLeg
-        : null;
+    private FormationLeg? Leg => plan.LegAt(_mission.Leg) as FormationLeg;
 
     private Formation Shape => Leg!.Shape.With(_mission.Slots);
 

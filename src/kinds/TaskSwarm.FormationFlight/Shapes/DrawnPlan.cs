@@ -29,7 +29,7 @@ internal abstract record DrawnPlan(double Spacing, bool Upright) : FormationPlan
         IReadOnlyList<Vec3> dots = Stippling.Place(Drawing, count);
 
         // The margin keeps the rounding of products from bringing two slots below the spacing.
-        double scale = dots.Count < 2 ? 0 : Spacing * (1 + 1e-9) / Stippling.SmallestGap(dots);
+        double scale = dots.Count < 2 ? 0 : Spacing * (1 + 1e-9) / ProximityPairs.SmallestDistance(dots);
         var origin = new Vec3((dots.Min(dot => dot.X) + dots.Max(dot => dot.X)) / 2, dots.Min(dot => dot.Y), 0);
         return new Formation(
             "drawing",

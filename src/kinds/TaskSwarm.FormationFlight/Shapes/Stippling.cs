@@ -45,8 +45,6 @@ internal sealed class Stippling
         return [.. stippling._dots.Select(dot => dot.At)];
     }
 
-    public static double SmallestGap(IReadOnlyList<Vec3> dots) => new Formation("", dots).SmallestSpacing();
-
     /// <summary>The dots from the one nearest to a place, each as far as possible from those before it: if the last are
     /// missing, the figure is thinner but whole.</summary>
     public static IEnumerable<Vec3> Ranked(IReadOnlyList<Vec3> dots, Vec3 first)

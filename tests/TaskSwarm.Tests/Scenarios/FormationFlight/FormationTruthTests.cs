@@ -85,17 +85,6 @@ public sealed class FormationTruthTests
     }
 
     [Fact]
-    public void Hover_and_top_rotor_speeds_are_the_published_ones()
-    {
-        var hover = Truths.Section("physics").Single(p => p.GetProperty("name").GetString() == "crazyflie_hover_rpm");
-        var top = Truths.Section("physics").Single(p => p.GetProperty("name").GetString() == "crazyflie_max_rpm");
-        var (mass, gravity, kf) = (hover.Number("m_kg"), hover.Number("g"), hover.Number("kf"));
-
-        Assert.Equal(hover.Number("value"), PowerModel.RotorRpm(mass, gravity, kf), 1e-8);
-        Assert.Equal(top.Number("value"), PowerModel.RotorRpm(mass, gravity, kf, 2.25), 1e-8);
-    }
-
-    [Fact]
     public void Swarm_measures_have_the_published_values()
     {
         var right = new Vec3(1, 0, 0);

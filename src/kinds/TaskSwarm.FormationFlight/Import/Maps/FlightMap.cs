@@ -126,12 +126,9 @@ internal sealed record MapZone(string Name, ZoneRole Role, IReadOnlyList<Vec3> C
     /// <summary>A circle as a polygon that errs on the safe side: within an inclusion, around an exclusion.</summary>
     public static MapZone Circle(ZoneRole role, Vec3 centre, double radius) => new(
         "", role,
-        [.. Round(centre, role == ZoneRole.Exclusion ? radius / Math.Cos(Math.PI / CircleCorners) : radius)]);
-
-    /// <summary>Places on a level circle, anticlockwise from the east.</summary>
-    public static IEnumerable<Vec3> Round(Vec3 centre, double radius, int corners = CircleCorners) =>
-        Enumerable.Range(0, corners).Select(i => centre + new Vec3(
-            radius * Math.Cos(2 * Math.PI * i / corners), radius * Math.Sin(2 * Math.PI * i / corners), 0));
+        role == ZoneRole.Exclusion
+            ? [.. Polygon.Circumscribed(centre, radius, CircleCorners)]
+            : [.. Polygon.Inscribed(centre, radius, CircleCorners)]);
 
     /// <summary>The corners of a ring on the ground, without repetitions.</summary>
     public static IReadOnlyList<Vec3> CornersOf(IEnumerable<Vec3> ring)

@@ -188,9 +188,10 @@ internal static class MapScenario
         const double Room = 12;
         Vec3 middle = area.Corners.Aggregate((sum, corner) => sum + corner) / area.Corners.Count;
         double reach = area.Corners.Max(middle.DistanceTo) + (2 * Room);
-        IEnumerable<Vec3> tried = Enumerable.Range(0, 20).SelectMany(ring => MapZone.Round(middle, reach * ring / 20));
+        IEnumerable<Vec3> tried = Enumerable.Range(0, 20)
+            .SelectMany(ring => Polygon.Inscribed(middle, reach * ring / 20, corners: 32));
         Vec3 place = tried.FirstOrDefault(
-            at => MapZone.Round(at, Room, 8).Append(at).All(
+            at => Polygon.Inscribed(at, Room, 8).Append(at).All(
                 near => fence.Area?.Contains(near) != false && !fence.KeepOut.Any(zone => zone.Contains(near))),
             middle);
         return new Vec3(Math.Round(place.X), Math.Round(place.Y), 0);
@@ -201,7 +202,7 @@ internal static class MapScenario
     {
         Vec3[] places = [.. map.Points.Select(
             p => double.IsNaN(p.At.Z) || (arePads && !map.IsInMetres) ? p.At with { Z = 0 } : p.At)];
-        double gap = new Formation("", places).SmallestSpacing();
+        double gap = ProximityPairs.SmallestDistance(places);
         if (gap == 0)
         {
             throw file.Error(0, "places", "two in the same place", "a place of its own for each drone");

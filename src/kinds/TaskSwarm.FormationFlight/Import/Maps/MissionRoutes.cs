@@ -205,7 +205,7 @@ internal sealed class MissionRoutes
     {
         NoteIf(radius == 0, "left out turns without a radius");
         NoteIf(turns > MostTurns, Invariant($"flies at most {MostTurns} turns of a loiter"));
-        Vec3[] ring = [.. MapZone.Round(centre, Math.Abs(radius), CornersOfTurn)];
+        Vec3[] ring = [.. Polygon.Inscribed(centre, Math.Abs(radius), CornersOfTurn)];
         int entry = Array.IndexOf(ring, ring.MinBy(_at.DistanceTo));
         for (int i = 0; i <= Math.Min(turns, MostTurns) * CornersOfTurn; i++)
         {

@@ -52,7 +52,7 @@ internal static class PlaceTable
                 "name the columns x, y, z or lat, lon, alt");
         }
 
-        notes.ForEach(note => file.Note(note[(note.IndexOf(": left out", StringComparison.Ordinal) + 2)..]));
+        notes.ForEach(file.AddNote);
         Vec3[] places = isInDegrees ? FromDegrees(records, site) : FromMetres(file, records);
         return new FlightMap
         {

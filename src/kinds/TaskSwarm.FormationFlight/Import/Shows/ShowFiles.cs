@@ -49,6 +49,29 @@ internal static partial class ShowFiles
         return packed.ToArray();
     }
 
+    /// <summary>The show that <c>drones.paths</c> names; null if problems were reported. The scenario keeps its bytes,
+    /// so a stored run needs the files no longer.</summary>
+    public static IReadOnlyList<TimedPath>? Read(ScenarioReading scenario, Located<string> path)
+    {
+        try
+        {
+            var file = new FlightFile(path.Value, scenario.ReadBytes(path.Value, Load), scenario.Note);
+            return Read(file, new MapSite(file, scenario.Map));
+        }
+        catch (InvalidDataException e)
+        {
+            scenario.Problem(path.Problem(
+                $"\"{path.Value}\": {e.Message}",
+                "a zip file or folder of CSV files, named from the scenario's folder"));
+        }
+        catch (FlightFileException e)
+        {
+            e.Problems.ToList().ForEach(scenario.Problem);
+        }
+
+        return null;
+    }
+
     /// <summary>The paths of a show, in the natural order of the names: <c>Drone 2</c> before <c>Drone 10</c>.
     /// </summary>
     /// <param name="file">What <see cref="Load"/> has given.</param>

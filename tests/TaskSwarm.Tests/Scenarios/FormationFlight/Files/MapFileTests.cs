@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 using Xunit;
 using static TaskSwarm.Tests.Scenarios.FormationFlight.Files.SomeFile;
@@ -27,7 +28,7 @@ public sealed class MapFileTests
     {
         MapZone circle = Of("a.plan", Plan).Map().Zones.Single(zone => zone.Role == ZoneRole.Exclusion);
 
-        MapZone.Round(new Vec3(0, -North / 2, 0), 9.99, 100).ShouldAllBe(place => circle.Contains(place));
+        Polygon.Inscribed(new Vec3(0, -North / 2, 0), 9.99, 100).ShouldAllBe(place => circle.Contains(place));
         Math.Abs(circle.SignedArea).ShouldBe(100 * Math.PI, 1.5);
     }
 
