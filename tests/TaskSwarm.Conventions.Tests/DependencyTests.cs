@@ -57,6 +57,7 @@ public sealed class DependencyTests
     [InlineData("K4os.Compression.LZ4", "TaskSwarm.Store")]
     [InlineData("Parquet.Net", "TaskSwarm.Hosting")]
     [InlineData("OpenTelemetry", "TaskSwarm.Hosting TaskSwarm.Web")]
+    [InlineData("MathNet.Numerics", "TaskSwarm.Hosting TaskSwarm.Scenarios")]
     [InlineData("YamlDotNet", "TaskSwarm.Scenarios")]
     [InlineData("CsvHelper", "TaskSwarm.Scenarios")]
     // The package TaskSwarm.App contains TaskSwarm.Web, so it must name the framework.

@@ -167,12 +167,18 @@ internal static class FlightPlanner
             limit = new ConsensusTheory(graph).StepLimit / control.Tick.Value.Seconds;
         }
 
-        if (control.Gain.Value >= limit)
+        // A gain exactly at the limit is accepted, whichever way the eigenvalue is rounded.
+        double excess = (control.Gain.Value / limit) - 1;
+        if (excess > 1e-12)
         {
             scenario.Problem(control.Gain.Problem(
                 Invariant($"{control.Gain.Value}"),
                 Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
                 "with more the drones never agree"));
+        }
+        else if (excess > -1e-12)
+        {
+            scenario.Note("control.gain is at the stability limit, so the drones may never agree");
         }
 
         return graph;

@@ -107,9 +107,9 @@ public sealed class FlightInputTests
     [InlineData(
         "drones: { count: 4 }\n"
         + "formations: { l: { shape: line } }\n"
-        + "control: { law: consensus, gain: 10 }\n"
+        + "control: { law: consensus, gain: 11 }\n"
         + "mission: { at: [0, 0, 9], legs: [{ formation: l }] }",
-        "test.yaml:7:34: control.gain: found 10; expected less than 2 / (tick x largest eigenvalue) = "
+        "test.yaml:7:34: control.gain: found 11; expected less than 2 / (tick x largest eigenvalue) = "
         + "10; with more the drones never agree")]
     [InlineData(
         "drones: { count: 4 }\n"
@@ -176,6 +176,16 @@ public sealed class FlightInputTests
     {
         Assert.Equal([expected], SomeFlight.RemarksOn(Head + OneDrone + text));
     }
+
+    /// <summary>The largest eigenvalue of an even ring is 4, and the tick 50 ms.</summary>
+    [Theory]
+    [InlineData(4)]
+    [InlineData(8)]
+    public void A_gain_at_the_stability_limit_gets_a_warning(int drones) => Assert.Equal(
+        ["control.gain is at the stability limit, so the drones may never agree"],
+        SomeFlight.RemarksOn(
+            Head + $"drones: {{ count: {drones} }}\nformations: {{ l: {{ shape: line }} }}\n"
+            + "control: { law: consensus, gain: 10 }\nmission: { at: [0, 0, 9], legs: [{ formation: l }] }"));
 
     [Fact]
     public void A_stored_run_with_a_slot_in_a_house_can_still_be_read()

@@ -48,7 +48,7 @@ public sealed class LargeFleetTests
     /// <summary>The largest eigenvalue of a ring with an even number of slots is 4, and the tick 50 ms.</summary>
     [Theory]
     [InlineData("gain: 9.9", null)]
-    [InlineData("gain: 10", "largest eigenvalue) = 10")]
+    [InlineData("gain: 11", "largest eigenvalue) = 10")]
     [InlineData("graph: complete", "at most 2000 slots for a complete graph")]
     public void Consensus_of_thousands_is_checked_without_its_spectrum(string control, string? problem)
     {
