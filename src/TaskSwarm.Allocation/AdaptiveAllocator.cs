@@ -23,8 +23,6 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     private readonly List<(int Arm, double Cost)>[] _seen;
     private readonly int[] _open;
 
-    /// <summary>Creates an allocator without observations.</summary>
-    /// <param name="options">Arms, window, and the strategies that the arms name.</param>
     public AdaptiveAllocator(StrategyOptions options)
     {
         _names = options.Arms.Count > 0 ? [.. options.Arms] : Usual;
@@ -140,7 +138,6 @@ internal static class LoadContext
            select crowding + graph + heavy,
     ];
 
-    /// <summary>Returns the context number of a problem.</summary>
     public static int Of(AllocationProblem problem)
     {
         long slots = Math.Max(1, problem.Agents.Sum(a => (long)a.Slots));

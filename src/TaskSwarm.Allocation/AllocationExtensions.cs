@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.Allocation.Scheduling;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation;
 
@@ -14,6 +15,41 @@ internal static class AllocationExtensions
 
     /// <summary>Whether the problem has no tasks or no agents.</summary>
     public static bool IsEmpty(this AllocationProblem problem) => problem.Tasks.Count == 0 || problem.Agents.Count == 0;
+
+    /// <summary>The agents that can do a task, ascending.</summary>
+    public static IEnumerable<int> AgentsFor(this AllocationProblem problem, int task) =>
+        Enumerable.Range(0, problem.Agents.Count).Where(agent => problem.CanDo(agent, task));
+
+    /// <summary>Whether a task has a deadline or a latest start.</summary>
+    public static bool HasWindows(this AllocationProblem problem) =>
+        problem.Tasks.Any(t => t.Deadline != SimTime.Never || t.LatestStart != SimTime.Never);
+
+    /// <summary>Whether moving data from a task to its successor can take time.</summary>
+    public static bool HasTransfers(this AllocationProblem problem) =>
+        problem.Agents.Any(a => double.IsFinite(a.BytesPerSecond))
+        && problem.Tasks.Any(t => t.Inputs.Any(i => i.Bytes > 0));
+
+    /// <summary>Places a task after an agent's other tasks, if that is feasible.</summary>
+    public static void PlaceIfFeasible(this Timetable timetable, int task, int agent)
+    {
+        if (timetable.EarliestStart(task, agent) is var start and not Timetable.Impossible)
+        {
+            timetable.Place(task, agent, start);
+        }
+    }
+
+    /// <summary>Sorts a coalition's members, and places a task at their earliest common start, if any.</summary>
+    public static bool TryPlace(this Timetable timetable, int task, List<int> members)
+    {
+        members.Sort();
+        long start = members.Count == 0 ? Timetable.Impossible : timetable.EarliestStart(task, members);
+        if (start != Timetable.Impossible)
+        {
+            timetable.Place(task, members, start);
+        }
+
+        return start != Timetable.Impossible;
+    }
 
     /// <summary>Whether the makespan is the only objective.</summary>
     public static bool IsMakespanAlone(this AllocationObjective objective) =>
@@ -28,7 +64,7 @@ internal static class AllocationExtensions
             $"{strategy} supports up to {mostPairs:N0} pairs of agent and task, the problem has {pairs:N0}");
     }
 
-    /// <summary>Why a strategy that forms no coalitions cannot answer a problem; null if it can.</summary>
+    /// <summary>Why a strategy that forms no coalitions does not support a problem; null if it does.</summary>
     public static string? CoalitionObjection(this AllocationProblem problem, string strategy) =>
         problem.Tasks.FirstOrDefault(t => t.IsCoalition) is { } task
             ? $"{strategy} gives every task to one agent; {task.Name} may need a coalition"

@@ -39,7 +39,6 @@ internal sealed class Auction
     private readonly IReadOnlyList<BundleBid>?[] _bids;
     private readonly SortedSet<int> _open = [];
     private readonly PrecedenceGraph _graph;
-    private readonly int[] _inDegrees;
 
     /// <summary>Offers every task without predecessors.</summary>
     public Auction(AllocationProblem problem, IAuctionRule rule)
@@ -55,8 +54,7 @@ internal sealed class Auction
         ];
         _bids = new IReadOnlyList<BundleBid>?[agents];
         _graph = new PrecedenceGraph(problem);
-        _inDegrees = _graph.InDegrees();
-        Offer(Enumerable.Range(0, _inDegrees.Length).Where(t => _inDegrees[t] == 0));
+        Offer(_graph.Sources());
     }
 
     /// <summary>The awards so far.</summary>
@@ -91,7 +89,7 @@ internal sealed class Auction
 
         foreach (TaskId task in winners.SelectMany(w => w.Tasks))
         {
-            Offer(_graph.Remove(task.Number, _inDegrees));
+            Offer(_graph.Complete(task.Number));
         }
 
         return winners.Count > 0;

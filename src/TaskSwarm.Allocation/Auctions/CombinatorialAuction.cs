@@ -12,27 +12,18 @@ namespace TaskSwarm.Allocation.Auctions;
 /// </summary>
 internal sealed class CombinatorialAuction : IAuctionRule
 {
-    private readonly int _maxNodes;
-
-    /// <summary>Creates the rule with its limits.</summary>
-    /// <param name="maxBundle">Largest bundle size; 1 or more.</param>
-    /// <param name="maxNodes">Node limit of branch and bound per round; deterministic, unlike a time limit.</param>
-    public CombinatorialAuction(int maxBundle = 3, int maxNodes = 20_000)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(maxBundle, 1);
-        ArgumentOutOfRangeException.ThrowIfNegative(maxNodes);
-        (MaxBundle, _maxNodes) = (maxBundle, maxNodes);
-    }
+    // Node limit of branch and bound per round; deterministic, unlike a time limit.
+    private const int MaxNodes = 20_000;
 
     public string Name => "combinatorial-auction";
 
-    public int MaxBundle { get; }
+    public int MaxBundle => 3;
 
     public int BidsEach => 16;
 
     public IReadOnlyList<BundleBid> Decide(IReadOnlyList<BundleBid> bids)
     {
-        var search = new WinnerDetermination(bids, Savings(bids), _maxNodes);
+        var search = new WinnerDetermination(bids, Savings(bids), MaxNodes);
         return [.. search.Run().Order().Select(b => bids[b])];
     }
 
@@ -72,7 +63,6 @@ internal sealed class WinnerDetermination
     private double _bestValue;
     private int _nodesLeft;
 
-    /// <summary>Creates a search over the bids of one round.</summary>
     public WinnerDetermination(IReadOnlyList<BundleBid> bids, double[] value, int maxNodes)
     {
         (_value, _nodesLeft) = (value, maxNodes);

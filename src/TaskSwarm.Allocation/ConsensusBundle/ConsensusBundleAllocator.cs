@@ -12,18 +12,10 @@ namespace TaskSwarm.Allocation.ConsensusBundle;
 /// allocated in waves: each wave takes tasks in the order of <see cref="TaskOrder"/>, none of which depends on another
 /// of the wave. Not optimal: equals the sequential greedy assignment. Complexity: rounds * agents² * tasks.
 /// </summary>
-internal sealed class ConsensusBundleAllocator : IAllocator
+/// <param name="makeGraph">Makes the communication graph for a number of agents; null for a complete one.</param>
+internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGraph = null) : IAllocator
 {
-    private readonly Func<int, ConsensusGraph> _graph;
-
-    /// <summary>Creates the allocator with a complete communication graph.</summary>
-    public ConsensusBundleAllocator()
-        : this(ConsensusGraph.Complete)
-    {
-    }
-
-    /// <summary>Creates the allocator with a graph made for the number of agents.</summary>
-    internal ConsensusBundleAllocator(Func<int, ConsensusGraph> graph) => _graph = graph;
+    private readonly Func<int, ConsensusGraph> _graph = makeGraph ?? ConsensusGraph.Complete;
 
     public string Name => "cbba";
 
@@ -70,7 +62,12 @@ internal sealed class ConsensusBundleAllocator : IAllocator
             {
                 left[a] -= sides[a].Path.Count;
                 RisingGains += sides[a].RisingGains;
-                Settle(timetable, a, sides[a].Path);
+                foreach (TaskId task in sides[a].Path)
+                {
+                    // Infeasible only if rounding decides whether the budget suffices.
+                    timetable.PlaceIfFeasible(task.Number, a);
+                }
+
                 scores[a].Settle(sides[a].Path);
             }
         }
@@ -112,20 +109,6 @@ internal sealed class ConsensusBundleAllocator : IAllocator
         }
 
         Rounds += changedIn;
-    }
-
-    private static void Settle(Timetable timetable, int agent, IReadOnlyList<TaskId> path)
-    {
-        foreach (TaskId task in path)
-        {
-            long start = timetable.EarliestStart(task.Number, agent);
-
-            // Impossible only if rounding decides whether the budget suffices.
-            if (start != Timetable.Impossible)
-            {
-                timetable.Place(task.Number, agent, start);
-            }
-        }
     }
 
     private static IEnumerable<List<int>> Waves(AllocationProblem problem, IReadOnlyList<int> order)

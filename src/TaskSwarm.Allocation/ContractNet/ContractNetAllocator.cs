@@ -11,7 +11,10 @@ namespace TaskSwarm.Allocation.ContractNet;
 /// announced again, singly, in swaps and in ejection chains; the result is kept if the objective does not rise. Not
 /// optimal; never worse than the first awards. The iterated form continues while rounds improve the objective.
 /// </summary>
-internal sealed class ContractNetAllocator : IAllocator
+/// <param name="name">Its name in scenario files.</param>
+/// <param name="options">Number of re-auction rounds, and effort.</param>
+/// <param name="goesOn">Whether improving rounds are not counted, up to three times the number of rounds.</param>
+internal sealed class ContractNetAllocator(string name, StrategyOptions options, bool goesOn) : IAllocator
 {
     /// <summary>With re-auction or without.</summary>
     public static readonly string[] Rules = ["reauction", StrategyOptions.PlainRule];
@@ -21,23 +24,10 @@ internal sealed class ContractNetAllocator : IAllocator
     private const long TriesEach = 1_500_000;
     private const long MostTriesEach = 50_000_000;
 
-    private readonly int _rounds;
-    private readonly bool _goesOn;
-    private readonly double _effort;
-    private readonly long _maxTries;
+    private readonly int _rounds = options.RuleAmong(Rules) == StrategyOptions.PlainRule ? 0 : options.MaxRounds;
+    private readonly long _maxTries = options.MaxTries > 0 ? options.MaxTries : long.MaxValue;
 
-    /// <summary>Creates the allocator.</summary>
-    /// <param name="name">Its name in scenario files.</param>
-    /// <param name="options">Number of re-auction rounds, and effort.</param>
-    /// <param name="goesOn">Whether improving rounds are not counted, up to three times the number of rounds.</param>
-    public ContractNetAllocator(string name, StrategyOptions options, bool goesOn)
-    {
-        (Name, _goesOn, _effort) = (name, goesOn, options.Effort);
-        _rounds = options.RuleAmong(Rules) == StrategyOptions.PlainRule ? 0 : options.MaxRounds;
-        _maxTries = options.MaxTries > 0 ? options.MaxTries : long.MaxValue;
-    }
-
-    public string Name { get; }
+    public string Name => name;
 
     public string? Objection(AllocationProblem problem) => problem.SizeObjection(Name, 10_000_000);
 
@@ -45,15 +35,15 @@ internal sealed class ContractNetAllocator : IAllocator
     {
         bool isCost = GapModel.Fits(problem);
         IReauction market = isCost ? new CostReauction(problem, _maxTries) : new ScheduleReauction(problem);
-        int most = (_goesOn ? 3 : 1) * _rounds;
+        int most = (goesOn ? 3 : 1) * _rounds;
         long pairs = isCost ? 40L * problem.Tasks.Count * problem.Tasks.Count : 0;
-        long tries = (long)(Math.Clamp(pairs, TriesEach, MostTriesEach) * _effort);
+        long tries = (long)(Math.Clamp(pairs, TriesEach, MostTriesEach) * options.Effort);
         tries = Math.Min(tries, Math.Max(1, _maxTries / Math.Max(1, most)));
         int idle = 0;
         for (int round = 0; idle < _rounds && round < most; round++)
         {
             bool fell = market.Round(random, tries);
-            idle += fell && _goesOn ? 0 : 1;
+            idle += fell && goesOn ? 0 : 1;
         }
 
         return market.ToAssignment();

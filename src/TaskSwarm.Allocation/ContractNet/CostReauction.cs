@@ -17,9 +17,7 @@ internal sealed class CostReauction : IReauction
     private GapSolution _best;
     private long _tried;
 
-    /// <summary>Announces each task once.</summary>
-    /// <param name="problem">The allocation problem.</param>
-    /// <param name="maxTries">Approximate limit on placements tried here.</param>
+    /// <summary>Announces each task once, with about <paramref name="maxTries"/> placements tried at most.</summary>
     public CostReauction(AllocationProblem problem, long maxTries)
     {
         (_model, _mostBids) = (new GapModel(problem), Math.Min(30_000_000, maxTries / 4));
@@ -64,20 +62,7 @@ internal sealed class CostReauction : IReauction
         return _best.Value < before;
     }
 
-    public Assignment ToAssignment()
-    {
-        var timetable = new Timetable(_model.Problem);
-        foreach (int task in TaskOrder.Of(_model.Problem).Where(t => _best.Agent[t] != _model.Nobody))
-        {
-            long start = timetable.EarliestStart(task, _best.Agent[task]);
-            if (start != Timetable.Impossible)
-            {
-                timetable.Place(task, _best.Agent[task], start);
-            }
-        }
-
-        return timetable.ToAssignment(_tried);
-    }
+    public Assignment ToAssignment() => _best.ToAssignment(TaskOrder.Of(_model.Problem), _tried);
 
     private void Keep()
     {

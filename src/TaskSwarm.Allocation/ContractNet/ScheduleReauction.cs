@@ -24,11 +24,7 @@ internal sealed class ScheduleReauction : IReauction
     {
         (_problem, _graph, _timetable) = (problem, new PrecedenceGraph(problem), new Timetable(problem));
         _order = [.. TaskOrder.Of(problem)];
-        _able =
-        [
-            .. problem.Tasks.Select((_, t) => Enumerable.Range(0, problem.Agents.Count)
-                .Where(a => problem.CanDo(a, t)).ToArray()),
-        ];
+        _able = [.. problem.Tasks.Select((_, t) => problem.AgentsFor(t).ToArray())];
         _bids = _able.Sum(static a => a.Length);
         _objective = Award(_order);
     }
@@ -124,11 +120,9 @@ internal sealed class ScheduleReauction : IReauction
             }
         }
 
-        members.Sort();
-        long start = _timetable.EarliestStart(task, members);
-        if (missing == 0 && members.Count > 0 && start != Timetable.Impossible)
+        if (missing == 0)
         {
-            _timetable.Place(task, members, start);
+            _timetable.TryPlace(task, members);
         }
     }
 }

@@ -1,7 +1,6 @@
 using TaskSwarm.Allocation.Scheduling;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
@@ -72,8 +71,7 @@ internal sealed class GapModel
 
     /// <summary>Whether the objective and constraints of a problem are costs and budgets alone.</summary>
     public static bool Fits(AllocationProblem problem) => problem.Objective is { IsTimed: false, Imbalance: 0 }
-        && problem.Tasks.All(t => !t.IsCoalition && t.Inputs.Count == 0
-            && t.Deadline == SimTime.Never && t.LatestStart == SimTime.Never);
+        && problem.Tasks.All(t => !t.IsCoalition && t.Inputs.Count == 0) && !problem.HasWindows();
 
     /// <summary>Converts a solution to an assignment; returns that of <c>static</c> if it is better.</summary>
     public Assignment Answer(GapSolution solution, long effort, RandomStream random)

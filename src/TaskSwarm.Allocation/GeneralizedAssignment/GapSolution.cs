@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Allocation;
+
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>An assignment of a <see cref="GapModel"/> within all budgets, and its local search.</summary>
@@ -22,9 +24,8 @@ internal sealed class GapSolution
         Value = model.Tasks * model.Problem.Objective.Unplaced;
     }
 
-    /// <summary>Assigns each task to the given agent if its budget suffices; the others stay unassigned.</summary>
-    /// <param name="model">The problem.</param>
-    /// <param name="agents">By task; -1 if unassigned.</param>
+    /// <summary>Assigns each task to the given agent if its budget suffices; the others, and those with -1, stay
+    /// unassigned.</summary>
     public GapSolution(GapModel model, IReadOnlyList<int> agents)
         : this(model)
     {
@@ -37,7 +38,6 @@ internal sealed class GapSolution
         }
     }
 
-    /// <summary>Copies a solution.</summary>
     public GapSolution(GapSolution other)
     {
         (_model, Value, Effort) = (other._model, other.Value, other.Effort);
@@ -83,11 +83,7 @@ internal sealed class GapSolution
         Agent[one] != Agent[other] && CanReplace(one, other) && CanReplace(other, one);
 
     /// <summary>The change in cost if two tasks swap agents; negative if it falls.</summary>
-    public double SwapGain(int one, int other)
-    {
-        (int a, int b) = (Agent[one], Agent[other]);
-        return GainOf(one, b, other, a);
-    }
+    public double SwapGain(int one, int other) => GainOf(one, Agent[other], other, Agent[one]);
 
     public void Swap(int one, int other)
     {
@@ -129,6 +125,18 @@ internal sealed class GapSolution
         while (Effort < _until && (TryShifts() || TrySwaps() || TryEjections()))
         {
         }
+    }
+
+    /// <summary>Schedules the assigned tasks in a given order.</summary>
+    public Assignment ToAssignment(IEnumerable<int> order, long effort)
+    {
+        var timetable = new Timetable(_model.Problem);
+        foreach (int task in order.Where(t => Agent[t] != _model.Nobody))
+        {
+            timetable.PlaceIfFeasible(task, Agent[task]);
+        }
+
+        return timetable.ToAssignment(effort);
     }
 
     // The penalty of an unassigned task is so large that costs of the same agent must cancel out first; otherwise

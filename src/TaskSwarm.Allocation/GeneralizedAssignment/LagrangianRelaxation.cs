@@ -67,17 +67,16 @@ internal sealed class LagrangianRelaxation(GapModel model)
 
     private void Step(double scale, double gap)
     {
+        double[] over = [.. model.Budget.Select((budget, a) => double.IsFinite(budget) ? _use[a] - budget : 0)];
         double norm = 0;
         for (int a = 0; a < model.Agents; a++)
         {
-            double over = double.IsFinite(model.Budget[a]) ? _use[a] - model.Budget[a] : 0;
-            norm += over > 0 || model.Price[a] > 0 ? over * over : 0;
+            norm += over[a] > 0 || model.Price[a] > 0 ? over[a] * over[a] : 0;
         }
 
         for (int a = 0; a < model.Agents && norm > 0; a++)
         {
-            double over = double.IsFinite(model.Budget[a]) ? _use[a] - model.Budget[a] : 0;
-            model.Price[a] = Math.Max(0, model.Price[a] + (scale * Math.Min(gap, 1e6) / norm * over));
+            model.Price[a] = Math.Max(0, model.Price[a] + (scale * Math.Min(gap, 1e6) / norm * over[a]));
         }
     }
 

@@ -15,16 +15,7 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
     {
         Round();
         Improve();
-        var table = new Timetable(model.Problem);
-        for (int t = 0; t < model.Tasks; t++)
-        {
-            if (IsPlaced(t) && table.EarliestStart(t, _solution.Agent[t]) is long start and not Timetable.Impossible)
-            {
-                table.Place(t, _solution.Agent[t], start);
-            }
-        }
-
-        return table.ToAssignment(relaxation.Iterations + _tried);
+        return _solution.ToAssignment(Tasks, relaxation.Iterations + _tried);
     }
 
     /// <summary>Assigns the largest fractions first, then the remaining tasks in descending order of regret.</summary>

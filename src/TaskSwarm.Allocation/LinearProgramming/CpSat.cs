@@ -10,11 +10,8 @@ internal sealed class CpSat : IDisposable
 {
     private readonly CpSolver _solver = new();
 
-    /// <summary>Solves a model.</summary>
-    /// <param name="model">The model.</param>
-    /// <param name="deterministicSeconds">The limit of deterministic time.</param>
-    /// <param name="settings">Other parameters of the solver, as text.</param>
-    public CpSat(CpModel model, double deterministicSeconds, string settings = "linearization_level:2")
+    /// <summary>Solves a model, with further solver parameters in <paramref name="settings"/>.</summary>
+    public CpSat(CpModel model, double deterministicSeconds, string settings)
     {
         _solver.StringParameters = string.Create(
             CultureInfo.InvariantCulture,

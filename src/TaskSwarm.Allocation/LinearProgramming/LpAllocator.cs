@@ -43,16 +43,14 @@ internal static class LevelMatching
         var builder = new ScheduleBuilder(problem);
         var graph = new PrecedenceGraph(problem);
         double[] rank = graph.UpwardRanks();
-        int[] inDegrees = graph.InDegrees();
-        var ready = new SortedSet<(double Rank, int Task)>(
-            Enumerable.Range(0, rank.Length).Where(t => inDegrees[t] == 0).Select(t => (-rank[t], t)));
+        var ready = new SortedSet<(double Rank, int Task)>(graph.Sources().Select(t => (-rank[t], t)));
         while (ready.Count > 0)
         {
             int[] round = [.. ready.Take(Math.Max(1, problem.Agents.Count)).Select(r => r.Task)];
             foreach (int task in Match(problem, builder, round))
             {
                 ready.Remove((-rank[task], task));
-                ready.UnionWith(graph.Remove(task, inDegrees).Select(next => (-rank[next], next)));
+                ready.UnionWith(graph.Complete(task).Select(next => (-rank[next], next)));
             }
         }
 

@@ -15,7 +15,7 @@ internal sealed class MipAllocator : IAllocator
     /// <summary>Effort of one deterministic second, in placements tried.</summary>
     private const double EffortPerSecond = 1e6;
 
-    /// <summary>Agents for each task, in the mean, below which a shop counts as not flexible.</summary>
+    /// <summary>A shop with at least this many eligible agents per task counts as flexible.</summary>
     private const double MostFlexible = 1.4;
 
     private readonly double _deterministicSeconds;
@@ -54,9 +54,9 @@ internal sealed class MipAllocator : IAllocator
     }
 
     /// <summary>
-    /// The linear relaxation of a job shop says nothing about sequences, and costs most of the time: without it, shops
-    /// of 10 and 15 machines are proven in seconds. It bounds flexible shops, which share the work among machines.
-    /// Both need the stronger deductions about machines.
+    /// The linear relaxation of a job shop does not constrain sequences, and takes most of the time: without it, shops
+    /// of 10 and 15 machines are solved to optimality in seconds. It gives useful bounds for flexible shops, which
+    /// share the work among machines. Both need the stronger propagation of disjunctive constraints.
     /// </summary>
     private static string SettingsFor(AllocationProblem problem)
     {
@@ -65,8 +65,7 @@ internal sealed class MipAllocator : IAllocator
             return "linearization_level:2";
         }
 
-        int pairs = Enumerable.Range(0, problem.Tasks.Count)
-            .Sum(t => Enumerable.Range(0, problem.Agents.Count).Count(a => problem.CanDo(a, t)));
+        int pairs = Enumerable.Range(0, problem.Tasks.Count).Sum(t => problem.AgentsFor(t).Count());
         return (pairs < MostFlexible * problem.Tasks.Count ? "linearization_level:0 " : "linearization_level:1 ")
             + "use_dynamic_precedence_in_disjunctive:true use_strong_propagation_in_disjunctive:true";
     }
@@ -113,7 +112,7 @@ internal static class WarmStart
         ];
         foreach (Func<int, double> rule in rules)
         {
-            int[] order = graph.Order((x, y) => (rule(x), -rank[x]).CompareTo((rule(y), -rank[y])));
+            int[] order = graph.Order(t => (rule(t), -rank[t]));
             foreach (bool byEnd in new[] { true, false })
             {
                 var builder = new ScheduleBuilder(problem);

@@ -87,7 +87,7 @@ internal sealed partial class MipModel
             return "mip cannot model travel of agents that do several tasks at once";
         }
 
-        if (HasTransfers(problem) && problem.Tasks.Any(t => t.IsCoalition))
+        if (problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition))
         {
             return "mip cannot model transfers from or to coalitions";
         }
@@ -102,13 +102,12 @@ internal sealed partial class MipModel
     public static bool NeedsTimes(AllocationProblem problem)
     {
         AllocationObjective o = problem.Objective;
-        bool windows = problem.Tasks.Any(t => t.Deadline != SimTime.Never || t.LatestStart != SimTime.Never);
         bool decays = o.Worth > 0 && problem.Tasks.Any(t => t.Decay > 0);
 
         // Whether an agent's end is the sum of its work, in any order.
         bool isLoadAlone = !problem.HasPrecedence && !problem.HasTravel && problem.Agents.All(a => a.Slots == 1)
             && problem.Tasks.All(t => !t.IsCoalition && t.KnownInputs.Count == 0 && t.Release <= problem.Now);
-        return o.Tardiness > 0 || o.Response > 0 || decays || windows || (o.Makespan > 0 && !isLoadAlone)
+        return o.Tardiness > 0 || o.Response > 0 || decays || problem.HasWindows() || (o.Makespan > 0 && !isLoadAlone)
             || (o.Imbalance > 0 && problem.Tasks.Any(t => t.IsCoalition));
     }
 
@@ -136,13 +135,7 @@ internal sealed partial class MipModel
     {
         if (_problem.Tasks[task].IsCoalition)
         {
-            int[] members = [.. groups.Select(g => _groups[g][0]).Order()];
-            long common = table.EarliestStart(task, members);
-            if (common != Timetable.Impossible)
-            {
-                table.Place(task, members, common);
-            }
-
+            table.TryPlace(task, [.. groups.Select(g => _groups[g][0])]);
             return;
         }
 
@@ -159,11 +152,7 @@ internal sealed partial class MipModel
         && problem.Agents.All(a => double.IsPositiveInfinity(a.Budget) && a.MaxTasks >= problem.Tasks.Count)
         && (problem.Agents.All(a => a.Slots == 1) || problem.Tasks.All(t => t.Slots == 1))
         && problem.Tasks.All(t => !t.IsCoalition)
-        && !HasTransfers(problem);
-
-    private static bool HasTransfers(AllocationProblem problem) =>
-        problem.Agents.Any(a => double.IsFinite(a.BytesPerSecond))
-        && problem.Tasks.Any(t => t.Inputs.Any(i => i.Bytes > 0));
+        && !problem.HasTransfers();
 
     /// <summary>The classes of identical agents, each ascending, ordered by their first members. Swapping two agents of
     /// a class does not change the objective.</summary>

@@ -9,18 +9,9 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// worse plan is accepted with probability exp(-loss / temperature), and the temperature falls geometrically. Never
 /// worse than <c>static</c>, whose plan is a possible start.
 /// </summary>
-internal sealed class AnnealingAllocator(StrategyOptions options) : IAllocator
+internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAllocator("annealing", 1_000_000)
 {
-    public string Name => "annealing";
-
-    public string? Objection(AllocationProblem problem) => problem.SizeObjection(Name, 1_000_000);
-
-    public Assignment Allocate(AllocationProblem problem, RandomStream random) =>
-        problem.IsEmpty() ? new Timetable(problem).ToAssignment(0)
-        : GapModel.Fits(problem) ? Assign(new GapModel(problem), random)
-        : Schedule(problem, random);
-
-    private Assignment Schedule(AllocationProblem problem, RandomStream random)
+    protected override Assignment Schedule(AllocationProblem problem, RandomStream random)
     {
         var space = new ScheduleSearch(problem, random, options.Effort);
         ActivityList now = space.Seeds().MinBy(p => p.Value)!;
@@ -35,7 +26,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : IAllocator
         return space.Answer();
     }
 
-    private Assignment Assign(GapModel model, RandomStream random)
+    protected override Assignment Assign(GapModel model, RandomStream random)
     {
         // Starts from a Lagrangian solution: small moves rarely repair an unassigned task.
         GapSolution now = new LagrangianRelaxation(model).Solutions(60).MinBy(p => p.Value)!;

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.Metaheuristics;
 
@@ -33,16 +32,11 @@ internal sealed class CriticalPathSearch
     private readonly long _now;
     private long _iteration;
 
-    /// <summary>Creates a search on a problem that it fits.</summary>
     public CriticalPathSearch(AllocationProblem problem, MachineDecoder decoder, RandomStream random)
     {
         (_decoder, _random, _tasks) = (decoder, random, problem.Tasks.Count);
         _plan = new MachineSequences(problem, decoder);
-        _able =
-        [
-            .. problem.Tasks.Select((_, t) => Enumerable.Range(0, problem.Agents.Count)
-                .Where(a => decoder.DurationOf(a, t) >= 0).ToArray()),
-        ];
+        _able = [.. problem.Tasks.Select((_, t) => problem.AgentsFor(t).ToArray())];
         _tabuUntil = new long[problem.Agents.Count * _tasks];
         (_queue, _path) = (new int[_tasks], new int[_tasks]);
         _now = problem.Now.Micros;
@@ -55,8 +49,8 @@ internal sealed class CriticalPathSearch
     public long Effort { get; private set; }
 
     /// <summary>
-    /// Whether the search serves a problem: a precedence graph on agents with one slot that do not travel, of which
-    /// each can do other tasks or takes another time for them, with the makespan as the only objective.
+    /// Whether the search applies: a precedence graph on agents with one slot that do not travel and that differ in
+    /// their tasks or durations, with the makespan as the only objective.
     /// </summary>
     public static bool Fits(AllocationProblem problem) => MachineDecoder.Fits(problem) && problem.HasPrecedence
         && problem.Objective.IsMakespanAlone() && Fits(problem, new MachineDecoder(problem));
@@ -64,7 +58,7 @@ internal sealed class CriticalPathSearch
     /// <inheritdoc cref="Fits(AllocationProblem)"/>
     public static bool Fits(AllocationProblem problem, MachineDecoder decoder) => problem.HasPrecedence
         && problem.Objective.IsMakespanAlone() && !decoder.AreAgentsAlike && !decoder.IsLimited
-        && problem.Tasks.All(t => t.Deadline == SimTime.Never && t.LatestStart == SimTime.Never);
+        && !problem.HasWindows();
 
     /// <summary>Whether moves are cheap, since <see cref="CriticalBlocks"/> finds them.</summary>
     public bool HasCheapMoves => _blocks is not null;

@@ -13,37 +13,25 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// ejections. Not optimal, but never worse than <c>static</c>, <c>load-balancing</c> or <c>heft</c>, whose plans are in
 /// the initial population.
 /// </summary>
-internal sealed class GeneticAllocator(StrategyOptions options) : IAllocator
+internal sealed class GeneticAllocator(StrategyOptions options) : SearchAllocator("genetic", 1_000_000)
 {
-    public string Name => "genetic";
+    protected override Assignment Schedule(AllocationProblem problem, RandomStream random) =>
+        new ScheduleEvolution(problem, random, options).Run();
 
-    public string? Objection(AllocationProblem problem) => problem.SizeObjection(Name, 1_000_000);
-
-    public Assignment Allocate(AllocationProblem problem, RandomStream random) =>
-        problem.IsEmpty() ? new Timetable(problem).ToAssignment(0)
-        : GapModel.Fits(problem) ? new GapEvolution(new GapModel(problem), random, options).Run()
-        : new ScheduleEvolution(problem, random, options).Run();
-}
-
-/// <summary>The genetic algorithm on assignments within budgets.</summary>
-internal sealed class GapEvolution(GapModel model, RandomStream random, StrategyOptions options)
-{
-    private long _effort;
-
-    /// <summary>Runs until the effort limit.</summary>
-    public Assignment Run()
+    protected override Assignment Assign(GapModel model, RandomStream random)
     {
         int size = options.Population > 0 ? Math.Max(4, options.Population) : 30;
         var relaxation = new LagrangianRelaxation(model);
         List<GapSolution> people = [.. relaxation.Solutions(Math.Max(20, (int)(200 * Math.Min(1, options.Effort))))];
-        _effort += relaxation.Effort + people.Sum(p => p.Effort);
+        long effort = relaxation.Effort + people.Sum(p => p.Effort);
         people = [.. people.OrderBy(p => p.Value).Take(size)];
         long scale = 4L * model.Tasks * (model.Tasks + model.Agents);
         long children = (long)(options.Effort * Math.Clamp(300_000_000 / scale, 20, 3000));
         children = options.Generations > 0 ? (long)options.Generations * size : children;
         for (long i = 0; i < children && people[0].Value - model.Bound > 1e-9; i++)
         {
-            GapSolution child = Child(Fitter(people), Fitter(people));
+            GapSolution child = Child(model, Fitter(people, random), Fitter(people, random), random);
+            effort += child.Effort;
             bool isNew = !people.Exists(p => p.Value == child.Value && p.Agent.AsSpan().SequenceEqual(child.Agent));
             if (isNew && (people.Count < size || child.Value < people[^1].Value))
             {
@@ -53,14 +41,14 @@ internal sealed class GapEvolution(GapModel model, RandomStream random, Strategy
             }
         }
 
-        return model.Answer(people[0], _effort, random);
+        return model.Answer(people[0], effort, random);
     }
 
-    private GapSolution Fitter(List<GapSolution> people) =>
+    private static GapSolution Fitter(List<GapSolution> people, RandomStream random) =>
         people[Math.Min(random.NextInt(people.Count), random.NextInt(people.Count))];
 
     // Each task keeps the agent of a parent if the budget allows; then some are removed, and the rest placed.
-    private GapSolution Child(GapSolution mother, GapSolution father)
+    private static GapSolution Child(GapModel model, GapSolution mother, GapSolution father, RandomStream random)
     {
         var child = new GapSolution(model);
         int[] order = [.. Enumerable.Range(0, model.Tasks)];
@@ -84,7 +72,6 @@ internal sealed class GapEvolution(GapModel model, RandomStream random, Strategy
 
         child.SettleRest(order);
         child.Improve();
-        _effort += child.Effort;
         return child;
     }
 }

@@ -61,8 +61,7 @@ internal sealed class MachineDecoder : IDecoder
         (_start, _end, _agent) = (new long[_tasks], new long[_tasks], new int[_tasks]);
         (_count, _used, _load) = (new int[_agents], new double[_agents], new long[_agents]);
         _busy = new (long, long)[_agents * _tasks];
-        _hasTransfers = agents.Any(a => double.IsFinite(a.BytesPerSecond))
-            && tasks.Any(t => t.Inputs.Any(i => i.Bytes > 0));
+        _hasTransfers = problem.HasTransfers();
         IsLimited = agents.Any(a => double.IsFinite(a.Budget) || a.MaxTasks < _tasks);
         AreAgentsAlike = !_hasTransfers && !IsLimited && _known is null
             && Enumerable.Range(0, _duration.Length).All(i => _duration[i] == _duration[i % _tasks]
@@ -77,7 +76,7 @@ internal sealed class MachineDecoder : IDecoder
 
     public long Effort { get; private set; }
 
-    /// <summary>Whether the agents of a problem are such machines.</summary>
+    /// <summary>Whether a problem is one of unrelated parallel machines.</summary>
     public static bool Fits(AllocationProblem problem) => !problem.HasTravel
         && problem.Agents.All(a => a.Slots == 1) && !problem.Tasks.Any(t => t.IsCoalition || t.Slots != 1);
 

@@ -8,47 +8,33 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// The disjunctive graph of a schedule (Roy and Sussmann 1964): the sequence of each agent, and for each task the
 /// longest path that ends with it and the longest that begins with it.
 /// </summary>
-internal sealed class MachineSequences
+internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder decoder)
 {
-    private readonly MachineDecoder _decoder;
-    private readonly TaskInput[][] _successors;
-    private readonly long _now;
-    private readonly int _tasks;
+    private readonly MachineDecoder _decoder = decoder;
+    private readonly TaskInput[][] _successors = new PrecedenceGraph(problem).Successors();
+    private readonly long _now = problem.Now.Micros;
+    private readonly int _tasks = problem.Tasks.Count;
 
     // By task: its agent, and its neighbours in the agent's sequence (-1 for none).
-    private readonly int[] _agent;
-    private readonly int[] _before;
-    private readonly int[] _next;
-    private readonly long[] _length;
+    private readonly int[] _agent = new int[problem.Tasks.Count];
+    private readonly int[] _before = new int[problem.Tasks.Count];
+    private readonly int[] _next = new int[problem.Tasks.Count];
+    private readonly long[] _length = new long[problem.Tasks.Count];
 
     // By agent: the first task.
-    private readonly int[] _first;
+    private readonly int[] _first = new int[problem.Agents.Count];
 
     // A topological order, and each task's place in it.
-    private readonly int[] _order;
-    private readonly int[] _place;
-    private readonly int[] _waiting;
-    private readonly int[] _sorted;
+    private readonly int[] _order = new int[problem.Tasks.Count];
+    private readonly int[] _place = new int[problem.Tasks.Count];
+    private readonly int[] _waiting = new int[problem.Tasks.Count];
+    private readonly int[] _sorted = new int[problem.Tasks.Count];
 
     // By task: its end, and the longest path from its start to the end of the schedule; with and without a task.
-    private readonly long[] _end;
-    private readonly long[] _rest;
-    private readonly long[] _endWithout;
-    private readonly long[] _restWithout;
-
-    public MachineSequences(AllocationProblem problem, MachineDecoder decoder)
-    {
-        (_decoder, _tasks) = (decoder, problem.Tasks.Count);
-        var graph = new PrecedenceGraph(problem);
-        _successors = [.. problem.Tasks.Select((_, t) => graph.SuccessorsOf(t).ToArray())];
-        _now = problem.Now.Micros;
-        _first = new int[problem.Agents.Count];
-        (_agent, _before, _next, _length) = (new int[_tasks], new int[_tasks], new int[_tasks], new long[_tasks]);
-        (_order, _place) = (new int[_tasks], new int[_tasks]);
-        (_waiting, _sorted) = (new int[_tasks], new int[_tasks]);
-        (_end, _rest) = (new long[_tasks], new long[_tasks]);
-        (_endWithout, _restWithout) = (new long[_tasks], new long[_tasks]);
-    }
+    private readonly long[] _end = new long[problem.Tasks.Count];
+    private readonly long[] _rest = new long[problem.Tasks.Count];
+    private readonly long[] _endWithout = new long[problem.Tasks.Count];
+    private readonly long[] _restWithout = new long[problem.Tasks.Count];
 
     /// <summary>Length of the schedule in microseconds.</summary>
     public long Makespan { get; private set; }
@@ -80,7 +66,7 @@ internal sealed class MachineSequences
     /// <summary>The longest path from the start of a task, in the same graph.</summary>
     public long RestWithout(int task) => _restWithout[task];
 
-    /// <summary>Takes over the decoder's last schedule; false if tasks are missing in it.</summary>
+    /// <summary>Loads the decoder's last schedule; false if it has unplaced tasks.</summary>
     public bool TryLoad()
     {
         Array.Fill(_first, -1);
@@ -94,16 +80,8 @@ internal sealed class MachineSequences
             }
 
             (_agent[task], _length[task]) = (agent, _decoder.DurationOf(agent, task));
-            (_before[task], _next[task]) = (last[agent], -1);
-            if (last[agent] < 0)
-            {
-                _first[agent] = task;
-            }
-            else
-            {
-                _next[last[agent]] = task;
-            }
-
+            Link(agent, last[agent], task);
+            Link(agent, task, -1);
             last[agent] = task;
         }
 
@@ -121,7 +99,7 @@ internal sealed class MachineSequences
         [.. _order.OrderBy(t => _end[t] - _length[t]).ThenBy(t => _place[t])], [.. _agent]);
 
     /// <summary>Moves a task behind another on an agent. A move that closes a cycle, which only tasks without duration
-    /// can do, is taken back.</summary>
+    /// can do, is undone.</summary>
     public void Move(int task, int agent, int after)
     {
         (int from, int behind) = (_agent[task], _before[task]);
@@ -136,7 +114,7 @@ internal sealed class MachineSequences
     }
 
     /// <summary>Moves a task behind another of its agent, and updates only what depends on it; a move that closes a
-    /// cycle is taken back.</summary>
+    /// cycle is undone.</summary>
     /// <param name="task">The task.</param>
     /// <param name="after">The task before it afterwards; -1 for none.</param>
     /// <param name="past">The last task that it moves past.</param>
@@ -207,11 +185,8 @@ internal sealed class MachineSequences
     public (long Ready, long Tail) PathsAround(int task, int agent) =>
         (StartOn(task, agent, _endWithout), TailOn(task, agent, _restWithout));
 
-    /// <summary>Writes an agent's sequence without a task.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="agent">The agent.</param>
-    /// <param name="queue">Receives the sequence.</param>
-    /// <param name="present">The position of the task in it; -1 if it is on another agent.</param>
+    /// <summary>Writes an agent's sequence without a task to <paramref name="queue"/>, and the task's position in it to
+    /// <paramref name="present"/>: -1 if it is on another agent.</summary>
     /// <returns>The length of the sequence.</returns>
     public int SequenceWithout(int task, int agent, int[] queue, out int present)
     {

@@ -11,40 +11,31 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// it if budgets matter, upward ranks order the tasks if times matter, and the best plan is returned. Not optimal;
 /// never worse than <c>static</c>.
 /// </summary>
-internal sealed class QuantumAnnealer(StrategyOptions options) : IAllocator
+internal sealed class QuantumAnnealer(StrategyOptions options) : SearchAllocator("quantum-annealing", 50_000)
 {
     private const int Slices = 8;
     private const double Heat = 0.12;
 
-    public string Name => "quantum-annealing";
-
-    public string? Objection(AllocationProblem problem) => problem.SizeObjection(Name, 50_000);
-
-    public Assignment Allocate(AllocationProblem problem, RandomStream random)
+    protected override Assignment Schedule(AllocationProblem problem, RandomStream random)
     {
-        if (problem.IsEmpty())
+        var qubo = new Qubo(problem);
+        var search = new ScheduleSearch(problem, random, options.Effort, isAlone: true);
+        foreach (int[] agents in Readings(qubo, random))
         {
-            return new Timetable(problem).ToAssignment(0);
+            search.Measure(search.RankOrder, agents);
         }
 
-        long effort = 0;
-        IEnumerable<int[]> readings = Readings(new Qubo(problem), random, () => effort++);
-        if (!GapModel.Fits(problem))
-        {
-            var search = new ScheduleSearch(problem, random, options.Effort, isAlone: true);
-            foreach (int[] agents in readings)
-            {
-                search.Measure(search.RankOrder, agents);
-            }
+        return search.Answer() with { Effort = FlipsTried(qubo) + search.Effort };
+    }
 
-            return search.Answer() with { Effort = effort + search.Effort };
-        }
+    protected override Assignment Assign(GapModel model, RandomStream random)
+    {
+        var qubo = new Qubo(model.Problem);
 
         // Budget prices guide the repair. The solutions of the relaxation itself are not used.
-        var model = new GapModel(problem);
-        effort = new LagrangianRelaxation(model).Solutions(60).Sum(s => s.Effort);
+        long effort = FlipsTried(qubo) + new LagrangianRelaxation(model).Solutions(60).Sum(s => s.Effort);
         GapSolution? best = null;
-        foreach (int[] agents in readings)
+        foreach (int[] agents in Readings(qubo, random))
         {
             var solution = new GapSolution(model, agents);
             solution.SettleRest(Enumerable.Range(0, model.Tasks));
@@ -56,20 +47,24 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : IAllocator
         return model.Answer(best!, effort, random);
     }
 
+    private long SweepsOf(Qubo qubo) => options.Generations > 0
+        ? options.Generations
+        : (long)Math.Max(5, options.Effort * Math.Clamp(4_000_000L / (qubo.Bits * Slices), 20, 200));
+
+    private long FlipsTried(Qubo qubo) => SweepsOf(qubo) * Slices * qubo.Bits;
+
     /// <summary>The assignments read from the slices in the last quarter of the sweeps.</summary>
-    private IEnumerable<int[]> Readings(Qubo qubo, RandomStream random, Action tried)
+    private IEnumerable<int[]> Readings(Qubo qubo, RandomStream random)
     {
         TrotterSlice[] slices = [.. Enumerable.Range(0, Slices).Select(_ => Begin(qubo, random))];
-        long sweeps = options.Generations > 0
-            ? options.Generations
-            : (long)Math.Max(5, options.Effort * Math.Clamp(4_000_000L / (qubo.Bits * Slices), 20, 200));
+        long sweeps = SweepsOf(qubo);
         for (long sweep = 0; sweep < sweeps; sweep++)
         {
             double field = 1.5 * (1 - ((sweep + 0.5) / sweeps));
             double coupling = -0.5 * Math.Log(Math.Tanh(field / (Heat * Slices)));
             for (int s = 0; s < Slices; s++)
             {
-                Sweep(qubo, slices, s, coupling, random, tried);
+                Sweep(qubo, slices, s, coupling, random);
             }
 
             if (sweep * 4 >= sweeps * 3 && (sweep % 5 == 0 || sweep == sweeps - 1))
@@ -93,14 +88,12 @@ internal sealed class QuantumAnnealer(StrategyOptions options) : IAllocator
         return slice;
     }
 
-    private static void Sweep(
-        Qubo qubo, TrotterSlice[] slices, int index, double coupling, RandomStream random, Action tried)
+    private static void Sweep(Qubo qubo, TrotterSlice[] slices, int index, double coupling, RandomStream random)
     {
         TrotterSlice slice = slices[index];
         bool[] before = slices[(index + Slices - 1) % Slices].Bits, after = slices[(index + 1) % Slices].Bits;
         for (int i = 0; i < qubo.Bits; i++)
         {
-            tried();
             int bit = random.NextInt(qubo.Bits);
             double action = Action(qubo, slice, before, after, bit, coupling);
             qubo.Flip(slice, bit);
@@ -233,7 +226,6 @@ internal sealed class Qubo
         return rise;
     }
 
-    /// <summary>Flips a bit.</summary>
     public void Flip(TrotterSlice slice, int bit)
     {
         (int row, int agent) = (bit / Agents, bit % Agents);

@@ -79,7 +79,7 @@ internal sealed class ScheduleSearch
     public bool IsOver => _decodesLeft <= 0 || Effort >= _mostPlacements || Best?.Value <= _leastPossible;
 
     /// <summary>The tasks in descending order of their upward rank.</summary>
-    public int[] RankOrder => field ??= _graph.Order([.. _graph.UpwardRanks().Select(r => -r)]);
+    public int[] RankOrder => field ??= _graph.RankOrder();
 
     /// <summary>Initial plans: lists by several priority rules, and the assignments of simple strategies.</summary>
     public IEnumerable<ActivityList> Seeds()
@@ -87,18 +87,14 @@ internal sealed class ScheduleSearch
         double[] mean = _graph.MeanDurations();
         IReadOnlyList<AllocationTask> tasks = _problem.Tasks;
         yield return Measure(RankOrder, _none);
-        yield return Measure(_graph.Order(mean), _none);
+        yield return Measure(_graph.Order(t => mean[t]), _none);
+        yield return Measure(_graph.Order(t => (double)Math.Min(tasks[t].Due.Micros, tasks[t].Deadline.Micros)), _none);
+        yield return Measure(_graph.Order(t => -(long)tasks[t].Priority), _none);
         yield return Measure(
-            _graph.Order([.. tasks.Select(t => (double)Math.Min(t.Due.Micros, t.Deadline.Micros))]), _none);
-        yield return Measure(_graph.Order((x, y) => tasks[y].Priority.CompareTo(tasks[x].Priority)), _none);
-        yield return Measure(
-            _graph.Order([.. tasks.Select(t => (double)Math.Min(t.Release.Micros, t.LatestStart.Micros))]), _none);
+            _graph.Order(t => (double)Math.Min(tasks[t].Release.Micros, tasks[t].LatestStart.Micros)), _none);
         foreach (IAllocator simple in Simple())
         {
-            if (simple.Objection(_problem) is null)
-            {
-                yield return Measure(simple.Allocate(_problem, _random));
-            }
+            yield return Measure(simple.Allocate(_problem, _random));
         }
     }
 
@@ -112,7 +108,7 @@ internal sealed class ScheduleSearch
             rank[t] = -rank[t] * (1 + (share * ((2 * _random.NextDouble()) - 1)));
         }
 
-        return Measure(_graph.Order(rank), _none);
+        return Measure(_graph.Order(t => rank[t]), _none);
     }
 
     /// <summary>Evaluates a plan, applies forward-backward improvement if it may shorten the schedule (Valls, Ballestin
@@ -169,14 +165,13 @@ internal sealed class ScheduleSearch
 
     /// <summary>The best of the simple strategies.</summary>
     private Assignment BestSimple() => Simple().Take(_isAlone ? 1 : int.MaxValue)
-        .Where(s => s.Objection(_problem) is null)
         .Select(s => s.Allocate(_problem, new RandomStream(0, s.Name, "seed"))).MinBy(a => a.Objective)!;
 
-    private static IEnumerable<IAllocator> Simple() =>
-    [
+    private IEnumerable<IAllocator> Simple() => new IAllocator[]
+    {
         new StaticAllocator(new StrategyOptions()), new LoadBalancer(new StrategyOptions()), new Heft(),
         ListScheduler.LongestPathFirst(),
-    ];
+    }.Where(s => s.Objection(_problem) is null);
 
     private ActivityList Measure(Assignment assignment)
     {
@@ -243,8 +238,8 @@ internal sealed class ScheduleSearch
             return double.NegativeInfinity;
         }
 
-        long[] shortest = [.. _problem.Tasks.Select((_, t) => Enumerable.Range(0, _problem.Agents.Count)
-            .Where(a => _problem.CanDo(a, t)).Select(a => (long)_problem.Duration[a, t]).DefaultIfEmpty(-1).Min())];
+        long[] shortest = [.. _problem.Tasks.Select((_, t) => _problem.AgentsFor(t)
+            .Select(a => (long)_problem.Duration[a, t]).DefaultIfEmpty(-1).Min())];
         if (shortest.Contains(-1))
         {
             // Some task must stay unplaced; the bound would have to know which.
@@ -275,8 +270,7 @@ internal sealed class ScheduleSearch
             tail[task] = _graph.SuccessorsOf(task).Select(s => tail[s.Task] + shortest[s.Task]).DefaultIfEmpty(0).Max();
         }
 
-        int[] only = [.. end.Select((_, t) => Enumerable.Range(0, _problem.Agents.Count)
-            .Where(a => _problem.CanDo(a, t)).Take(2).ToArray() is [int one] ? one : -1)];
+        int[] only = [.. end.Select((_, t) => _problem.AgentsFor(t).Take(2).ToArray() is [int one] ? one : -1)];
         return Enumerable.Range(0, end.Length).Where(t => only[t] >= 0 && _problem.Agents[only[t]].Slots == 1)
             .GroupBy(t => only[t])
             .Select(own => own.Min(t => end[t] - shortest[t]) + own.Sum(t => shortest[t]) + own.Min(t => tail[t]))

@@ -64,9 +64,7 @@ internal sealed class PriorityAllocator : IAllocator
         var builder = new ScheduleBuilder(problem);
         var graph = new PrecedenceGraph(problem);
         double[] path = graph.UpwardRanks();
-        (int, double, long) Key(int task) =>
-            (-problem.Tasks[task].Priority, -path[task], problem.Tasks[task].Release.Micros);
-        foreach (int task in graph.Order((x, y) => Key(x).CompareTo(Key(y))))
+        foreach (int task in graph.Order(t => (-problem.Tasks[t].Priority, -path[t], problem.Tasks[t].Release.Micros)))
         {
             builder.TryPlaceWhereLeast(task, (_, start) => start);
         }
@@ -81,40 +79,44 @@ internal sealed class PriorityAllocator : IAllocator
 /// Without transfers and on identical agents, the makespan is at most twice the optimum. In a shop, where agents can do
 /// different tasks, each agent chooses among the tasks that wait for it (<see cref="ShopDispatch"/>).
 /// </summary>
-internal sealed class ListScheduler(string name, Func<PrecedenceGraph, DispatchRule> makeRule) : IAllocator
+internal sealed class ListScheduler(string name, Func<AllocationProblem, PrecedenceGraph, DispatchRule> makeRule)
+    : IAllocator
 {
+    // The look-ahead of apparent tardiness cost, in mean durations, that its authors recommend for job shops.
+    private const double LookAhead = 3;
+
     /// <summary>Whether the order of tasks changes while they wait, so that each choice compares them again.</summary>
     private bool IsDynamic { get; init; }
 
     public string Name => name;
 
     /// <summary>Shortest processing time first: minimises the mean response time on one agent.</summary>
-    public static ListScheduler ShortestFirst() => new("spt", graph =>
+    public static ListScheduler ShortestFirst() => new("spt", (_, graph) =>
     {
         double[] mean = graph.MeanDurations();
         return (task, _, _) => mean[task];
     });
 
     /// <summary>Earliest due date first: minimises the maximum lateness on one agent (Jackson 1955).</summary>
-    public static ListScheduler EarliestDueFirst() => new("edd", graph =>
+    public static ListScheduler EarliestDueFirst() => new("edd", (_, graph) =>
     {
         long[] due = graph.DueDates();
         return (task, _, _) => due[task];
     });
 
     /// <summary>Longest remaining path first: the critical path rule (Hu 1961).</summary>
-    public static ListScheduler LongestPathFirst() => new("longest-path", graph =>
+    public static ListScheduler LongestPathFirst() => new("longest-path", (_, graph) =>
     {
         double[] rank = graph.UpwardRanks();
         return (task, _, _) => -rank[task];
     });
 
     /// <summary>First in, first out: tasks in the order in which their inputs are done.</summary>
-    public static ListScheduler FirstInFirstOut() => new("fifo", _ => (_, ready, _) => ready);
+    public static ListScheduler FirstInFirstOut() => new("fifo", (_, _) => (_, ready, _) => ready);
 
     /// <summary>Apparent tardiness cost (Vepsalainen and Morton, Management Science 33(8), 1987): value by duration,
     /// which decays exponentially with the slack that is left. Aims at the weighted tardiness.</summary>
-    public static ListScheduler ApparentTardinessCost() => new("atc", ApparentTardiness.Rule) { IsDynamic = true };
+    public static ListScheduler ApparentTardinessCost() => new("atc", ApparentTardiness) { IsDynamic = true };
 
     public string? Objection(AllocationProblem problem) => null;
 
@@ -122,17 +124,16 @@ internal sealed class ListScheduler(string name, Func<PrecedenceGraph, DispatchR
     {
         var builder = new ScheduleBuilder(problem);
         var graph = new PrecedenceGraph(problem);
-        DispatchRule rule = makeRule(graph);
+        DispatchRule rule = makeRule(problem, graph);
         if (IsDynamic || ShopDispatch.Fits(problem))
         {
             new ShopDispatch(problem, builder, graph, rule).Run();
             return builder.Finish();
         }
 
-        int[] inDegrees = graph.InDegrees();
         var coming = new PriorityQueue<int, (long Ready, int Task)>();
         var ready = new PriorityQueue<int, (double Key, int Task)>();
-        Await(Enumerable.Range(0, inDegrees.Length).Where(t => inDegrees[t] == 0));
+        Await(graph.Sources());
         while (ready.Count + coming.Count > 0)
         {
             long clock = builder.Agents.Select(builder.Timetable.FreeAt).DefaultIfEmpty(long.MaxValue).Min();
@@ -144,13 +145,24 @@ internal sealed class ListScheduler(string name, Func<PrecedenceGraph, DispatchR
 
             int next = ready.Dequeue();
             builder.TryPlaceBest(next);
-            Await(graph.Remove(next, inDegrees));
+            Await(graph.Complete(next));
         }
 
         return builder.Finish();
 
         void Await(IEnumerable<int> tasks) =>
             coming.EnqueueRange(tasks.Select(t => (t, (graph.ReadyAt(t, builder.Timetable), t))));
+    }
+
+    // Compares logarithms, since the index itself underflows where there is much slack.
+    private static DispatchRule ApparentTardiness(AllocationProblem problem, PrecedenceGraph graph)
+    {
+        double[] mean = graph.MeanDurations();
+        double[] latest = graph.LatestStarts();
+        double scale = LookAhead * Math.Max(1, mean.DefaultIfEmpty(1).Average());
+        double[] urgency =
+            [.. problem.Tasks.Select((task, t) => Math.Log(Math.Max(1e-9, task.Value) / Math.Max(1, mean[t])))];
+        return (task, _, now) => (Math.Max(0, latest[task] - now) / scale) - urgency[task];
     }
 }
 
@@ -176,8 +188,7 @@ internal sealed class ShopDispatch(
     /// <summary>Places all tasks that an agent can do alone.</summary>
     public void Run()
     {
-        int[] inDegrees = graph.InDegrees();
-        Await(Enumerable.Range(0, inDegrees.Length).Where(t => inDegrees[t] == 0));
+        Await(graph.Sources());
         while (_waiting.Count > 0)
         {
             int best = 0;
@@ -204,7 +215,7 @@ internal sealed class ShopDispatch(
                 _waiting[i] = other.Agent == next.Agent || next.Agent < 0 ? Find(other.Task, other.Ready) : other;
             }
 
-            Await(graph.Remove(next.Task, inDegrees));
+            Await(graph.Complete(next.Task));
         }
     }
 
@@ -243,27 +254,6 @@ internal sealed class ShopDispatch(
     private readonly record struct Candidate(int Task, long Ready, int Agent, long Start, long End);
 }
 
-/// <summary>The rule of apparent tardiness cost.</summary>
-internal static class ApparentTardiness
-{
-    // The look-ahead, in mean durations, that the authors recommend for job shops.
-    private const double LookAhead = 3;
-
-    /// <summary>Makes the rule. It compares logarithms, since the index itself underflows where there is much
-    /// slack.</summary>
-    public static DispatchRule Rule(PrecedenceGraph graph)
-    {
-        double[] mean = graph.MeanDurations();
-        double[] latest = graph.LatestStarts();
-        double scale = LookAhead * Math.Max(1, mean.DefaultIfEmpty(1).Average());
-        double[] urgency =
-        [
-            .. mean.Select((duration, t) => Math.Log(Math.Max(1e-9, graph.ValueOf(t)) / Math.Max(1, duration))),
-        ];
-        return (task, _, now) => (Math.Max(0, latest[task] - now) / scale) - urgency[task];
-    }
-}
-
 /// <summary>
 /// Heterogeneous earliest finish time (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002): tasks in descending order of
 /// their upward rank, each to the agent with the earliest finish time, using idle gaps. O(tasks * agents * inputs); no
@@ -280,8 +270,7 @@ internal sealed class Heft : IAllocator
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
         var builder = new ScheduleBuilder(problem);
-        var graph = new PrecedenceGraph(problem);
-        foreach (int task in graph.Order([.. graph.UpwardRanks().Select(r => -r)]))
+        foreach (int task in new PrecedenceGraph(problem).RankOrder())
         {
             builder.TryPlaceWhereLeast(
                 task, (agent, start) => start + (long)problem.Duration[agent, task], mayInsert: true);

@@ -72,27 +72,16 @@ internal sealed class LoadBalancer(StrategyOptions options) : IAllocator
 }
 
 /// <summary>The queue and the load of each agent: time, or without durations the used share of the budget.</summary>
-internal sealed class AgentQueues
+internal sealed class AgentQueues(AllocationProblem problem)
 {
-    private readonly AllocationProblem _problem;
-    private readonly int[] _owner;
-    private readonly int[] _count;
-    private readonly double[] _load;
-    private readonly double[] _used;
-
-    public AgentQueues(AllocationProblem problem)
-    {
-        _problem = problem;
-        _owner = new int[problem.Tasks.Count];
-        Array.Fill(_owner, -1);
-        _count = new int[problem.Agents.Count];
-        _used = new double[problem.Agents.Count];
-        _load =
-        [
-            .. problem.Agents.Select(a =>
-                a.FreeFrom.Sum(f => (double)Math.Max(0, f.Micros - problem.Now.Micros)) / a.Slots),
-        ];
-    }
+    private readonly int[] _owner = [.. Enumerable.Repeat(-1, problem.Tasks.Count)];
+    private readonly int[] _count = new int[problem.Agents.Count];
+    private readonly double[] _used = new double[problem.Agents.Count];
+    private readonly double[] _load =
+    [
+        .. problem.Agents.Select(a =>
+            a.FreeFrom.Sum(f => (double)Math.Max(0, f.Micros - problem.Now.Micros)) / a.Slots),
+    ];
 
     public int OwnerOf(int task) => _owner[task];
 
@@ -150,9 +139,9 @@ internal sealed class AgentQueues
         foreach (int victim in ByLoad().Reverse())
         {
             // The first task in the queue has already started, unless another task still occupies the agent.
-            int waiting = queues[victim].Count - (_problem.Agents[victim].FreeFrom.Any(f => f > _problem.Now) ? 0 : 1);
+            int waiting = queues[victim].Count - (problem.Agents[victim].FreeFrom.Any(f => f > problem.Now) ? 0 : 1);
             int task = waiting > 0 ? queues[victim][^1] : -1;
-            if (task >= 0 && _problem.Duration[thief, task] < _load[victim] && TryAdd(task, thief))
+            if (task >= 0 && problem.Duration[thief, task] < _load[victim] && TryAdd(task, thief))
             {
                 Change(task, victim, -1);
                 queues[victim].RemoveAt(queues[victim].Count - 1);
@@ -162,20 +151,20 @@ internal sealed class AgentQueues
         }
     }
 
-    private bool Fits(int task, int agent) => _problem.CanDo(agent, task)
-        && _count[agent] < _problem.Agents[agent].MaxTasks
-        && _used[agent] + _problem.Need[agent, task] <= _problem.Agents[agent].Limit;
+    private bool Fits(int task, int agent) => problem.CanDo(agent, task)
+        && _count[agent] < problem.Agents[agent].MaxTasks
+        && _used[agent] + problem.Need[agent, task] <= problem.Agents[agent].Limit;
 
     private void Change(int task, int agent, int sign)
     {
         _count[agent] += sign;
-        _used[agent] += sign * _problem.Need[agent, task];
-        _load[agent] += sign * _problem.Duration[agent, task] * _problem.Tasks[task].Slots
-            / _problem.Agents[agent].Slots;
+        _used[agent] += sign * problem.Need[agent, task];
+        _load[agent] += sign * problem.Duration[agent, task] * problem.Tasks[task].Slots
+            / problem.Agents[agent].Slots;
     }
 
     private double Share(int agent) =>
-        double.IsFinite(_problem.Agents[agent].Budget) && _problem.Agents[agent].Budget > 0
-            ? _used[agent] / _problem.Agents[agent].Budget
+        double.IsFinite(problem.Agents[agent].Budget) && problem.Agents[agent].Budget > 0
+            ? _used[agent] / problem.Agents[agent].Budget
             : 0;
 }

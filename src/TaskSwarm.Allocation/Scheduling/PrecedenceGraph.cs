@@ -9,12 +9,14 @@ internal sealed class PrecedenceGraph
     private readonly AllocationProblem _problem;
     private readonly List<TaskInput>[] _successors;
     private readonly int[] _place;
+    private readonly int[] _inputsDone;
 
     public PrecedenceGraph(AllocationProblem problem)
     {
         _problem = problem;
         _successors = [.. problem.Tasks.Select(_ => new List<TaskInput>())];
         _place = new int[_successors.Length];
+        _inputsDone = new int[_successors.Length];
         for (int t = 0; t < _successors.Length; t++)
         {
             foreach (TaskInput input in problem.Tasks[t].Inputs)
@@ -27,33 +29,32 @@ internal sealed class PrecedenceGraph
     /// <summary>The successors of a task, with the data that they fetch from it.</summary>
     public IReadOnlyList<TaskInput> SuccessorsOf(int task) => _successors[task];
 
-    /// <summary>The in-degree of each task; <see cref="Remove"/> decrements it.</summary>
-    public int[] InDegrees() => [.. _problem.Tasks.Select(t => t.Inputs.Count)];
+    /// <summary>The successors of all tasks as arrays, for hot loops.</summary>
+    public TaskInput[][] Successors() => Array.ConvertAll(_successors, list => list.ToArray());
 
-    /// <summary>Removes a task without predecessors (Kahn, CACM 5(11), 1962).</summary>
-    /// <returns>The tasks that have no predecessors left.</returns>
-    public IReadOnlyList<int> Remove(int task, int[] inDegrees) =>
-        [.. _successors[task].Where(s => --inDegrees[s.Task] == 0).Select(s => s.Task)];
+    /// <summary>The tasks without predecessors, ascending.</summary>
+    public IEnumerable<int> Sources() =>
+        Enumerable.Range(0, _successors.Length).Where(t => _problem.Tasks[t].Inputs.Count == 0);
+
+    /// <summary>Marks a task as done, once per graph (Kahn, CACM 5(11), 1962). Orders and paths still include it.
+    /// </summary>
+    /// <returns>The tasks whose last predecessor it was.</returns>
+    public IReadOnlyList<int> Complete(int task) =>
+        [.. _successors[task].Select(s => s.Task).Where(t => ++_inputsDone[t] == _problem.Tasks[t].Inputs.Count)];
 
     /// <summary>A topological order, by ascending key among ready tasks; ties go to the lower index.</summary>
-    public int[] Order(IReadOnlyList<double> keys) =>
-        [.. TopologicalOrder.Of(_successors.Length, t => _successors[t].Select(s => s.Task), t => keys[t])];
-
-    /// <summary>A topological order by a comparison.</summary>
-    public int[] Order(Comparison<int> compare)
-    {
-        int[] sorted = [.. Enumerable.Range(0, _successors.Length).Order(Comparer<int>.Create(compare))];
-        double[] keys = new double[sorted.Length];
-        for (int i = 0; i < sorted.Length; i++)
-        {
-            keys[sorted[i]] = i;
-        }
-
-        return Order(keys);
-    }
+    public int[] Order<TKey>(Func<int, TKey> key) =>
+        [.. TopologicalOrder.Of(_successors.Length, t => _successors[t].Select(s => s.Task), key)];
 
     /// <summary>A topological order by index.</summary>
-    public int[] Order() => Order(new double[_successors.Length]);
+    public int[] Order() => Order(_ => 0);
+
+    /// <summary>A topological order by descending upward rank.</summary>
+    public int[] RankOrder()
+    {
+        double[] rank = UpwardRanks();
+        return Order(t => -rank[t]);
+    }
 
     /// <summary>Moves a random task of an order to a random position within precedence.</summary>
     public void Shift(int[] order, RandomStream random)
@@ -132,9 +133,6 @@ internal sealed class PrecedenceGraph
 
         return latest;
     }
-
-    /// <summary>The value of a task.</summary>
-    public double ValueOf(int task) => _problem.Tasks[task].Value;
 
     /// <summary>When a task is released and its inputs are done, in microseconds.</summary>
     public long ReadyAt(int task, Timetable timetable)

@@ -138,16 +138,7 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
             }
         }
 
-        members.Sort();
-        long start = missing != 0 || members.Count == 0
-            ? Timetable.Impossible
-            : Timetable.EarliestStart(task, members);
-        if (start != Timetable.Impossible)
-        {
-            Timetable.Place(task, members, start);
-        }
-
-        return start != Timetable.Impossible;
+        return missing == 0 && Timetable.TryPlace(task, members);
     }
 
     private long EndOf(int task, int agent, long start) => start + (long)problem.Duration[agent, task];
