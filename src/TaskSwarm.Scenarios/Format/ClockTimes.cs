@@ -5,11 +5,11 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>
-/// Times as people write them: <c>08:30</c>, <c>08:30-12:00</c>, <c>2026-03-02 08:30</c>. Each such text
-/// in a scenario is given the simulated time that it means, which fields for times then read; other fields still read
-/// the text. Without a <c>start</c>, the day begins at midnight.
+/// Clock times and dates: <c>08:30</c>, <c>08:30-12:00</c>, <c>2026-03-02 08:30</c>. Each such text in a scenario
+/// is annotated with its simulated time. Fields for times read the annotation; other fields still read the
+/// text. Without a <c>start</c>, the day begins at midnight.
 /// </summary>
-internal sealed partial class ClockTimes
+internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDate)
 {
     /// <summary>The field with the date and time at which the day of a scenario begins.</summary>
     public const string StartKey = "start";
@@ -19,7 +19,7 @@ internal sealed partial class ClockTimes
     /// <summary>The field of a kind that says how long before the day its run begins.</summary>
     public const string PlanningKey = "planning";
 
-    /// <summary>Sections common to all kinds, whose times count from the begin of the run, not of the day.</summary>
+    /// <summary>The common section whose times count from the start of the run, not of the day.</summary>
     private const string FaultsKey = "faults";
 
     private static readonly string[] DateFormats =
@@ -34,12 +34,7 @@ internal sealed partial class ClockTimes
     private static readonly string[] Lengths =
         ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "chargeTime", "hold", "for"];
 
-    private readonly Lazy<RunCalendar> _day;
-    private readonly bool _hasDate;
-
-    private ClockTimes(Lazy<RunCalendar> day, bool hasDate) => (_day, _hasDate) = (day, hasDate);
-
-    /// <summary>The same scenario, whose clock times have a meaning.</summary>
+    /// <summary>The scenario with its clock times annotated.</summary>
     /// <param name="root">The scenario.</param>
     /// <param name="planning">Finds how long before the day the run begins if the scenario does not say; called only
     /// if a time depends on it.</param>
@@ -50,8 +45,9 @@ internal sealed partial class ClockTimes
         MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
     {
         calendar = null;
-        DateTime? start = StartOf(root, problems);
-        TimeZoneInfo? zone = ZoneOf(root, problems);
+        DateTime? start = Parse(root, StartKey, StartOf, "a date with time, such as 2026-03-02T06:00", problems);
+        TimeZoneInfo? zone =
+            Parse(root, ZoneKey, ZoneOf, "a time zone of the IANA list, such as Europe/Berlin", problems);
         var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? DateTime.MinValue.AddYears(1), zone));
         var run = new Lazy<RunCalendar>(() =>
         {
@@ -73,37 +69,23 @@ internal sealed partial class ClockTimes
         return read;
     }
 
-    private static DateTime? StartOf(MapNode root, Problems problems)
+    /// <summary>The value of a top-level field; null if it is left out, or invalid and reported.</summary>
+    private static T? Parse<T>(MapNode root, string key, Func<string, T?> parse, string expected, Problems problems)
     {
-        if (root.Find(StartKey)?.Value is not { } node)
+        SourceNode? node = root.Find(key)?.Value;
+        T? value = node is ScalarNode scalar ? parse(scalar.Text) : default;
+        if (node is not null && value is null)
         {
-            return null;
+            problems.Add(node.Place, key, node.Describe(), expected);
         }
 
-        if (node is ScalarNode text && DateOf(text.Text) is { Year: >= 1900 and <= 9000 } start)
-        {
-            return start;
-        }
-
-        problems.Add(node.Place, StartKey, node.Describe(), "a date with time, such as 2026-03-02T06:00");
-        return null;
+        return value;
     }
 
-    private static TimeZoneInfo? ZoneOf(MapNode root, Problems problems)
-    {
-        if (root.Find(ZoneKey)?.Value is not { } node)
-        {
-            return null;
-        }
+    private static DateTime? StartOf(string text) => DateOf(text) is { Year: >= 1900 and <= 9000 } start ? start : null;
 
-        if (node is ScalarNode text && TimeZoneInfo.TryFindSystemTimeZoneById(text.Text, out TimeZoneInfo? zone))
-        {
-            return zone;
-        }
-
-        problems.Add(node.Place, ZoneKey, node.Describe(), "a time zone of the IANA list, such as Europe/Berlin");
-        return null;
-    }
+    private static TimeZoneInfo? ZoneOf(string id) =>
+        TimeZoneInfo.TryFindSystemTimeZoneById(id, out TimeZoneInfo? zone) ? zone : null;
 
     private static SimDuration? LengthIn(MapEntry entry) =>
         entry.Value is ScalarNode scalar && scalar.Text.Contains(':', StringComparison.Ordinal)
@@ -140,9 +122,9 @@ internal sealed partial class ClockTimes
             return scalar.WithTime(time < SimDuration.Zero ? SinceStart(clock + OneDay) : time);
         }
 
-        if (_hasDate && DateOf(scalar.Text) is { } date)
+        if (hasDate && DateOf(scalar.Text) is { } date)
         {
-            return scalar.WithTime(_day.Value.Until(date));
+            return scalar.WithTime(calendar.Value.Until(date));
         }
 
         if (Range().Match(scalar.Text) is { Success: true } range
@@ -155,8 +137,8 @@ internal sealed partial class ClockTimes
         return scalar;
     }
 
-    /// <summary>A window: it ends on the next day if its end is not after its begin, and opens with the day if it began
-    /// before.</summary>
+    /// <summary>A time window. It ends on the next day if its end is before its start, and opens no earlier than the
+    /// scenario's day.</summary>
     private ListNode Window(SourcePlace place, ScalarNode from, TimeSpan first, ScalarNode to, TimeSpan last)
     {
         last = last < first ? last + OneDay : last;
@@ -166,7 +148,7 @@ internal sealed partial class ClockTimes
         return new ListNode(place, [from.WithTime(begin), to.WithTime(end)]);
     }
 
-    private SimDuration SinceStart(TimeSpan clock) => _day.Value.Until(_day.Value.Start.Date + clock);
+    private SimDuration SinceStart(TimeSpan clock) => calendar.Value.Until(calendar.Value.Start.Date + clock);
 
     /// <summary>The time since midnight of a text such as <c>8:30</c>; null for other text.</summary>
     public static TimeSpan? ClockOf(string text) =>

@@ -2,8 +2,8 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>The files that a scenario names. Each is read once, and then travels with the scenario: into the store, and
-/// to other nodes.</summary>
+/// <summary>The files that a scenario names. Each is read once, and is then stored and sent to other nodes with the
+/// scenario.</summary>
 /// <param name="scenario">The scenario's own file.</param>
 /// <param name="known">Contents by the paths that the scenario uses; files that are read are added.</param>
 /// <param name="notes">Receives a sentence for each file whose encoding is a guess.</param>

@@ -123,8 +123,9 @@ internal sealed class FormShape<T>(Shape<T>? scalar, Shape<T>? list, Shape<T>? m
     }
 }
 
-/// <summary>A shape whose value is converted after reading.</summary>
-internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, TOut> convert) : Shape<TOut>
+/// <summary>A shape whose value is converted after reading, with its source location at hand.</summary>
+internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, SourcePlace, NodePath, TOut> convert)
+    : Shape<TOut>
 {
     internal override string Expected => inner.Expected;
 
@@ -142,30 +143,7 @@ internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, TOut> c
             value = default;
             return false;
         }
-        value = convert(read);
-        return true;
-    }
-}
-
-/// <summary>A shape that records the source location of its value.</summary>
-internal sealed class LocatedShape<T>(Shape<T> inner) : Shape<Located<T>>
-{
-    internal override string Expected => inner.Expected;
-
-    internal override string? Note => inner.Note;
-
-    internal override SourceNode? Empty(SourcePlace place) => inner.Empty(place);
-
-    internal override JsonObject Schema() => inner.Schema();
-
-    internal override bool TryRead(SourceNode node, NodePath path, Problems problems, out Located<T> value)
-    {
-        if (!inner.TryRead(node, path, problems, out var read))
-        {
-            value = default;
-            return false;
-        }
-        value = new Located<T>(read, node.Place, path.ToString());
+        value = convert(read, node.Place, path);
         return true;
     }
 }

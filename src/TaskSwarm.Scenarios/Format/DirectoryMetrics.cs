@@ -5,8 +5,7 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>Records that calls went to the agents that a directory named, which a scenario need not have asked for.
-/// </summary>
+/// <summary>Reports that calls for proposals used a directory, since a kind may enable one by default.</summary>
 internal sealed class DirectoryMetrics(DirectoryOptions directory) : IRunReader
 {
     private bool _hasCalled;

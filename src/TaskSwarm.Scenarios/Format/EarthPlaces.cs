@@ -20,17 +20,14 @@ internal static class EarthPlaces
     private static readonly string[] Longitude = ["lon", "lng", "long", "longitude"];
     private static readonly string[] Altitude = ["alt", "altitude"];
 
-    /// <summary>The same scenario in metres.</summary>
-    /// <param name="root">The scenario.</param>
-    /// <param name="problems">Receives errors in degrees.</param>
-    /// <param name="projection">The projection; null for a scenario without degrees.</param>
+    /// <summary>The same scenario in metres, and its projection: null for a scenario without degrees.</summary>
     public static MapNode ToMetres(MapNode root, Problems problems, out MapProjection? projection)
     {
         projection = null;
         var places = new List<GeoPoint>();
         foreach (MapEntry entry in root.Entries.Where(entry => entry.Key != OriginKey))
         {
-            // The corners of a picture must not move the origin, and with it every distance.
+            // The corners of the background image must not move the origin, and with it every distance.
             Collect(entry.Value, NodePath.Root.Field(entry.Key), entry.Key == BackgroundKey ? [] : places, problems);
         }
 
@@ -66,8 +63,8 @@ internal static class EarthPlaces
     public static MapNode WithOrigin(MapNode root, MapProjection map) =>
         root.Find(OriginKey) is null ? new MapNode(root.Place, [.. root.Entries, EntryOf(map, root.Place)]) : root;
 
-    /// <summary>Whether a pair of numbers is more likely to be degrees than metres: it has more decimals than anybody
-    /// gives a metre.</summary>
+    /// <summary>Whether a pair of numbers is more likely to be degrees than metres: both have at least two
+    /// decimals.</summary>
     public static bool LooksLikeDegrees(ListNode pair) =>
         pair.Items is [ScalarNode { Kind: ScalarKind.Number } x, ScalarNode { Kind: ScalarKind.Number } y]
         && Math.Abs(x.Number) <= 180 && Math.Abs(y.Number) <= 180 && HasFraction(x) && HasFraction(y);

@@ -7,7 +7,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>A field of a kind in which the name of a file may stand for the value, such as
 /// <c>waypoints: survey.plan</c>. The value replaces the name before the fields are read, so neither the kind's
 /// sections nor a stored run know of the file.</summary>
-/// <param name="Path">The field: keys with points between them, <c>*</c> for every key of a map and <c>[]</c> for every
+/// <param name="Path">The field: keys separated by dots, <c>*</c> for every key of a map and <c>[]</c> for every
 /// item of a list: <c>mission.legs.[].waypoints</c>.</param>
 /// <param name="Read">Makes the value; null if it has reported a problem.</param>
 public sealed record FileField(string Path, Func<NamedFile, JsonNode?> Read)
@@ -42,7 +42,7 @@ public sealed class NamedFile
     /// <param name="most">Most bytes.</param>
     public byte[]? ReadBytes(string path, int most) => _fields.ReadBytes(Name with { Value = path }, most);
 
-    /// <summary>Tells the user, before the run, what was assumed or left out.</summary>
+    /// <summary>Shows a note before the run on what was assumed or left out.</summary>
     public void Note(string sentence) => _fields.Notes.Add(sentence);
 
     /// <summary>Reports a problem; the scenario is then rejected.</summary>
@@ -50,10 +50,6 @@ public sealed class NamedFile
 }
 
 /// <summary>Replaces the names of files in the fields of one scenario by what the files hold.</summary>
-/// <param name="root">The scenario.</param>
-/// <param name="companions">The files that it names.</param>
-/// <param name="problems">Receives errors in the files.</param>
-/// <param name="notes">Receives what was assumed or left out.</param>
 internal sealed class FileFields(MapNode root, CompanionFiles companions, Problems problems, List<string> notes)
 {
     private const string EveryKey = "*";
@@ -67,7 +63,7 @@ internal sealed class FileFields(MapNode root, CompanionFiles companions, Proble
 
     public MapProjection? Map { get; set; } = EarthPlaces.ProjectionOf(root);
 
-    /// <summary>Lets the fields of a JSON Schema take a text beside their own type.</summary>
+    /// <summary>Lets these fields of a JSON Schema also accept a string, the file name.</summary>
     public static void AllowNames(JsonNode schema, IEnumerable<FileField> fields)
     {
         foreach (JsonNode found in fields.Where(field => field.ValueKey is null).SelectMany(
@@ -122,7 +118,7 @@ internal sealed class FileFields(MapNode root, CompanionFiles companions, Proble
 
     private SourceNode Replace(SourceNode node, string[] steps, NodePath path, FileField field) => (node, steps) switch
     {
-        // Every file has an ending; another word is left to the field, which says what it takes.
+        // File names have an extension; any other word is left to the field, which reports what it expects.
         (ScalarNode { Kind: ScalarKind.Text } name, []) when name.Text.Contains('.', StringComparison.Ordinal)
             && field.Read(new NamedFile(this, new Located<string>(name.Text, name.Place, path.ToString()))) is { } value
             => TableSections.ToNode(value, name.Place),

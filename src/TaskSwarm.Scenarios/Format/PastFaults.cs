@@ -4,38 +4,28 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>Refuses faults and incidents that a fork adds or changes though they are over when it begins: the past
-/// stays as it was, so they would do nothing.</summary>
+/// <summary>Refuses faults and incidents that a fork adds or changes but that end before the fork: a fork does not
+/// change the past, so they would have no effect.</summary>
 internal static class PastFaults
 {
     private static readonly string[] Sections = ["faults", "incidents"];
 
-    /// <summary>Reports such faults.</summary>
-    /// <param name="before">The tree without the overrides.</param>
-    /// <param name="root">The tree with all overrides applied.</param>
-    /// <param name="fork">When the fork begins.</param>
-    /// <param name="problems">Receives the problems.</param>
+    /// <summary>Compares the tree without the overrides, <paramref name="before"/>, with the tree that has them.
+    /// </summary>
     public static void Check(SourceNode before, SourceNode root, SimTime fork, Problems problems)
     {
-        foreach (var section in Sections)
+        foreach (string section in Sections)
         {
-            Check(section, ItemsOf(before, section), ItemsOf(root, section), fork, problems);
-        }
-    }
-
-    private static void Check(
-        string section, IReadOnlyList<SourceNode> before, IReadOnlyList<SourceNode> faults, SimTime fork,
-        Problems problems)
-    {
-        var known = before.Select(fault => fault.ToJson()).ToArray();
-        for (var i = 0; i < faults.Count; i++)
-        {
-            if (faults[i] is MapNode fault && TimeOf(fault, "at") is { } at && EndOf(fault, at) is { } end && end < fork
-                && !Array.Exists(known, old => JsonNode.DeepEquals(old, fault.ToJson())))
+            JsonNode?[] known = [.. ItemsOf(before, section).Select(fault => fault.ToJson())];
+            foreach ((int i, SourceNode item) in ItemsOf(root, section).Index())
             {
-                problems.Add(
-                    (ChangeIn(fault) ?? fault).Place, Invariant($"{section}[{i}]"), $"one that is over at {end}",
-                    $"a time from the fork at {fork} on", $"or fork earlier: --at {at}");
+                if (item is MapNode fault && TimeOf(fault, "at") is { } at && EndOf(fault, at) is { } end && end < fork
+                    && !Array.Exists(known, old => JsonNode.DeepEquals(old, fault.ToJson())))
+                {
+                    problems.Add(
+                        (ChangeIn(fault) ?? fault).Place, Invariant($"{section}[{i}]"), $"one that is over at {end}",
+                        $"a time from the fork at {fork} on", $"or fork earlier: --at {at}");
+                }
             }
         }
     }
@@ -60,7 +50,5 @@ internal static class PastFaults
         : TimeOf(fault, "for") is { } length ? at + (length - SimTime.Zero) : null;
 
     private static SimTime? TimeOf(MapNode fault, string field) =>
-        fault.Find(field)?.Value is ScalarNode value && (value.Time ?? TimeText.Parse(value.Text)) is { } time
-            ? SimTime.Zero + time
-            : null;
+        fault.Find(field)?.Value is ScalarNode value && value.AsTime() is { } time ? SimTime.Zero + time : null;
 }

@@ -49,8 +49,8 @@ public sealed class Problems
     /// <summary>The doubts, as notes with their places.</summary>
     internal IEnumerable<string> Doubts => doubts.Select(doubt => $"{doubt.Place}: {doubt.Sentence}");
 
-    /// <summary>Reports text that is valid but probably not meant. It becomes the hint of a problem with the same
-    /// value, or with a part of it.</summary>
+    /// <summary>Warns of text that is valid but probably a typo. The warning becomes the hint of any problem at the
+    /// same value, or at a part of it.</summary>
     internal void Doubt(SourcePlace place, string sentence, SourcePlace part)
     {
         if (doubts.Count < MostDoubts)

@@ -29,58 +29,45 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
         new("m", 60e6), new("h", 3600e6) { Also = "hr hrs hour hours" }, new("d", 86400e6) { Also = "day days" })
     { Min = "0s", Max = "36500d" };
 
-    // No unit is needed: coordinates are lists of lengths, and a unit after each would make them hard to read.
-    public static Quantity Length { get; } = new("a length", "20m, 1.5km or 250mm", true,
-        new("m", 1) { Also = "meter meters metre metres" }, new("mm", 1, 1000), new("cm", 1, 100),
-        new("km", 1000) { Also = "kilometer kilometers kilometre kilometres" },
-        new("ft", 3048, 10_000) { Also = "feet" }, new("mi", 1_609_344, 1000) { Also = "mile miles" });
-
-    public static Quantity Speed { get; } = new("a speed", "8m/s or 50km/h", true,
-        new("m/s", 1), new("km/h", 1000, 3600) { Also = "kmh kph km/hr" }, new("mph", 1_609_344, 3_600_000),
-        new("kt", 1852, 3600) { Also = "kn knots" });
-
-    public static Quantity Acceleration { get; } = new("an acceleration", "3m/s2", true,
-        new("m/s2", 1) { Also = "m/s²" }, new("m/s^2", 1));
-
-    public static Quantity Force { get; } = new("a force", "12N or 1.5kN", true,
-        new("N", 1), new("kN", 1000));
-
-    public static Quantity Mass { get; } = new("a mass", "250g, 1.5kg or 2t", false,
-        new("kg", 1), new("g", 1, 1000), new("t", 1000), new("lb", 45_359_237, 100_000_000) { Also = "lbs" })
-    { Min = "0kg" };
-
-    public static Quantity Energy { get; } = new("an energy", "50Wh, 1.2kWh or 90kJ", false,
-        new("J", 1), new("kJ", 1e3), new("MJ", 1e6), new("Wh", 3600), new("kWh", 3.6e6))
-    { Min = "0J" };
-
-    public static Quantity Power { get; } = new("a power", "180W or 1.2kW", false,
-        new("W", 1), new("mW", 1, 1000), new("kW", 1000))
-    { Min = "0W" };
-
-    public static Quantity Angle { get; } = new("an angle", "30deg or 0.5rad", false,
-        new("rad", 1), new("deg", Math.PI, 180) { Also = "° degree degrees" });
-
-    public static Quantity Frequency { get; } = new("a frequency", "10Hz", false,
-        new("Hz", 1), new("kHz", 1000))
-    { Above = "0Hz" };
-
-    public static Quantity Ratio { get; } = new("a share", "0.5% or 0.005", true,
-        new("", 1), new("%", 1, 100))
-    { Min = "0", Max = "1" };
-
-    public static Quantity Bandwidth { get; } = new("a bandwidth", "250kbit/s or 10Mbit/s", false,
-        new("bit/s", 1) { Also = "bps" }, new("kbit/s", 1e3) { Also = "kbps Kbps Kbit/s kBit/s" },
-        new("Mbit/s", 1e6) { Also = "Mbps MBit/s" }, new("Gbit/s", 1e9) { Also = "Gbps GBit/s" })
-    { Above = "0bit/s" };
-
-    public static Quantity Bytes { get; } = new("a size in bytes", "64B, 1.5kB or 2MB", false,
-        new("B", 1) { Also = "bytes" }, new("kB", 1e3) { Also = "KB" }, new("MB", 1e6), new("GB", 1e9), new("TB", 1e12),
-        new("KiB", 1 << 10), new("MiB", 1 << 20), new("GiB", 1 << 30))
-    { Min = "0B" };
-
     private static readonly Quantity[] OfNumbers =
     [
-        Length, Speed, Acceleration, Force, Mass, Energy, Power, Angle, Frequency, Ratio, Bandwidth, Bytes,
+        // No unit is needed: coordinates are lists of lengths, and a unit after each would make them hard to read.
+        new("a length", "20m, 1.5km or 250mm", true,
+            new("m", 1) { Also = "meter meters metre metres" }, new("mm", 1, 1000), new("cm", 1, 100),
+            new("km", 1000) { Also = "kilometer kilometers kilometre kilometres" },
+            new("ft", 3048, 10_000) { Also = "feet" }, new("mi", 1_609_344, 1000) { Also = "mile miles" }),
+        new("a speed", "8m/s or 50km/h", true,
+            new("m/s", 1), new("km/h", 1000, 3600) { Also = "kmh kph km/hr" }, new("mph", 1_609_344, 3_600_000),
+            new("kt", 1852, 3600) { Also = "kn knots" }),
+        new("an acceleration", "3m/s2", true,
+            new("m/s2", 1) { Also = "m/s²" }, new("m/s^2", 1)),
+        new("a force", "12N or 1.5kN", true,
+            new("N", 1), new("kN", 1000)),
+        new("a mass", "250g, 1.5kg or 2t", false,
+            new("kg", 1), new("g", 1, 1000), new("t", 1000), new("lb", 45_359_237, 100_000_000) { Also = "lbs" })
+        { Min = "0kg" },
+        new("an energy", "50Wh, 1.2kWh or 90kJ", false,
+            new("J", 1), new("kJ", 1e3), new("MJ", 1e6), new("Wh", 3600), new("kWh", 3.6e6))
+        { Min = "0J" },
+        new("a power", "180W or 1.2kW", false,
+            new("W", 1), new("mW", 1, 1000), new("kW", 1000))
+        { Min = "0W" },
+        new("an angle", "30deg or 0.5rad", false,
+            new("rad", 1), new("deg", Math.PI, 180) { Also = "° degree degrees" }),
+        new("a frequency", "10Hz", false,
+            new("Hz", 1), new("kHz", 1000))
+        { Above = "0Hz" },
+        new("a share", "0.5% or 0.005", true,
+            new("", 1), new("%", 1, 100))
+        { Min = "0", Max = "1" },
+        new("a bandwidth", "250kbit/s or 10Mbit/s", false,
+            new("bit/s", 1) { Also = "bps" }, new("kbit/s", 1e3) { Also = "kbps Kbps Kbit/s kBit/s" },
+            new("Mbit/s", 1e6) { Also = "Mbps MBit/s" }, new("Gbit/s", 1e9) { Also = "Gbps GBit/s" })
+        { Above = "0bit/s" },
+        new("a size in bytes", "64B, 1.5kB or 2MB", false,
+            new("B", 1) { Also = "bytes" }, new("kB", 1e3) { Also = "KB" }, new("MB", 1e6), new("GB", 1e9),
+            new("TB", 1e12), new("KiB", 1 << 10), new("MiB", 1 << 20), new("GiB", 1 << 30))
+        { Min = "0B" },
     ];
 
     /// <summary>Splits a value into its number and its unit; null if it has none.</summary>
@@ -151,7 +138,7 @@ internal static class QuantityScale
 }
 
 /// <summary>A number with a unit.</summary>
-/// <typeparam name="T">What the number is counted in, in the quantity's base unit.</typeparam>
+/// <typeparam name="T">The type of the value, which is in the quantity's base unit.</typeparam>
 internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumber<T>
 {
     private readonly Quantity quantity;
@@ -174,7 +161,7 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
     }
 
-    // Made on demand: most fields of a kind are in no file.
+    // Compiled on demand: a file uses few of its kind's fields.
     private Regex Written => field ??= Whole(pattern);
 
     internal override string Expected => $"{quantity.Name}{range.Words}, such as {quantity.Examples}";
@@ -190,9 +177,7 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
                 ? AnyOf(withUnit, new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0 })
                 : withUnit;
         }
-        var bare = new JsonObject { ["type"] = "number" };
-        range.AddTo(bare);
-        return AnyOf(withUnit, bare);
+        return AnyOf(withUnit, range.Schema("number"));
     }
 
     protected override bool TryParse(ScalarNode scalar, out T value)

@@ -7,44 +7,16 @@ namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A field of a section, as used by the parser and the JSON Schema; declared by
 /// <see cref="FieldAttribute"/>.</summary>
-internal sealed class Field
+internal sealed class Field(
+    string name, string description, Shape shape, bool isRequired, string? defaultText, string? reason)
 {
-    private readonly Shape shape;
-    private readonly SourceNode? defaultNode;
-    private readonly string? reason;
-
-    public Field(
-        string name, string description, Shape shape, bool isRequired, string? defaultText, string? reason = null)
-    {
-        Name = name;
-        Description = description;
-        IsRequired = isRequired;
-        this.shape = shape;
-        this.reason = reason;
-        if (defaultText is not null)
-        {
-            var problems = new Problems();
-            var source = new SourceText(SourcePlace.NameOfDefault(name), defaultText, HasLines: false);
-            defaultNode = YamlReader.Read(source, problems);
-            _ = defaultNode is not null && shape.TryReadAny(defaultNode, NodePath.Root, problems, out _);
-            if (problems.Count > 0)
-            {
-                throw new ArgumentException(problems.InOrder()[0].ToString(), nameof(defaultText));
-            }
-        }
-    }
-
     /// <summary>The key in the file, in camelCase.</summary>
-    public string Name { get; }
-
-    /// <summary>One sentence for users; editors show it.</summary>
-    public string Description { get; }
+    public string Name => name;
 
     /// <summary>The value of a field that is left out; null if it has none.</summary>
-    public SourceNode? Default => defaultNode;
+    public SourceNode? Default { get; } = defaultText is null ? null : ReadDefault(name, shape, defaultText);
 
-    /// <summary>Whether the field is required.</summary>
-    public bool IsRequired { get; }
+    public bool IsRequired => isRequired;
 
     /// <summary>The expected value, for messages.</summary>
     public string Expected => shape.Expected;
@@ -53,10 +25,10 @@ internal sealed class Field
     public JsonObject Schema()
     {
         var schema = shape.Schema();
-        schema["description"] = shape.Note is { } note ? $"{Description}: {note}" : Description;
-        if (defaultNode is not null)
+        schema["description"] = shape.Note is { } note ? $"{description}: {note}" : description;
+        if (Default is not null)
         {
-            schema["default"] = defaultNode.ToJson();
+            schema["default"] = Default.ToJson();
         }
         return schema;
     }
@@ -67,10 +39,10 @@ internal sealed class Field
         value = null;
         if (node is ScalarNode { Kind: ScalarKind.Null } && shape.Empty(node.Place) is { } empty)
         {
-            // All its lines are commented out. If it cannot be empty, the key is left over.
+            // A key whose lines are all commented out is empty, or counts as omitted if it cannot be.
             node = IsRequired || shape.TryReadAny(empty, path, new Problems(), out _) ? empty : null;
         }
-        if ((node ?? defaultNode) is not { } source)
+        if ((node ?? Default) is not { } source)
         {
             return true;
         }
@@ -84,8 +56,19 @@ internal sealed class Field
     }
 
     /// <summary>The same field with another shape, default and description.</summary>
-    public Field With(Shape other, string? or, string? description) =>
-        new(Name, description ?? Description, other, IsRequired && or is null, or, reason);
+    public Field With(Shape other, string? or, string? otherDescription) =>
+        new(name, otherDescription ?? description, other, isRequired && or is null, or, reason);
+
+    private static SourceNode? ReadDefault(string name, Shape shape, string defaultText)
+    {
+        var problems = new Problems();
+        var source = new SourceText(SourcePlace.NameOfDefault(name), defaultText, HasLines: false);
+        SourceNode? node = YamlReader.Read(source, problems);
+        _ = node is not null && shape.TryReadAny(node, NodePath.Root, problems, out _);
+        return problems.Count == 0
+            ? node
+            : throw new ArgumentException(problems.InOrder()[0].ToString(), nameof(defaultText));
+    }
 }
 
 /// <summary>A map that only has the <see cref="FieldAttribute">fields</see> of a record as keys.</summary>

@@ -115,12 +115,7 @@ internal sealed class WholeNumberShape(ValueRange<long> range) : ScalarShape<lon
         ? $"the number {only.Text}"
         : "a whole number" + range.Words;
 
-    internal override JsonObject Schema()
-    {
-        var schema = new JsonObject { ["type"] = "integer" };
-        range.AddTo(schema);
-        return schema;
-    }
+    internal override JsonObject Schema() => range.Schema("integer");
 
     protected override bool TryParse(ScalarNode scalar, out long value)
     {
@@ -147,12 +142,7 @@ internal sealed class NumberShape(ValueRange<double> range) : ScalarShape<double
 {
     internal override string Expected => "a number" + range.Words;
 
-    internal override JsonObject Schema()
-    {
-        var schema = new JsonObject { ["type"] = "number" };
-        range.AddTo(schema);
-        return schema;
-    }
+    internal override JsonObject Schema() => range.Schema("number");
 
     protected override bool TryParse(ScalarNode scalar, out double value)
     {
@@ -168,14 +158,14 @@ internal sealed class NumberShape(ValueRange<double> range) : ScalarShape<double
 /// <param name="IsAbove">Whether <paramref name="Min"/> itself is excluded.</param>
 internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove) where T : struct, IComparable<T>
 {
-    /// <summary>Whether a value is in the range.</summary>
     public bool Contains(T value) =>
         (Min is not { } min || value.CompareTo(min.Value) is var low && (IsAbove ? low > 0 : low >= 0))
         && (Max is not { } max || value.CompareTo(max.Value) <= 0);
 
-    /// <summary>Adds the bounds to a schema of a number.</summary>
-    public void AddTo(JsonObject schema)
+    /// <summary>The JSON Schema of a number in this range.</summary>
+    public JsonObject Schema(string type)
     {
+        var schema = new JsonObject { ["type"] = type };
         if (Min is { } min)
         {
             schema[IsAbove ? "exclusiveMinimum" : "minimum"] = JsonValue.Create(min.Value);
@@ -184,6 +174,7 @@ internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove)
         {
             schema["maximum"] = JsonValue.Create(max.Value);
         }
+        return schema;
     }
 
     /// <summary>The range as text after a noun; empty if there are no bounds.</summary>
@@ -199,8 +190,6 @@ internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove)
 }
 
 /// <summary>A bound with its declared text, which messages show.</summary>
-/// <param name="Value">The bound.</param>
-/// <param name="Text">The bound as written.</param>
 internal sealed record Bound<T>(T Value, string Text) where T : struct
 {
     /// <summary>Creates a bound from a number; null if there is none.</summary>

@@ -63,15 +63,14 @@ internal static partial class OverrideApplier
     {
         notes = [];
         if (root is not MapNode map || map.Find("duration")?.Value is not ScalarNode duration
-            || !IsOverride(duration) || (duration.Time ?? TimeText.Parse(duration.Text)) is not { } end
+            || !IsOverride(duration) || duration.AsTime() is not { } end
             || map.Find("faults")?.Value is not ListNode faults)
         {
             return root;
         }
 
         var late = Enumerable.Range(0, faults.Items.Count)
-            .Where(i => AtOf(faults.Items[i]) is { } at && !IsOverride(at)
-                && (at.Time ?? TimeText.Parse(at.Text)) > end).ToArray();
+            .Where(i => AtOf(faults.Items[i]) is { } at && !IsOverride(at) && at.AsTime() > end).ToArray();
         notes = [.. late.Select(i => Invariant(
             $"{duration.Place}: left out faults[{i}] at {AtOf(faults.Items[i])!.Text}, after the end of the run"))];
         var kept = new ListNode(faults.Place, [.. faults.Items.Where((_, i) => !late.Contains(i))]);
@@ -162,8 +161,7 @@ internal static partial class OverrideApplier
         }
         if (node is not (MapNode or null or ScalarNode { Kind: ScalarKind.Null }))
         {
-            problems.Add(value.Place, path.ToString(), $"{node.Describe()} at {node.Place}", $"a map with {step}");
-            return null;
+            return Refuse(node, path, value, $"a map with {step}", problems);
         }
         var map = node as MapNode ?? new MapNode(node?.Place ?? value.Place, []);
         var old = map.Find(step);
@@ -181,19 +179,13 @@ internal static partial class OverrideApplier
             : [.. map.Entries.Select(other => other.Key == step ? entry : other)]);
     }
 
-    private static ListNode? AppendItem(SourceNode? node, NodePath path, SourceNode value, Problems problems)
-    {
-        switch (node)
+    private static ListNode? AppendItem(SourceNode? node, NodePath path, SourceNode value, Problems problems) =>
+        node switch
         {
-            case ListNode list:
-                return new ListNode(list.Place, [.. list.Items, value]);
-            case null or ScalarNode { Kind: ScalarKind.Null }:
-                return new ListNode(value.Place, [value]);
-            default:
-                problems.Add(value.Place, path.ToString(), $"{node.Describe()} at {node.Place}", "a list to add to");
-                return null;
-        }
-    }
+            ListNode list => new ListNode(list.Place, [.. list.Items, value]),
+            null or ScalarNode { Kind: ScalarKind.Null } => new ListNode(value.Place, [value]),
+            _ => Refuse(node, path, value, "a list to add to", problems),
+        };
 
     private static ListNode? ReplaceItem(
         SourceNode? node, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems)
@@ -201,10 +193,7 @@ internal static partial class OverrideApplier
         var index = int.Parse(steps[0].AsSpan(1, steps[0].Length - 2), CultureInfo.InvariantCulture);
         if (node is not ListNode list || index >= list.Items.Count)
         {
-            var found = node is null ? "nothing" : $"{node.Describe()} at {node.Place}";
-            problems.Add(value.Place, path.ToString(), found,
-                Invariant($"a list with an item [{index}]; the first is [0]"));
-            return null;
+            return Refuse(node, path, value, Invariant($"a list with an item [{index}]; the first is [0]"), problems);
         }
         if (Replace(list.Items[index], steps[1..], path.Item(index), value, problems) is not { } inner)
         {
@@ -213,6 +202,14 @@ internal static partial class OverrideApplier
         var items = list.Items.ToArray();
         items[index] = inner;
         return new ListNode(list.Place, items);
+    }
+
+    private static ListNode? Refuse(
+        SourceNode? found, NodePath path, SourceNode value, string expected, Problems problems)
+    {
+        problems.Add(
+            value.Place, path.ToString(), found is null ? "nothing" : $"{found.Describe()} at {found.Place}", expected);
+        return null;
     }
 
     [GeneratedRegex(@"\A\p{L}[\w-]{0,63}(\.[\w-]{1,64}|\[[0-9]{1,7}\]){0,31}(\[\])?\z")]

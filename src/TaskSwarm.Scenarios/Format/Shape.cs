@@ -22,8 +22,8 @@ public abstract class Shape
 
     private const int LongestText = 1000;
 
-    // What patterns, paths in messages, quotes and markup would read otherwise is left out. Written without classes of
-    // letters, which JSON Schema does not know everywhere.
+    // Names exclude characters with a meaning in patterns, field paths, quotes or markup. The patterns avoid Unicode
+    // classes, which not every JSON Schema validator supports.
     private const string NameStart = @"[^\s\x00-\x2F:-@\[-`{-\xA0]";
     private const string NameRest = @"[^\t-\r\x00-\x1F\x7F-\x9F\u2028\u2029""'`*?<>|\\{}\[\]]";
     private const string NameEnd = @"[^\s\x00-\x1F\x7F-\x9F""'`*?<>|\\{}\[\]]";
@@ -96,18 +96,15 @@ public abstract class Shape
     /// <param name="above">The exclusive minimum; instead of <paramref name="min"/>.</param>
     /// <param name="max">The maximum.</param>
     public static Shape<double> Measure(string unit, string? min = null, string? above = null, string? max = null) =>
-        Real(Quantity.In(unit), min, above, max);
+        new QuantityShape<double>(Quantity.In(unit), QuantityScale.RealNumber, QuantityScale.Real, min, above, max);
 
     /// <summary>An exact integer quantity: bytes, or bits per second.</summary>
     /// <inheritdoc cref="Measure"/>
     public static Shape<long> Count(string unit, string? min = null, string? above = null, string? max = null) =>
         Exact(Quantity.In(unit), min, above, max);
 
-    internal static QuantityShape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
+    private static QuantityShape<long> Exact(Quantity quantity, string? min, string? above, string? max) =>
         new(quantity, QuantityScale.ExactNumber, QuantityScale.Exact, min, above, max);
-
-    internal static QuantityShape<double> Real(Quantity quantity, string? min, string? above, string? max) =>
-        new(quantity, QuantityScale.RealNumber, QuantityScale.Real, min, above, max);
 }
 
 /// <summary>A shape with a typed value.</summary>
@@ -141,10 +138,12 @@ public abstract class Shape<T> : Shape
     }
 
     /// <summary>The same shape with a converted value. The function must accept every value of this shape.</summary>
-    public Shape<TOut> Select<TOut>(Func<T, TOut> convert) => new SelectShape<T, TOut>(this, convert);
+    public Shape<TOut> Select<TOut>(Func<T, TOut> convert) =>
+        new SelectShape<T, TOut>(this, (value, _, _) => convert(value));
 
     /// <summary>The same shape, with the source location of each value.</summary>
-    public Shape<Located<T>> Located() => new LocatedShape<T>(this);
+    public Shape<Located<T>> Located() =>
+        new SelectShape<T, Located<T>>(this, (value, place, path) => new Located<T>(value, place, path.ToString()));
 
     /// <summary>Reports that a node does not have this shape.</summary>
     internal bool Refuse(SourceNode node, NodePath path, Problems problems, string? hint = null)
@@ -178,10 +177,10 @@ internal static class TypeShapes
             : type == typeof(bool) ? Shape.Truth()
             : type == typeof(string) ? Shape.Text()
             : type == typeof(int) ? Whole(field, int.MaxValue).Select(number => (int)number)
-            : type == typeof(long) ? QuantityOf(field) is { } counted ? Exact(counted, field) : Whole(field, null)
-            : type == typeof(double) ? QuantityOf(field) is { } measured ? Real(measured, field) : Number(field)
+            : type == typeof(long) ? Count(field)
+            : type == typeof(double) ? Number(field)
             : type == typeof(Vec3) ? new PlaceShape((Shape<double>)Of(typeof(double), field), field)
-            : type == typeof(SimDuration) ? Exact(Quantity.Time, field).Select(micros => new SimDuration(micros))
+            : type == typeof(SimDuration) ? Shape.Duration(Written(field.Min), Written(field.Above), Written(field.Max))
             : Call(nameof(Of), type));
 
     /// <summary>A bound or default as text in a file.</summary>
@@ -213,7 +212,7 @@ internal static class TypeShapes
             .Single(candidate => candidate.Name == method && candidate.IsGenericMethod)
             .MakeGenericMethod(type).Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null)!;
 
-    private static LocatedShape<T> Located<T>(Shape<T> inner) => new(inner);
+    private static Shape<Located<T>> Located<T>(Shape<T> inner) => inner.Located();
 
     private static Shape<IReadOnlyList<T>> List<T>(Shape<T> item, FieldAttribute field)
     {
@@ -240,23 +239,22 @@ internal static class TypeShapes
             : null,
         field.Max is null ? most : Convert.ToInt64(field.Max, CultureInfo.InvariantCulture));
 
-    private static Shape<double> Number(FieldAttribute field) =>
-        Shape.Number(NumberIn(field.Min), NumberIn(field.Max), NumberIn(field.Above));
+    private static Shape<long> Count(FieldAttribute field) => UnitOf(field) is { } unit
+        ? Shape.Count(unit, Written(field.Min), Written(field.Above), Written(field.Max))
+        : Whole(field, null);
+
+    private static Shape<double> Number(FieldAttribute field) => UnitOf(field) is { } unit
+        ? Shape.Measure(unit, Written(field.Min), Written(field.Above), Written(field.Max))
+        : Shape.Number(NumberIn(field.Min), NumberIn(field.Max), NumberIn(field.Above));
 
     private static double? NumberIn(object? bound) =>
         bound is null ? null : Convert.ToDouble(bound, CultureInfo.InvariantCulture);
 
-    private static QuantityShape<long> Exact(Quantity quantity, FieldAttribute field) =>
-        Shape.Exact(quantity, Written(field.Min), Written(field.Above), Written(field.Max));
-
-    private static QuantityShape<double> Real(Quantity quantity, FieldAttribute field) =>
-        Shape.Real(quantity, Written(field.Min), Written(field.Above), Written(field.Max));
-
     private static string? Written(object? bound) => bound is null ? null : TextOf(bound);
 
-    /// <summary>The quantity of a field, from its unit or that of a bound or default, such as "1.5kg".</summary>
-    private static Quantity? QuantityOf(FieldAttribute field) =>
+    /// <summary>The unit of a field: its own, or that of a bound or default, such as "1.5kg".</summary>
+    private static string? UnitOf(FieldAttribute field) =>
         new[] { field.Unit, field.Min, field.Above, field.Max, field.Default }.OfType<string>()
             .Select(text => text.TrimStart('-').TrimStart("0123456789.".ToCharArray()))
-            .FirstOrDefault(unit => unit.Length > 0 && unit[0] != '[') is { } shown ? Quantity.In(shown) : null;
+            .FirstOrDefault(unit => unit.Length > 0 && unit[0] != '[');
 }

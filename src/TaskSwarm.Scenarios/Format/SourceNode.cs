@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Globalization;
-using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Time;
@@ -27,7 +26,7 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
     public abstract JsonNode? ToJson();
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
-    /// <param name="change">What replaces a value; null to go on with the values inside it.</param>
+    /// <param name="change">Returns the replacement of a value, or null to descend into it.</param>
     public SourceNode Rewrite(Func<SourceNode, SourceNode?> change)
     {
         if (change(this) is { } changed)
@@ -54,37 +53,30 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
 }
 
 /// <summary>A string, number, boolean or null.</summary>
-internal sealed partial class ScalarNode : SourceNode
+internal sealed partial class ScalarNode(SourcePlace place, string text, bool isQuoted) : SourceNode(place, 1, 1)
 {
     private const int LongestShown = 60;
 
-    public ScalarNode(SourcePlace place, string text, bool isQuoted) : base(place, 1, 1)
-    {
-        Text = text;
-        IsQuoted = isQuoted;
-        Kind = isQuoted ? ScalarKind.Text : Resolve(text);
-    }
-
     /// <summary>The text, with quotes and escapes resolved.</summary>
-    public string Text { get; }
+    public string Text { get; } = text;
 
     /// <summary>Whether it was quoted or a block scalar.</summary>
-    public bool IsQuoted { get; }
+    public bool IsQuoted { get; } = isQuoted;
 
     /// <summary>Its type in YAML's core schema.</summary>
-    public ScalarKind Kind { get; }
+    public ScalarKind Kind { get; } = isQuoted ? ScalarKind.Text : Resolve(text);
 
-    /// <summary>The simulated time that it means as a time of the day or a date; null if it is neither.</summary>
+    /// <summary>The simulated time of a clock time or a date; null if the text is neither.</summary>
     public SimDuration? Time { get; private init; }
 
-    /// <summary>The begin and end that it means as a period of the day, such as <c>08:30-12:00</c>; null if it is none.
-    /// </summary>
+    /// <summary><see cref="Time"/>, or else the text as a time with a unit; null if it is no time.</summary>
+    public SimDuration? AsTime() => Time ?? TimeText.Parse(Text);
+
+    /// <summary>Start and end of a period of the day, such as <c>08:30-12:00</c>; null for other text.</summary>
     public ListNode? Period { get; private init; }
 
-    /// <summary>The same text, which means a time.</summary>
     public ScalarNode WithTime(SimDuration time) => new(Place, Text, IsQuoted) { Time = time };
 
-    /// <summary>The same text, which means a period.</summary>
     public ScalarNode WithPeriod(ListNode period) => new(Place, Text, IsQuoted) { Period = period };
 
     public override string Describe()
@@ -164,27 +156,22 @@ internal sealed class ListNode(SourcePlace place, IReadOnlyList<SourceNode> item
 }
 
 /// <summary>A map of keys to values, in file order, with merge keys resolved.</summary>
-internal sealed class MapNode : SourceNode
+internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries)
+    : SourceNode(
+        place,
+        1 + entries.Sum(entry => entry.Value.Weight),
+        1 + entries.Select(entry => entry.Value.Height).DefaultIfEmpty().Max())
 {
     private const int KeysShown = 4;
 
-    /// <summary>Keys that are searched in order: for these an index would take more memory than the values.</summary>
+    /// <summary>Maps up to this size are searched linearly: an index would take more memory than the values.</summary>
     private const int MostUnindexed = 8;
 
-    private readonly Dictionary<string, MapEntry>? byKey;
-
-    public MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries)
-        : base(
-            place,
-            1 + entries.Sum(entry => entry.Value.Weight),
-            1 + entries.Select(entry => entry.Value.Height).DefaultIfEmpty().Max())
-    {
-        Entries = entries;
-        byKey = entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
-    }
+    private readonly Dictionary<string, MapEntry>? byKey =
+        entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
 
     /// <summary>The entries, with unique keys.</summary>
-    public IReadOnlyList<MapEntry> Entries { get; }
+    public IReadOnlyList<MapEntry> Entries { get; } = entries;
 
     /// <summary>The entry of a key, if there is one.</summary>
     public MapEntry? Find(string key) =>
@@ -204,26 +191,12 @@ internal sealed class MapNode : SourceNode
         Entries.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.ToJson())));
 }
 
-/// <summary>One key of a map with its value.</summary>
-/// <param name="Key">The key's text.</param>
-/// <param name="Place">The location of the key.</param>
-/// <param name="Value">The value.</param>
+/// <summary>One key of a map, the key's location, and its value.</summary>
 internal sealed record MapEntry(string Key, SourcePlace Place, SourceNode Value);
 
 /// <summary>The path from the root of a file to a value, as a linked list; its text is created on demand.</summary>
-internal sealed class NodePath
+internal sealed class NodePath(NodePath? parent, string? key, int index)
 {
-    private readonly NodePath? parent;
-    private readonly string? field;
-    private readonly int index;
-
-    private NodePath(NodePath? parent, string? field, int index)
-    {
-        this.parent = parent;
-        this.field = field;
-        this.index = index;
-    }
-
     /// <summary>The root of the file.</summary>
     public static NodePath Root { get; } = new(null, null, 0);
 
@@ -234,30 +207,11 @@ internal sealed class NodePath
     public NodePath Item(int position) => new(this, null, position);
 
     /// <summary>The path in the notation of users: <c>faults[2].at</c>.</summary>
-    public override string ToString()
-    {
-        var text = new StringBuilder();
-        Write(text);
-        return text.ToString();
-    }
-
-    // ScenarioLimits.Depth limits the length of the chain, and so the recursion.
-    private void Write(StringBuilder text)
-    {
-        if (parent is null)
-        {
-            return;
-        }
-        parent.Write(text);
-        if (field is null)
-        {
-            text.Append(CultureInfo.InvariantCulture, $"[{index}]");
-        }
-        else
-        {
-            text.Append(text.Length == 0 ? "" : ".").Append(field);
-        }
-    }
+    /// <remarks><see cref="ScenarioLimits.Depth"/> limits the length of the chain, and so the recursion.</remarks>
+    public override string ToString() => parent is null ? ""
+        : key is null ? Invariant($"{parent}[{index}]")
+        : parent.ToString() is [_, ..] outer ? $"{outer}.{key}"
+        : key;
 }
 
 /// <summary>A source text with the name of its origin.</summary>

@@ -5,8 +5,8 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>
-/// Lists of a scenario that stand in a table: <c>requests: { table: orders.csv }</c> becomes the list of its rows, so
-/// that a stored run needs the table no longer.
+/// Reads lists of a scenario from tables: <c>requests: { table: orders.csv }</c> becomes the list of its rows, so
+/// that a stored run does not need the table.
 /// </summary>
 internal static class TableSections
 {
@@ -18,7 +18,7 @@ internal static class TableSections
     /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
     /// <param name="folder">The folder of the scenario.</param>
     /// <param name="problems">Receives errors in the tables.</param>
-    /// <param name="notes">One sentence for each table with columns that mean nothing.</param>
+    /// <param name="notes">One sentence for each table with unknown columns.</param>
     public static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, string folder, Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>
@@ -46,29 +46,18 @@ internal static class TableSections
                 problems.Add(map.Place, $"{section}.{ColumnsKey}", $"\"{key}\"", $"one of {string.Join(", ", keys)}");
             }
 
-            ListNode list = ToList(rows, layout, chosen, map.Place, out IReadOnlyList<string> unused);
+            SourceNode[] items =
+                [.. layout.Read(rows, chosen, table.Text, notes).Select(item => ToNode(item.Record, item.Place))];
             errors.ForEach(problems.Add);
-            if (unused.Count > 0)
-            {
-                notes.Add($"{table.Text}: left out the columns {string.Join(", ", unused)}");
-            }
-
-            return list;
+            return new ListNode(map.Place, items);
         });
-
-    /// <summary>The rows as a list of maps.</summary>
-    private static ListNode ToList(
-        TextTable table, TableLayout layout, IReadOnlyDictionary<string, string> chosen, SourcePlace place,
-        out IReadOnlyList<string> unused) => new(
-            place, [.. layout.Read(table, chosen, out unused).Select(
-                item => ToNode(item.Record, table.PlaceOf(item.Row.Line)))]);
 
     private static Dictionary<string, string> ChosenIn(MapNode map) =>
         (map.Find(ColumnsKey)?.Value as MapNode)?.Entries.Where(entry => entry.Value is ScalarNode)
             .ToDictionary(entry => entry.Key, entry => ((ScalarNode)entry.Value).Text, StringComparer.Ordinal) ?? [];
 
-    /// <summary>A table whose columns are called like the fields, with points before those of inner maps. A cell
-    /// in brackets or braces is a list or a map.</summary>
+    /// <summary>A table whose columns are named like the fields, with dotted names for nested maps. A cell in
+    /// brackets or braces is a list or a map.</summary>
     private static TableLayout Plain(string section, TextTable table, Dictionary<string, string> chosen) => new(
         section,
         [
@@ -81,10 +70,10 @@ internal static class TableSections
             foreach ((string path, JsonNode? value) in values)
             {
                 string[] steps = path.Split('.');
-                JsonObject inner = record;
+                JsonNode inner = record;
                 foreach (string step in steps[..^1])
                 {
-                    inner = inner[step] as JsonObject ?? Added(inner, step);
+                    inner = inner[step] as JsonObject ?? (inner[step] = new JsonObject());
                 }
 
                 inner[steps[^1]] = value?.ToString() is ['[' or '{', ..] text
@@ -95,14 +84,7 @@ internal static class TableSections
             return record;
         });
 
-    private static JsonObject Added(JsonObject map, string key)
-    {
-        var inner = new JsonObject();
-        map[key] = inner;
-        return inner;
-    }
-
-    /// <summary>A value of JSON as if it stood at one place of a file.</summary>
+    /// <summary>Converts JSON to nodes that all have the same source location.</summary>
     public static SourceNode ToNode(JsonNode? node, SourcePlace place) => node switch
     {
         JsonObject map => new MapNode(

@@ -4,7 +4,7 @@ using YamlDotNet.Core;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>Recognises the usual slips in typed YAML, and says what to type instead.</summary>
+/// <summary>Recognises common typos in YAML, and says what to type instead.</summary>
 internal static partial class YamlMistakes
 {
     private const string SpaceAfterColon = "a space after the colon";
@@ -82,7 +82,7 @@ internal static partial class YamlMistakes
         return null;
     }
 
-    /// <summary>Advice for a text that was refused and looks like a slip; null if it does not.</summary>
+    /// <summary>Advice for a text that was refused and looks like a typo; null if it does not.</summary>
     public static string? HintFor(SourceNode refused) => refused is not ScalarNode { IsQuoted: false } scalar ? null
         : DecimalComma().IsMatch(scalar.Text) ? $"write decimals with a point: {scalar.Text.Replace(',', '.')}"
         : TightColon().IsMatch(scalar.Text) ? Spaced(scalar.Text)

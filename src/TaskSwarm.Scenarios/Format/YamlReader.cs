@@ -7,7 +7,7 @@ namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>Parses YAML text into nodes with source locations: resolves anchors, aliases and merge keys, enforces
 /// limits, and rejects duplicate keys.</summary>
-internal sealed class YamlReader
+internal sealed class YamlReader(SourceText source, Problems problems, Func<string, string, int?>? mostItems)
 {
     private const string MergeKey = "<<";
 
@@ -16,21 +16,11 @@ internal sealed class YamlReader
 
     private static readonly SearchValues<char> Indicators = SearchValues.Create(",:-?[{");
 
-    private readonly SourceText source;
-    private readonly SafeYamlParser parser;
-    private readonly Problems problems;
+    private readonly SafeYamlParser parser = new(source.Text);
     private readonly Dictionary<string, SourceNode?> anchors = new(StringComparer.Ordinal);
-    private Func<string, string, int?>? mostItems;
     private string? kind;
     private int nodes;
     private int aliases;
-
-    private YamlReader(SourceText source, Problems problems)
-    {
-        this.source = source;
-        this.problems = problems;
-        parser = new SafeYamlParser(source.Text);
-    }
 
     /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.</summary>
     /// <param name="source">The text.</param>
@@ -53,8 +43,8 @@ internal sealed class YamlReader
         }
         try
         {
-            new YamlReader(source, problems).CountNodes();
-            return new YamlReader(source, problems) { mostItems = mostItems }.ReadDocument();
+            new YamlReader(source, problems, null).CountNodes();
+            return new YamlReader(source, problems, mostItems).ReadDocument();
         }
         catch (YamlException e)
         {
@@ -68,8 +58,8 @@ internal sealed class YamlReader
         }
     }
 
-    /// <summary>Refuses a text with too many values before they take memory. Stops at anything else that is wrong,
-    /// which reading it reports.</summary>
+    /// <summary>Refuses a text with too many values before they take memory. Stops at any other error, which
+    /// <see cref="ReadDocument"/> reports.</summary>
     private void CountNodes()
     {
         // An indicator introduces at most two values, so most texts need not be parsed twice.
@@ -82,16 +72,16 @@ internal sealed class YamlReader
             var depth = 0;
             while (depth <= ScenarioLimits.Depth && parser.MoveNext() && parser.Current is not DocumentEnd)
             {
-                if (parser.Current is NodeEvent start && ++nodes > ScenarioLimits.Nodes)
+                if (parser.Current is NodeEvent start)
                 {
-                    throw TooManyNodes(PlaceOf(start.Start));
+                    CountNode(PlaceOf(start.Start));
                 }
                 depth += parser.Current is StreamStart or DocumentStart ? 0 : parser.Current!.NestingIncrease;
             }
         }
         catch (YamlException)
         {
-            // Problems before this one are reported with it.
+            // ReadDocument reports it, together with earlier problems.
         }
     }
 
@@ -121,10 +111,7 @@ internal sealed class YamlReader
         }
         var start = parser.Consume<NodeEvent>();
         var place = PlaceOf(start.Start);
-        if (++nodes > ScenarioLimits.Nodes)
-        {
-            throw TooManyNodes(place);
-        }
+        CountNode(place);
         if (depth > ScenarioLimits.Depth)
         {
             throw TooDeep(place);
@@ -221,41 +208,35 @@ internal sealed class YamlReader
                 own.Add(entry);
             }
         }
-        AppendMerged(place, own, seen, merged);
+        // Own keys take precedence over merged ones, and earlier merged maps over later (YAML merge key, 2005 draft).
+        foreach (MapEntry entry in merged.SelectMany(map => map.Entries).Where(entry => seen.TryAdd(entry.Key, entry)))
+        {
+            CountNode(place);
+            own.Add(entry);
+        }
         return new MapNode(place, own);
     }
 
     private void CollectMerged(SourceNode value, NodePath path, List<MapNode> merged)
     {
-        foreach (var source in value is ListNode list ? list.Items : [value])
+        foreach (var item in value is ListNode list ? list.Items : [value])
         {
-            if (source is MapNode map)
+            if (item is MapNode map)
             {
                 merged.Add(map);
             }
             else
             {
-                problems.Add(source.Place, path.ToString(), source.Describe(), "a map, or a list of maps, to merge");
+                problems.Add(item.Place, path.ToString(), item.Describe(), "a map, or a list of maps, to merge");
             }
         }
     }
 
-    // A map's own keys take precedence over merged ones, and earlier merged maps over later ones (YAML merge key, 2005
-    // draft).
-    private void AppendMerged(
-        SourcePlace place, List<MapEntry> own, Dictionary<string, MapEntry> seen, List<MapNode> merged)
+    private void CountNode(SourcePlace place)
     {
-        foreach (var entry in merged.SelectMany(map => map.Entries))
+        if (++nodes > ScenarioLimits.Nodes)
         {
-            if (!seen.TryAdd(entry.Key, entry))
-            {
-                continue;
-            }
-            if (++nodes > ScenarioLimits.Nodes)
-            {
-                throw TooManyNodes(place);
-            }
-            own.Add(entry);
+            throw TooManyNodes(place);
         }
     }
 

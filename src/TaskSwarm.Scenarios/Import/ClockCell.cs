@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Times as they stand in the cells of tables, in the notation of scenarios. Null is no such time.</summary>
+/// <summary>Converts times in table cells to the notation of scenarios; null for other text.</summary>
 public static partial class ClockCell
 {
     /// <summary><c>08:30</c> for <c>8:30</c>, <c>8.30 Uhr</c> or <c>8:30:00 AM</c>.</summary>

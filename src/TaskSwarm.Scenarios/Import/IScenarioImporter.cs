@@ -13,7 +13,7 @@ public interface IScenarioImporter
     /// <summary>A short description of the format.</summary>
     string Description { get; }
 
-    /// <summary>Whether the files are tables of people's own, which need no name of a format.</summary>
+    /// <summary>Whether it reads users' own tables, which are imported without naming a format.</summary>
     bool ReadsTables => false;
 
     /// <summary>Whether a file or folder is of this format beyond doubt, so that the format needs no name. It may look
@@ -62,7 +62,7 @@ public interface IScenarioImporter
 
 /// <summary>A second file of an instance, as an option of the command line.</summary>
 /// <param name="Option">The option, such as <c>--flow</c>.</param>
-/// <param name="Value">What stands for its value in the help: <c>FLOW.json</c>.</param>
+/// <param name="Value">The placeholder for its value in the help: <c>FLOW.json</c>.</param>
 /// <param name="Description">What the file has, one sentence for the help.</param>
 public sealed record SecondFile(string Option, string Value, string Description);
 
@@ -74,18 +74,18 @@ public sealed record ImportResult(string? Scenario, IReadOnlyList<Problem> Probl
     /// <summary>What was assumed or left out, one sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Where items such as <c>requests[3]</c> stand in the user's tables.</summary>
+    /// <summary>Where items such as <c>requests[3]</c> are in the user's tables.</summary>
     public IReadOnlyDictionary<string, SourcePlace> Rows { get; init; } = new Dictionary<string, SourcePlace>();
 
-    /// <summary>A problem of the scenario at the row that it comes from: nobody has seen the scenario's
-    /// lines.</summary>
+    /// <summary>Relocates a problem of the generated scenario, which the user has not seen, to the table row that
+    /// caused it.</summary>
     public Problem AtItsRow(Problem problem) =>
         Rows.TryGetValue(problem.Path.Split('.')[0], out SourcePlace row) ? problem with { Place = row } : problem;
 
     /// <summary>The full paths of files that the scenario may refer to.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
-    /// <summary>The text for a scenario at a path: it finds its files from there, so both can be moved.</summary>
+    /// <summary>The scenario's text with file paths relative to where it is saved, so they can move together.</summary>
     public string? ScenarioAt(string path) => Files.Aggregate(Scenario, (text, file) => text?.Replace(
         TableImport.ToYaml(file), TableImport.ToYaml(Path.GetRelativePath(ScenarioFile.FolderOf(path), file)),
         StringComparison.Ordinal));

@@ -44,9 +44,13 @@ public sealed partial class InstanceText
     public static InstanceText SplitAll(string file, string text) => Split(file, text, int.MaxValue, hasComments: true);
 
     /// <summary>Whether a word is a finite number.</summary>
-    public static bool IsNumber(InstanceToken word) =>
-        double.TryParse(word.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-        && double.IsFinite(value);
+    public static bool IsNumber(InstanceToken word) => double.IsFinite(ValueOf(word));
+
+    // NaN, which is outside all bounds, if the word is no number.
+    private static double ValueOf(in InstanceToken word) =>
+        double.TryParse(word.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
+            ? value
+            : double.NaN;
 
     private static InstanceText Split(string file, string text, int mostRows, bool hasComments)
     {
@@ -94,28 +98,24 @@ public sealed partial class InstanceText
     /// <summary>Parses a number between two bounds; otherwise reports an error and returns null.</summary>
     public double? Number(in InstanceToken word, string field, double min, double max)
     {
-        var expected = Invariant($"a number from {min} to {max}");
-        if (double.TryParse(word.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-            && value >= min && value <= max)
+        if (ValueOf(word) is var value && value >= min && value <= max)
         {
             return value == 0 ? 0 : value; // No negative zero: it would print as "-0".
         }
 
-        Add(word, field, Quoted(word.Text), expected);
+        Add(word, field, Quoted(word.Text), Invariant($"a number from {min} to {max}"));
         return null;
     }
 
     /// <summary>Parses an integer between two bounds; otherwise reports an error and returns null.</summary>
     public int? Whole(in InstanceToken word, string field, int min, int max)
     {
-        if (double.TryParse(word.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-            && value >= min && value <= max && value == Math.Floor(value))
+        if (ValueOf(word) is var value && value >= min && value <= max && value == Math.Floor(value))
         {
             return (int)value;
         }
 
-        var expected = Invariant($"a whole number from {min} to {max}");
-        Add(word, field, Quoted(word.Text), expected);
+        Add(word, field, Quoted(word.Text), Invariant($"a whole number from {min} to {max}"));
         return null;
     }
 

@@ -7,7 +7,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A JSON instance: returns values and collects problems with them. Comments, trailing commas and numbers in
-/// quotes are read, as people and exporters write them.</summary>
+/// quotes are read, since editors and exporters produce them.</summary>
 public sealed class JsonInstance(string file)
 {
     private static readonly JsonDocumentOptions Lenient =
@@ -33,21 +33,10 @@ public sealed class JsonInstance(string file)
     }
 
     /// <summary>Parses a document whose root is a list; otherwise reports a problem and returns no items.</summary>
-    public IReadOnlyList<JsonElement> RootList(string text, int atMost)
-    {
-        JsonElement? root = Parse(text, "a complete JSON list");
-        if (root is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() <= atMost)
-        {
-            return [.. list.EnumerateArray()];
-        }
-
-        if (root is not null)
-        {
-            Add("instance", "JSON that is no such list", $"a list of at most {atMost} items");
-        }
-
-        return [];
-    }
+    public IReadOnlyList<JsonElement> RootList(string text, int atMost) =>
+        Parse(text, "a complete JSON list") is { } root
+            ? ItemsOf(root, "instance", "JSON that is no such list", atMost)
+            : [];
 
     private JsonElement? Parse(string text, string expected)
     {
@@ -60,12 +49,14 @@ public sealed class JsonInstance(string file)
         catch (JsonException e)
         {
             places = null;
-            problems.Add(new Problem(
-                new SourcePlace(file, (int)(e.LineNumber ?? 0) + 1, (int)(e.BytePositionInLine ?? 0) + 1),
-                "instance", "text that is not JSON", expected));
+            problems.Add(NotJson(e, file, "instance", expected));
             return null;
         }
     }
+
+    internal static Problem NotJson(JsonException error, string file, string field, string expected) => new(
+        new SourcePlace(file, (int)(error.LineNumber ?? 0) + 1, (int)(error.BytePositionInLine ?? 0) + 1), field,
+        "text that is not JSON", expected);
 
     /// <summary>Reports a problem with a field, given by its path from the root if that is known.</summary>
     public void Add(string field, string found, string expected)
@@ -88,14 +79,17 @@ public sealed class JsonInstance(string file)
             : null;
 
     /// <summary>The items of a list, found by the last name of a path; empty and a problem if it is invalid.</summary>
-    public IReadOnlyList<JsonElement> List(JsonElement of, string field, int atMost)
+    public IReadOnlyList<JsonElement> List(JsonElement of, string field, int atMost) =>
+        ItemsOf(Find(of, LastOf(field)), field, "no such list", atMost);
+
+    private JsonElement[] ItemsOf(JsonElement? value, string field, string found, int atMost)
     {
-        if (Find(of, LastOf(field)) is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() <= atMost)
+        if (value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() <= atMost)
         {
             return [.. list.EnumerateArray()];
         }
 
-        Add(field, "no such list", $"a list of at most {atMost} items");
+        Add(field, found, $"a list of at most {atMost} items");
         return [];
     }
 

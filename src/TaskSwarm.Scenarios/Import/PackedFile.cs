@@ -31,7 +31,7 @@ public static class PackedFile
         }
     }
 
-    /// <summary>Whether a path within an archive or folder is one that people do not see.</summary>
+    /// <summary>Whether a path within an archive or folder is hidden, or metadata of macOS.</summary>
     public static bool IsHidden(string path) =>
         path.Split('/', '\\').Any(part => part is "__MACOSX" or (['.', _, ..] and not ".."));
 
@@ -80,7 +80,7 @@ public static class PackedFile
 
     internal static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The content decides: browsers unpack a download and keep its name.</summary>
+    /// <summary>Checks the magic number, since browsers unpack a download and keep its name.</summary>
     private static bool IsGzip(FileStream file)
     {
         if (!file.CanSeek || file.Length < 2)
@@ -166,8 +166,8 @@ public static class PackedFile
         return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
     }
 
-    /// <summary>Whether a compressed file that states too many bytes has them, and is not merely damaged. They are
-    /// counted, not kept. Leaves the file at its start.</summary>
+    /// <summary>Whether a gzip file whose trailer exceeds the limit really has that many bytes, and is not merely
+    /// damaged. Counts them without keeping them, and rewinds the file.</summary>
     private static bool UnpacksToMore(FileStream packed, int most)
     {
         if (!packed.CanSeek)

@@ -17,21 +17,14 @@ internal static class TableFile
     /// <summary>Rows of a table: no list of a scenario is longer.</summary>
     private const int MostRows = 200_000;
 
-    /// <summary>The same with the rows before the first record.</summary>
+    /// <summary>The limit on rows, including titles and the header.</summary>
     private const int MostRowsRead = MostRows + TextTable.TitleRows;
 
     /// <summary>Different keys in the objects of JSON; each becomes a cell of every row.</summary>
     private const int MostKeys = 1000;
 
-    private static readonly string[] Endings = [".csv", ".tsv", ".xlsx", ".json", ".jsonl", ".ndjson", ".geojson"];
-
-    /// <summary>Whether a file is a table by its name.</summary>
-    public static bool IsTable(string path) => Array.Exists(Endings, PackedFile.InnerName(path).EndsWithIgnoringCase);
-
-    /// <summary>Reads a table with all its columns; null if errors were reported.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="problems">Receives errors.</param>
-    /// <param name="notes">Receives a sentence if the encoding is a guess.</param>
+    /// <summary>Reads a table with all its columns, and notes a guessed encoding; null if errors were reported.
+    /// </summary>
     public static TextTable? Open(string path, List<Problem> problems, ICollection<string> notes)
     {
         if (path.EndsWithIgnoringCase(".xlsx"))
@@ -52,21 +45,17 @@ internal static class TableFile
                 : OpenText(path, TextBytes.Decode(bytes, path, notes), [], problems);
     }
 
-    /// <summary>Reads a table from the bytes of its file; null if errors were reported.</summary>
-    /// <param name="path">The file's name.</param>
-    /// <param name="bytes">Its content.</param>
-    /// <param name="unnamed">The columns of a text that begins with numbers; none if it must name them.</param>
-    /// <param name="problems">Receives errors.</param>
+    /// <summary>The same for the content of a file; see <see cref="TableLayout.Unnamed"/>.</summary>
     public static TextTable? Open(string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems) =>
         path.EndsWithIgnoringCase(".xlsx")
             ? OpenWorkbook(path, () => new MemoryStream(bytes), problems)
             : OpenText(path, TextBytes.Decode(bytes), unnamed, problems);
 
-    private static TextTable? OpenText(string path, string text, IReadOnlyList<string> unnamed, List<Problem> problems)
-    {
-        char first = text.AsSpan().TrimStart() is [var c, ..] ? c : ' ';
-        return first is '{' or '[' ? OpenJson(path, text, problems) : TextTable.OpenAny(path, text, problems, unnamed);
-    }
+    private static TextTable? OpenText(
+        string path, string text, IReadOnlyList<string> unnamed, List<Problem> problems) =>
+        text.AsSpan().TrimStart() is ['{' or '[', ..]
+            ? OpenJson(path, text, problems)
+            : TextTable.OpenAny(path, text, problems, unnamed);
 
     private static TextTable? Refuse(string path, string what, int most, List<Problem> problems)
     {
@@ -74,7 +63,7 @@ internal static class TableFile
         return null;
     }
 
-    private static bool EndsWithIgnoringCase(this string path, string ending) =>
+    public static bool EndsWithIgnoringCase(this string path, string ending) =>
         path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
 
     private static TextTable? OpenWorkbook(string path, Func<Stream> open, List<Problem> problems)
@@ -134,9 +123,7 @@ internal static class TableFile
         }
         catch (JsonException e)
         {
-            problems.Add(new Problem(
-                new SourcePlace(path, (int)(e.LineNumber ?? 0) + 1, (int)(e.BytePositionInLine ?? 0) + 1), "file",
-                "text that is not JSON", "a list of objects, one object a line, or GeoJSON"));
+            problems.Add(JsonInstance.NotJson(e, path, "file", "a list of objects, one object a line, or GeoJSON"));
             return null;
         }
     }

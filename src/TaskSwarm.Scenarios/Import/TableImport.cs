@@ -6,16 +6,17 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Makes the text of a scenario from people's tables.</summary>
+/// <summary>Makes the text of a scenario from users' tables.</summary>
 public static partial class TableImport
 {
+    private static readonly string[] Endings = [".csv", ".tsv", ".xlsx", ".json", ".jsonl", ".ndjson", ".geojson"];
     private static readonly JsonSerializerOptions Readable = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
     /// <summary>Whether a file is a table by its name, such as <c>orders.csv</c> or <c>orders.xlsx</c>.</summary>
-    public static bool IsTable(string path) => TableFile.IsTable(path);
+    public static bool IsTable(string path) => Array.Exists(Endings, PackedFile.InnerName(path).EndsWithIgnoringCase);
 
     /// <summary>The items that a table describes.</summary>
     /// <param name="path">The file.</param>
@@ -28,13 +29,7 @@ public static partial class TableImport
         IDictionary<string, SourcePlace> rows) =>
         Read(path, errors => TableFile.Open(path, errors, notes), layout, problems, notes, rows);
 
-    /// <summary>The items that the bytes of a table describe.</summary>
-    /// <param name="path">The file's name.</param>
-    /// <param name="bytes">Its content.</param>
-    /// <param name="layout">The columns that are known.</param>
-    /// <param name="problems">Receives errors in the file.</param>
-    /// <param name="notes">Receives what is left out.</param>
-    /// <param name="rows">Receives the row of each item; see <see cref="ImportResult.Rows"/>.</param>
+    /// <summary>The same for the content of a file that has been read already.</summary>
     public static IReadOnlyList<JsonObject> Read(
         string path, byte[] bytes, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
         IDictionary<string, SourcePlace> rows) =>
@@ -51,16 +46,11 @@ public static partial class TableImport
         List<JsonObject> records = [];
         if (open(errors) is { } table)
         {
-            var items = layout.Read(table, new Dictionary<string, string>(), out var unused);
-            foreach ((TableRow row, JsonObject record) in items)
+            foreach ((SourcePlace place, JsonObject record) in
+                layout.Read(table, new Dictionary<string, string>(), Path.GetFileName(path), notes))
             {
-                rows[FormattableString.Invariant($"{layout.Section}[{records.Count}]")] = table.PlaceOf(row.Line);
+                rows[FormattableString.Invariant($"{layout.Section}[{records.Count}]")] = place;
                 records.Add(record);
-            }
-
-            if (unused.Count > 0)
-            {
-                notes.Add($"{Path.GetFileName(path)}: left out the columns {string.Join(", ", unused)}");
             }
         }
 
@@ -82,7 +72,7 @@ public static partial class TableImport
     private static string Word(string text) =>
         Plain().IsMatch(text) ? text : JsonSerializer.Serialize(text, Readable);
 
-    /// <summary>What YAML reads as the same text without quotes, beyond doubt.</summary>
+    /// <summary>Text that is safe as a plain YAML scalar.</summary>
     [GeneratedRegex(
         @"\A(?:(?!(?:true|false|null|yes|no|on|off)\z)[A-Z][A-Z0-9_-]*"
             + @"|\d+(?:\.\d+)?(?:s|min|h|km/h)|\d\d:\d\d-\d\d:\d\d)\z",

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -19,17 +20,17 @@ public sealed record TableLayout(
     /// columns.</summary>
     public IReadOnlyList<string> Unnamed { get; init; } = [];
 
-    /// <summary>The items that a table describes.</summary>
+    /// <summary>The items that a table describes, each with the location of its row.</summary>
     /// <param name="table">The table.</param>
-    /// <param name="chosen">The names of columns by key, for those that people choose themselves.</param>
-    /// <param name="unused">The columns that mean nothing here.</param>
-    internal IEnumerable<(TableRow Row, JsonObject Record)> Read(
-        TextTable table, IReadOnlyDictionary<string, string> chosen, out IReadOnlyList<string> unused)
+    /// <param name="chosen">Column names by key that the scenario sets instead of the known ones.</param>
+    /// <param name="file">The file's name, for the note.</param>
+    /// <param name="notes">Receives a note on unknown columns, after the last item.</param>
+    internal IEnumerable<(SourcePlace Place, JsonObject Record)> Read(
+        TextTable table, IReadOnlyDictionary<string, string> chosen, string file, ICollection<string> notes)
     {
         (int Place, TableColumn Column, string Unit)[] found = [.. Find(table, chosen)];
-        unused = [.. table.Names.Where((_, place) => !Array.Exists(found, known => known.Place == place))];
         var keys = new Dictionary<string, int>(StringComparer.Ordinal);
-        return table.Rows.Select(row =>
+        foreach (TableRow row in table.Rows)
         {
             var values = new JsonObject();
             foreach ((int place, TableColumn column, string unit) in found)
@@ -48,11 +49,17 @@ public sealed record TableLayout(
                 }
             }
 
-            return (row, ToRecord(values));
-        });
+            yield return (table.PlaceOf(row.Line), ToRecord(values));
+        }
+
+        string[] unused = [.. table.Names.Where((_, place) => !Array.Exists(found, known => known.Place == place))];
+        if (unused.Length > 0)
+        {
+            notes.Add($"{file}: left out the columns {string.Join(", ", unused)}");
+        }
     }
 
-    /// <summary>Of several columns that could be meant, the one with the earliest of the known names counts:
+    /// <summary>If several columns match, the one whose name comes first among the known names is used:
     /// <c>order_id</c> before <c>name</c>.</summary>
     private IEnumerable<(int Place, TableColumn Column, string Unit)> Find(
         TextTable table, IReadOnlyDictionary<string, string> chosen)
@@ -81,7 +88,7 @@ public sealed record TableLayout(
 /// <summary>A column that a kind knows.</summary>
 /// <param name="Key">What it is called for <c>columns</c> in a scenario.</param>
 /// <param name="Form">How its cells are read.</param>
-/// <param name="Names">The names by which it is found: in small letters, with <c>_</c> between words, without units.
+/// <param name="Names">The names by which it is found: in lower case, with <c>_</c> between words, without units.
 /// </param>
 public sealed partial record TableColumn(string Key, CellForm Form, params string[] Names)
 {
@@ -97,13 +104,13 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// right, as a noun phrase.</summary>
     public (Func<string, JsonNode?> Read, string Expected)? Notation { get; init; }
 
-    /// <summary>A name in small letters without accents, with <c>_</c> for everything else.</summary>
+    /// <summary>A name in lower case without accents, with <c>_</c> for everything else.</summary>
     public static string Fold(string name) => Others().Replace(
         string.Concat(name.Normalize(NormalizationForm.FormD).Where(
             c => CharUnicodeInfo.GetUnicodeCategory(c) != UnicodeCategory.NonSpacingMark)).ToLowerInvariant(),
         "_").Trim('_');
 
-    /// <summary>Whether two folded names differ at most in where words are divided.</summary>
+    /// <summary>Whether two folded names are equal apart from underscores.</summary>
     internal static bool IsSame(string name, string other) =>
         name.Replace("_", "", StringComparison.Ordinal) == other.Replace("_", "", StringComparison.Ordinal);
 
@@ -126,7 +133,7 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
             && row.Table.Habits.Number(mass.Groups[1].Value, isWhole: false) is { } value =>
                 value * SizeOf(mass.Groups[2].Value.ToLowerInvariant()),
         CellForm.Number => row.Number(place, MostNumber) * SizeOf(unit),
-        CellForm.Degrees => row.Degrees(place),
+        CellForm.Degrees => row.Coordinate(place, 180, "degrees, such as 48.15"),
         CellForm.Metres => row.Coordinate(place, 1e6, "metres within 1000 km, such as -12.5"),
         CellForm.Any when row.Cells[place] is not ['0', >= '0' and <= '9', ..]
             && row.Table.Habits.Number(row.Cells[place], isWhole: false) is { } number => number,
@@ -150,7 +157,7 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
         return null;
     }
 
-    /// <summary>Kilograms, kilometres or kilometres an hour in a unit.</summary>
+    /// <summary>The size of a unit in kg, km or km/h.</summary>
     private static double SizeOf(string unit) => unit switch
     {
         "g" => 0.001,
@@ -189,7 +196,7 @@ public enum CellForm
     /// <summary>A duration; in minutes where neither cell nor column says otherwise.</summary>
     Time,
 
-    /// <summary>Words with commas, semicolons or bars between them; in small letters.</summary>
+    /// <summary>Words with commas, semicolons or bars between them; in lower case.</summary>
     Words,
 
     /// <summary>A date; its day and month in the order of the whole table.</summary>

@@ -6,11 +6,11 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Decides the encoding of text files, as editors, spreadsheets and databases save them: what a byte order
-/// mark says; without one UTF-16 if every other byte is zero, else UTF-8 if it is valid, else Windows-1252.</summary>
+/// <summary>Detects the encoding of text files, as editors, spreadsheets and databases save them: by the byte order
+/// mark; without one UTF-16 if every other byte is zero, else UTF-8 if it is valid, else Windows-1252.</summary>
 public static class TextBytes
 {
-    /// <summary>Bytes at the start of a file that tell whether it is UTF-16.</summary>
+    /// <summary>Bytes at the start of a file that suffice to detect UTF-16.</summary>
     public const int HeadLength = 64;
 
     private static readonly Encoding Windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;

@@ -13,7 +13,7 @@ namespace TaskSwarm.Scenarios.Import;
 /// </summary>
 public sealed class TextTable
 {
-    /// <summary>The names of the columns stand in one of the first rows.</summary>
+    /// <summary>The header is among this many first rows.</summary>
     internal const int TitleRows = 20;
 
     private static readonly string[] Separators = [",", ";", "\t", "|"];
@@ -49,8 +49,8 @@ public sealed class TextTable
     /// <summary>How numbers and dates are written.</summary>
     internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
 
-    /// <summary>How numbers are written. The first cell that tells ends the search, which for dates may take the whole
-    /// table.</summary>
+    /// <summary>How numbers are written. Stops at the first unambiguous number, whereas <see cref="Habits"/> may read
+    /// the whole table.</summary>
     private WritingHabits NumberHabits => field ??= AllCells.Where(HasMarks).Select(cell => WritingHabits.Of([cell]))
         .FirstOrDefault(habits => habits.HasDecimalComma is not null, NoHabits);
 
@@ -67,12 +67,8 @@ public sealed class TextTable
         string file, string text, List<Problem> problems, string expected, params string[][] headers) =>
         Open(file, () => new StringReader(text), problems, expected, headers);
 
-    /// <summary>The same for a text that is too long for a string. Its rows are read when they are asked for.</summary>
-    /// <param name="file">The file's name, for messages.</param>
-    /// <param name="text">Opens the text at its start; called several times.</param>
-    /// <param name="problems">Receives errors.</param>
-    /// <param name="expected">What would be right, for the error.</param>
-    /// <param name="headers">The names of the columns; case does not matter.</param>
+    /// <summary>The same for a text that is too long for a string; rows are read on demand. <paramref name="text"/>
+    /// opens the text at its start, and is called several times.</summary>
     public static TextTable? Open(
         string file, Func<TextReader> text, List<Problem> problems, string expected, params string[][] headers)
     {
@@ -109,39 +105,31 @@ public sealed class TextTable
         return null;
     }
 
-    /// <summary>A table with all columns that a text has. Its first row with as many cells as the widest names them.
-    /// </summary>
-    /// <param name="file">The file's name, for messages.</param>
-    /// <param name="text">Its text.</param>
-    /// <param name="problems">Receives errors.</param>
-    /// <param name="unnamed">The columns of a text that begins with numbers; none if it must name them.</param>
-    internal static TextTable? OpenAny(
-        string file, string text, List<Problem> problems, IReadOnlyList<string>? unnamed = null)
+    /// <summary>A table with all columns of a text. The header is its first row with as many cells as the widest; a
+    /// text that begins with numbers has the columns <paramref name="unnamed"/>, if there are any.</summary>
+    internal static TextTable? OpenAny(string file, string text, List<Problem> problems, IReadOnlyList<string> unnamed)
     {
         string separator = Separators.MaxBy(s => Parse(text, s).Take(TitleRows).Sum(r => r.Cells.Count(HasText) - 1))!;
-        if (unnamed is not [_, ..] || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
+        if (unnamed.Count == 0 || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
         {
             return OpenAny(file, () => Parse(text, separator), problems);
         }
 
-        // In a list of numbers a comma is a decimal one wherever another separator stands.
+        // In a list of numbers with another separator, commas are decimal commas.
         separator = Separators.Skip(1).FirstOrDefault(s => text.Contains(s, StringComparison.Ordinal), separator);
         int width = Parse(text, separator).Take(TitleRows).Max(row => row.Cells.Count(HasText));
         string[] names = [.. Enumerable.Range(0, width).Select(i => unnamed.ElementAtOrDefault(i) ?? $"no. {i + 1}")];
         return OpenAny(file, () => Parse(text, separator).Prepend(new RawRow(0, names)), problems);
     }
 
-    /// <summary>A table with all columns of some rows.</summary>
-    /// <param name="file">The file's name, for messages.</param>
-    /// <param name="rows">Its rows, read anew by each call.</param>
-    /// <param name="problems">Receives errors.</param>
+    /// <summary>A table with all columns of some rows, which each call of <paramref name="rows"/> reads anew.</summary>
     internal static TextTable? OpenAny(string file, Func<IEnumerable<RawRow>> rows, List<Problem> problems)
     {
         RawRow[] first = [.. rows().Take(TitleRows)];
         int widest = first.Select(row => row.Cells.Count(HasText)).DefaultIfEmpty().Max();
         int titles = Array.FindIndex(first, row => row.Cells.Count(HasText) == widest);
 
-        // Rows can be wider than their names: by a column of row numbers, or by a separator too many.
+        // Rows can be wider than the header: by a column of row numbers, or by a stray separator.
         int names = Array.FindLastIndex(first, titles, row => 2 * row.Cells.Count(HasText) > widest
             && row.Cells.Where(HasText).All(cell => cell.Any(char.IsLetter)));
         titles = names < 0 ? titles : names;
@@ -170,23 +158,23 @@ public sealed class TextTable
 
     private static bool HasMarks(string cell) => cell.AsSpan().ContainsAny('.', ',');
 
-    /// <summary>The number in a cell; null if it is none, or may be two. Asks the table only if the cell leaves doubt.
-    /// </summary>
+    /// <summary>The number in a cell; null if it is invalid or ambiguous. Other cells are read only to resolve an
+    /// ambiguity.</summary>
     internal double? NumberIn(string cell, bool isWhole) =>
         long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out long digits) ? digits
         : cell is [_, _, _, _, '-', _, _, '-', ..] ? null
         : (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
 
-    /// <summary>The whole number in a cell of a column that has only such; null if it is none. If no cell tells how
-    /// decimals are written, one such as <c>2.396</c> tells that the column has points between thousands.</summary>
+    /// <summary>The integer in a cell of a column of integers; null if it is invalid. If no cell shows the decimal
+    /// separator, a value such as <c>2.396</c> means that the column has points as thousands separators.</summary>
     internal double? WholeIn(string cell, int column) =>
         cell.Contains('.', StringComparison.Ordinal) && NumberHabits.HasDecimalComma is null
-        && (_pointsInThousands[column] ??= Records().Select(row => ToRow(row).Cells[column]).Any(
+        && (_pointsInThousands[column] ??= CellsIn(column).Any(
             other => NoHabits.Number(other, isWhole: true) is null && DecimalComma.Number(other, isWhole: true) > 0))
             ? DecimalComma.Number(cell, isWhole: true)
             : NumberIn(cell, isWhole: true);
 
-    /// <summary>The date in a cell; null if it is none, or may be two.</summary>
+    /// <summary>The date in a cell; null if it is invalid or ambiguous.</summary>
     internal DateTimeOffset? DateIn(string cell) =>
         (WritingHabits.IsDateInAnyOrder(cell) ? Habits : NoHabits).Date(cell);
 
@@ -201,24 +189,22 @@ public sealed class TextTable
 
     /// <summary>Whether all numbers of a column could be dates of 2009 to 2036 as spreadsheets count them, in days and
     /// with more decimals than seconds would have.</summary>
-    internal bool HasSerialDates(int column)
-    {
-        IEnumerable<string> Cells() => Records().Select(row => ToRow(row).Cells[column]);
-        return _serialDates[column] ??= Cells()
-            .All(cell => NumberIn(cell, isWhole: false) is > 40_000 and < 50_000)
-            && Cells().Any(cell => cell.Length > "45000.000".Length);
-    }
+    internal bool HasSerialDates(int column) => _serialDates[column] ??=
+        CellsIn(column).All(cell => NumberIn(cell, isWhole: false) is > 40_000 and < 50_000)
+        && CellsIn(column).Any(cell => cell.Length > "45000.000".Length);
 
     /// <summary>The place of a row.</summary>
     internal SourcePlace PlaceOf(int line) => new(_file, line, 1);
 
     private IEnumerable<RawRow> Records() => _rows().Skip(_titles).Where(row => Array.Exists(row.Cells, HasText));
 
+    private IEnumerable<string> CellsIn(int column) => Records().Select(row => ToRow(row).Cells[column]);
+
     private TableRow ToRow(RawRow row) =>
         new(this, row.Line,
             Array.ConvertAll(_places, place => place < row.Cells.Length ? Plain(row.Cells[place]) : ""));
 
-    /// <summary>A cell with ordinary spaces for those that do not break, which look the same.</summary>
+    /// <summary>A cell with its no-break spaces replaced by ordinary ones.</summary>
     private static string Plain(string cell) => cell.Replace('\u00A0', ' ').Replace('\u202F', ' ').Trim();
 
     /// <summary>Refuses a row with more cells than there are columns: some of them are in the wrong one.</summary>
@@ -262,8 +248,6 @@ public sealed class TextTable
 }
 
 /// <summary>A row of a file, before the columns are known.</summary>
-/// <param name="Line">Its line in the file.</param>
-/// <param name="Cells">Its texts.</param>
 internal readonly record struct RawRow(int Line, string[] Cells);
 
 /// <summary>A row of a table.</summary>
@@ -283,9 +267,6 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     /// <summary>The whole number in a cell, from 0 to a maximum; otherwise reports an error and returns 0.</summary>
     public int Whole(int column, int max) =>
         (int)Read(column, max, isWhole: true, Invariant($"a whole number from 0 to {max}"));
-
-    /// <summary>The degrees in a cell, from -180 to 180; otherwise reports an error and returns 0.</summary>
-    internal double Degrees(int column) => Coordinate(column, 180, "degrees, such as 48.15");
 
     /// <summary>The coordinate in a cell, of either sign up to a maximum; otherwise reports an error and returns 0.
     /// </summary>

@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>How the author of a table writes numbers and dates, as far as its cells tell.</summary>
-/// <param name="HasDecimalComma">Whether a comma stands before decimals; null: no cell tells.</param>
-/// <param name="HasDayFirst">Whether dates begin with the day, not the month; null: no cell tells.</param>
+/// <summary>The number and date formats of a table, inferred from its cells.</summary>
+/// <param name="HasDecimalComma">Whether the decimal separator is a comma; null if no cell shows it.</param>
+/// <param name="HasDayFirst">Whether dates begin with the day, not the month; null if no cell shows it.</param>
 internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFirst)
 {
     /// <summary>Numbers below this are seconds, and larger ones milliseconds since 1970.</summary>
@@ -46,7 +46,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     /// <summary>Whether a text is a date whose first two numbers may be day or month.</summary>
     public static bool IsDateInAnyOrder(string text) => ShortDate().IsMatch(text);
 
-    /// <summary>A number; null if the text is none, or may be two.</summary>
+    /// <summary>A number; null if the text is invalid or ambiguous.</summary>
     /// <param name="text">The text.</param>
     /// <param name="isWhole">Whether only whole numbers make sense: then <c>1,374</c> can only be 1374.</param>
     public double? Number(string text, bool isWhole)
@@ -71,8 +71,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
 
     private static Regex Grouped(char thousands) => thousands == '.' ? GroupedByPoints() : GroupedByCommas();
 
-    /// <summary>A date with or without a time, in UTC if it names no zone; null if the text is none, or may be two.
-    /// </summary>
+    /// <summary>A date with an optional time, in UTC if it names no zone; null if invalid or ambiguous.</summary>
     public DateTimeOffset? Date(string text)
     {
         string day = ShortDate().Match(text).Value;

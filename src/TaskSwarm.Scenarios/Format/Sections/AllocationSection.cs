@@ -114,8 +114,6 @@ internal sealed record AllocationSection(
 
     /// <summary>Rejects a variant of another strategy if both are in the file; a strategy from the command line ignores
     /// variants of others.</summary>
-    /// <param name="rules">The variants of the strategy.</param>
-    /// <param name="problems">Collects the problem.</param>
     public void RequireRule(IReadOnlyList<string> rules, Problems problems)
     {
         if (Rule is { } rule && rule.Place.File == Strategy.Place.File && !rules.Contains(rule.Value))
@@ -139,7 +137,8 @@ internal sealed record DirectoryChoice(DirectoryOptions? Options, bool IsAutomat
         scalar: Shape.Choice(
             ("auto", new DirectoryChoice(null, IsAutomatic: true)),
             ("none", new DirectoryChoice(Options: null))),
-        map: Shape.Of<DirectorySection>().Select(section => new DirectoryChoice(section.ToOptions())));
+        map: Shape.Of<DirectorySection>().Select(
+            section => new DirectoryChoice(new DirectoryOptions { First = section.First, Renew = section.Renew })));
 }
 
 /// <summary>The section <c>allocation.directory</c>: whom initiators call.</summary>
@@ -152,11 +151,7 @@ internal sealed record DirectorySection(
     [Field(
         "after which time an agent without tasks registers again; then after twice as long, and so on", Above = "0s",
         Max = "3650d", Default = "5min")]
-    SimDuration Renew)
-{
-    /// <summary>Converts the section to options of the contract net.</summary>
-    public DirectoryOptions ToOptions() => new() { First = First, Renew = Renew };
-}
+    SimDuration Renew);
 
 /// <summary>The section <c>allocation.objective</c>: what strategies minimise.</summary>
 [Section("the weights of an objective")]
@@ -183,17 +178,14 @@ internal sealed record ObjectiveSection(
     }
 
     /// <summary>Converts the section to an objective.</summary>
-    public AllocationObjective ToObjective()
+    public AllocationObjective ToObjective() => new()
     {
-        var objective = new AllocationObjective
-        {
-            Cost = Cost,
-            Makespan = Makespan,
-            Tardiness = Tardiness,
-            Response = Response,
-            Imbalance = Imbalance,
-            Worth = Worth,
-        };
-        return Unplaced is { } cost ? objective with { Unplaced = cost } : objective;
-    }
+        Cost = Cost,
+        Makespan = Makespan,
+        Tardiness = Tardiness,
+        Response = Response,
+        Imbalance = Imbalance,
+        Worth = Worth,
+        Unplaced = Unplaced ?? new AllocationObjective().Unplaced,
+    };
 }

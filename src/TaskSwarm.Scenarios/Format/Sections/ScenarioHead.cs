@@ -42,7 +42,7 @@ internal sealed record CommonSections(
         "written by forks that add items to lists: how many each had when the run started", Min = 0, Default = "{}")]
     IReadOnlyList<KeyValuePair<string, int>> StartedWith);
 
-/// <summary>A place in degrees that stays one; see <see cref="EarthPlaces"/>.</summary>
+/// <summary>The <c>origin</c>: the one place that <see cref="EarthPlaces"/> does not convert to metres.</summary>
 [Section("a place on the Earth")]
 internal sealed record OriginSection(
     [Field("degrees north", Min = -85, Max = 85)] double Lat,

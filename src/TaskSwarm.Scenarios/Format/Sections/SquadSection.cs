@@ -24,7 +24,7 @@ internal sealed class SquadPlan
     {
         this.declared = declared;
         this.problems = problems;
-        RefuseTwins();
+        RefuseDuplicateNames();
         RefuseBadParents();
         var specs = declared.Select(squad => new SquadSpec(squad.Name.Value, squad.Supervision?.ToPolicy() ?? common)
         {
@@ -61,7 +61,7 @@ internal sealed class SquadPlan
         return [.. agents.Select((agent, index) => agent with { Squad = squadOf[index] ?? agent.Squad })];
     }
 
-    private void RefuseTwins()
+    private void RefuseDuplicateNames()
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var squad in declared.Where(squad => !seen.Add(squad.Name.Value)))
@@ -90,7 +90,7 @@ internal sealed class SquadPlan
                     $"\"{parent.Value}\", which is no squad", "the name of a squad",
                     Suggestion.DidYouMean(parent.Value, parents.Keys)));
             }
-            else if (IsOnCircle(parent.Value, parents))
+            else if (IsOnCycle(parent.Value, parents))
             {
                 problems.Add(parent.Problem(
                     $"\"{parent.Value}\", which is above itself", "squads without a circle of parents"));
@@ -98,7 +98,7 @@ internal sealed class SquadPlan
         }
     }
 
-    private static bool IsOnCircle(string squad, Dictionary<string, string?> parents)
+    private static bool IsOnCycle(string squad, Dictionary<string, string?> parents)
     {
         var current = parents[squad];
         for (var steps = 0; current is not null && steps <= parents.Count; steps++)
