@@ -36,8 +36,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     {
         ArgumentNullException.ThrowIfNull(layout);
         return layout.Types.Where(static t => t.Type is not null).All(now =>
-            (now.Kind == TypeKind.State ? stored.FindState(now.Name) : stored.Find(now.Name))?.Text == now.Text
-            || !stored.Covers(now.Type!.Assembly));
+            (now.Kind == TypeKind.State ? stored.FindState(now.Name) : stored.Find(now.Name)) is TypeShape then
+                ? then.Text == now.Text
+                : !stored.Covers(now.Type!.Assembly));
     }
 
     /// <summary>Reads the fields of an object.</summary>
@@ -71,7 +72,8 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     internal bool ReadState(StateReader reader, object part)
     {
         Type type = part.GetType();
-        TypeShape? shape = stored.FindState(FieldShape.NameOf(type));
+        TypeShape? shape = stored.FindState(FieldShape.NameOf(type)) ?? type.GetCustomAttributes<FormerNameAttribute>()
+            .Select(former => stored.FindState(former.Name)).FirstOrDefault(static found => found is not null);
         if (shape is null ? !stored.Covers(type.Assembly) : IsCurrentType(shape))
         {
             return false;

@@ -118,7 +118,9 @@ public static class RecordTypes
         {
             if (found.TryAdd(assembly.GetName().Name!, assembly) && assembly != Kernel)
             {
-                foreach (AssemblyName name in assembly.GetReferencedAssemblies())
+                foreach (AssemblyName name in assembly.GetCustomAttributes<TypesMovedToAttribute>()
+                    .Select(static moved => new AssemblyName(moved.Assembly))
+                    .Concat(assembly.GetReferencedAssemblies()))
                 {
                     if (!name.Name!.StartsWith("System", StringComparison.Ordinal)
                         && Assembly.Load(name) is Assembly used && UsesKernel(used))
