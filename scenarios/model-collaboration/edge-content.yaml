@@ -1,5 +1,5 @@
-# Eight caches at the edge bid for the contents that their clients wait for. Other ways to place them:
-# --set collaboration.placement=lru, or none.
+# The same run as ../content-delivery/edge-caches.yaml, in the older form of that kind.
+# Other ways to place the contents: --set collaboration.placement=lru, or none.
 taskswarm: 1
 kind: model-collaboration
 name: edge-content

@@ -43,6 +43,7 @@ public sealed class TaskSwarmApp
             .AddKind<Workflow.WorkflowKind>()
             .AddKind<Manufacturing.ManufacturingKind>()
             .AddKind<ModelCollaboration.ModelCollaborationKind>()
+            .AddKind<ContentDelivery.ContentDeliveryKind>()
             .AddKind<Serving.ServingKind>()
             .AddKind<Foraging.ForagingKind>()
             .AddKind<Traffic.TrafficKind>();

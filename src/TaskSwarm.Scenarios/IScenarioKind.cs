@@ -32,6 +32,9 @@ public interface IScenarioKind
     /// differ from those of the common fields.</summary>
     Type SectionsType { get; }
 
+    /// <summary>Files of another kind that this one reads in its place; null for none.</summary>
+    FormerFormat? FormerFormat => null;
+
     /// <summary>A small complete scenario with comments, for <c>taskswarm new</c>.</summary>
     string Template { get; }
 

@@ -23,6 +23,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Manufacturing", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Serving", "TaskSwarm.Policies")]
     [InlineData("TaskSwarm.ModelCollaboration", "TaskSwarm.Crews TaskSwarm.Learning")]
+    [InlineData("TaskSwarm.ContentDelivery", "TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Foraging", "TaskSwarm.Policies")]
     [InlineData("TaskSwarm.Traffic", "TaskSwarm.Policies")]
     [InlineData("TaskSwarm.Actors", "TaskSwarm.Kernel")]
@@ -33,8 +34,8 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Web", "TaskSwarm.Hosting")]
     [InlineData(
         "TaskSwarm.App",
-        "TaskSwarm TaskSwarm.Allocation TaskSwarm.Assignment TaskSwarm.Cluster TaskSwarm.Foraging "
-        + "TaskSwarm.FormationFlight TaskSwarm.Hosting TaskSwarm.Logistics TaskSwarm.Manufacturing "
+        "TaskSwarm TaskSwarm.Allocation TaskSwarm.Assignment TaskSwarm.Cluster TaskSwarm.ContentDelivery "
+        + "TaskSwarm.Foraging TaskSwarm.FormationFlight TaskSwarm.Hosting TaskSwarm.Logistics TaskSwarm.Manufacturing "
         + "TaskSwarm.ModelCollaboration TaskSwarm.Serving TaskSwarm.Traffic TaskSwarm.Web TaskSwarm.Workflow")]
     [InlineData("TaskSwarm.Cli", "TaskSwarm.App")]
     public void Projects_reference_only_what_lies_below_them(string project, string allowed) =>
@@ -102,7 +103,8 @@ public sealed class DependencyTests
     public void Every_project_of_the_design_is_there_and_no_other() => Projects().ShouldBe(
     [
         "TaskSwarm", "TaskSwarm.Actors", "TaskSwarm.Allocation", "TaskSwarm.App", "TaskSwarm.Assignment",
-        "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.Crews", "TaskSwarm.Foraging", "TaskSwarm.FormationFlight",
+        "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.ContentDelivery", "TaskSwarm.Crews", "TaskSwarm.Foraging",
+        "TaskSwarm.FormationFlight",
         "TaskSwarm.Hosting", "TaskSwarm.Kernel", "TaskSwarm.Learning", "TaskSwarm.Logistics", "TaskSwarm.Manufacturing",
         "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Scenarios", "TaskSwarm.Serving",
         "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web", "TaskSwarm.Workflow",

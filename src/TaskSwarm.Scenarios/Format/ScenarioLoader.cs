@@ -199,16 +199,15 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         ?.Schema()["maxItems"]?.GetValue<int>();
 
     private IScenarioKind? KindOf(MapNode map) =>
-        kinds.FirstOrDefault(kind => kind.Name == (map.Find("kind")?.Value as ScalarNode)?.Text);
+        FormerKind.Of(kinds).FirstOrDefault(former => former.Reads(map))
+        ?? kinds.FirstOrDefault(kind => kind.Name == (map.Find("kind")?.Value as ScalarNode)?.Text);
 
     private static bool Has<T>(MapNode map, Problems problems) =>
         SectionFields.Of(typeof(T)).TryRead(map, NodePath.Root, problems, _ => true, out _);
 
     private IScenarioKind? FindKind(MapNode map, Problems problems) =>
         IScenarioFields.KindAmong(kinds, SectionFields.Of(typeof(KindName)))
-            .TryRead(map, NodePath.Root, problems, _ => true, out var read)
-                ? kinds.Single(kind => kind.Name == ((KindName)read).Kind)
-                : null;
+            .TryRead(map, NodePath.Root, problems, _ => true, out _) ? KindOf(map) : null;
 
     private static ScenarioResult Failed(Problems problems, string resolved) =>
         new(null, problems.InOrder(), problems.Count, resolved, ResolvedScenario.Hash(resolved));

@@ -28,7 +28,8 @@ internal static class ScenarioSchema
     {
         ["$schema"] = "http://json-schema.org/draft-07/schema#",
         ["title"] = "TaskSwarm scenario",
-        ["anyOf"] = new JsonArray([.. kinds.Select(kind => SchemaOf(kind, strategies))]),
+        ["anyOf"] = new JsonArray(
+            [.. kinds.Concat(FormerKind.Of(kinds)).Select(kind => SchemaOf(kind, strategies))]),
     }.ToJsonString(Readable);
 
     /// <summary>Whether a top-level key is an extension, which may hold anchors and is ignored.</summary>

@@ -1,48 +1,8 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.ModelCollaboration;
-
-/// <summary>Metrics that are sums over the events of a run; 0 without such events.</summary>
-internal sealed class EventSums
-{
-    [Transient]
-    private readonly List<(string Metric, Func<DomainEvent, double> Amount)> _terms = [];
-
-    private readonly SortedDictionary<string, double> _sums = new(StringComparer.Ordinal);
-
-    public double this[string metric] => _sums[metric];
-
-    public EventSums Count<T>(string metric, Func<T, bool>? which = null)
-        where T : DomainEvent => Sum<T>(metric, e => which is null || which(e) ? 1 : 0);
-
-    public EventSums Sum<T>(string metric, Func<T, double> amount)
-        where T : DomainEvent
-    {
-        _sums.Add(metric, 0);
-        _terms.Add((metric, e => e is T one ? amount(one) : 0));
-        return this;
-    }
-
-    public void Add(DomainEvent happened)
-    {
-        foreach ((string metric, Func<DomainEvent, double> amount) in _terms)
-        {
-            _sums[metric] += amount(happened);
-        }
-    }
-
-    public void Report(MetricSet metrics)
-    {
-        foreach ((string metric, double sum) in _sums)
-        {
-            metrics.Set(metric, sum);
-        }
-    }
-}
 
 /// <summary>Accuracy of the shared model of round-based training, over simulated time.</summary>
 internal sealed class LearningCurve

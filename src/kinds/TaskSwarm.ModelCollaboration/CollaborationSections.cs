@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.ModelCollaboration.Consensus;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Fusion;
@@ -26,7 +25,7 @@ internal sealed record CollaborationSections(
 [Variants(
     "a collaboration", typeof(FederatedSection), typeof(ConsensusSection), typeof(FusionSection),
     typeof(ServingSection), typeof(ShardTrainingSection), typeof(GossipSection), typeof(DataSharingSection),
-    typeof(DeliverySection), Key = "protocol", Description = "which protocol")]
+    Key = "protocol", Description = "which protocol")]
 internal abstract record ProtocolSection
 {
     /// <summary>Names of the protocol's agents other than members.</summary>
@@ -34,9 +33,6 @@ internal abstract record ProtocolSection
 
     /// <summary>Share of the training images withheld from all members.</summary>
     internal virtual double HeldOutShare => 0;
-
-    /// <summary>Whether members train on images; else the data set is not opened.</summary>
-    internal virtual bool LearnsFromImages => true;
 
     internal virtual int MostMembers => ScenarioLimits.Agents;
 

@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.ModelCollaboration.Consensus;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Fusion;
@@ -20,18 +19,6 @@ internal sealed class CollaborationWordingAttribute : EventWordingAttribute
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
     {
         ModelMoved e => $"takes step {e.Step} towards its neighbours, having heard {e.Heard} of them",
-        CacheBegan => $"starts with an empty cache",
-        HitsServed e => $"answers requests from its cache: {e.Count} in a row",
-        RequestMissed e => $"lacks content {e.Content}, so a client waits",
-        RequestAnswered e => $"hands over content {e.Content} from {e.From} after a wait of {e.Waited}",
-        FetchTimedOut e => $"gets no answer from {e.From}, and asks for content {e.Content} again",
-        ContentServed e => $"sends content {e.Content} to {e.To}",
-        ContentStored e => $"stores content {e.Content}",
-        ContentEvicted e => $"drops content {e.Content} from its cache",
-        AuctionBegan e => $"opens auction {e.Auction}",
-        ContentAwarded e => $"assigns content {e.Content} to {e.Cache}",
-        AwardMissed e => $"gets no confirmation from {e.Cache} for content {e.Content}",
-        AuctionEnded e => $"ends auction {e.Auction}; contents assigned: {e.Awards}",
         RecordsCollected e => $"collects new records: {e.Count}",
         RecordsTaken e => $"gets records of {e.Origin} from {e.From}: {e.Count}",
         RecordsRefused e => $"refuses the records of {e.Origin}, whose format is too new",

@@ -1,6 +1,7 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -9,6 +10,9 @@ using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
+// Files of this kind with the protocol content-delivery are read by the kind of that name.
+[assembly: TypesMovedTo("TaskSwarm.ContentDelivery")]
+
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>
@@ -16,8 +20,6 @@ namespace TaskSwarm.ModelCollaboration;
 /// </summary>
 public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections>
 {
-    private static readonly DataSet NoImages = new(new LabelledImages([0], [0]), new LabelledImages([0], [0]));
-
     /// <inheritdoc/>
     public string Name => "model-collaboration";
 
@@ -34,10 +36,8 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
         new("mean accuracy", "model.accuracy.mean") { IsShare = true },
         new("mean accuracy alone", "model.accuracy.alone.mean") { IsShare = true },
         new("right answers", "serving.accuracy") { IsShare = true },
-        new("cache hits", "delivery.hit.ratio") { IsShare = true },
-        new("requests answered", "delivery.requests.answered"), new("cases decided", "serving.cases.decided"),
-        new("mean latency", "serving.latency.seconds.mean"), new("mean latency", "delivery.latency.mean.seconds"),
-        new("data from the origin", "delivery.origin.bytes"), new("loss", "model.loss"),
+        new("cases decided", "serving.cases.decided"), new("mean latency", "serving.latency.seconds.mean"),
+        new("loss", "model.loss"),
         new("rounds", "learning.rounds"), new("rounds", "fusion.rounds"), new("exchanges", "gossip.exchanges"),
         new("steps", "consensus.steps"), new("records copied", "sharing.taken"), KeyFigure.Faults,
         new("dropouts", "learning.dropouts"), new("cases offloaded", "serving.offloaded.ratio") { IsShare = true },
@@ -46,9 +46,6 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
-        new("delivery.latency.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("delivery.hit.ratio", MetricDirection.Higher),
-        new("delivery.origin.bytes", MetricDirection.Lower),
         new("model.accuracy", MetricDirection.Higher, IsShown: false),
         new("model.accuracy.mean", MetricDirection.Higher, IsShown: false),
         new("serving.accuracy", MetricDirection.Higher, IsShown: false),
@@ -100,17 +97,14 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
             return null;
         }
 
-        if ((protocol.LearnsFromImages ? Open(scenario) : NoImages) is not { } data)
+        if (Open(scenario) is not { } data)
         {
             return null;
         }
 
         (LabelledImages training, LabelledImages? heldOut) = DataSplit.HoldOut(
             data.Training, protocol.HeldOutShare, new RandomStream(scenario.Seed, "data", "held-out"));
-        if (protocol.LearnsFromImages)
-        {
-            groups = CanShare(scenario, training, count) ? OnnxSection.Load(scenario, groups, data.Training) : null;
-        }
+        groups = CanShare(scenario, training, count) ? OnnxSection.Load(scenario, groups, data.Training) : null;
 
         // Names are built only after the number of members has been checked, to save memory.
         if (groups is null || NamesOf(scenario, groups) is not { } names)
@@ -124,7 +118,7 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
         }
 
         MemberGroup[] traits = [.. groups.SelectMany(g => Enumerable.Repeat(g, g.Count))];
-        if ((protocol.LearnsFromImages ? SplitOf(scenario, training, traits) : []) is not { } shards)
+        if (SplitOf(scenario, training, traits) is not { } shards)
         {
             return null;
         }

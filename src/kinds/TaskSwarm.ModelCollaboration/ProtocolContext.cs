@@ -36,13 +36,6 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
             },
         };
 
-    /// <summary>The links of a graph over the members; none of a complete graph, which would only cover the picture.
-    /// </summary>
-    public IEnumerable<AgentLink> LinksOf(InteractionGraph graph) =>
-        graph.Count > 4 && graph.Edges.Count == (long)graph.Count * (graph.Count - 1) / 2
-            ? []
-            : graph.Edges.Select(e => new AgentLink(Plan.Members[e.A], Plan.Members[e.B]));
-
     public void Refuse(string found, string expected, string? hint = null) =>
         Scenario.Problem(nameof(CollaborationSections.Members), found, expected, hint);
 
@@ -72,22 +65,10 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
         t => t.Poison is not null && t.Poison.Factor != 1, "members that multiply their change of the model",
         $"poison: {{ noise: ... }} or {{ labels: ... }} with the protocol {protocol}", hint);
 
-    /// <summary>The graph over all members; null and a problem if it is invalid.</summary>
-    public InteractionGraph? MakeGraph(Located<GraphSection> declared)
-    {
-        (InteractionGraph? graph, string? expected) = declared.Value.MakeForMessages(Names.Count, "members");
-        if (graph is null)
-        {
-            Scenario.Problem(declared.Problem($"a graph over {Names.Count} members", expected!));
-        }
-
-        return graph;
-    }
-
     /// <summary>The configuration of decentralised members; null and a problem if the graph is invalid.</summary>
     public PeerPlan? PlanPeers(string protocol, Located<GraphSection> graph, SgdSettings settings)
     {
-        if (MakeGraph(graph) is not { } made)
+        if (Scenario.MakeGraph(graph, Names.Count, "members") is not { } made)
         {
             return null;
         }

@@ -30,7 +30,4 @@ internal static class Streams
 
     /// <summary>Time of a member's first data collection.</summary>
     public const string Phase = "phase";
-
-    /// <summary>Times and contents of client requests.</summary>
-    public const string Clients = "clients";
 }

@@ -60,6 +60,6 @@ internal sealed record ConsensusSection(
         SimTime begin = SimTime.Zero + (Every.Value * ((longest.Micros / Every.Value.Micros) + 1));
         return context.Assemble(
             number => new ConsensusMember(plan, this, begin, number), [], () => [new ConsensusLog(plan, Step.Value)],
-            () => context.LinksOf(plan.Graph));
+            plan.Graph.LinksToDraw);
     }
 }

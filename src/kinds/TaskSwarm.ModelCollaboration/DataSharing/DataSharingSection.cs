@@ -40,14 +40,7 @@ internal sealed record DataSharingSection(
             return null;
         }
 
-        SimDuration roundTrip = peers.TalkTime * 2;
-        if (Every.Value <= roundTrip)
-        {
-            context.Scenario.Problem(Every.Problem(
-                Every.Value.ToString(), $"more than a round trip of up to {roundTrip}",
-                "a neighbour that cannot have answered yet would be asked again"));
-        }
-
+        context.Scenario.RequireRoundTrip(Every, "a neighbour that cannot have answered yet would be asked again");
         if (LearnAt is { } at && SimTime.Zero + at.Value > peers.End)
         {
             context.Scenario.Problem(at.Problem(at.Value.ToString(), $"an instant before the end at {peers.End}"));
@@ -59,7 +52,7 @@ internal sealed record DataSharingSection(
         var plan = new SharingPlan(peers, this, schemas);
         Simulation simulation = context.Assemble(
             number => new SharingMember(plan, number), [], () => [new SharingLog(plan)],
-            () => context.LinksOf(plan.Graph));
+            plan.Graph.LinksToDraw);
         Func<IReadOnlyList<IRunReader>> standard = simulation.CreateMonitors;
         return simulation with { CreateMonitors = () => [.. standard(), new RecordMonitor(plan)] };
     }

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 

@@ -40,19 +40,13 @@ internal sealed record GossipSection(
             return null;
         }
 
-        SimDuration roundTrip = plan.TalkTime * 2;
-        if (Timeout.Value <= roundTrip)
-        {
-            context.Scenario.Problem(Timeout.Problem(
-                Timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}",
-                "a member that asks again before an answer can come may give up what its neighbour has done"));
-        }
-
+        context.Scenario.RequireRoundTrip(
+            Timeout, "a member that asks again before an answer can come may give up what its neighbour has done");
         context.Refuse(
             t => t.Poison is { LabelShift: 0 }, "members that report false models", "only poison: { labels: ... } here",
             "both ends of an exchange move to the same mean: what a member reports is what it has");
         return context.Assemble(
             number => new GossipMember(plan, this, number), [], () => [new GossipLog(plan)],
-            () => context.LinksOf(plan.Graph));
+            plan.Graph.LinksToDraw);
     }
 }

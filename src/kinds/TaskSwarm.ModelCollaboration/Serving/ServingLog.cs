@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

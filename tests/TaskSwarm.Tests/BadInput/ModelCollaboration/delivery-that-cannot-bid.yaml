@@ -3,7 +3,7 @@ kind: model-collaboration
 name: broken
 duration: 1h
 network: { latency: 100ms }
-members: [{ name: edge, count: 6, stragglers: { share: 10% } }, { name: other, hidden: [4] }]
+members: [{ name: edge, count: 6 }]
 collaboration:
   protocol: content-delivery
   storage: 10MB

@@ -73,40 +73,6 @@ internal sealed class CollaborationRun
     }
 }
 
-/// <summary>Delivery of contents of 1 MB each, with near neighbours and a distant origin.</summary>
-internal static class DeliveryScenario
-{
-    public const int MostHeld = 5;
-
-    public static CollaborationRun Run(
-        string more = "", string faults = "[]", string loss = "0%", int seed = 1, string duration = "60s",
-        string bandwidth = "400Mbit/s") =>
-        CollaborationRun.Run(Load(more, faults, loss, seed, duration, bandwidth));
-
-    public static ScenarioResult Load(
-        string more = "", string faults = "[]", string loss = "0%", int seed = 1, string duration = "60s",
-        string bandwidth = "400Mbit/s")
-    {
-        string text = string.Create(CultureInfo.InvariantCulture, $$"""
-            taskswarm: 1
-            kind: model-collaboration
-            name: some-delivery
-            seed: {{seed}}
-            duration: {{duration}}
-            network:
-              latency: 5ms
-              jitter: 3ms
-              loss: {{loss}}
-              bandwidth: {{bandwidth}}
-              links: [{ from: origin, to: "edge*", latency: 60ms }]
-            members: [{ name: edge, count: 5 }]
-            collaboration: { protocol: content-delivery, storage: 5MB, every: 10s, {{more}} }
-            faults: {{faults}}
-            """);
-        return Shipped.Loader.LoadText("delivery.yaml", text, ScenarioOverrides.None);
-    }
-}
-
 /// <summary>Records the messages that one agent receives.</summary>
 internal sealed class MessageRecorder(string agent)
 {

@@ -3,9 +3,10 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
+using TaskSwarm.Tests.Scenarios.ModelCollaboration;
 using Xunit;
 
-namespace TaskSwarm.Tests.Scenarios.ModelCollaboration;
+namespace TaskSwarm.Tests.Scenarios.ContentDelivery;
 
 public sealed class ContentDeliveryTests
 {

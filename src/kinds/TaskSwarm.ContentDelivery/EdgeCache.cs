@@ -1,19 +1,25 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
-namespace TaskSwarm.ModelCollaboration.ContentDelivery;
+namespace TaskSwarm.ContentDelivery;
 
 /// <summary>
 /// An edge cache: serves its clients from its storage, a neighbour or the origin, and bids for contents by the waiting
 /// time saved.
 /// </summary>
+[FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.EdgeCache")]
 internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 {
     private const int MostDoublings = 3;
+
+    /// <summary>The random stream of the times and contents of requests.</summary>
+    private const string Clients = "clients";
 
     private readonly SortedDictionary<int, ContentFetch> _fetches = [];
     private readonly ConfirmedSender<int> _requested = new();
@@ -103,14 +109,14 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
     private void AwaitRequest(AgentContext context)
     {
-        double seconds = context.Stream(Streams.Clients).NextExponential(1 / plan.Options.Requests);
+        double seconds = context.Stream(Clients).NextExponential(1 / plan.Options.Requests);
         context.Schedule(SimDuration.CeilingSeconds(Math.Max(seconds, 1e-6)), new ClientTimer());
     }
 
     /// <summary>Handles a client request. A hit costs neither a message nor an event.</summary>
     private void Ask(AgentContext context)
     {
-        RandomStream random = context.Stream(Streams.Clients);
+        RandomStream random = context.Stream(Clients);
         int content = plan.Popularity.Draw(number, context.Now, random.NextDouble());
         _requests++;
         _demand.Count(content);
@@ -149,7 +155,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
     private void Tell(AgentContext context, IMessage message)
     {
-        context.Send(plan.Server, message);
+        context.Send(plan.Origin, message);
         foreach (int neighbour in plan.Graph.Neighbours(number))
         {
             context.Send(new AgentId(neighbour), message);
@@ -256,7 +262,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
         Tell(context, new HoldingsChanged(_version, _store.Held));
         if (_store.Wants(content))
         {
-            context.Send(plan.Server, new AwardSettled(content));
+            context.Send(plan.Origin, new AwardSettled(content));
         }
     }
 
@@ -267,11 +273,11 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
         {
             // A dishonest cache reports a multiple of its saving.
             double said = bid.Saving * context.BidFactor;
-            context.Send(plan.Server, new ContentBid(call.Auction, call.Round, bid.Content, said));
+            context.Send(plan.Origin, new ContentBid(call.Auction, call.Round, bid.Content, said));
         }
         else
         {
-            context.Send(plan.Server, new BidRefused(call.Auction, call.Round));
+            context.Send(plan.Origin, new BidRefused(call.Auction, call.Round));
         }
     }
 
@@ -286,7 +292,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
                 _store.Forgo(victim);
                 if (!_store.Holds(victim))
                 {
-                    context.Send(plan.Server, new AwardSettled(victim));
+                    context.Send(plan.Origin, new AwardSettled(victim));
                 }
             }
 
@@ -295,7 +301,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
         if (_store.Holds(content))
         {
-            context.Send(plan.Server, new AwardSettled(content));
+            context.Send(plan.Origin, new AwardSettled(content));
         }
         else if (!_fetches.ContainsKey(content))
         {

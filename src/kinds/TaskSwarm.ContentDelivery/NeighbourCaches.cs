@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
-namespace TaskSwarm.ModelCollaboration.ContentDelivery;
+namespace TaskSwarm.ContentDelivery;
 
 /// <summary>A cache's view of its neighbours and the origin: their contents, their clients' demand, and fetch
 /// times.</summary>
@@ -23,7 +24,7 @@ internal sealed class NeighbourCaches
     {
         (_plan, _self) = (plan, self);
         _known = plan.Graph.Neighbours(self).ToDictionary(n => n, _ => new CacheSummary());
-        _watch = new PeerWatch(plan.FailureTimeout(plan.Options.Heartbeat));
+        _watch = new PeerWatch(plan.FailureTimeout);
         foreach (int neighbour in plan.Graph.Neighbours(self))
         {
             _watch.Watch(new AgentId(neighbour), now);
@@ -43,7 +44,7 @@ internal sealed class NeighbourCaches
     [
         .. _plan.Graph.Neighbours(_self).Where(
             n => _known[n].Holds(content) || (withAwards && _coming.Contains((content, n)))),
-        _plan.Server.Index,
+        _plan.Origin.Index,
     ];
 
     /// <summary>Expected duration of a fetch, seconds: that over idle links, times the observed congestion.</summary>
@@ -110,7 +111,7 @@ internal sealed class NeighbourCaches
     }
 
     private bool IsNear(int source, int cache) =>
-        source == _plan.Server.Index || _plan.Graph.Neighbours(cache).Contains(source);
+        source == _plan.Origin.Index || _plan.Graph.Neighbours(cache).Contains(source);
 }
 
 /// <summary>A cache's state as reported to others.</summary>

@@ -1,13 +1,17 @@
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
+using TaskSwarm.Scenarios;
 
-namespace TaskSwarm.ModelCollaboration.ContentDelivery;
+namespace TaskSwarm.ContentDelivery;
 
 /// <summary>Computes hits, latencies and traffic of content delivery, in total and over time.</summary>
+[FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.DeliveryLog")]
 internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
 {
     private const int Spans = 60;
@@ -34,9 +38,9 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
                 break;
             case RequestAnswered answered:
                 At(record.Time).Wait(answered.Waited.Micros);
-                At(record.Time).FromNeighbours += answered.From == plan.Server ? 0 : 1;
+                At(record.Time).FromNeighbours += answered.From == plan.Origin ? 0 : 1;
                 break;
-            case ContentServed served when record.Agent == plan.Server:
+            case ContentServed served when record.Agent == plan.Origin:
                 At(record.Time).OriginBytes += served.Bytes;
                 break;
             case ContentServed served:
@@ -170,6 +174,7 @@ internal sealed class DeliveryInterval
 /// once, with the requested content, or else is pending at the end or lost in a crash of its cache; no cache exceeds
 /// its storage.
 /// </summary>
+[FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.DeliveryMonitor")]
 internal sealed class DeliveryMonitor(DeliveryPlan plan) : IRunMonitor
 {
     private const string Requests = "requests";
@@ -189,7 +194,7 @@ internal sealed class DeliveryMonitor(DeliveryPlan plan) : IRunMonitor
         int cache = record.Agent.Index;
         switch (record.Event)
         {
-            case AgentCrashed when cache < plan.Server.Index:
+            case AgentCrashed when cache < plan.Origin.Index:
                 _lost += OpenOf(cache).Length;
                 Clear(cache);
                 break;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace TaskSwarm.ModelCollaboration.ContentDelivery;
+namespace TaskSwarm.ContentDelivery;
 
 /// <summary>The contents stored in a cache, and the target contents once all awards are carried out.</summary>
 /// <remarks>Neither exceeds the storage. Stored contents outside the target stay until their space is needed.</remarks>

@@ -1,10 +1,12 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.ContentDelivery;
 
-namespace TaskSwarm.ModelCollaboration.ContentDelivery;
+namespace TaskSwarm.ContentDelivery;
 
 /// <summary>
 /// The origin: stores every content, detects failed caches, and auctions the contents with the longest total waiting
@@ -14,12 +16,13 @@ namespace TaskSwarm.ModelCollaboration.ContentDelivery;
 /// Sequential single-item auctions (Lagoudakis et al., RSS 2005): in each round every cache bids for its most valuable
 /// lot, the highest bid wins that lot, and all caches bid again.
 /// </remarks>
+[FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.OriginServer")]
 internal sealed class OriginServer(DeliveryPlan plan) : Agent
 {
     private const int MostReminders = 3;
 
-    private readonly CacheSummary[] _caches = [.. plan.Members.Select(_ => new CacheSummary())];
-    private readonly PeerWatch _watch = new(plan.FailureTimeout(plan.Options.Heartbeat));
+    private readonly CacheSummary[] _caches = [.. plan.Caches.Select(_ => new CacheSummary())];
+    private readonly PeerWatch _watch = new(plan.FailureTimeout);
     private readonly SortedSet<int> _failed = [];
     private readonly SortedSet<int> _replaced = [];
     private readonly Inquiry<(int Content, double Saving)> _bids = new();
@@ -29,10 +32,9 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
     private int _round;
     private int _awards;
 
-    /// <summary>Sets the timers and watches the caches.</summary>
     public override void OnStart(AgentContext context)
     {
-        foreach (AgentId cache in plan.Members)
+        foreach (AgentId cache in plan.Caches)
         {
             _watch.Watch(cache, context.Now);
         }
@@ -201,10 +203,10 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
             .Select(w => w.Key).Order();
     }
 
-    private IEnumerable<AgentId> Present => plan.Members.Where(cache => !_watch.IsSuspected(cache));
+    private IEnumerable<AgentId> Present => plan.Caches.Where(cache => !_watch.IsSuspected(cache));
 
     private double NearestSeconds(int cache, int content) => plan.Graph.Neighbours(cache)
-        .Where(n => _caches[n].Holds(content)).Append(plan.Server.Index).Min(s => plan.Seconds(s, cache, content));
+        .Where(n => _caches[n].Holds(content)).Append(plan.Origin.Index).Min(s => plan.Seconds(s, cache, content));
 
     private void Call(AgentContext context, int won, int winner)
     {
@@ -239,7 +241,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
         context.Emit(new ContentAwarded(
             _auction, _round, _bids.Answers.Count, best.Content, best.Cache, best.Saving));
         SimDuration expected = SimDuration.CeilingSeconds(
-            2 * plan.Seconds(plan.Server.Index, best.Cache.Index, best.Content));
+            2 * plan.Seconds(plan.Origin.Index, best.Cache.Index, best.Content));
         _pending.Send(
             context, (best.Content, best.Cache.Index), best.Cache, new AwardContent(best.Content),
             (plan.Options.Timeout + expected) * 4);

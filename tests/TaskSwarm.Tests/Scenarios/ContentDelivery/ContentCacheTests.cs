@@ -1,11 +1,12 @@
 using Shouldly;
+using TaskSwarm.ContentDelivery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 using Xunit;
 
-namespace TaskSwarm.Tests.Scenarios.ModelCollaboration;
+namespace TaskSwarm.Tests.Scenarios.ContentDelivery;
 
 public sealed class CacheBidTests
 {

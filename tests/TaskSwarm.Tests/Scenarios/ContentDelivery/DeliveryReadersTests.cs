@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.ContentDelivery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -6,7 +7,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 using Xunit;
 
-namespace TaskSwarm.Tests.Scenarios.ModelCollaboration;
+namespace TaskSwarm.Tests.Scenarios.ContentDelivery;
 
 public sealed class DeliveryReadersTests
 {

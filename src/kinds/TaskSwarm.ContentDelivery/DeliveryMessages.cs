@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using TaskSwarm.ContentDelivery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 
+// Stored runs hold events and messages by their full names, so these keep the namespace of their first kind.
 namespace TaskSwarm.ModelCollaboration.ContentDelivery;
 
 /// <summary>A cache requests a content from a neighbour or the origin.</summary>

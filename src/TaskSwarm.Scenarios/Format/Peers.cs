@@ -1,0 +1,41 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Graphs;
+
+namespace TaskSwarm.Scenarios.Format;
+
+/// <summary>For kinds whose first agents exchange messages along the edges of a graph.</summary>
+public static class Peers
+{
+    /// <summary>Builds the graph over a number of agents, which problems call by a plural noun.</summary>
+    /// <returns>Null if a problem was reported.</returns>
+    public static InteractionGraph? MakeGraph(
+        this ScenarioReading scenario, Located<GraphSection> declared, int count, string called)
+    {
+        (InteractionGraph? graph, string? expected) = declared.Value.MakeForMessages(count, called);
+        if (graph is null)
+        {
+            scenario.Problem(declared.Problem($"a graph over {count} {called}", expected!));
+        }
+
+        return graph;
+    }
+
+    /// <summary>The edges as links of a scene; none of a complete graph, which would cover the picture.</summary>
+    public static IEnumerable<AgentLink> LinksToDraw(this InteractionGraph graph) =>
+        graph.Count > 4 && graph.Edges.Count == (long)graph.Count * (graph.Count - 1) / 2
+            ? []
+            : graph.Edges.Select(e => new AgentLink(new AgentId(e.A), new AgentId(e.B)));
+
+    /// <summary>Reports a timeout within which an answer may not arrive; the hint says what would happen.</summary>
+    public static void RequireRoundTrip(this ScenarioReading scenario, Located<SimDuration> timeout, string hint)
+    {
+        SimDuration roundTrip = scenario.TalkTime * 2;
+        if (timeout.Value <= roundTrip)
+        {
+            scenario.Problem(timeout.Problem(
+                timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}", hint));
+        }
+    }
+}

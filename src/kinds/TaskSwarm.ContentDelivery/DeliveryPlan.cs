@@ -1,0 +1,153 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Graphs;
+
+namespace TaskSwarm.ContentDelivery;
+
+/// <summary>The static configuration of caches and origin.</summary>
+[Immutable]
+internal sealed class DeliveryPlan
+{
+    /// <summary>Size of a message without its payload, bytes.</summary>
+    public const int HeaderBytes = 64;
+
+    private readonly NetworkModel _network;
+    private readonly IReadOnlyList<int> _groups;
+
+    public DeliveryPlan(DeliverySection options, InteractionGraph graph, Simulation simulation, SimDuration talkTime)
+    {
+        (Options, Graph, End, _network) = (options, graph, simulation.End, simulation.Network);
+        _groups = [.. simulation.Agents.Select(a => a.NetworkGroup)];
+        Caches = [.. Enumerable.Range(0, graph.Count).Select(cache => new AgentId(cache))];
+        Popularity = new Popularity(
+            options.Contents, graph.Count, options.Local, options.Drift?.Value, End, simulation.Seed);
+        var random = new RandomStream(simulation.Seed, "collaboration", "sizes");
+        ContentSize size = options.Contents.Size;
+        (int least, int range) = ((int)size.From, (int)(size.To - size.From));
+        Sizes =
+        [
+            .. Enumerable.Range(0, options.Contents.Count).Select(_ => least + (int)(random.NextDouble() * range)),
+        ];
+        Keep = 1 - (options.Heartbeat.Seconds / options.Memory.Value.Seconds);
+        FailureTimeout = (options.Heartbeat * 3) + talkTime;
+    }
+
+    public DeliverySection Options { get; }
+
+    /// <summary>The neighbour graph of the caches.</summary>
+    public InteractionGraph Graph { get; }
+
+    public SimTime End { get; }
+
+    public IReadOnlyList<AgentId> Caches { get; }
+
+    public AgentId Origin => new(Graph.Count);
+
+    /// <summary>Size of each content, bytes.</summary>
+    public ImmutableArray<int> Sizes { get; }
+
+    public Popularity Popularity { get; }
+
+    /// <summary>Decay factor of demand counts per report, 0 to 1.</summary>
+    public double Keep { get; }
+
+    /// <summary>Silence after which a cache counts as failed.</summary>
+    public SimDuration FailureTimeout { get; }
+
+    /// <summary>Time to fetch a content over idle links, seconds.</summary>
+    /// <param name="from">The source: a cache, or the origin by its number.</param>
+    /// <param name="to">The requesting agent.</param>
+    /// <param name="content">The content.</param>
+    public double Seconds(int from, int to, int content)
+    {
+        LinkSpec asking = _network.Link(_groups[to], _groups[from]);
+        LinkSpec answering = _network.Link(_groups[from], _groups[to]);
+        return Travel(asking, HeaderBytes) + Travel(answering, HeaderBytes + Sizes[content]);
+    }
+
+    private static double Travel(LinkSpec link, int bytes) =>
+        link.Latency.Seconds + (link.Jitter.Seconds / 2)
+        + (link.BitsPerSecond > 0 ? bytes * 8.0 / link.BitsPerSecond : 0);
+}
+
+/// <summary>
+/// Popularity of contents per cache and over time: Zipf's law over ranks (Breslau et al., INFOCOM 1999), with a global
+/// drift of ranks and a share of ranks specific to each cache. Immutable; drawn before the run.
+/// </summary>
+/// <remarks>Initially contents are numbered by rank, the most popular one being 0.</remarks>
+internal sealed class Popularity
+{
+    private readonly double[] _cumulative;
+    private readonly int[][] _contents;
+    private readonly int[][] _localRanks;
+    private readonly long _everyMicros;
+
+    /// <summary>Draws the popularity; <paramref name="local"/> is the share of ranks specific to each cache.</summary>
+    public Popularity(ContentSection terms, int caches, double local, DriftSection? drift, SimTime end, ulong seed)
+    {
+        _cumulative = new double[terms.Count];
+        double sum = 0;
+        for (int rank = 0; rank < terms.Count; rank++)
+        {
+            sum += Math.Pow(rank + 1, -terms.Popularity);
+            _cumulative[rank] = sum;
+        }
+
+        _everyMicros = drift?.Every.Micros ?? long.MaxValue;
+        _contents = new int[Epochs(drift, end)][];
+        var drifting = new RandomStream(seed, "collaboration", "drift");
+        for (int epoch = 0; epoch < _contents.Length; epoch++)
+        {
+            _contents[epoch] = epoch == 0
+                ? [.. Enumerable.Range(0, terms.Count)]
+                : Exchanged(_contents[epoch - 1], drift!.Share, drifting);
+        }
+
+        _localRanks = new int[caches][];
+        var apart = new RandomStream(seed, "collaboration", "local");
+        for (int cache = 0; cache < caches; cache++)
+        {
+            _localRanks[cache] = Exchanged([.. Enumerable.Range(0, terms.Count)], local, apart);
+        }
+    }
+
+    /// <summary>Number of popularity epochs, the first included.</summary>
+    public static long Epochs(DriftSection? drift, SimTime end) =>
+        drift is null ? 1 : (end.Micros / drift.Every.Micros) + 1;
+
+    /// <summary>The content with a rank, from 0 for the most popular, at a time of the run.</summary>
+    public int ContentOf(int cache, SimTime at, int rank) =>
+        _contents[at.Micros / _everyMicros][_localRanks[cache][rank]];
+
+    /// <summary>The share of requests for a rank.</summary>
+    public double ShareOf(int rank) => (_cumulative[rank] - (rank == 0 ? 0 : _cumulative[rank - 1])) / _cumulative[^1];
+
+    /// <summary>The content of a client's request, for a uniform random number from [0, 1).</summary>
+    public int Draw(int cache, SimTime at, double uniform)
+    {
+        int found = Array.BinarySearch(_cumulative, uniform * _cumulative[^1]);
+        int rank = found >= 0 ? found + 1 : ~found;
+        return ContentOf(cache, at, Math.Min(rank, _cumulative.Length - 1));
+    }
+
+    private static int[] Exchanged(int[] items, double share, RandomStream random)
+    {
+        int[] result = [.. items];
+        int[] places = [.. Enumerable.Range(0, items.Length)];
+        random.Shuffle(places.AsSpan());
+        int[] chosen = places[..(int)Math.Round(share * items.Length)];
+        int[] values = [.. chosen.Select(place => items[place])];
+        random.Shuffle(values.AsSpan());
+        for (int i = 0; i < chosen.Length; i++)
+        {
+            result[chosen[i]] = values[i];
+        }
+
+        return result;
+    }
+}
