@@ -121,6 +121,27 @@ public sealed class FormerLayoutTests
         now.ToString().ShouldBe("1 4");
     }
 
+    [Fact]
+    public void The_state_of_a_renamed_agent_is_read_under_its_former_name()
+    {
+        var writer = new StateWriter();
+        writer.Write(7L);
+        var now = new CounterNow();
+
+        AgentState.Read(
+            new StateReader(writer.ToArray())
+            {
+                Former = Former($"state {Here}Tally _total:long\nassembly TaskSwarm.Tests"),
+            },
+            now);
+
+        now.Total.ShouldBe(7);
+    }
+
+    [Fact]
+    public void A_changed_type_does_not_suit_after_it_has_moved_to_another_assembly() =>
+        Former($"event {Here}ParcelSent Id:long").Suits(Today).ShouldBeFalse();
+
     [Theory]
     [InlineData("Id:long Weight:double Note:text", true)]
     [InlineData("Id:long Weight:double", false)]
@@ -176,6 +197,7 @@ public sealed class FormerLayoutTests
         public override string ToString() => $"{_count} {_mean}";
     }
 
+    [FormerName(Here + "Tally")]
     private sealed class CounterNow : Agent
     {
         private readonly List<string> _names = [];
