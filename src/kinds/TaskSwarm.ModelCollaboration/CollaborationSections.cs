@@ -17,7 +17,7 @@ namespace TaskSwarm.ModelCollaboration;
 /// <summary>The scenario fields of this kind.</summary>
 internal sealed record CollaborationSections(
     [Field("what is learnt from", Default = "{}")] DataSection Data,
-    [Field("the model that all have, a multilayer perceptron", Default = "{}")] ModelSection Model,
+    [Field("the model that all have, a multilayer perceptron", Default = "{}")] PerceptronSection Model,
     [Field("groups of members that are alike", MinItems = 1, MaxItems = 1000)] IReadOnlyList<MemberGroup> Members,
     [Field("how they combine what they have learnt")] ProtocolSection Collaboration);
 
@@ -85,7 +85,7 @@ internal sealed class DataSetAttribute : FieldAttribute
 
 /// <summary>The section <c>model</c>.</summary>
 [Section("a model")]
-internal sealed record ModelSection(
+internal sealed record PerceptronSection(
     [Layers("units of each hidden layer; none is softmax regression", Default = "[200, 200]")]
     IReadOnlyList<int> Hidden) : ICheckedSection
 {

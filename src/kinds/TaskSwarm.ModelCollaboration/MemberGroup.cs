@@ -77,7 +77,7 @@ internal sealed record MemberGroup(
             RefuseLearning(problems);
         }
 
-        ModelSection.CheckSize(problems, nameof(Hidden), Hidden ?? []);
+        PerceptronSection.CheckSize(problems, nameof(Hidden), Hidden ?? []);
     }
 
     /// <summary>A model from a file is not trained: rejects fields that configure training.</summary>

@@ -17,7 +17,7 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// multiplied (Xu, Krzyzak and Suen 1992).</remarks>
 internal sealed class InferenceFrontEnd : IInitiatorHost
 {
-    private readonly ServingPlan _plan;
+    private readonly EnsemblePlan _plan;
     private readonly int _self;
     private readonly int _front;
     private readonly SortedDictionary<int, OpenRequest> _open = [];
@@ -26,7 +26,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     private readonly SortedSet<int> _done = [];
     private int _next;
 
-    public InferenceFrontEnd(ServingPlan plan, IAwardRule rule, int self)
+    public InferenceFrontEnd(EnsemblePlan plan, IAwardRule rule, int self)
     {
         _plan = plan;
         _self = self;

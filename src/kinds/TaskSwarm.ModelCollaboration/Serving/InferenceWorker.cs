@@ -15,7 +15,7 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// prediction.</summary>
 internal sealed class InferenceWorker : IParticipantHost
 {
-    private readonly ServingPlan _plan;
+    private readonly EnsemblePlan _plan;
     private readonly int _self;
     private readonly SortedDictionary<int, int> _images = [];
     private readonly List<int> _queue = [];
@@ -25,7 +25,7 @@ internal sealed class InferenceWorker : IParticipantHost
     private SimTime _freeAt;
     private int _current = -1;
 
-    public InferenceWorker(ServingPlan plan, int self)
+    public InferenceWorker(EnsemblePlan plan, int self)
     {
         _plan = plan;
         _self = self;

@@ -13,12 +13,12 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// </summary>
 internal sealed class ServingMember : Agent
 {
-    private readonly ServingPlan _plan;
+    private readonly EnsemblePlan _plan;
     private readonly int _number;
     private readonly InferenceFrontEnd _frontEnd;
     private readonly InferenceWorker _worker;
 
-    public ServingMember(ServingPlan plan, IAwardRule rule, int number)
+    public ServingMember(EnsemblePlan plan, IAwardRule rule, int number)
     {
         _plan = plan;
         _number = number;

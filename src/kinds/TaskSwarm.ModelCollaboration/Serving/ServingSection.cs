@@ -77,10 +77,10 @@ internal sealed record ServingSection(
         }
 
         // The kernel's directory does not know what models are good at, and all would register with all front ends.
-        var plan = new ServingPlan(context.Plan, this, net with { Directory = null }, scenario.Link, panels);
+        var plan = new EnsemblePlan(context.Plan, this, net with { Directory = null }, scenario.Link, panels);
         IAwardRule rule = scenario.AwardRule;
         return context.Assemble(
-            number => new ServingMember(plan, rule, number), [], () => [new ServingLog()], () => []);
+            number => new ServingMember(plan, rule, number), [], () => [new EnsembleLog()], () => []);
     }
 
     private bool IsWithinLimits(ProtocolContext context, RequestSection[] cases, MemberPanels? panels)
@@ -128,12 +128,12 @@ internal sealed record DistrustSection(
     double Below);
 
 /// <summary>The static configuration of members that answer requests.</summary>
-internal sealed record ServingPlan : ModelPlan
+internal sealed record EnsemblePlan : ModelPlan
 {
     private readonly ILookup<AgentId, AgentId>? _watchers;
 
     [SetsRequiredMembers]
-    public ServingPlan(
+    public EnsemblePlan(
         ModelPlan common, ServingSection options, ContractNetOptions net, LinkSpec link, MemberPanels? panels)
         : base(common)
     {

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -6,7 +7,8 @@ using TaskSwarm.Scenarios;
 namespace TaskSwarm.ModelCollaboration.Serving;
 
 /// <summary>Reads accuracy and latency of decisions, and each member's share of the work.</summary>
-internal sealed class ServingLog : IRunReader, IPlotSource
+[FormerName("TaskSwarm.ModelCollaboration.Serving.ServingLog")]
+internal sealed class EnsembleLog : IRunReader, IPlotSource
 {
     private const int Smoothed = 50;
 
