@@ -58,28 +58,25 @@ internal sealed class LearningCurve
     public RunPlot Plot(string title, IReadOnlyList<Moment> moments)
     {
         double best = 0;
-        double[] seconds = [.. _seconds];
-        (double Seconds, double Loss)[] finite =
-            [.. seconds.Zip(_rounds, (at, round) => (at, round.Loss)).Where(p => p.Loss >= 0)];
+        (double Seconds, RoundJudged Round)[] points = [.. _seconds.Zip(_rounds)];
+        Series accuracy = points.AsSeries("after each round", p => (p.Seconds, p.Round.Accuracy));
+        Series bestSoFar = points.AsSeries("best so far", p => (p.Seconds, best = Math.Max(best, p.Round.Accuracy)));
+        Series loss = points.Where(p => p.Round.Loss >= 0).AsSeries("after each round", p => (p.Seconds, p.Round.Loss));
         return new RunPlot(
             title,
             [
-                new SeriesPanel(
-                    "Accuracy on test images", "share",
-                    [
-                        new Series("after each round", seconds, [.. _rounds.Select(r => r.Accuracy)]),
-                        new Series(
-                            "best so far", seconds, [.. _rounds.Select(r => best = Math.Max(best, r.Accuracy))]),
-                    ],
-                    moments),
-                new SeriesPanel(
-                    "Loss on test images", "cross-entropy, nats",
-                    [
-                        new Series(
-                            "after each round", [.. finite.Select(p => p.Seconds)], [.. finite.Select(p => p.Loss)]),
-                    ],
-                    moments),
+                new SeriesPanel("Accuracy on test images", "share", [accuracy, bestSoFar], moments),
+                new SeriesPanel("Loss on test images", "cross-entropy, nats", [loss], moments),
             ]);
+    }
+}
+
+internal static class Curves
+{
+    public static Series AsSeries<T>(this IEnumerable<T> items, string name, Func<T, (double, double)> point)
+    {
+        (double Seconds, double Value)[] points = [.. items.Select(point)];
+        return new Series(name, [.. points.Select(p => p.Seconds)], [.. points.Select(p => p.Value)]);
     }
 }
 

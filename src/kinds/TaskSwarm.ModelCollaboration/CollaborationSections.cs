@@ -94,17 +94,20 @@ internal sealed record PerceptronSection(
 
     public void Check(SectionProblems problems) => CheckSize(problems, nameof(Hidden), Hidden);
 
-    /// <summary>Rejects hidden layers whose model would not fit into memory.</summary>
     public static void CheckSize(SectionProblems problems, string member, IReadOnlyList<int> units)
     {
-        double parameters = PerceptronShape.CountParameters([Inputs, .. units]);
-        if (parameters > PerceptronShape.MostParameters)
+        if (Excess([Inputs, .. units]) is var (found, expected))
         {
-            problems.Add(
-                member, string.Create(CultureInfo.InvariantCulture, $"layers with {parameters:N0} parameters"),
-                string.Create(CultureInfo.InvariantCulture, $"at most {PerceptronShape.MostParameters:N0}"));
+            problems.Add(member, found, expected);
         }
     }
+
+    /// <summary>Why a model with these layers would not fit into memory; null if it would.</summary>
+    public static (string Found, string Expected)? Excess(IReadOnlyList<int> layers) =>
+        PerceptronShape.CountParameters(layers) is > PerceptronShape.MostParameters and var parameters
+            ? (string.Create(CultureInfo.InvariantCulture, $"layers with {parameters:N0} parameters"),
+                string.Create(CultureInfo.InvariantCulture, $"at most {PerceptronShape.MostParameters:N0}"))
+            : null;
 }
 
 /// <summary>Numbers of units in the hidden layers.</summary>

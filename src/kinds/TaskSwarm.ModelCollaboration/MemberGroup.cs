@@ -12,7 +12,7 @@ namespace TaskSwarm.ModelCollaboration;
 /// <summary>An entry of <c>members</c>: models that differ only in their training data.</summary>
 [Section("a group of members")]
 internal sealed record MemberGroup(
-    [Name("name of the member; with a count, what the numbered names begin with")] string Name,
+    [Name("name of the member; with a count, the prefix of numbered names")] Located<string> Name,
     [Field("how many there are", Min = 1, Max = 100_000, Default = 1)] int Count,
     [Operations("its device", Default = 10)] double Speed,
     [Field("chance that it leaves an order undone without a word", Default = "0%")] double DropOut,
@@ -40,7 +40,7 @@ internal sealed record MemberGroup(
     /// </summary>
     public OnnxModel? Backbone { get; init; }
 
-    public IEnumerable<string> Names => NumberedNames.Of(Name, Count);
+    public IEnumerable<string> Names => NumberedNames.Of(Name.Value, Count);
 
     /// <summary>Draws whether a member drops out of a task, and its slowdown factor.</summary>
     /// <remarks>The number of draws is constant, so that runs with other settings stay comparable.</remarks>

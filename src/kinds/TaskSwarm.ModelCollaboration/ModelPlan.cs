@@ -47,8 +47,12 @@ internal record ModelPlan
     /// <summary>The image indices of each member.</summary>
     public required IReadOnlyList<int[]> Shards { get; init; }
 
-    /// <summary>Silence after which an agent that sends heartbeats counts as failed: three are missing.</summary>
-    public SimDuration FailureTimeout(SimDuration heartbeat) => (heartbeat * 3) + TalkTime;
+    public static int[] Shuffled(int[] images, RandomStream random)
+    {
+        int[] shuffled = [.. images];
+        random.Shuffle(shuffled.AsSpan());
+        return shuffled;
+    }
 
     /// <summary>
     /// Duration of a number of operations at a speed in operations per second; at least a microsecond.
@@ -130,8 +134,20 @@ internal record ModelPlan
         context.Emit(new RoundJudged(
             round, updates, evaluation.Accuracy, FiniteLoss(evaluation.Loss), ModelFingerprint.Of(model.AsSpan())));
         double operations = ((double)Shape.ForwardOperations * Testing.Count) + (2.0 * updates * Shape.ParameterCount);
-        context.Schedule(TimeOf(operations, speed * context.SpeedFactor), new EvaluationTimer(round));
+        ScheduleEvaluation(context, round, operations, speed);
         return evaluation.Accuracy;
+    }
+
+    /// <summary>Lets a server's work on a round take its time, at a speed in operations per second.</summary>
+    public static void ScheduleEvaluation(AgentContext context, int round, double operations, double speed) =>
+        context.Schedule(TimeOf(operations, speed * context.SpeedFactor), new EvaluationTimer(round));
+
+    /// <summary>Draws the initial model of a server.</summary>
+    public ImmutableArray<float> DrawModel(AgentContext context)
+    {
+        float[] drawn = Perceptron.Draw(Shape, context.Stream(Streams.Model));
+        context.Emit(new ModelDrawn(ModelFingerprint.Of(drawn)));
+        return ImmutableCollectionsMarshal.AsImmutableArray(drawn);
     }
 
     /// <summary>The training images of a member, with shifted labels in a label-flipping attack.</summary>

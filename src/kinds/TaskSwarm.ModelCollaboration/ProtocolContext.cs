@@ -65,6 +65,11 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
         t => t.Poison is not null && t.Poison.Factor != 1, "members that multiply their change of the model",
         $"poison: {{ noise: ... }} or {{ labels: ... }} with the protocol {protocol}", hint);
 
+    /// <summary>Rejects members with an attack on parameters where only their labels can be false.</summary>
+    public void RefuseFalseModels(string hint) => Refuse(
+        t => t.Poison is { LabelShift: 0 }, "members that report false models", "only poison: { labels: ... } here",
+        hint);
+
     /// <summary>The configuration of decentralised members; null and a problem if the graph is invalid.</summary>
     public PeerPlan? PlanPeers(string protocol, Located<GraphSection> graph, SgdSettings settings)
     {

@@ -14,11 +14,11 @@ namespace TaskSwarm.ModelCollaboration;
 /// Members are identified by their index in the list.
 /// </summary>
 /// <param name="members">The members, in ascending order.</param>
-/// <param name="heartbeat">Heartbeat interval.</param>
-/// <param name="timeout">Silence after which a member counts as failed.</param>
-internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration heartbeat, SimDuration timeout)
+/// <param name="heartbeat">Heartbeat interval; a member counts as failed when three are missing.</param>
+/// <param name="talkTime">Maximum delay of a heartbeat.</param>
+internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration heartbeat, SimDuration talkTime)
 {
-    private readonly PeerWatch _watch = new(timeout);
+    private readonly PeerWatch _watch = new((heartbeat * 3) + talkTime);
     private readonly Inquiry _request = new();
     private readonly SortedSet<AgentId> _lostRequests = [];
 
@@ -96,13 +96,10 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     /// <summary>Records the answer of a member.</summary>
     public void Answered(int member) => _request.Release(Members[member]);
 
-    /// <summary>Records a message from a member.</summary>
-    /// <param name="context">The server's context.</param>
-    /// <param name="member">The member.</param>
-    /// <param name="upSince">Its last restart, from a heartbeat.</param>
-    public void Hear(AgentContext context, int member, SimTime? upSince = null)
+    /// <summary>Records a message from a member; a heartbeat also shows whether it has restarted.</summary>
+    public void Hear(AgentContext context, int member, IMessage message)
     {
-        if (_watch.Hear(Members[member], context.Now, upSince) == PeerNews.Restarted)
+        if (_watch.Hear(Members[member], context.Now, (message as Heartbeat)?.UpSince) == PeerNews.Restarted)
         {
             HandleFailure(context, Members[member]);
         }

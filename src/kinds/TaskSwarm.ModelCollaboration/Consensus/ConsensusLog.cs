@@ -69,19 +69,9 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
-        var apart = _steps.Where(s => s.Disagreement > 0).ToArray();
-        return new RunPlot(
-            "Consensus of models",
-            [
-                new SeriesPanel(
-                    "Disagreement", "log10",
-                    [
-                        new Series(
-                            "from the mean model", [.. apart.Select(s => s.Seconds)],
-                            [.. apart.Select(s => Math.Log10(s.Disagreement))]),
-                    ],
-                    []),
-            ]);
+        Series distance = _steps.Where(s => s.Disagreement > 0)
+            .AsSeries("from the mean model", s => (s.Seconds, Math.Log10(s.Disagreement)));
+        return new RunPlot("Consensus of models", [new SeriesPanel("Disagreement", "log10", [distance], [])]);
     }
 
     /// <summary>Records a step once all members have made it: disagreement is defined only over all models.</summary>

@@ -46,9 +46,7 @@ internal sealed record DataSharingSection(
             context.Scenario.Problem(at.Problem(at.Value.ToString(), $"an instant before the end at {peers.End}"));
         }
 
-        context.Refuse(
-            t => t.Poison is { LabelShift: 0 }, "members that report false models",
-            "only poison: { labels: ... } here", "members share records, and no models");
+        context.RefuseFalseModels("members share records, and no models");
         var plan = new SharingPlan(peers, this, schemas);
         Simulation simulation = context.Assemble(
             number => new SharingMember(plan, number), [], () => [new SharingLog(plan)],
@@ -68,7 +66,9 @@ internal sealed record SharingPlan : PeerPlan
         : base(peers)
     {
         (Options, _schemas) = (options, schemas);
-        Shards = [.. peers.Shards.Select((shard, member) => Shuffled(shard, Seed, member))];
+
+        // Shards are sorted by class, records are collected in random order.
+        Shards = [.. Shards.Select((shard, i) => Shuffled(shard, new RandomStream(Seed, "collection", $"{i}")))];
     }
 
     public DataSharingSection Options { get; }
@@ -80,12 +80,4 @@ internal sealed record SharingPlan : PeerPlan
 
     /// <summary>Whether a member can read another's records.</summary>
     public bool CanRead(int reader, int origin) => _schemas[reader].CanRead(_schemas[origin]);
-
-    /// <summary>Shuffles a shard, whose images are sorted by class, into the order of collection.</summary>
-    private static int[] Shuffled(int[] shard, ulong seed, int member)
-    {
-        int[] inOrder = [.. shard];
-        new RandomStream(seed, "collection", $"{member}").Shuffle(inOrder.AsSpan());
-        return inOrder;
-    }
 }

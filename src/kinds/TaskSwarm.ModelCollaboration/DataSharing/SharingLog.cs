@@ -61,20 +61,10 @@ internal sealed class SharingLog(SharingPlan plan) : IRunReader, IPlotSource
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
-        double[] seconds = [.. _points.Select(p => p.Seconds)];
-        return new RunPlot(
-            "Shared data",
-            [
-                new SeriesPanel(
-                    "Records", "records",
-                    [
-                        new Series("collected by anybody", seconds, [.. _points.Select(p => p.Collected)]),
-                        new Series(
-                            "that a member has, in the mean", seconds,
-                            [.. _points.Select(p => (p.Collected + p.Taken) / plan.Members.Count)]),
-                    ],
-                    []),
-            ]);
+        Series collected = _points.AsSeries("collected by anybody", p => (p.Seconds, p.Collected));
+        Series held = _points.AsSeries(
+            "that a member has, in the mean", p => (p.Seconds, (p.Collected + p.Taken) / plan.Members.Count));
+        return new RunPlot("Shared data", [new SeriesPanel("Records", "records", [collected, held], [])]);
     }
 
     private void AddPoint(double seconds) => _points.Add((seconds, _sums["sharing.records"], _sums["sharing.taken"]));

@@ -30,7 +30,7 @@ internal sealed class EdgeServer : Agent
     public EdgeServer(FederatedPlan plan, int edge)
     {
         (_plan, _edge) = (plan, edge);
-        _members = plan.Ask(plan.MembersOf(edge, []));
+        _members = new ScatterGather(plan.MembersOf(edge, []), plan.Options.Round.Heartbeat, plan.TalkTime);
         _aggregator = new PlainAggregator(_members, plan.Options.Aggregation.Value)
         {
             Deadline = plan.Options.Round.Deadline,
@@ -67,10 +67,8 @@ internal sealed class EdgeServer : Agent
             case TrainingRequest request:
                 Accept(context, request);
                 break;
-            case Heartbeat beat when member >= 0:
-                _members.Hear(context, member, beat.UpSince);
-                break;
-            case IModelUpdate when member >= 0:
+            case Heartbeat or IModelUpdate when member >= 0:
+                _members.Hear(context, member, message);
                 _aggregator.OnMessage(context, member, message);
                 break;
         }
@@ -107,10 +105,8 @@ internal sealed class EdgeServer : Agent
         _done++;
         _examples += _aggregator.Examples;
         context.Emit(new EdgeAveraged(_aggregator.Round, updates, ModelFingerprint.Of(_aggregator.Model.AsSpan())));
-        context.Schedule(
-            ModelPlan.TimeOf(
-                2.0 * updates * _plan.Shape.ParameterCount, _plan.Options.ServerSpeed * context.SpeedFactor),
-            new EvaluationTimer(_aggregator.Round));
+        ModelPlan.ScheduleEvaluation(
+            context, _aggregator.Round, 2.0 * updates * _plan.Shape.ParameterCount, _plan.Options.ServerSpeed);
     }
 
     private void Accept(AgentContext context, TrainingRequest request)

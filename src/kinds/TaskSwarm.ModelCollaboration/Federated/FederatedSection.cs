@@ -224,10 +224,6 @@ internal sealed record FederatedPlan : ModelPlan
     /// <summary>Size of a whole model, bytes.</summary>
     public int ModelBytes => UpdateHead + (sizeof(float) * Shape.ParameterCount);
 
-    /// <summary>Creates the scatter-gather for members of the server, or of one of its edges.</summary>
-    public ScatterGather Ask(IEnumerable<AgentId> members) =>
-        new(members, Options.Round.Heartbeat, FailureTimeout(Options.Round.Heartbeat));
-
     /// <summary>The initial server of a member: the cloud, or the member's edge.</summary>
     public AgentId ServerOf(int member) => Edges.Count == 0 ? Server : Edges[member % Edges.Count];
 

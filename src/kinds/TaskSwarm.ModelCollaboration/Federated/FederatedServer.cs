@@ -1,8 +1,5 @@
-using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 
@@ -26,7 +23,8 @@ internal sealed class FederatedServer : Agent
     public FederatedServer(FederatedPlan plan)
     {
         _plan = plan;
-        _members = plan.Ask(plan.Edges.Count > 0 ? plan.Edges : plan.Members);
+        _members = new ScatterGather(
+            plan.Edges.Count > 0 ? plan.Edges : plan.Members, plan.Options.Round.Heartbeat, plan.TalkTime);
         _aggregator = plan.Options.Secure is { Value: var secure }
             ? new SecureAggregator(_members, secure, plan.Fixed)
             : new PlainAggregator(_members, plan.Options.Aggregation.Value);
@@ -36,12 +34,10 @@ internal sealed class FederatedServer : Agent
 
     public override void OnStart(AgentContext context)
     {
-        float[] drawn = Perceptron.Draw(_plan.Shape, context.Stream(Streams.Model));
-        _aggregator.Model = ImmutableCollectionsMarshal.AsImmutableArray(drawn);
+        _aggregator.Model = _plan.DrawModel(context);
 
         // The share applies to the members of an edge; the cloud asks all edges.
         (_rate, _share) = (_plan.Options.Training.Rate, _plan.Edges.Count > 0 ? 1 : _plan.Options.Share);
-        context.Emit(new ModelDrawn(ModelFingerprint.Of(drawn)));
         _members.Begin(context);
         BeginRound(context);
     }
@@ -68,15 +64,8 @@ internal sealed class FederatedServer : Agent
             return;
         }
 
-        if (message is Heartbeat beat)
-        {
-            _members.Hear(context, member, beat.UpSince);
-        }
-        else
-        {
-            _aggregator.OnMessage(context, member, message);
-        }
-
+        _members.Hear(context, member, message);
+        _aggregator.OnMessage(context, member, message);
         if (_members.TryEnd(context))
         {
             OnGathered(context);

@@ -66,7 +66,6 @@ internal sealed class PlainAggregator(ScatterGather members, IAggregationRule ru
             return;
         }
 
-        Members.Hear(context, member);
         if (!Members.IsOpen || update.Round != Round)
         {
             context.Emit(new UpdateRefused(update.Round, Members.Members[member], IsLate: true));

@@ -23,7 +23,6 @@ internal sealed class SecureAggregator(ScatterGather members, SecureAggregationS
 
     public override void OnMessage(AgentContext context, int member, IMessage message)
     {
-        Members.Hear(context, member);
         bool isNew = message switch
         {
             KeyAdvertised key => Take(context, member, key),

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Models;
@@ -12,24 +11,14 @@ namespace TaskSwarm.ModelCollaboration.Fusion;
 /// Requests predictions from members, fuses them by a rule fitted on held-out images, evaluates the result, lets
 /// members continue training, and tries the next rule when accuracy stagnates.
 /// </summary>
-internal sealed class Combiner : Agent
+internal sealed class Combiner(ModelPlan plan, FusionSection options) : Agent
 {
-    private readonly ModelPlan _plan;
-    private readonly FusionSection _options;
     private readonly SortedDictionary<int, Predictions> _predictions = [];
-    private readonly ScatterGather _members;
-    private readonly EarlyStopping _stopping;
+    private readonly ScatterGather _members = new(plan.Members, options.Round.Heartbeat, plan.TalkTime);
+    private readonly EarlyStopping _stopping = new(options.Round.Target, options.Rounds);
     private int _round;
     private int _form;
     private double _accuracy;
-
-    public Combiner(ModelPlan plan, FusionSection options)
-    {
-        (_plan, _options) = (plan, options);
-        _members = new ScatterGather(
-            plan.Members, options.Round.Heartbeat, plan.FailureTimeout(options.Round.Heartbeat));
-        _stopping = new EarlyStopping(options.Round.Target, options.Rounds);
-    }
 
     public override void OnStart(AgentContext context)
     {
@@ -39,26 +28,17 @@ internal sealed class Combiner : Agent
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        if (restored)
-        {
-            // Timers are lost; models still in training for the open round will arrive late.
-            _members.Recover(context);
-        }
-
+        // Timers are lost; models still in training for the open round will arrive late.
+        _members.Recover(context);
         OnStart(context);
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
-        switch (message)
+        _members.Hear(context, sender.Index, message);
+        if (message is Predictions predictions)
         {
-            case Heartbeat beat:
-                _members.Hear(context, sender.Index, beat.UpSince);
-                break;
-            case Predictions predictions:
-                _members.Hear(context, sender.Index);
-                Take(context, sender.Index, predictions);
-                break;
+            Take(context, sender.Index, predictions);
         }
 
         if (_members.TryEnd(context))
@@ -85,8 +65,7 @@ internal sealed class Combiner : Agent
         _members.Recover(context);
         double operations = _predictions.Count == 0 ? 0 : Fuse(context);
         _predictions.Clear();
-        context.Schedule(
-            ModelPlan.TimeOf(operations, _options.CombinerSpeed * context.SpeedFactor), new EvaluationTimer(_round));
+        ModelPlan.ScheduleEvaluation(context, _round, operations, options.CombinerSpeed);
     }
 
     private void Take(AgentContext context, int member, Predictions predictions)
@@ -94,7 +73,7 @@ internal sealed class Combiner : Agent
         bool isLate = !_members.IsOpen || predictions.Round != _round;
         if (isLate || !AreProbabilities(predictions))
         {
-            context.Emit(new UpdateRefused(predictions.Round, _plan.Members[member], isLate));
+            context.Emit(new UpdateRefused(predictions.Round, plan.Members[member], isLate));
         }
         else
         {
@@ -108,8 +87,8 @@ internal sealed class Combiner : Agent
     }
 
     private bool AreProbabilities(Predictions predictions) =>
-        predictions.HeldOut.Length == _plan.HeldOut!.Count * _plan.Shape.Classes
-        && predictions.Testing.Length == _plan.Testing.Count * _plan.Shape.Classes
+        predictions.HeldOut.Length == plan.HeldOut!.Count * plan.Shape.Classes
+        && predictions.Testing.Length == plan.Testing.Count * plan.Shape.Classes
         && Perceptron.AreFinite(predictions.HeldOut.AsSpan())
         && Perceptron.AreFinite(predictions.Testing.AsSpan());
 
@@ -118,30 +97,30 @@ internal sealed class Combiner : Agent
         _round++;
         _predictions.Clear();
         int[] present = _members.Present;
-        context.Emit(new RoundBegan(_round, present.Length, _options.Training.Rate));
+        context.Emit(new RoundBegan(_round, present.Length, options.Training.Rate));
         var request = new PredictionRequest(_round);
-        _members.Ask(context, present, _ => request, _options.Round.Deadline);
+        _members.Ask(context, present, _ => request, options.Round.Deadline);
     }
 
     /// <summary>Fuses the received predictions.</summary>
     /// <returns>Number of floating-point operations.</returns>
     private double Fuse(AgentContext context)
     {
-        int classes = _plan.Shape.Classes;
-        FusionForm form = _options.Forms[_form];
+        int classes = plan.Shape.Classes;
+        FusionForm form = options.Forms[_form];
         float[][] testing = [.. _predictions.Values.Select(p => ImmutableCollectionsMarshal.AsArray(p.Testing)!)];
         float[][] heldOut = [.. _predictions.Values.Select(p => ImmutableCollectionsMarshal.AsArray(p.HeldOut)!)];
-        var fused = FusedPrediction.Make(form, heldOut, _plan.HeldOut!, testing, classes);
+        var fused = FusedPrediction.Make(form, heldOut, plan.HeldOut!, testing, classes);
         double best = 0;
         foreach ((int at, int member) in _predictions.Keys.Index())
         {
-            double accuracy = Evaluation.Of(testing[at], _plan.Testing.Labels, classes).Accuracy;
+            double accuracy = Evaluation.Of(testing[at], plan.Testing.Labels, classes).Accuracy;
             best = Math.Max(best, accuracy);
             context.Emit(new OpinionJudged(
-                _round, _plan.Members[member], accuracy, fused.Weights.Count == 0 ? -1 : fused.Weights[at]));
+                _round, plan.Members[member], accuracy, fused.Weights.Count == 0 ? -1 : fused.Weights[at]));
         }
 
-        var evaluation = Evaluation.Of(fused.Outputs, _plan.Testing.Labels, classes);
+        var evaluation = Evaluation.Of(fused.Outputs, plan.Testing.Labels, classes);
         _accuracy = evaluation.Accuracy;
         context.Emit(new OpinionsFused(
             _round, (int)form, testing.Length, _accuracy, evaluation.Loss, best, fused.KktResidual,
@@ -151,9 +130,9 @@ internal sealed class Combiner : Agent
 
     private void GoOn(AgentContext context)
     {
-        if (_stopping.Stalled(_round) >= _options.Patience)
+        if (_stopping.Stalled(_round) >= options.Patience)
         {
-            if (_form + 1 == _options.Forms.Count)
+            if (_form + 1 == options.Forms.Count)
             {
                 context.FinishRun("they get no better, whatever the rule");
                 return;
@@ -161,7 +140,7 @@ internal sealed class Combiner : Agent
 
             _form++;
             _stopping.Restart(_round);
-            context.Emit(new FusionRuleChanged(_round, (int)_options.Forms[_form]));
+            context.Emit(new FusionRuleChanged(_round, (int)options.Forms[_form]));
         }
 
         BeginRound(context);

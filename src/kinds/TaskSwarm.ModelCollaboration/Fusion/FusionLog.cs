@@ -95,7 +95,7 @@ internal sealed class FusionLog : IRunReader, IPlotSource
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
         Series Together(Func<OpinionsFused, double> value) =>
-            new("together", [.. _curve.Select(p => p.Seconds)], [.. _curve.Select(p => value(p.Fused))]);
+            _curve.AsSeries("together", p => (p.Seconds, value(p.Fused)));
         return new RunPlot(
             "Fusion",
             [
@@ -112,6 +112,6 @@ internal sealed class FusionLog : IRunReader, IPlotSource
     /// <summary>One series per member, with gaps for rules without weights.</summary>
     private IEnumerable<Series> SeriesOf(
         IReadOnlyList<string> agentNames, Func<(double Seconds, double Accuracy, double Weight), double> value) =>
-        _members.Select(m => (m.Key, Points: m.Value.Where(at => value(at) >= 0).ToArray())).Select(m => new Series(
-            agentNames[m.Key], [.. m.Points.Select(at => at.Seconds)], [.. m.Points.Select(value)]));
+        _members.Select(
+            m => m.Value.Where(at => value(at) >= 0).AsSeries(agentNames[m.Key], at => (at.Seconds, value(at))));
 }

@@ -73,22 +73,12 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
         var apart = _points.Where(p => p.Distance > 0).ToArray();
-        double[] seconds = [.. apart.Select(p => p.Seconds)];
         double factor = GossipTheory.FactorOf(plan.Graph);
-        return new RunPlot(
-            "Gossip of models",
-            [
-                new SeriesPanel(
-                    "Disagreement", "log10",
-                    [
-                        new Series(
-                            "from the mean model", seconds, [.. apart.Select(p => Math.Log10(p.Distance))]),
-                        new Series(
-                            "bound on its mean square, exchange by exchange", seconds,
-                            [.. apart.Select(p => (Math.Log10(_first) + (p.Exchange * Math.Log10(factor))) / 2)]),
-                    ],
-                    []),
-            ]);
+        Series distance = apart.AsSeries("from the mean model", p => (p.Seconds, Math.Log10(p.Distance)));
+        Series bound = apart.AsSeries(
+            "bound on its mean square, exchange by exchange",
+            p => (p.Seconds, (Math.Log10(_first) + (p.Exchange * Math.Log10(factor))) / 2));
+        return new RunPlot("Gossip of models", [new SeriesPanel("Disagreement", "log10", [distance, bound], [])]);
     }
 
     private void BeginIfComplete()

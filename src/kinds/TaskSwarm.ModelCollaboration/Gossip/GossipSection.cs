@@ -42,8 +42,7 @@ internal sealed record GossipSection(
 
         context.Scenario.RequireRoundTrip(
             Timeout, "a member that asks again before an answer can come may give up what its neighbour has done");
-        context.Refuse(
-            t => t.Poison is { LabelShift: 0 }, "members that report false models", "only poison: { labels: ... } here",
+        context.RefuseFalseModels(
             "both ends of an exchange move to the same mean: what a member reports is what it has");
         return context.Assemble(
             number => new GossipMember(plan, this, number), [], () => [new GossipLog(plan)],

@@ -66,23 +66,12 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
-        double[] seconds = [.. _decided.Select(d => d.Seconds)];
         double best = _accuracies.Values.DefaultIfEmpty(0).Max();
-        double[] shares =
-        [
-            .. _decided.Select((_, i) => _decided.Take((Math.Max(0, i + 1 - Smoothed))..(i + 1))
-                .Average(d => d.Decision.IsRight ? 1.0 : 0)),
-        ];
+        double RecentShare(int count) =>
+            _decided.Take(Math.Max(0, count - Smoothed)..count).Average(d => d.Decision.IsRight ? 1.0 : 0);
+        Series together = _decided.Index().AsSeries("together", d => (d.Item.Seconds, RecentShare(d.Index + 1)));
+        Series alone = _decided.AsSeries("best member alone", d => (d.Seconds, best));
         return new RunPlot(
-            "Serving",
-            [
-                new SeriesPanel(
-                    "Cases decided right, of the last 50", "share",
-                    [
-                        new Series("together", seconds, shares),
-                        new Series("best member alone", seconds, [.. seconds.Select(_ => best)]),
-                    ],
-                    _distrusts),
-            ]);
+            "Serving", [new SeriesPanel("Cases decided right, of the last 50", "share", [together, alone], _distrusts)]);
     }
 }

@@ -17,13 +17,15 @@ internal sealed class InferenceWorker : IParticipantHost
 {
     private readonly EnsemblePlan _plan;
     private readonly int _self;
-    private readonly SortedDictionary<int, int> _images = [];
     private readonly List<int> _queue = [];
     private readonly ConfirmedSender<int> _predictions = new();
     private ImmutableArray<float> _model = [];
     private ConfusionTable? _table;
     private SimTime _freeAt;
     private int _current = -1;
+
+    // The member keeps the current award without answering, until the front end's timeout or another award.
+    private bool _hasDroppedOut;
 
     public InferenceWorker(EnsemblePlan plan, int self)
     {
@@ -62,8 +64,6 @@ internal sealed class InferenceWorker : IParticipantHost
         Net.OnTimer(context, tag);
         _predictions.OnTimer(context, tag);
     }
-
-    public void Receive(TaskId task, int image) => _images[task.Number] = image;
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
@@ -111,6 +111,7 @@ internal sealed class InferenceWorker : IParticipantHost
         if (held.Task.Id.Number == _current)
         {
             // It was too slow under an earlier award, and still works on the task.
+            _hasDroppedOut = false;
             Net.Start(context, held.Task.Id);
             return true;
         }
@@ -121,11 +122,13 @@ internal sealed class InferenceWorker : IParticipantHost
         return true;
     }
 
+    public void OnAwardedAgain(AgentContext context, HeldTask held) =>
+        _hasDroppedOut &= held.Task.Id.Number != _current;
+
     public bool OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
         int task = held.Task.Id.Number;
         _queue.Remove(task);
-        _images.Remove(task);
         _predictions.Confirm(task);
         return true;
     }
@@ -141,9 +144,9 @@ internal sealed class InferenceWorker : IParticipantHost
 
         _current = -1;
         Prediction? own = null;
-        if (Net.Find(task) is { } held && _images.Remove(task.Number, out int image))
+        if (!_hasDroppedOut && Net.Find(task) is { Terms: InferenceInput input } held)
         {
-            Prediction prediction = Predict(context, held, image);
+            Prediction prediction = Predict(context, held, input.Image);
             if (held.Conversation.Initiator == context.Self)
             {
                 own = prediction;
@@ -198,7 +201,7 @@ internal sealed class InferenceWorker : IParticipantHost
     {
         if (_current < 0 && _queue.Count > 0)
         {
-            _current = _queue[0];
+            (_current, _hasDroppedOut) = (_queue[0], false);
             _queue.RemoveAt(0);
             Net.Start(context, new TaskId(_current));
             Infer(context);
@@ -208,12 +211,7 @@ internal sealed class InferenceWorker : IParticipantHost
     private void Infer(AgentContext context)
     {
         (bool dropsOut, double slowness) = Traits.DrawTroubles(context);
-        if (dropsOut)
-        {
-            // The member keeps the award without answering, until the front end's timeout.
-            _images.Remove(_current);
-        }
-
+        _hasDroppedOut |= dropsOut;
         context.Schedule(ServiceTime(context, slowness), new InferenceTimer(new TaskId(_current)));
     }
 

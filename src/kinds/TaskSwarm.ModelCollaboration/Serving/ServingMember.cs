@@ -70,11 +70,6 @@ internal sealed class ServingMember : Agent
                 _frontEnd.HearDone(context, sender);
                 break;
             default:
-                if (message is AcceptProposal { Terms: InferenceInput image } accept)
-                {
-                    _worker.Receive(accept.Task.Id, image.Image);
-                }
-
                 if (!_frontEnd.Net.OnMessage(context, sender, message))
                 {
                     _worker.Net.OnMessage(context, sender, message);

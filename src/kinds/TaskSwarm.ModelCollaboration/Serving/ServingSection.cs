@@ -62,7 +62,7 @@ internal sealed record ServingSection(
 
         context.RefuseScaling("serving", "what counts is what members say");
         RequestSection[] cases = [.. context.Plan.Traits.Select(t => t.Cases).OfType<RequestSection>()];
-        int[] groups = [.. context.Plan.Traits.CountBy(t => t.Name).Select(group => group.Value)];
+        int[] groups = [.. context.Plan.Traits.CountBy(t => t.Name.Value).Select(group => group.Value)];
 
         // Further opinions are better the more models there are to choose from.
         ContractNetOptions net = Opinions > 1

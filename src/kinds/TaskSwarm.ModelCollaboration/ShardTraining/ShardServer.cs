@@ -41,9 +41,7 @@ internal sealed class ShardServer : Agent, IInitiatorHost
 
     public override void OnStart(AgentContext context)
     {
-        float[] drawn = Perceptron.Draw(_plan.Shape, context.Stream(Streams.Model));
-        _model = ImmutableCollectionsMarshal.AsImmutableArray(drawn);
-        context.Emit(new ModelDrawn(ModelFingerprint.Of(drawn)));
+        _model = _plan.DrawModel(context);
         foreach (AgentId member in _plan.Members)
         {
             _contracts.Watch(context, member);
