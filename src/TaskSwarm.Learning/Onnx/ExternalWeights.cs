@@ -22,60 +22,49 @@ internal static class ExternalWeights
 
         var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         var whole = new ProtoWriter();
-        var fields = new ProtoReader(model);
-        while (fields.Next())
+        foreach (ProtoReader part in new ProtoReader(model))
         {
-            whole = fields.Field == 7 ? whole.Add(7, Graph(fields.Bytes, files, read)) : whole.AddRaw(fields.Raw);
+            whole = part.Field == 7 ? whole.Add(7, Graph(part.Bytes, files, read)) : whole.AddRaw(part.Raw);
         }
 
         return files.Count == 0 ? model : whole.Written.ToArray();
     }
 
+    /// <summary>Whether a <c>TensorProto</c> keeps its numbers in another file.</summary>
+    public static bool AreElsewhere(ReadOnlySpan<byte> tensor) => ProtoReader.Find(tensor, 14).Number == Elsewhere;
+
     private static ProtoWriter Graph(
         ReadOnlySpan<byte> graph, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {
         var whole = new ProtoWriter();
-        var fields = new ProtoReader(graph);
-        while (fields.Next())
+        foreach (ProtoReader part in new ProtoReader(graph))
         {
-            whole = fields.Field == 5 && PlaceOf(fields.Bytes) is { } place
-                ? whole.Add(5, Tensor(fields.Bytes, place, files, read))
-                : whole.AddRaw(fields.Raw);
+            whole = part.Field == 5 && AreElsewhere(part.Bytes)
+                ? whole.Add(5, Tensor(part.Bytes, files, read))
+                : whole.AddRaw(part.Raw);
         }
 
         return whole;
     }
 
-    /// <summary>The entries of <c>external_data</c>; null if the weights are in the model.</summary>
-    private static Dictionary<string, string>? PlaceOf(ReadOnlySpan<byte> tensor)
+    private static ProtoWriter Tensor(
+        ReadOnlySpan<byte> tensor, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {
+        // The entries of external_data say where the numbers are; all other fields stay.
         var place = new Dictionary<string, string>(StringComparer.Ordinal);
-        bool isElsewhere = false;
-        var fields = new ProtoReader(tensor);
-        while (fields.Next())
+        var whole = new ProtoWriter();
+        foreach (ProtoReader part in new ProtoReader(tensor))
         {
-            isElsewhere |= fields.Field == 14 && fields.Number == Elsewhere;
-            if (fields.Field == 13)
+            if (part.Field == 13)
             {
-                (string key, string value) = ("", "");
-                var entry = new ProtoReader(fields.Bytes);
-                while (entry.Next())
-                {
-                    key = entry.Field == 1 ? entry.Text : key;
-                    value = entry.Field == 2 ? entry.Text : value;
-                }
-
-                place[key] = value;
+                place[ProtoReader.Find(part.Bytes, 1).Text] = ProtoReader.Find(part.Bytes, 2).Text;
+            }
+            else if (part.Field != 14)
+            {
+                whole.AddRaw(part.Raw);
             }
         }
 
-        return isElsewhere ? place : null;
-    }
-
-    private static ProtoWriter Tensor(
-        ReadOnlySpan<byte> tensor, Dictionary<string, string> place, Dictionary<string, byte[]> files,
-        Func<string, byte[]> read)
-    {
         string file = place.GetValueOrDefault("location", "");
         if (file.Length == 0 || Path.IsPathRooted(file) || file.Split('/', '\\').Contains(".."))
         {
@@ -93,13 +82,6 @@ internal static class ExternalWeights
         {
             throw new InvalidDataException(
                 $"it keeps weights at {offset} to {offset + length} of {file}, which is of {bytes.Length} bytes");
-        }
-
-        var whole = new ProtoWriter();
-        var fields = new ProtoReader(tensor);
-        while (fields.Next())
-        {
-            whole = fields.Field is 13 or 14 ? whole : whole.AddRaw(fields.Raw);
         }
 
         return whole.Add(9, bytes.AsSpan((int)offset, (int)length));

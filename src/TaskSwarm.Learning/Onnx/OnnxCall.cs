@@ -16,11 +16,8 @@ public sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<s
     {
         using InferenceSession session = OnnxSession.Open(bytes);
         return new OnnxSignature(
-            [.. session.InputNames.Select(name => $"{name}: {OnnxTensorInfo.Describe(session.InputMetadata[name])}")],
-            [
-                .. session.OutputNames.Select(
-                    name => $"{name}: {OnnxTensorInfo.Describe(session.OutputMetadata[name])}"),
-            ]);
+            OnnxTensorInfo.Describe(session.InputNames, session.InputMetadata),
+            OnnxTensorInfo.Describe(session.OutputNames, session.OutputMetadata));
     }
 }
 
@@ -163,8 +160,7 @@ internal sealed class OnnxCall : IDisposable
                 && output.ElementDataType is TensorElementType.Float or TensorElementType.Double
                     or TensorElementType.Float16),
         ];
-        string described = string.Join(", ", session.OutputNames.Select(
-            name => $"{name}: {OnnxTensorInfo.Describe(session.OutputMetadata[name])}"));
+        string described = string.Join(", ", OnnxTensorInfo.Describe(session.OutputNames, session.OutputMetadata));
         return wanted is null && useful.Length > 0 ? useful[0]
             : wanted is not null && useful.Contains(wanted) ? wanted
             : throw new InvalidDataException(

@@ -8,57 +8,33 @@ namespace TaskSwarm.Learning.Onnx;
 /// of format; empty if unknown.</param>
 public sealed record OnnxFacts(string Producer, long OperatorVersion, long Parameters, string LastOperator)
 {
-
     /// <summary>Reads the metadata of a file.</summary>
     /// <exception cref="InvalidDataException">It is no ONNX file, or has external weights or random
     /// operators.</exception>
     public static OnnxFacts Read(ReadOnlySpan<byte> bytes)
     {
         var graph = new OnnxContents();
-        string producer = "";
-        string version = "";
         long operators = 0;
-        var model = new ProtoReader(bytes);
-        while (model.Next())
+        foreach (ProtoReader part in new ProtoReader(bytes))
         {
-            switch (model.Field)
+            switch (part.Field)
             {
-                case 2:
-                    producer = model.Text;
-                    break;
-                case 3:
-                    version = model.Text;
-                    break;
                 case 7:
-                    graph.Results = graph.AddGraph(model.Bytes, depth: 0);
+                    graph.Results = graph.AddGraph(part.Bytes, depth: 0);
                     break;
-                case 8:
-                    operators = Math.Max(operators, StandardVersion(model.Bytes));
+                case 8 when ProtoReader.Find(part.Bytes, 1).Text is "" or "ai.onnx":
+                    operators = Math.Max(operators, ProtoReader.Find(part.Bytes, 2).Number);
                     break;
                 case 25:
-                    graph.AddFunction(model.Bytes);
+                    graph.AddFunction(part.Bytes);
                     break;
             }
         }
 
+        string producer = $"{ProtoReader.Find(bytes, 2).Text} {ProtoReader.Find(bytes, 3).Text}".Trim();
         return graph.Results.Count > 0
-            ? new OnnxFacts(
-                $"{producer} {version}".Trim(), operators, graph.Parameters, graph.LastOperator)
+            ? new OnnxFacts(producer, operators, graph.Parameters, graph.LastOperator)
             : throw new InvalidDataException("it is not of ONNX: it holds no graph with outputs");
-    }
-
-    private static long StandardVersion(ReadOnlySpan<byte> bytes)
-    {
-        string domain = "";
-        long version = 0;
-        var operators = new ProtoReader(bytes);
-        while (operators.Next())
-        {
-            domain = operators.Field == 1 ? operators.Text : domain;
-            version = operators.Field == 2 ? operators.Number : version;
-        }
-
-        return domain is "" or "ai.onnx" ? version : 0;
     }
 }
 
@@ -122,8 +98,7 @@ internal sealed class OnnxContents
             throw new InvalidDataException($"its graphs lie in each other more than {Deepest} deep");
         }
 
-        var graph = new ProtoReader(bytes);
-        while (graph.Next())
+        foreach (ProtoReader graph in new ProtoReader(bytes))
         {
             switch (graph.Field)
             {
@@ -134,7 +109,7 @@ internal sealed class OnnxContents
                     AddWeights(graph.Bytes);
                     break;
                 case 12:
-                    results.Add(NameOf(graph.Bytes));
+                    results.Add(ProtoReader.Find(graph.Bytes, 1).Text);
                     break;
             }
         }
@@ -145,8 +120,7 @@ internal sealed class OnnxContents
     /// <summary>Reads a <c>FunctionProto</c>.</summary>
     public void AddFunction(ReadOnlySpan<byte> bytes)
     {
-        var function = new ProtoReader(bytes);
-        while (function.Next())
+        foreach (ProtoReader function in new ProtoReader(bytes))
         {
             if (function.Field == 7)
             {
@@ -164,8 +138,7 @@ internal sealed class OnnxContents
         var inputs = new List<string>();
         var outputs = new List<string>();
         string name = "";
-        var node = new ProtoReader(bytes);
-        while (node.Next())
+        foreach (ProtoReader node in new ProtoReader(bytes))
         {
             switch (node.Field)
             {
@@ -196,8 +169,7 @@ internal sealed class OnnxContents
     private IReadOnlyList<string>? AddAttribute(ReadOnlySpan<byte> bytes, int depth)
     {
         IReadOnlyList<string>? results = null;
-        var attribute = new ProtoReader(bytes);
-        while (attribute.Next())
+        foreach (ProtoReader attribute in new ProtoReader(bytes))
         {
             switch (attribute.Field)
             {
@@ -215,29 +187,17 @@ internal sealed class OnnxContents
 
     private void AddWeights(ReadOnlySpan<byte> bytes)
     {
-        const int elsewhere = 1;
-        var sizes = new List<long>();
-        long kind = 0;
-        var weights = new ProtoReader(bytes);
-        while (weights.Next())
+        if (ExternalWeights.AreElsewhere(bytes))
         {
-            switch (weights.Field)
-            {
-                case 1:
-                    weights.AddNumbersTo(sizes);
-                    break;
-                case 2:
-                    kind = weights.Number;
-                    break;
-                case 14 when weights.Number == elsewhere:
-                    throw new InvalidDataException(
-                        "it keeps weights in a second file and must hold them itself (with PyTorch: "
-                        + "torch.onnx.export(..., external_data=False))");
-            }
+            throw new InvalidDataException(
+                "it keeps weights in a second file and must hold them itself (with PyTorch: "
+                + "torch.onnx.export(..., external_data=False))");
         }
 
         // 64-bit integers are sizes and positions, not trained weights.
-        Parameters += kind is IsWholeNumber or IsText or IsTruth ? 0 : Product(sizes);
+        Parameters += ProtoReader.Find(bytes, 2).Number is IsWholeNumber or IsText or IsTruth
+            ? 0
+            : Product(ProtoReader.Numbers(bytes, 1));
     }
 
     private static long Product(List<long> sizes)
@@ -264,19 +224,5 @@ internal sealed class OnnxContents
                 $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "
                 + "evaluation, not for training)");
         }
-    }
-
-    private static string NameOf(ReadOnlySpan<byte> bytes)
-    {
-        var value = new ProtoReader(bytes);
-        while (value.Next())
-        {
-            if (value.Field == 1)
-            {
-                return value.Text;
-            }
-        }
-
-        return "";
     }
 }

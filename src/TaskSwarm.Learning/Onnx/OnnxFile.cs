@@ -30,16 +30,11 @@ public static class OnnxFile
     {
         var sizes = new List<int>();
         var parameters = new List<float>();
-        var model = new ProtoReader(file);
-        while (model.Next())
+        foreach (ProtoReader part in new ProtoReader(ProtoReader.Find(file, 7).Bytes))
         {
-            var graph = new ProtoReader(model.Field == 7 ? model.Bytes : default);
-            while (graph.Next())
+            if (part.Field == 5)
             {
-                if (graph.Field == 5)
-                {
-                    AddWeights(graph.Bytes, sizes, parameters);
-                }
+                AddWeights(part.Bytes, sizes, parameters);
             }
         }
 
@@ -105,24 +100,12 @@ public static class OnnxFile
     /// <summary>Adds the size of a layer, from a matrix of weights, and all numbers of a tensor.</summary>
     private static void AddWeights(ReadOnlySpan<byte> bytes, List<int> sizes, List<float> parameters)
     {
-        var dimensions = new List<long>();
-        ReadOnlySpan<byte> values = default;
-        var tensor = new ProtoReader(bytes);
-        while (tensor.Next())
-        {
-            if (tensor.Field == 1)
-            {
-                tensor.AddNumbersTo(dimensions);
-            }
-
-            values = tensor.Field == 9 ? tensor.Bytes : values;
-        }
-
-        if (dimensions.Count == 2)
+        if (ProtoReader.Numbers(bytes, 1) is { Count: 2 } dimensions)
         {
             sizes.AddRange(dimensions.Skip(sizes.Count == 0 ? 0 : 1).Select(size => (int)Math.Min(size, int.MaxValue)));
         }
 
+        ReadOnlySpan<byte> values = ProtoReader.Find(bytes, 9).Bytes;
         for (; values.Length >= sizeof(float); values = values[sizeof(float)..])
         {
             parameters.Add(BinaryPrimitives.ReadSingleLittleEndian(values));
@@ -139,42 +122,24 @@ internal sealed record OnnxGraph
     /// <summary>Version of the operator set: the first in which Softmax applies to a single axis.</summary>
     public const int OperatorVersion = 13;
 
-    /// <summary>The model's inputs.</summary>
     public required IReadOnlyList<OnnxValue> Inputs { get; init; }
 
-    /// <summary>The model's outputs.</summary>
     public required IReadOnlyList<OnnxValue> Outputs { get; init; }
 
     /// <summary>The operators in topological order.</summary>
     public required IReadOnlyList<OnnxNode> Nodes { get; init; }
 
-    /// <summary>The weights.</summary>
     public IReadOnlyList<OnnxTensor> Weights { get; init; } = [];
 
     /// <summary>Serialises the model as <c>ModelProto</c>.</summary>
     public byte[] ToFile()
     {
-        var graph = new ProtoWriter();
-        foreach (OnnxNode node in Nodes)
-        {
-            graph.Add(1, node.Write());
-        }
-
-        graph.Add(2, "classifier");
-        foreach (OnnxTensor weights in Weights)
-        {
-            graph.Add(5, weights.Write());
-        }
-
-        foreach (OnnxValue input in Inputs)
-        {
-            graph.Add(11, input.Write());
-        }
-
-        foreach (OnnxValue output in Outputs)
-        {
-            graph.Add(12, output.Write());
-        }
+        ProtoWriter graph = new ProtoWriter()
+            .Add(1, Nodes.Select(node => node.Write()))
+            .Add(2, "classifier")
+            .Add(5, Weights.Select(weights => weights.Write()))
+            .Add(11, Inputs.Select(input => input.Write()))
+            .Add(12, Outputs.Select(output => output.Write()));
 
         // The empty domain is that of the standard. No program version is written: the same model gives the same bytes.
         var operators = new ProtoWriter().Add(1, "").Add(2, OperatorVersion);
@@ -201,13 +166,8 @@ internal sealed record OnnxNode(
             node.Add(1, input);
         }
 
-        node.Add(2, Output).Add(3, Output).Add(4, Operator);
-        foreach ((string name, long value) in Attributes)
-        {
-            node.Add(5, new ProtoWriter().Add(1, name).Add(3, value).Add(20, kindIsInt));
-        }
-
-        return node;
+        return node.Add(2, Output).Add(3, Output).Add(4, Operator)
+            .Add(5, Attributes.Select(a => new ProtoWriter().Add(1, a.Name).Add(3, a.Value).Add(20, kindIsInt)));
     }
 }
 
@@ -248,12 +208,8 @@ internal sealed record OnnxValue(string Name, IReadOnlyList<int> Sizes, int Kind
     /// <summary>Serialises the value as <c>ValueInfoProto</c>.</summary>
     public ProtoWriter Write()
     {
-        var sizes = new ProtoWriter();
-        foreach (int size in Sizes)
-        {
-            sizes.Add(1, size == 0 ? new ProtoWriter().Add(2, "batch") : new ProtoWriter().Add(1, size));
-        }
-
+        ProtoWriter sizes = new ProtoWriter().Add(
+            1, Sizes.Select(size => size == 0 ? new ProtoWriter().Add(2, "batch") : new ProtoWriter().Add(1, size)));
         var tensor = new ProtoWriter().Add(1, Kind).Add(2, sizes);
         return new ProtoWriter().Add(1, Name).Add(2, new ProtoWriter().Add(1, tensor));
     }

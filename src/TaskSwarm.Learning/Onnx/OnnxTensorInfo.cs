@@ -30,6 +30,10 @@ internal sealed record OnnxTensorInfo(string Name, TensorElementType Type, int[]
     /// <summary>Such as <c>image: float[batch, 1, 28, 28]</c>.</summary>
     public override string ToString() => $"{Name}: {Describe(Type, Sizes, Symbols)}";
 
+    /// <summary>Inputs or outputs with their names, as by <see cref="ToString"/>.</summary>
+    public static string[] Describe(IEnumerable<string> names, IReadOnlyDictionary<string, NodeMetadata> values) =>
+        [.. names.Select(name => $"{name}: {Describe(values[name])}")];
+
     /// <summary>Such as <c>float[batch, 1, 28, 28]</c>.</summary>
     public static string Describe(NodeMetadata value) => value.IsTensor
         ? Describe(value.ElementDataType, value.Dimensions, value.SymbolicDimensions)

@@ -24,10 +24,44 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
     /// <summary>The value of the current field as a string.</summary>
     public readonly string Text => Encoding.UTF8.GetString(Bytes);
 
-    /// <summary>Reads the next field.</summary>
-    /// <returns>Whether there was one.</returns>
+    public readonly ProtoReader Current => this;
+
+    /// <summary>A field that a message has at most once: the last counts, and a missing one is 0 or empty.</summary>
+    public static ProtoReader Find(ReadOnlySpan<byte> message, int number)
+    {
+        ProtoReader found = default;
+        foreach (ProtoReader field in new ProtoReader(message))
+        {
+            found = field.Field == number ? field : found;
+        }
+
+        return found;
+    }
+
+    /// <summary>The integers of a repeated field of a message, packed or not.</summary>
+    public static List<long> Numbers(ReadOnlySpan<byte> message, int number)
+    {
+        var numbers = new List<long>();
+        foreach (ProtoReader field in new ProtoReader(message))
+        {
+            if (field.Field == number && field._isNumber)
+            {
+                numbers.Add(field.Number);
+            }
+
+            for (var packed = new ProtoReader(field.Bytes); field.Field == number && !packed._rest.IsEmpty;)
+            {
+                numbers.Add((long)packed.Varint());
+            }
+        }
+
+        return numbers;
+    }
+
+    public readonly ProtoReader GetEnumerator() => this;
+
     /// <exception cref="InvalidDataException">The bytes are no valid message.</exception>
-    public bool Next()
+    public bool MoveNext()
     {
         if (_rest.IsEmpty)
         {
@@ -60,22 +94,6 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
 
         Raw = before[..^_rest.Length];
         return Field > 0 ? true : throw Damaged();
-    }
-
-    /// <summary>Reads the integers of a repeated field, packed or not.</summary>
-    public readonly void AddNumbersTo(List<long> numbers)
-    {
-        if (_isNumber)
-        {
-            numbers.Add(Number);
-            return;
-        }
-
-        var packed = new ProtoReader(Bytes);
-        while (!packed._rest.IsEmpty)
-        {
-            numbers.Add((long)packed.Varint());
-        }
     }
 
     private ReadOnlySpan<byte> Take(ulong length)
@@ -118,10 +136,8 @@ internal sealed class ProtoWriter
 
     private readonly ArrayBufferWriter<byte> _bytes = new();
 
-    /// <summary>The bytes written so far.</summary>
     public ReadOnlySpan<byte> Written => _bytes.WrittenSpan;
 
-    /// <summary>Writes an integer field.</summary>
     public ProtoWriter Add(int field, long number)
     {
         Varint(((uint)field << 3) | Number);
@@ -129,13 +145,14 @@ internal sealed class ProtoWriter
         return this;
     }
 
-    /// <summary>Writes a string field.</summary>
     public ProtoWriter Add(int field, string text) => Add(field, Encoding.UTF8.GetBytes(text));
 
-    /// <summary>Writes an embedded message.</summary>
     public ProtoWriter Add(int field, ProtoWriter message) => Add(field, message.Written);
 
-    /// <summary>Writes a field of bytes.</summary>
+    /// <summary>Writes a repeated field.</summary>
+    public ProtoWriter Add(int field, IEnumerable<ProtoWriter> messages) =>
+        messages.Aggregate(this, (writer, message) => writer.Add(field, message));
+
     public ProtoWriter Add(int field, ReadOnlySpan<byte> bytes)
     {
         Varint(((uint)field << 3) | Bytes);
