@@ -15,14 +15,14 @@ internal sealed class ExperienceCollector(int agents)
     /// <summary>The agents that have reported so far.</summary>
     public ImmutableArray<AgentId> Members => [.. _members.Select(member => new AgentId(member))];
 
-    /// <summary>Whether a report of the agent must wait for an update with the earlier ones.</summary>
-    public bool HasReportOf(AgentId agent) => _reports.ContainsKey(agent.Index);
-
-    /// <summary>Adds a report.</summary>
-    /// <returns>Whether all agents have reported that will; those that have finished their episodes report no more.
-    /// </returns>
-    public bool Add(AgentId agent, ExperienceReported report)
+    /// <summary>Adds a report, and calls the update whenever one is due.</summary>
+    public void Add(AgentId agent, ExperienceReported report, Action update)
     {
+        if (_reports.ContainsKey(agent.Index))
+        {
+            update();
+        }
+
         _members.Add(agent.Index);
         _reports.Add(agent.Index, report);
         if (report.IsLast)
@@ -30,7 +30,11 @@ internal sealed class ExperienceCollector(int agents)
             _finished.Add(agent.Index);
         }
 
-        return _reports.Count + _finished.Count(finished => !_reports.ContainsKey(finished)) >= agents;
+        // Agents that have finished their episodes report no more.
+        if (_reports.Count + _finished.Count(finished => !_reports.ContainsKey(finished)) >= agents)
+        {
+            update();
+        }
     }
 
     /// <summary>Removes and returns all reports, in the order of agents.</summary>

@@ -30,64 +30,44 @@ public sealed record LearningSection(
         Max = 1e9, Default = 1)]
     double Resolution) : ICheckedSection
 {
-    /// <summary>The hyperparameters of proximal policy optimisation.</summary>
-    internal PpoSettings PpoSettings
-    {
-        get
-        {
-            var usual = new PpoSettings();
-            return new PpoSettings
-            {
-                Rate = Rate ?? usual.Rate,
-                Discount = Discount ?? usual.Discount,
-                Batch = Batch ?? usual.Batch,
-                GradientNorm = GradientNorm ?? usual.GradientNorm,
-                FinalRate = Ppo?.FinalRate ?? usual.FinalRate,
-                TraceDecay = Ppo?.Lambda ?? usual.TraceDecay,
-                Clip = (float)(Ppo?.Clip ?? usual.Clip),
-                Epochs = Ppo?.Epochs ?? usual.Epochs,
-                Entropy = Ppo?.Entropy ?? usual.Entropy,
-                FinalEntropy = Ppo?.FinalEntropy ?? usual.FinalEntropy,
-                EntropyUntil = Ppo?.EntropyUntil ?? usual.EntropyUntil,
-            };
-        }
-    }
+    private static readonly PpoSettings UsualPpo = new();
+    private static readonly DqnSettings UsualDqn = new();
+    private static readonly QTableSettings UsualQTable = new();
 
-    /// <summary>The hyperparameters of deep Q-learning.</summary>
-    internal DqnSettings DqnSettings
+    internal PpoSettings PpoSettings => new()
     {
-        get
-        {
-            var usual = new DqnSettings();
-            return new DqnSettings
-            {
-                Rate = Rate ?? usual.Rate,
-                Discount = Discount ?? usual.Discount,
-                Batch = Batch ?? usual.Batch,
-                GradientNorm = GradientNorm ?? usual.GradientNorm,
-                SquareDecay = Dqn?.SquareDecay ?? usual.SquareDecay,
-                Memory = Dqn?.Memory ?? usual.Memory,
-                TargetEvery = Dqn?.TargetEvery ?? usual.TargetEvery,
-                Exploration = Explorations,
-            };
-        }
-    }
+        Rate = Rate ?? UsualPpo.Rate,
+        Discount = Discount ?? UsualPpo.Discount,
+        Batch = Batch ?? UsualPpo.Batch,
+        GradientNorm = GradientNorm ?? UsualPpo.GradientNorm,
+        FinalRate = Ppo?.FinalRate ?? UsualPpo.FinalRate,
+        TraceDecay = Ppo?.Lambda ?? UsualPpo.TraceDecay,
+        Clip = (float)(Ppo?.Clip ?? UsualPpo.Clip),
+        Epochs = Ppo?.Epochs ?? UsualPpo.Epochs,
+        Entropy = Ppo?.Entropy ?? UsualPpo.Entropy,
+        FinalEntropy = Ppo?.FinalEntropy ?? UsualPpo.FinalEntropy,
+        EntropyUntil = Ppo?.EntropyUntil ?? UsualPpo.EntropyUntil,
+    };
 
-    /// <summary>The hyperparameters of tabular Q-learning.</summary>
-    internal QTableSettings QTableSettings
+    internal DqnSettings DqnSettings => new()
     {
-        get
-        {
-            var usual = new QTableSettings();
-            return new QTableSettings
-            {
-                Rate = Rate ?? usual.Rate,
-                Discount = Discount ?? usual.Discount,
-                Resolution = Resolution,
-                Exploration = Explorations,
-            };
-        }
-    }
+        Rate = Rate ?? UsualDqn.Rate,
+        Discount = Discount ?? UsualDqn.Discount,
+        Batch = Batch ?? UsualDqn.Batch,
+        GradientNorm = GradientNorm ?? UsualDqn.GradientNorm,
+        SquareDecay = Dqn?.SquareDecay ?? UsualDqn.SquareDecay,
+        Memory = Dqn?.Memory ?? UsualDqn.Memory,
+        TargetEvery = Dqn?.TargetEvery ?? UsualDqn.TargetEvery,
+        Exploration = Explorations,
+    };
+
+    internal QTableSettings QTableSettings => new()
+    {
+        Rate = Rate ?? UsualQTable.Rate,
+        Discount = Discount ?? UsualQTable.Discount,
+        Resolution = Resolution,
+        Exploration = Explorations,
+    };
 
     /// <summary>Whether actions are drawn with the policy's probabilities.</summary>
     internal bool IsSampled => (Actions ?? (Algorithm == LearningAlgorithm.Ppo

@@ -5,7 +5,6 @@ namespace TaskSwarm.Policies;
 /// all agents, and sends the new parameters to them. Without a <see cref="ValueLearner"/> it also collects the
 /// decisions and trains the value network.
 /// </summary>
-/// <param name="plan">The plan.</param>
 internal sealed class PolicyLearner(LearningPlan plan) : Agent
 {
     private readonly ExperienceCollector _collector = new(plan.Agents.Count);
@@ -15,7 +14,6 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
     [Transient]
     private readonly PpoBatch _batch = new(plan.Shape.Inputs);
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is ExperienceJudged judged)
@@ -26,15 +24,7 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
         }
         else if (message is ExperienceReported report)
         {
-            if (_collector.HasReportOf(sender))
-            {
-                UpdateBoth(context);
-            }
-
-            if (_collector.Add(sender, report))
-            {
-                UpdateBoth(context);
-            }
+            _collector.Add(sender, report, () => UpdateBoth(context));
         }
     }
 
@@ -71,7 +61,6 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
 /// The agent that trains the value network of proximal policy optimisation, while the <see cref="PolicyLearner"/>
 /// trains the policy: it collects the decisions of all agents, and tells the learner how good they were.
 /// </summary>
-/// <param name="plan">The plan.</param>
 internal sealed class ValueLearner(LearningPlan plan) : Agent
 {
     private readonly ExperienceCollector _collector = new(plan.Agents.Count);
@@ -85,7 +74,6 @@ internal sealed class ValueLearner(LearningPlan plan) : Agent
     public static PpoCritic CriticOf(LearningPlan plan) =>
         new(plan.Section.PpoSettings, plan.Shape, new RandomStream(plan.Seed, "critic", "weights"));
 
-    /// <inheritdoc/>
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is ImprovementDue)
@@ -94,15 +82,7 @@ internal sealed class ValueLearner(LearningPlan plan) : Agent
         }
         else if (message is ExperienceReported report)
         {
-            if (_collector.HasReportOf(sender))
-            {
-                Judge(context);
-            }
-
-            if (_collector.Add(sender, report))
-            {
-                Judge(context);
-            }
+            _collector.Add(sender, report, () => Judge(context));
         }
     }
 

@@ -50,11 +50,8 @@ public static class DataSets
     /// <summary>Reads MNIST from a folder.</summary>
     /// <param name="folder">The folder with its four files, compressed (.gz) or not.</param>
     /// <exception cref="InvalidDataException">A file is missing or has the wrong hash.</exception>
-    public static DataSet OpenMnist(string folder)
-    {
-        byte[][] files = [.. MnistFiles.Select(f => ReadFile(folder, f.File, f.Sha256))];
-        return new DataSet(IdxFile.Read(files[0], files[1]), IdxFile.Read(files[2], files[3]));
-    }
+    public static DataSet OpenMnist(string folder) =>
+        Of([.. MnistFiles.Select(f => ReadFile(folder, f.File, f.Sha256))]);
 
     /// <summary>The bytes of one file of MNIST, uncompressed.</summary>
     /// <exception cref="InvalidDataException">It is missing or has the wrong hash.</exception>
@@ -82,12 +79,11 @@ public static class DataSets
                 $"{path} is not MNIST's: its SHA-256 is {found} and must be {sha256}");
     }
 
-    private static DataSet OpenSubset()
-    {
-        byte[][] files = [.. MnistFiles.Select(f => Unpack(typeof(DataSets).Assembly.GetManifestResourceStream(
-            $"TaskSwarm.Learning.Mnist2000.{f.File}.gz")!))];
-        return new DataSet(IdxFile.Read(files[0], files[1]), IdxFile.Read(files[2], files[3]));
-    }
+    private static DataSet OpenSubset() => Of([.. MnistFiles.Select(f => Unpack(
+        typeof(DataSets).Assembly.GetManifestResourceStream($"TaskSwarm.Learning.Mnist2000.{f.File}.gz")!))]);
+
+    private static DataSet Of(byte[][] files) =>
+        new(IdxFile.Read(files[0], files[1]), IdxFile.Read(files[2], files[3]));
 
     private static byte[] Unpack(Stream packed)
     {

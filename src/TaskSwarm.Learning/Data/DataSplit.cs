@@ -13,9 +13,7 @@ public static class DataSplit
     public static IReadOnlyList<int[]> Identical(LabelledImages images, int parts, RandomStream random)
     {
         CheckParts(images, parts);
-        int[] order = [.. Enumerable.Range(0, images.Count)];
-        random.Shuffle(order.AsSpan());
-        return Cut(order, parts);
+        return Cut(Shuffled(Enumerable.Range(0, images.Count), random), parts);
     }
 
     /// <summary>The pathological non-IID split of the paper: sorted by class and cut into shards, which are assigned at
@@ -33,13 +31,8 @@ public static class DataSplit
         var labels = images.Labels.ToArray();
         int[] sorted = [.. Enumerable.Range(0, images.Count).OrderBy(i => labels[i])];
         List<int[]> shards = Cut(sorted, parts * shardsEach);
-        int[] deal = [.. Enumerable.Range(0, shards.Count)];
-        random.Shuffle(deal.AsSpan());
-        return
-        [
-            .. Enumerable.Range(0, parts).Select(
-                part => deal.Skip(part * shardsEach).Take(shardsEach).SelectMany(s => shards[s]).ToArray()),
-        ];
+        int[] deal = Shuffled(Enumerable.Range(0, shards.Count), random);
+        return [.. deal.Chunk(shardsEach).Select(hand => hand.SelectMany(s => shards[s]).ToArray())];
     }
 
     /// <summary>Splits off held-out images for fitting, as nearly as possible the same share of each class.</summary>
@@ -100,11 +93,14 @@ public static class DataSplit
         return [.. known.Select(classes => parts[classes])];
     }
 
-    private static int[] ShuffledOf(LabelledImages images, int ofClass, RandomStream random)
+    private static int[] ShuffledOf(LabelledImages images, int ofClass, RandomStream random) =>
+        Shuffled(Enumerable.Range(0, images.Count).Where(i => images.Labels[i] == ofClass), random);
+
+    private static int[] Shuffled(IEnumerable<int> items, RandomStream random)
     {
-        int[] members = [.. Enumerable.Range(0, images.Count).Where(i => images.Labels[i] == ofClass)];
-        random.Shuffle(members.AsSpan());
-        return members;
+        int[] shuffled = [.. items];
+        random.Shuffle(shuffled.AsSpan());
+        return shuffled;
     }
 
     private static void CheckParts(LabelledImages images, int parts)

@@ -100,25 +100,16 @@ public sealed class LabelledImages
     public LabelledImages WithLabels(byte[] labels) => new(_pixels, _numbers, labels, Sizes);
 
     /// <summary>Some of the images, in the order given.</summary>
-    public LabelledImages Take(ReadOnlySpan<int> members)
+    public LabelledImages Take(ReadOnlySpan<int> members) => _pixels is null
+        ? new(Parts(_numbers, Inputs, members), Parts(_labels, 1, members), Sizes)
+        : new(Parts(_pixels, Inputs, members), Parts(_labels, 1, members), Sizes);
+
+    private static T[] Parts<T>(T[] all, int size, ReadOnlySpan<int> members)
     {
-        var labels = new byte[members.Length];
+        var parts = new T[members.Length * size];
         for (int i = 0; i < members.Length; i++)
         {
-            labels[i] = _labels[members[i]];
-        }
-
-        return new LabelledImages(
-            _pixels is null ? null : Parts(_pixels, members), _pixels is null ? Parts(_numbers, members) : [], labels,
-            Sizes);
-    }
-
-    private T[] Parts<T>(T[] all, ReadOnlySpan<int> members)
-    {
-        var parts = new T[members.Length * Inputs];
-        for (int i = 0; i < members.Length; i++)
-        {
-            all.AsSpan(members[i] * Inputs, Inputs).CopyTo(parts.AsSpan(i * Inputs));
+            all.AsSpan(members[i] * size, size).CopyTo(parts.AsSpan(i * size));
         }
 
         return parts;

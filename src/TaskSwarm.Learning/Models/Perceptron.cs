@@ -66,7 +66,7 @@ public sealed class Perceptron
     /// </returns>
     public ReadOnlySpan<float> Predict(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images, int rows)
     {
-        Span<float> scores = Forward(parameters, images, rows);
+        Span<float> scores = Compute(parameters, images, rows);
         for (int row = 0; row < rows; row++)
         {
             Softmax(scores.Slice(row * Shape.Classes, Shape.Classes));
@@ -81,8 +81,34 @@ public sealed class Perceptron
     /// <param name="rows">Number of rows; at most <see cref="Rows"/>.</param>
     /// <returns>Row by row, <see cref="PerceptronShape.Classes"/> numbers each. The caller may change them; the next
     /// call overwrites them.</returns>
-    public Span<float> Compute(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int rows) =>
-        Forward(parameters, inputs, rows);
+    public Span<float> Compute(ReadOnlySpan<float> parameters, ReadOnlySpan<float> inputs, int rows)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(rows, Rows);
+        ReadOnlySpan<float> from = inputs;
+        for (int layer = 0; layer < Shape.Layers; layer++)
+        {
+            int units = Shape.Sizes[layer + 1];
+            Span<float> to = _outputs[layer].AsSpan(0, rows * units);
+            ReadOnlySpan<float> biases = parameters[Shape.Biases(layer)];
+            for (int row = 0; row < rows; row++)
+            {
+                biases.CopyTo(to[(row * units)..]);
+            }
+
+            MatrixProduct.Accumulate(
+                1, MatrixView.OfConstant(from, rows, Shape.Sizes[layer]),
+                MatrixView.OfConstant(parameters[Shape.Weights(layer)], Shape.Sizes[layer], units), 1,
+                MatrixView.InRows(to, rows, units));
+            if (layer < Shape.Layers - 1)
+            {
+                TensorPrimitives.Max(to, 0f, to);
+            }
+
+            from = to;
+        }
+
+        return _outputs[^1].AsSpan(0, rows * Shape.Classes);
+    }
 
     /// <summary>Computes the gradient of a loss from its gradient with respect to the outputs of the preceding
     /// <see cref="Compute"/>, which must have had the same arguments.</summary>
@@ -162,35 +188,6 @@ public sealed class Perceptron
             delta = below;
             below = spare;
         }
-    }
-
-    private Span<float> Forward(ReadOnlySpan<float> parameters, ReadOnlySpan<float> images, int rows)
-    {
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(rows, Rows);
-        ReadOnlySpan<float> from = images;
-        for (int layer = 0; layer < Shape.Layers; layer++)
-        {
-            int units = Shape.Sizes[layer + 1];
-            Span<float> to = _outputs[layer].AsSpan(0, rows * units);
-            ReadOnlySpan<float> biases = parameters[Shape.Biases(layer)];
-            for (int row = 0; row < rows; row++)
-            {
-                biases.CopyTo(to[(row * units)..]);
-            }
-
-            MatrixProduct.Accumulate(
-                1, MatrixView.OfConstant(from, rows, Shape.Sizes[layer]),
-                MatrixView.OfConstant(parameters[Shape.Weights(layer)], Shape.Sizes[layer], units), 1,
-                MatrixView.InRows(to, rows, units));
-            if (layer < Shape.Layers - 1)
-            {
-                TensorPrimitives.Max(to, 0f, to);
-            }
-
-            from = to;
-        }
-
-        return _outputs[^1].AsSpan(0, rows * Shape.Classes);
     }
 
     /// <summary>The gradient of an inactive unit is zero.</summary>

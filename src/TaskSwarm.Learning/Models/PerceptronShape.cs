@@ -36,6 +36,7 @@ public sealed class PerceptronShape
         for (int layer = 0; layer < Layers; layer++)
         {
             _starts[layer + 1] = checked(_starts[layer] + ((_sizes[layer] + 1) * _sizes[layer + 1]));
+            ForwardOperations += 2L * _sizes[layer] * _sizes[layer + 1];
         }
     }
 
@@ -63,19 +64,7 @@ public sealed class PerceptronShape
     internal int WidestLayer => _sizes.AsSpan(1).ToArray().Max();
 
     /// <summary>Floating-point operations of a forward pass for one image: two per weight.</summary>
-    public long ForwardOperations
-    {
-        get
-        {
-            long sum = 0;
-            for (int layer = 0; layer < Layers; layer++)
-            {
-                sum += 2L * _sizes[layer] * _sizes[layer + 1];
-            }
-
-            return sum;
-        }
-    }
+    public long ForwardOperations { get; }
 
     /// <summary>Floating-point operations of a training step for one image: the forward pass, the gradient of every
     /// weight, and the backward pass through all layers but the first.</summary>
