@@ -16,10 +16,10 @@ namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>The scenario fields of this kind.</summary>
 internal sealed record CollaborationSections(
-    [Field("what is learnt from", Default = "{}")] DataSection Data,
-    [Field("the model that all have, a multilayer perceptron", Default = "{}")] PerceptronSection Model,
-    [Field("groups of members that are alike", MinItems = 1, MaxItems = 1000)] IReadOnlyList<MemberGroup> Members,
-    [Field("how they combine what they have learnt")] ProtocolSection Collaboration);
+    [Field("the data set", Default = "{}")] DataSection Data,
+    [Field("the default model, a multilayer perceptron", Default = "{}")] PerceptronSection Model,
+    [Field("groups of identical members", MinItems = 1, MaxItems = 1000)] IReadOnlyList<MemberGroup> Members,
+    [Field("the protocol by which models are combined")] ProtocolSection Collaboration);
 
 /// <summary>The section <c>collaboration</c>: the parameters of a protocol by which models are combined.</summary>
 [Variants(
@@ -46,14 +46,14 @@ internal abstract record ProtocolSection
 internal sealed record DataSection(
     [DataSet] Located<string> Source,
     [Field(
-        "examples of your own instead: a file of NumPy (.npz) with x_train, y_train, x_test and y_test, relative to "
+        "your own data instead: a NumPy file (.npz) with x_train, y_train, x_test and y_test, relative to "
         + "the scenario")]
     Located<string>? File,
     [Field(
         "identical: shuffled and dealt out; by-class: sorted by class and cut into shards, of which each member gets a "
         + "few; whole: every member gets all images of the classes that it learns", Default = "identical")]
     SplitForm Split,
-    [Field("with the split by-class, how many shards a member gets", Min = 1, Max = 1000, Default = 2)] int Shards)
+    [Field("shards per member, with split: by-class", Min = 1, Max = 1000, Default = 2)] int Shards)
 {
     /// <summary>Shards per member, if images are sorted by class first; else null.</summary>
     public int? ShardsEach => Split == SplitForm.ByClass ? Shards : null;
@@ -121,14 +121,14 @@ internal sealed class LayersAttribute : FieldAttribute
 /// <summary>The training fields of a member, common to all protocols.</summary>
 internal sealed record TrainingSection(
     [Field("learning rate", Above = 0, Max = 1000, Default = 0.1)] double Rate,
-    [Field("images in a batch, 0 for all in one; B in McMahan et al. 2017", Min = 0, Max = 1_000_000, Default = 10)]
+    [Field("batch size, 0 for all images; B in McMahan et al. 2017", Min = 0, Max = 1_000_000, Default = 10)]
     int Batch,
     [Field(
-        "passes of a member over its images; in each round, if there are rounds", Min = 1, Max = 10_000, Default = 1)]
+        "passes over the images of a member; per round, if there are rounds", Min = 1, Max = 10_000, Default = 1)]
     int Epochs,
-    [Field("share of a step that the next one goes on with", Max = "0.9999", Unit = "%", Default = 0)] double Momentum,
+    [Field("momentum of gradient descent", Max = "0.9999", Unit = "%", Default = 0)] double Momentum,
     [Field(
-        "pull of a member's model towards the one that it began with: mu of FedProx", Min = 0, Max = 1000,
+        "pull of a member's model towards the one it started from: mu of FedProx", Min = 0, Max = 1000,
         Default = 0)]
     double Proximal)
 {
@@ -138,18 +138,18 @@ internal sealed record TrainingSection(
 
 /// <summary>The fields of round-based protocols with a server.</summary>
 internal sealed record RoundSection(
-    [Field("the most that a round waits for its members", Above = "0s", Max = "3650d", Default = "1h")]
+    [Field("how long a round waits for its members", Above = "0s", Max = "3650d", Default = "1h")]
     SimDuration Deadline,
     [Field(
-        "how often a member tells that it is there; silent for three of these it is taken to be lost", Above = "0s",
+        "heartbeat interval; after three missed heartbeats a member counts as failed", Above = "0s",
         Max = "3650d", Default = "1s")]
     SimDuration Heartbeat,
-    [Field("accuracy on the test images at which the collaboration is over", Unit = "%", Default = 1)] double Target);
+    [Field("test accuracy at which training ends", Unit = "%", Default = 1)] double Target);
 
 /// <summary>A speed in billions of floating-point operations per second; the record gets operations.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class OperationsAttribute(string who)
-    : FieldAttribute($"billions of floating-point operations that {who} does in a second")
+    : FieldAttribute($"speed of {who}, in billions of floating-point operations per second")
 {
     protected override Shape? ShapeOf(Type type) =>
         Shape.Number(min: 1e-6, max: 1e9).Select(billions => billions * 1e9);

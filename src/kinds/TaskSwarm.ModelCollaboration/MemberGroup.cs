@@ -13,23 +13,23 @@ namespace TaskSwarm.ModelCollaboration;
 [Section("a group of members")]
 internal sealed record MemberGroup(
     [Name("name of the member; with a count, the prefix of numbered names")] Located<string> Name,
-    [Field("how many there are", Min = 1, Max = 100_000, Default = 1)] int Count,
+    [Field("number of members", Min = 1, Max = 100_000, Default = 1)] int Count,
     [Operations("its device", Default = 10)] double Speed,
-    [Field("chance that it leaves an order undone without a word", Default = "0%")] double DropOut,
-    [Field("orders that take longer than they should")] StragglerModel? Stragglers,
-    [Field("how it lies about what it has learnt")] PoisoningAttack? Poison,
-    [Layers("units of each hidden layer of its own model; otherwise as model says")] IReadOnlyList<int>? Hidden,
+    [Field("probability that it silently ignores a request", Default = "0%")] double DropOut,
+    [Field("requests that take longer than expected")] StragglerModel? Stragglers,
+    [Field("a poisoning attack by these members")] PoisoningAttack? Poison,
+    [Layers("units of each hidden layer of its own model; default: those of model")] IReadOnlyList<int>? Hidden,
     [Field(
-        "the classes of the images that it learns from; otherwise all", Min = 0, Max = 255, MinItems = 1,
+        "the classes that it trains on; default: all", Min = 0, Max = 255, MinItems = 1,
         MaxItems = 256)]
     IReadOnlyList<int>? Classes,
-    [Field("an ONNX file: its members have that model and do not learn, or from its features only")]
+    [Field("a pretrained ONNX model, used as it is or as a feature extractor")]
     Located<OnnxSection>? Onnx,
-    [Field("the most images that it learns from; otherwise all that it gets", Min = 1, Max = 1_000_000)] int? Images,
-    [Field("images that come to it and have to be told; protocol serving")] RequestSection? Cases,
-    [Field("what its device takes while it computes, watts; protocol serving", Min = 0, Max = 1e9, Default = 0)]
+    [Field("maximum number of training images; default: its whole share", Min = 1, Max = 1_000_000)] int? Images,
+    [Field("inference requests that arrive at it; protocol serving")] RequestSection? Cases,
+    [Field("power draw while it computes, watts; protocol serving", Min = 0, Max = 1e9, Default = 0)]
     double Power,
-    [Field("what it charges for an answer; protocol serving", Min = 0, Max = 1e9, Default = 0)] double Price)
+    [Field("price of a prediction; protocol serving", Min = 0, Max = 1e9, Default = 0)] double Price)
     : ICheckedSection
 {
     /// <summary>The model of <see cref="Onnx"/>, shared by all groups that name the file, not trained further; null:
@@ -106,8 +106,8 @@ internal sealed record MemberGroup(
 /// <summary>The field <c>cases</c> of a group of members: requests for inference.</summary>
 [Section("cases")]
 internal sealed record RequestSection(
-    [Field("how many cases come to each of them", Min = 1, Max = 100_000)] int Count,
-    [Field("how many a second, in the mean", Min = 1e-6, Max = 1e6, Default = 1)] double Rate);
+    [Field("number of cases per member", Min = 1, Max = 100_000)] int Count,
+    [Field("mean cases per second", Min = 1e-6, Max = 1e6, Default = 1)] double Rate);
 
 /// <summary>The field <c>poison</c> of a group of members: a poisoning attack on the collaboration.</summary>
 /// <param name="Factor">Factor on the model update; 1 is honest.</param>
@@ -159,7 +159,7 @@ internal abstract record PoisoningAttack(double Factor = 1, double Noise = 0, in
 [Section("a false change")]
 internal sealed record ScalingAttack(
     [Field(
-        "the change of the model that it reports is multiplied by this; -1 turns it round", Min = -1e6, Max = 1e6)]
+        "factor on the model update that it reports; -1 reverses the update", Min = -1e6, Max = 1e6)]
     double Factor) : PoisoningAttack(Factor);
 
 [Section("noise")]
@@ -170,7 +170,7 @@ internal sealed record GaussianAttack(
 [Section("false labels")]
 internal sealed record LabelFlippingAttack(
     [Field(
-        "it learns every image as one of a class so many higher, counted round", Key = "labels", Min = 1, Max = 255)]
+        "shift of its training labels, modulo the number of classes", Key = "labels", Min = 1, Max = 255)]
     int LabelShift) : PoisoningAttack(LabelShift: LabelShift);
 
 /// <summary>The field <c>onnx</c> of a group of members: the file of a pretrained model, and what it does not say.
@@ -179,32 +179,32 @@ internal sealed record LabelFlippingAttack(
 internal sealed record OnnxSection(
     [Field("an ONNX file, relative to the scenario")] string File,
     [Field(
-        "what comes out of it; otherwise probabilities if its last operator is Softmax or Sigmoid, or else logits. "
-        + "From features each member learns the classes")]
+        "meaning of its output; default: probabilities if its last operator is Softmax or Sigmoid, or else logits. "
+        + "With features each member trains a classifier on the output")]
     OnnxOutput? Output = null,
-    [Field("which of its outputs; otherwise the first of floating-point numbers")] string? Result = null,
+    [Field("name of the output to use; default: the first floating-point one")] string? Result = null,
     [Field("values of its other inputs, such as a sample rate", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<KeyValuePair<string, double>>? Inputs = null,
     [Field(
-        "height and width to which images are scaled, if it takes any; otherwise their own", Min = 1, Max = 4096,
+        "height and width to which images are scaled, if it takes any size; default: their own", Min = 1, Max = 4096,
         MinItems = 2, MaxItems = 2)]
     IReadOnlyList<int>? Size = null,
-    [Field("what a white pixel is to it", Above = 0, Max = 1e6, Default = 1)] double White = 1,
+    [Field("the value of a white pixel", Above = 0, Max = 1e6, Default = 1)] double White = 1,
     [Field(
-        "subtracted from pixels, one number or one for each colour; otherwise 0", Min = -1e6, Max = 1e6, MinItems = 1,
+        "subtracted from pixels, one number or one for each colour; default: 0", Min = -1e6, Max = 1e6, MinItems = 1,
         MaxItems = 3, OrSingle = true)]
     IReadOnlyList<double>? Mean = null,
     [Field(
-        "what pixels are divided by then, one number or one for each colour; otherwise 1", Above = 0, Max = 1e6,
+        "then divides pixels, one number or one for each colour; default: 1", Above = 0, Max = 1e6,
         MinItems = 1, MaxItems = 3, OrSingle = true)]
     IReadOnlyList<double>? Deviation = null,
     [Field(
-        "it takes an example in parts of so many numbers, such as samples of sound; its answers are averaged", Min = 1,
+        "length of the windows into which an example, such as a sound, is cut; outputs are averaged", Min = 1,
         Max = 10_000_000)]
     int? Window = null,
-    [Field("numbers before each part that it takes again", Min = 0, Max = 10_000_000, Default = 0)] int Overlap = 0,
+    [Field("numbers before each window that are passed again", Min = 0, Max = 10_000_000, Default = 0)] int Overlap = 0,
     [Field(
-        "floating-point operations that one image takes; otherwise two for each weight of the file", Min = 1,
+        "floating-point operations per example; default: two per weight", Min = 1,
         Max = 1e15)]
     double? Operations = null) : IShaped<OnnxSection>
 {

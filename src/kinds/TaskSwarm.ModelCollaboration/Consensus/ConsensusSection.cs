@@ -15,15 +15,15 @@ internal sealed record ConsensusSection(
         "how far a model moves towards each neighbour's in a step; stable below 2 / largest eigenvalue of the graph's "
         + "Laplacian", Above = 0, Max = 10, Default = 0.1)]
     Located<double> Step,
-    [Field("how many steps", Min = 1, Max = 100_000, Default = 50)] int Steps,
+    [Field("number of steps", Min = 1, Max = 100_000, Default = 50)] int Steps,
     [Field("time between steps", Above = "0s", Max = "1d", Default = "1s")] Located<SimDuration> Every,
     [Field(
-        "of each number, how many of those above and of those below a member's own it leaves out: as many liars as it "
-        + "must stand", Min = 0, Max = 100_000, Default = 0)]
+        "per parameter, how many values above and how many below its own a member ignores: the number of attackers "
+        + "to tolerate", Min = 0, Max = 100_000, Default = 0)]
     int Trim,
     [Field(
-        "after so many steps without a word of a neighbour a member takes it to be lost, and steps with its neighbours "
-        + "instead; 0: never", Min = 0, Max = 100_000, Default = 0)]
+        "steps without a message after which a neighbour counts as failed and is replaced by its own neighbours; "
+        + "0: never", Min = 0, Max = 100_000, Default = 0)]
     int Heal,
     [Inline] TrainingSection Training) : ProtocolSection
 {

@@ -21,11 +21,11 @@ internal sealed record DataSharingSection(
         Default = 10)]
     double PerSecond,
     [Field(
-        "how often a member tells its neighbours how many records it has of whom", Above = "0s", Max = "1d",
+        "how often a member sends its version vector to its neighbours", Above = "0s", Max = "1d",
         Default = "1s")]
     Located<SimDuration> Every,
-    [Field("the most records in a message", Min = 1, Max = 100_000, Default = 50)] int PerMessage,
-    [Field("when members learn at the latest, from what they then have; left out: when they have all", Above = "0s")]
+    [Field("maximum records per message", Min = 1, Max = 100_000, Default = 50)] int PerMessage,
+    [Field("latest start of training; default: when a member has all records", Above = "0s")]
     Located<SimDuration>? LearnAt,
     [Inline] TrainingSection Training) : ProtocolSection
 {

@@ -11,10 +11,10 @@ internal sealed record RecordSchema(
         + "a newer version only adds to an older one", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<KeyValuePair<string, FieldType>> Fields,
     [Field(
-        "true: members with an older schema take such records and pass over what they do not know; otherwise they "
+        "true: members with an older schema accept such records and ignore the unknown fields; otherwise they "
         + "refuse them", Default = false)]
     bool OlderMayRead,
-    [Agents("who writes such records, by name or pattern; left out: all others")]
+    [Agents("who writes such records, by name or pattern; default: all others")]
     IReadOnlyList<Located<string>>? Members)
 {
     /// <summary>Whether a reader of this version can read records of another: older ones always, since versions only

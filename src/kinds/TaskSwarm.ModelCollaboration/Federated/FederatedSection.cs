@@ -11,19 +11,19 @@ namespace TaskSwarm.ModelCollaboration.Federated;
 /// algorithm 1).</summary>
 [Section("federated averaging", Word = "federated-averaging")]
 internal sealed record FederatedSection(
-    [Field("the most rounds", Min = 1, Max = 1_000_000, Default = 100)] int Rounds,
+    [Field("maximum number of rounds", Min = 1, Max = 1_000_000, Default = 100)] int Rounds,
     [Field(
         "share of members that are drawn for each round, at least one member; C in the paper", Above = "0",
         Default = "10%")]
     double Share,
     [Inline] TrainingSection Training,
-    [Aggregation("how the models of a round become one", Default = "average")]
+    [Aggregation("how the models of a round are aggregated", Default = "average")]
     Located<IAggregationRule> Aggregation,
     [Inline] RoundSection Round,
     [Field("what changes when accuracy no longer rises")] AdjustmentSection? Adjust,
     [Operations("the server", Default = 1000)] double ServerSpeed,
-    [Field("how members shorten what they hand in", Default = "none")] Located<CompressionSection> Compression,
-    [Field("sums in which the server sees no single update")] Located<SecureAggregationSection>? Secure,
+    [Field("how members compress their updates", Default = "none")] Located<CompressionSection> Compression,
+    [Field("secure aggregation: the server sees no single update")] Located<SecureAggregationSection>? Secure,
     [Field("servers between members and the cloud")] Located<EdgeSection>? Edges) : ProtocolSection
 {
     internal override IReadOnlyList<string> Servers =>
@@ -90,11 +90,11 @@ internal sealed record FederatedSection(
 [Section("an adjustment")]
 internal sealed record AdjustmentSection(
     [Field(
-        "after so many rounds without a better accuracy than ever before", Min = 1, Max = 1_000_000, Default = 10)]
+        "number of rounds without a new best accuracy", Min = 1, Max = 1_000_000, Default = 10)]
     int After,
     [Field("the learning rate is multiplied by this", Above = 0, Max = 10, Default = 0.5)] double Rate,
     [Field("the share of members in a round is multiplied by this", Min = 0.01, Max = 100, Default = 1)] double Share,
-    [Field("how often; then the collaboration ends instead", Min = 1, Max = 1000, Default = 3)] int AtMost);
+    [Field("maximum number of adjustments; then training ends", Min = 1, Max = 1000, Default = 3)] int AtMost);
 
 /// <summary>
 /// The field <c>secure</c>: secure aggregation, in which the server sees no single update (Bonawitz et al. 2017).
@@ -109,7 +109,7 @@ internal sealed record SecureAggregationSection(
         "how long each step waits: shares, masked models, and shares that take masks off", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Step,
-    [Field("how often whoever has not answered is asked again", Above = "0s", Max = "3650d", Default = "1s")]
+    [Field("interval at which unanswered requests are repeated", Above = "0s", Max = "3650d", Default = "1s")]
     SimDuration Resend)
 {
     /// <summary>Minimum number of members for unmasking; never one, since the sum of one is its update.</summary>
@@ -119,11 +119,11 @@ internal sealed record SecureAggregationSection(
 /// <summary>The field <c>edges</c>: edge servers between members and the cloud (Liu et al. 2020).</summary>
 [Section("edges")]
 internal sealed record EdgeSection(
-    [Field("how many; members are dealt to them in turn", Min = 1, Max = 10_000)] int Count,
+    [Field("number of edges; members are assigned round-robin", Min = 1, Max = 10_000)] int Count,
     [Field(
         "how often an edge averages its own members in a round of the cloud", Min = 1, Max = 1_000, Default = 1)]
     int Rounds,
-    [Field("the most that a round of the cloud waits for its edges", Above = "0s", Max = "3650d", Default = "1d")]
+    [Field("how long a round of the cloud waits for its edges", Above = "0s", Max = "3650d", Default = "1d")]
     SimDuration Deadline);
 
 /// <summary>The field <c>compression</c>: how members encode the difference between trained and received
@@ -159,7 +159,7 @@ internal sealed record QuantisationSection(
 [Section("the largest numbers")]
 internal sealed record SparsificationSection(
     [Field(
-        "share of the numbers that is handed in, the largest ones; the others wait for a later round", Above = "0",
+        "share of the numbers that is sent, the largest ones; the others wait for a later round", Above = "0",
         Unit = "%")]
     double Top) : LossyCompression(Top: Top);
 
@@ -187,7 +187,7 @@ internal sealed record TrimmedMeanSection(
 [Section("Krum")]
 internal sealed record KrumSection(
     [Field(
-        "how many liars it must stand; a round needs twice as many members and three more", Min = 0, Max = 10_000)]
+        "number of attackers to tolerate, f; a round needs 2 f + 3 members", Min = 0, Max = 10_000)]
     int Krum,
     [Field("how many of the nearest models are averaged; 1 is Krum itself", Min = 1, Max = 100_000, Default = 1)]
     int Keep)

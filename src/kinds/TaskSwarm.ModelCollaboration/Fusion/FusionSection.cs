@@ -9,17 +9,17 @@ namespace TaskSwarm.ModelCollaboration.Fusion;
 /// </summary>
 [Section("fusion", Word = "fusion")]
 internal sealed record FusionSection(
-    [Field("how opinions become one", Default = "least-squares")] FusionForm Rule,
+    [Field("how predictions are combined", Default = "least-squares")] FusionForm Rule,
     [Field(
         "rules that are tried one after the other when accuracy no longer rises", MaxItems = 10, Default = "[]")]
     IReadOnlyList<FusionForm> Otherwise,
     [Field(
-        "rounds without a better accuracy than ever before after which the next rule is tried, or it ends", Min = 1,
+        "rounds without a new best accuracy before the next rule is tried, or the run ends", Min = 1,
         Max = 1_000_000, Default = 3)]
     int Patience,
-    [Field("the most rounds; members learn on in each", Min = 1, Max = 1_000_000, Default = 10)] int Rounds,
+    [Field("maximum number of rounds; members train in each", Min = 1, Max = 1_000_000, Default = 10)] int Rounds,
     [Field(
-        "share of the images to learn from that no member gets and weights are fitted on", Above = "0", Max = "0.9",
+        "share of the training images that is held out to fit the rule", Above = "0", Max = "0.9",
         Default = "20%")]
     double HeldOut,
     [Inline] TrainingSection Training,

@@ -15,14 +15,14 @@ internal sealed record GossipSection(
         Max = 1_000_000, Default = 50)]
     int Exchanges,
     [Field(
-        "mean time between two instants at which a member wakes; exponentially distributed", Above = "0s", Max = "1d",
+        "mean time between the wake-ups of a member; exponentially distributed", Above = "0s", Max = "1d",
         Default = "1s")]
     SimDuration Every,
     [Field(
         "how long a member waits for an answer before it asks again", Above = "0s", Max = "1d", Default = "500ms")]
     Located<SimDuration> Timeout,
     [Field(
-        "how often it asks again before it gives an exchange up and takes the neighbour to be lost", Min = 0,
+        "retries before an exchange is abandoned and the neighbour counts as failed", Min = 0,
         Max = 10_000, Default = 10)]
     int Retries,
     [Inline] TrainingSection Training) : ProtocolSection

@@ -72,6 +72,7 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
         Series together = _decided.Index().AsSeries("together", d => (d.Item.Seconds, RecentShare(d.Index + 1)));
         Series alone = _decided.AsSeries("best member alone", d => (d.Seconds, best));
         return new RunPlot(
-            "Serving", [new SeriesPanel("Cases decided right, of the last 50", "share", [together, alone], _distrusts)]);
+            "Serving",
+            [new SeriesPanel("Cases decided right, of the last 50", "share", [together, alone], _distrusts)]);
     }
 }

@@ -17,27 +17,26 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 [Section("serving", Word = "serving")]
 internal sealed record ServingSection(
     [Field(
-        "who gives the first opinion of a case: whoever makes the best bid, or the member itself to which the case "
-        + "comes", Default = "bids")]
+        "who predicts first: the best bidder, or the member at which the case arrives", Default = "bids")]
     FirstPredictor First,
-    [Field("the most opinions of a case", Min = 1, Max = 100, Default = 1)] int Opinions,
-    [Field("a case is decided as soon as a class is so probable", Above = "0", Default = "100%")] double Confidence,
-    [Field("what the cost of a bid is made of", Default = "{}")] BidWeights Weights,
+    [Field("maximum predictions per case", Min = 1, Max = 100, Default = 1)] int Opinions,
+    [Field("class probability at which a case is decided", Above = "0", Default = "100%")] double Confidence,
+    [Field("weights of the terms of a bid", Default = "{}")] BidWeights Weights,
     [Field(
         "how long a case may take; then it is decided with what is known", Above = "0s", Max = "365d",
         Default = "1min")]
     SimDuration Deadline,
     [Field(
-        "how long an opinion may take before it is asked of somebody else", Above = "0s", Max = "365d",
+        "how long a prediction may take before another member is asked", Above = "0s", Max = "365d",
         Default = "10s")]
     SimDuration Patience,
-    [Field("the most cases that wait at a member; it refuses more", Min = 1, Max = 1_000_000, Default = 100)]
+    [Field("maximum queue length of a member; it refuses more cases", Min = 1, Max = 1_000_000, Default = 100)]
     int Queue,
     [Field("bytes of a case that is sent", Min = 1, Max = 1_000_000_000, Default = 784)] int CaseBytes,
     [Field("joules that sending a megabyte takes", Min = 0, Max = 1e9, Default = 0)] double RadioEnergy,
     [Field("when a member is no longer asked")] DistrustSection? Distrust,
     [Field(
-        "share of the images to learn from that no member gets: by them it finds out what its answers mean",
+        "share of the training images that is held out to measure confusion matrices",
         Above = "0", Max = "0.9", Default = "20%")]
     double HeldOut,
     [Inline] TrainingSection Training) : ProtocolSection
@@ -117,14 +116,14 @@ internal sealed record BidWeights(
     [Field("cost of a second until the answer is there", Min = 0, Max = 1e9, Default = 1)] double Latency,
     [Field("cost of a joule", Min = 0, Max = 1e9, Default = 0)] double Energy,
     [Field("cost of a unit of price", Min = 0, Max = 1e9, Default = 0)] double Price,
-    [Field("cost of a wrong answer, by how probable it is", Min = 0, Max = 1e9, Default = 10)] double Accuracy);
+    [Field("cost of a wrong answer, times its probability", Min = 0, Max = 1e9, Default = 10)] double Accuracy);
 
 /// <summary>The field <c>distrust</c>: when a member is excluded.</summary>
 [Section("distrust")]
 internal sealed record DistrustSection(
-    [Field("not before so many of its answers", Min = 1, Max = 1_000_000, Default = 20)] int After,
+    [Field("minimum number of its predictions", Min = 1, Max = 1_000_000, Default = 20)] int After,
     [Field(
-        "if a smaller share of them than this agreed with what was decided", Above = "0", Default = "30%")]
+        "share of them that must agree with the decisions", Above = "0", Default = "30%")]
     double Below);
 
 /// <summary>The static configuration of members that answer requests.</summary>

@@ -13,11 +13,11 @@ namespace TaskSwarm.ModelCollaboration.ShardTraining;
 [Section("shard training", Word = "shard-training")]
 internal sealed record ShardTrainingSection(
     [Field(
-        "into how many shards the images of each member are cut; any member may train on any of them", Min = 1,
+        "shards into which each member's images are cut; any member may train on any of them", Min = 1,
         Max = 1_000, Default = 2)]
     Located<int> Shards,
-    [Field("the most rounds; each trains on every shard once", Min = 1, Max = 100_000, Default = 20)] int Rounds,
-    [Field("accuracy on the test images at which the collaboration is over", Unit = "%", Default = 1)] double Target,
+    [Field("maximum number of rounds; each covers every shard once", Min = 1, Max = 100_000, Default = 20)] int Rounds,
+    [Field("test accuracy at which training ends", Unit = "%", Default = 1)] double Target,
     [Inline] TrainingSection Training,
     [Operations("the server", Default = 1000)] double ServerSpeed) : ProtocolSection
 {
