@@ -16,7 +16,7 @@ internal sealed record FormerSections(
 [Section("a group of caches")]
 internal sealed record FormerMembers(
     [Inline] CacheGroup Caches,
-    [Field("caches fail by faults only", Max = "0%", Default = "0%")] double DropOut,
+    [Field("must be 0", Max = "0%", Default = "0%", Reason = "caches fail by faults only")] double DropOut,
     [Ignored] object? Speed,
     [Ignored] object? Onnx,
     [Ignored] object? Images,

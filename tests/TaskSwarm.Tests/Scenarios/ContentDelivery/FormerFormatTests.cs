@@ -68,17 +68,20 @@ public sealed class FormerFormatTests : CommandLineTest
             WorkingCopy.PathOf("tests", "TaskSwarm.Tests", "Scenarios", "ContentDelivery", "former-runs.db"),
             Path.Combine(_folder, "runs.db"));
 
-        Output("runs", "show", Interrupted, "--all").ShouldContain("delivery.auctions");
+        Output("runs", "show", Interrupted, "--all").ShouldContain("auctions 1, awards 4");
         Output("replay", Completed, "--verify");
-        DigestOf("resume", Interrupted).ShouldBe(Digest);
-        DigestOf("fork", Completed, "--at", "6s").ShouldBe(Digest);
+        Simulate("resume", Interrupted).ShouldBe((Interrupted, Digest));
+        Simulate("fork", Completed, "--at", "6s").Digest.ShouldBe(Digest);
     }
 
     private static ScenarioResult Load(string text) =>
         Shipped.Loader.LoadText("delivery.yaml", text, ScenarioOverrides.None);
 
-    private string DigestOf(params string[] args) =>
-        JsonNode.Parse(Output([.. args, "--format", "json", "--host", "sequential"]))!["digest"]!.GetValue<string>();
+    private (string Run, string Digest) Simulate(params string[] args)
+    {
+        JsonNode result = JsonNode.Parse(Output([.. args, "--format", "json", "--host", "sequential"]))!;
+        return (result["run"]!.GetValue<string>(), result["digest"]!.GetValue<string>());
+    }
 
     private string Output(params string[] args)
     {
