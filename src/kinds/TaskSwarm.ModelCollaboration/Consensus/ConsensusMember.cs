@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
@@ -52,7 +51,7 @@ internal sealed class ConsensusMember(PeerPlan plan, ConsensusSection options, S
 
     public override void OnTimer(AgentContext context, IMessage tag)
     {
-        if (tag is not ConsensusTimer due)
+        if (tag is not StepTimer due)
         {
             return;
         }
@@ -95,7 +94,7 @@ internal sealed class ConsensusMember(PeerPlan plan, ConsensusSection options, S
             Share(context);
         }
 
-        context.Schedule(options.Every.Value, new ConsensusTimer(_step + 1));
+        context.Schedule(options.Every.Value, new StepTimer(_step + 1));
     }
 
     private void Share(AgentContext context)
@@ -139,7 +138,7 @@ internal sealed class ConsensusMember(PeerPlan plan, ConsensusSection options, S
         if (next <= options.Steps)
         {
             _step = (int)Math.Max(0, next - 1);
-            context.Schedule(begin + (every * next) - context.Now, new ConsensusTimer((int)next));
+            context.Schedule(begin + (every * next) - context.Now, new StepTimer((int)next));
         }
     }
 }
@@ -154,8 +153,7 @@ internal sealed record SharedModel(int Step, ImmutableArray<float> Parameters) :
 
 /// <summary>Timer of a member: consensus step due.</summary>
 /// <param name="Step">Number of steps before.</param>
-[FormerName("TaskSwarm.ModelCollaboration.Consensus.StepTimer")]
-internal sealed record ConsensusTimer(int Step) : IMessage;
+internal sealed record StepTimer(int Step) : IMessage;
 
 /// <summary>Computes a consensus step, in double precision.</summary>
 internal static class ConsensusStep
