@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Kernel.Agents;
 
@@ -8,9 +9,6 @@ namespace TaskSwarm.Kernel.Agents;
 /// thread, beside the simulation.</summary>
 internal static class AsyncReactions
 {
-    private const BindingFlags Own =
-        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-
     private static readonly ConcurrentDictionary<Type, bool> Checked = new();
 
     /// <summary>Throws if a type of agent overrides a method with an <c>async</c> one that cannot be awaited.</summary>
@@ -24,7 +22,7 @@ internal static class AsyncReactions
 
         for (Type type = agent; type.Assembly != typeof(Agent).Assembly; type = type.BaseType!)
         {
-            foreach (MethodInfo method in type.GetMethods(Own))
+            foreach (MethodInfo method in type.GetMethods(FieldTypes.Declared))
             {
                 if (method.IsVirtual && method.ReturnType == typeof(void)
                     && method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))

@@ -181,6 +181,25 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
         return items;
     }
 
+    /// <summary>Reads a count and then each item; null if the count is negative.</summary>
+    internal T[]? ReadItems<T>(Func<StateReader, T> read)
+    {
+        int count = ReadInt32();
+        if (count < 0)
+        {
+            return null;
+        }
+
+        RequireLeft(count);
+        var items = new T[count];
+        for (int i = 0; i < count; i++)
+        {
+            items[i] = read(this);
+        }
+
+        return items;
+    }
+
     /// <summary>Throws if fewer bytes than items are left; each item takes at least one byte.</summary>
     internal void RequireLeft(int count)
     {

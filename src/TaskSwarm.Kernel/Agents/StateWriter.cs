@@ -28,12 +28,13 @@ public sealed class StateWriter
     /// <summary>What was written before the buffer; these arrays are never written to again.</summary>
     private List<ReadOnlyMemory<byte>>? _pieces;
 
-    /// <summary>The size in bytes at which the writer goes on in a new array, so that it can hold more than 2 GB; at
+    /// <summary>The size in bytes at which the writer starts a new array, so that it can hold more than 2 GB; at
     /// least 1. By default it keeps one array, and throws <see cref="OverflowException"/> beyond 2 GB.</summary>
     public int PieceBytes { get; init; } = int.MaxValue;
 
-    /// <summary>Objects already written, for shared references; null outside an agent's state.</summary>
-    internal WrittenObjects? Objects { get; set; }
+    /// <summary>Numbers the objects already written, so that each is written once and fields that share an object share
+    /// it again after reading; null outside an agent's state.</summary>
+    internal Dictionary<object, int>? Objects { get; set; }
 
     /// <summary>Whether parts of the allocation strategy are left out, because another one takes over.</summary>
     internal bool LeavesOutStrategy { get; init; }

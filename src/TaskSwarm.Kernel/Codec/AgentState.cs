@@ -50,8 +50,8 @@ public static class AgentState
     /// <exception cref="NotSupportedException">A field cannot be saved; the message names it.</exception>
     public static void Write(StateWriter writer, object owner)
     {
-        WrittenObjects? outer = writer.Objects;
-        writer.Objects = new WrittenObjects();
+        Dictionary<object, int>? outer = writer.Objects;
+        writer.Objects = new Dictionary<object, int>(ReferenceEqualityComparer.Instance);
         PartCodec.Write(writer, owner);
         writer.Objects = outer;
     }

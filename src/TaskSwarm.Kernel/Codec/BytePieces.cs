@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>Bytes that lie in several arrays, since one holds at most 2 GB.</summary>
+/// <summary>Bytes spread over several arrays, since one holds at most 2 GB.</summary>
 public static class BytePieces
 {
     /// <summary>The pieces as one sequence, without copying them.</summary>

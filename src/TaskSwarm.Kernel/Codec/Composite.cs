@@ -20,6 +20,7 @@ internal static class LateReader
     }
 }
 
+/// <summary>The codecs of types that contain other values.</summary>
 internal static class Composite
 {
     /// <summary>A presence flag, then the value.</summary>
@@ -46,9 +47,9 @@ internal static class Composite
 
     /// <summary>A mutable collection.</summary>
     public static Codec<T?> OfCollection<T>()
-        where T : class => CollectionCodec<T>.Instance is var (write, fill, create)
-        ? OfReference(write, _ => create(), fill)
-        : throw new NotSupportedException($"{typeof(T)} is no collection that can be kept.");
+        where T : class => OfReference(
+        CollectionCodec<T>.Instance.Write, static _ => CollectionCodec<T>.Instance.Create(),
+        CollectionCodec<T>.Instance.Fill);
 
     /// <summary>An object of any type: its type's number, then its fields.</summary>
     public static Codec<T?> OfOpen<T>()
@@ -64,14 +65,11 @@ internal static class Composite
             }
 
             writer.Write(value.Length);
-            foreach (T item in value)
-            {
-                FieldCodec<T>.Write(writer, item);
-            }
+            PartCodec.WriteItems(writer, value);
         },
         static reader => typeof(T) == typeof(byte)
             ? (T[])(object)reader.ReadBytes().ToArray()
-            : ReadItems<T>(reader)!);
+            : reader.ReadItems(FieldCodec<T>.Read)!);
 
     /// <summary>The entries, ordered by key.</summary>
     public static Codec<IReadOnlyDictionary<TKey, TValue>?> OfMap<TKey, TValue>()
@@ -89,7 +87,7 @@ internal static class Composite
                 FieldCodec<T>.Write(writer, value![i]);
             }
         },
-        static reader => ReadItems<T>(reader));
+        static reader => reader.ReadItems(FieldCodec<T>.Read));
 
     /// <summary>The count (-1 for a default array), then the items.</summary>
     public static Codec<ImmutableArray<T>> OfImmutableArray<T>() => new(
@@ -101,7 +99,7 @@ internal static class Composite
                 FieldCodec<T>.Write(writer, value[i]);
             }
         },
-        static reader => ReadItems<T>(reader) is T[] items ? [.. items] : default);
+        static reader => reader.ReadItems(FieldCodec<T>.Read) is T[] items ? [.. items] : default);
 
     /// <summary>Null, a reference to an object already written, or a new object with its content.</summary>
     private static Codec<T?> OfReference<T>(
@@ -126,24 +124,6 @@ internal static class Composite
             fill?.Invoke(reader, made);
             return made;
         });
-
-    private static T[]? ReadItems<T>(StateReader reader)
-    {
-        int count = reader.ReadInt32();
-        if (count < 0)
-        {
-            return null;
-        }
-
-        reader.RequireLeft(count);
-        var items = new T[count];
-        for (int i = 0; i < count; i++)
-        {
-            items[i] = FieldCodec<T>.Read(reader);
-        }
-
-        return items;
-    }
 }
 
 /// <summary>Writes and reads the content of a mutable collection.</summary>
@@ -153,12 +133,10 @@ internal static class Composite
 internal sealed record CollectionCodec<TCollection>(
     Action<StateWriter, TCollection> Write, Action<StateReader, TCollection> Fill, Func<TCollection> Create)
 {
-    /// <summary>The codec of the type; null if the type is no supported collection.</summary>
-    public static CollectionCodec<TCollection>? Instance { get; } = !Collections.Contains(typeof(TCollection))
-        ? null
-        : (CollectionCodec<TCollection>)typeof(Collections)
-            .GetMethod(Collections.Codecs[typeof(TCollection).GetGenericTypeDefinition()])!
-            .MakeGenericMethod(typeof(TCollection).GetGenericArguments()).Invoke(null, null)!;
+    /// <summary>The codec of the type, which must be one of <see cref="Collections"/>.</summary>
+    public static CollectionCodec<TCollection> Instance { get; } = (CollectionCodec<TCollection>)typeof(Collections)
+        .GetMethod(Collections.Codecs[typeof(TCollection).GetGenericTypeDefinition()])!
+        .MakeGenericMethod(typeof(TCollection).GetGenericArguments()).Invoke(null, null)!;
 }
 
 /// <summary>The collections supported in an agent's state. Unordered ones are written in item order, so that equal

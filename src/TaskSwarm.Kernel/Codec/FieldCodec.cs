@@ -42,11 +42,11 @@ internal static class FieldCodecs
     public static object? CompositeOf(Type type) => FieldTypes.KindOf(type) switch
     {
         FieldKind.Plain or FieldKind.Struct => null,
-        FieldKind.Nullable => ByMethod(nameof(Composite.OfNullable), Nullable.GetUnderlyingType(type)!),
-        FieldKind.ImmutableArray => ByMethod(nameof(Composite.OfImmutableArray), type.GetGenericArguments()[0]),
-        FieldKind.Array => ByMethod(nameof(Composite.OfArray), type.GetElementType()!),
-        FieldKind.List => ByMethod(nameof(Composite.OfList), type.GetGenericArguments()[0]),
-        FieldKind.Map => ByMethod(nameof(Composite.OfMap), type.GetGenericArguments()),
+        FieldKind.Nullable => ByMethod(nameof(Composite.OfNullable), FieldTypes.ArgumentsOf(type)),
+        FieldKind.ImmutableArray => ByMethod(nameof(Composite.OfImmutableArray), FieldTypes.ArgumentsOf(type)),
+        FieldKind.Array => ByMethod(nameof(Composite.OfArray), FieldTypes.ArgumentsOf(type)),
+        FieldKind.List => ByMethod(nameof(Composite.OfList), FieldTypes.ArgumentsOf(type)),
+        FieldKind.Map => ByMethod(nameof(Composite.OfMap), FieldTypes.ArgumentsOf(type)),
         FieldKind.Collection => ByMethod(nameof(Composite.OfCollection), type),
         FieldKind.Open => ByMethod(nameof(Composite.OfOpen), type),
         FieldKind.Record => ByMethod(nameof(Composite.OfRecord), type),
@@ -63,14 +63,12 @@ internal static class FieldCodecs
         ParameterExpression value = Expression.Parameter(type);
         Expression[] writes = Plain.Contains(type)
             ? [Plain.WriteCall(type, writer, value)]
-            :
-            [
-                .. MembersOf(type).Select(
-                    m => FieldTypes.WriteOf(TypeOf(m), writer, Expression.MakeMemberAccess(value, m))),
-            ];
+            : [.. MembersOf(type).Select(m => WriteOf(Expression.MakeMemberAccess(value, m)))];
         return Expression.Lambda(
             function, writes.Length == 0 ? Expression.Empty() : Expression.Block(typeof(void), writes), writer, value)
             .Compile();
+
+        Expression WriteOf(Expression member) => FieldTypes.WriteOf(member.Type, writer, member);
     }
 
     /// <summary>A delegate that reads the fields and creates the value. Few runs restore anything, so it is compiled

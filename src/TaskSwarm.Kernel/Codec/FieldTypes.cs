@@ -44,10 +44,11 @@ internal enum FieldKind
     Object,
 }
 
+/// <summary>Classifies the types of fields; codecs, layouts and the digest share these rules.</summary>
 internal static class FieldTypes
 {
-    private const BindingFlags Own =
-        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+    public const BindingFlags Instance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+    public const BindingFlags Declared = Instance | BindingFlags.DeclaredOnly;
 
     public static FieldKind KindOf(Type type) =>
         Plain.Contains(type) ? FieldKind.Plain
@@ -67,10 +68,11 @@ internal static class FieldTypes
         : FieldKind.Object;
 
     /// <summary>Whether a type may define messages, events and state: its assembly is the kernel or uses it.</summary>
-    public static bool IsOfAgents(Type type) => IsOfAgents(type.Assembly);
+    public static bool IsOfAgents(Type type) => RecordTypes.UsesKernel(type.Assembly);
 
-    /// <summary>Whether an assembly is the kernel, or uses it.</summary>
-    public static bool IsOfAgents(Assembly assembly) => RecordTypes.UsesKernel(assembly);
+    /// <summary>The element type of an array, or the arguments of a generic type; empty for other types.</summary>
+    public static Type[] ArgumentsOf(Type type) =>
+        type.HasElementType ? [type.GetElementType()!] : type.GetGenericArguments();
 
     public static bool IsRecord(Type type) => type.GetMethod("<Clone>$") is not null;
 
@@ -80,8 +82,8 @@ internal static class FieldTypes
     /// <summary>The instance fields of a type in source order, base classes first.</summary>
     public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
         type.BaseType is null || type.BaseType == typeof(object) || type.BaseType == typeof(ValueType)
-            ? type.GetFields(Own)
-            : FieldsOf(type.BaseType).Concat(type.GetFields(Own));
+            ? type.GetFields(Declared)
+            : FieldsOf(type.BaseType).Concat(type.GetFields(Declared));
 
     public static Expression WriteOf(Type type, Expression writer, Expression value) => Plain.Contains(type)
         ? Plain.WriteCall(type, writer, value)
@@ -94,7 +96,7 @@ internal static class FieldTypes
     private static MemberExpression Member(Type type, string name) =>
         Expression.Field(null, typeof(FieldCodec<>).MakeGenericType(type), name);
 
-    private static bool IsGeneric(Type type, Type definition) =>
+    public static bool IsGeneric(Type type, Type definition) =>
         type.IsGenericType && type.GetGenericTypeDefinition() == definition;
 }
 
@@ -102,27 +104,55 @@ internal static class FieldTypes
 /// directly.</summary>
 internal static class Plain
 {
-    private static readonly HashSet<Type> Known =
+    /// <summary>Each type with its word in stored layouts, and a reader for values of older versions.</summary>
+    private static readonly Entry[] Entries =
     [
-        typeof(bool), typeof(int), typeof(long), typeof(uint), typeof(ulong), typeof(float), typeof(double),
-        typeof(string), typeof(SimTime), typeof(SimDuration), typeof(AgentId),
-        typeof(ImmutableArray<float>), typeof(ReadOnlyMemory<byte>),
+        new("agent", typeof(AgentId), static r => r.ReadAgentId()),
+        new("bool", typeof(bool), static r => r.ReadBoolean()),
+        new("byte", typeof(byte), static r => checked((byte)r.ReadInt32())),
+        new("bytes", typeof(ReadOnlyMemory<byte>), static r => (ReadOnlyMemory<byte>)r.ReadBytes().ToArray()),
+        new("char", typeof(char), static r => checked((char)r.ReadInt32())),
+        new("double", typeof(double), static r => r.ReadDouble()),
+        new("duration", typeof(SimDuration), static r => r.ReadDuration()),
+        new("float", typeof(float), static r => r.ReadSingle()),
+        new("floats", typeof(ImmutableArray<float>), static r => r.ReadSingles()),
+        new("int", typeof(int), static r => r.ReadInt32()),
+        new("long", typeof(long), static r => r.ReadInt64()),
+        new("sbyte", typeof(sbyte), static r => checked((sbyte)r.ReadInt32())),
+        new("short", typeof(short), static r => checked((short)r.ReadInt32())),
+        new("text", typeof(string), static r => r.ReadString()),
+        new("time", typeof(SimTime), static r => r.ReadTime()),
+        new("uint", typeof(uint), static r => r.ReadUInt32()),
+        new("ulong", typeof(ulong), static r => r.ReadUInt64()),
+        new("ushort", typeof(ushort), static r => checked((ushort)r.ReadInt32())),
     ];
 
-    public static bool Contains(Type type) => type.IsEnum || Known.Contains(type) || Wider(type) is not null;
+    private static readonly Dictionary<Type, string> Words =
+        Entries.ToDictionary(static e => e.Type, static e => e.Word);
+
+    private static readonly Dictionary<string, Func<StateReader, object?>> Readers =
+        Entries.ToDictionary(static e => e.Word, static e => e.Read, StringComparer.Ordinal);
+
+    public static bool Contains(Type type) => type.IsEnum || Words.ContainsKey(type);
+
+    /// <summary>The word for a type in stored layouts; null for enumerations and types that are not plain.</summary>
+    public static string? WordOf(Type type) => Words.GetValueOrDefault(type);
+
+    /// <summary>The reader for a word of a stored layout; null if the word names no plain type.</summary>
+    public static Func<StateReader, object?>? ReaderOf(string word) => Readers.GetValueOrDefault(word);
 
     public static Expression WriteCall(Type type, Expression writer, Expression value) =>
-        (type.IsEnum ? typeof(long) : Wider(type)) is Type wider
+        Wider(type) is Type wider
             ? Expression.Call(writer, Writer(wider), Expression.Convert(value, wider))
             : Expression.Call(writer, Writer(type), value);
 
     public static Expression ReadCall(Type type, Expression reader) =>
-        (type.IsEnum ? typeof(long) : Wider(type)) is Type wider
+        Wider(type) is Type wider
             ? Expression.ConvertChecked(Expression.Call(reader, Reader(wider)), type)
             : Expression.Call(reader, Reader(type));
 
-    private static Type? Wider(Type type) =>
-        type == typeof(byte) || type == typeof(sbyte) || type == typeof(short) || type == typeof(ushort)
+    private static Type? Wider(Type type) => type.IsEnum ? typeof(long)
+        : type == typeof(byte) || type == typeof(sbyte) || type == typeof(short) || type == typeof(ushort)
         || type == typeof(char) ? typeof(int) : null;
 
     private static MethodInfo Writer(Type type) => typeof(StateWriter).GetMethod(nameof(StateWriter.Write), [type])!;
@@ -131,4 +161,6 @@ internal static class Plain
         .GetMethods(BindingFlags.Instance | BindingFlags.Public)
         .Single(m => m.ReturnType == type && m.GetParameters().Length == 0
             && m.Name.StartsWith("Read", StringComparison.Ordinal));
+
+    private sealed record Entry(string Word, Type Type, Func<StateReader, object?> Read);
 }

@@ -6,9 +6,9 @@ using TaskSwarm.Kernel.Agents;
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>
-/// Reads by name what another version wrote: give it to <see cref="StateReader.Former"/>. A field that is gone is
-/// passed over, a new one gets its default, a renamed one names its former name (<see cref="FormerNameAttribute"/>),
-/// and a value of another type is converted if that is exact. Events and messages keep what was stored: see
+/// Reads data of another version by field names; set it as <see cref="StateReader.Former"/>. Removed fields are
+/// skipped, new ones get their default, renamed ones are found by <see cref="FormerNameAttribute"/>, and values of
+/// another type are converted if nothing is lost. Events and messages keep their stored fields: see
 /// <see cref="FormerRecord"/>.
 /// </summary>
 /// <param name="stored">How the bytes are laid out.</param>
@@ -28,17 +28,15 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     /// them.</summary>
     public bool HasReadersLast { get; init; }
 
-    /// <summary>Whether each type of a layout was stored in the same way, so that data of this version can follow the
-    /// stored ones, and agents can go on from stored states.</summary>
+    /// <summary>Whether each type of a layout was stored in the same way, so that this version can append to the
+    /// stored data and resume from stored states.</summary>
     /// <param name="layout">The layout of this program. Assemblies that the stored layout does not cover are taken to
     /// be unchanged.</param>
     public bool Suits(StoredLayout layout)
     {
         ArgumentNullException.ThrowIfNull(layout);
-        return layout.Types.Where(static t => t.Type is not null).All(now =>
-            (now.Kind == TypeKind.State ? stored.FindState(now.Name) : stored.Find(now.Name)) is TypeShape then
-                ? then.Text == now.Text
-                : !stored.Covers(now.Type!.Assembly));
+        return layout.Types.All(now => now.Type is null
+            || (stored.FindLike(now) is TypeShape then ? then.Text == now.Text : !stored.Covers(now.Type.Assembly)));
     }
 
     /// <summary>Reads the fields of an object.</summary>
@@ -49,8 +47,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
         TryConvert(ReadBody(reader, stored.Find(FieldShape.NameOf(typeof(T)))!), typeof(T), out object? read)
         && read is T found
             ? found
-            : throw new InvalidOperationException(
-                $"what was stored of a {typeof(T).Name} does not fit into it any more");
+            : throw new InvalidOperationException($"the stored {typeof(T).Name} cannot be converted to this version's");
 
     /// <summary>The codec for the number of an event, a message or another object; null if this program's own codec
     /// reads it.</summary>
@@ -64,9 +61,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     internal T ReadValue<T>(StateReader reader) =>
         TryConvert(Read(reader, FieldShape.Of(typeof(T))), typeof(T), out object? converted)
             ? (T)converted!
-            : throw new InvalidOperationException($"what was stored does not fit into {typeof(T)} any more");
+            : throw new InvalidOperationException($"the stored value cannot be converted to {typeof(T)}");
 
-    /// <summary>Reads the state of an object that its owner's constructor has made.</summary>
+    /// <summary>Restores the state of an object that its owner's constructor has created.</summary>
     /// <returns>False if the object's own codec can read it.</returns>
     /// <exception cref="InvalidOperationException">The state holds a part that this program no longer has.</exception>
     internal bool ReadState(StateReader reader, object part)
@@ -158,10 +155,8 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
         bool isCurrent = true;
         while (isCurrent && open.TryDequeue(out TypeShape? next))
         {
-            TypeShape? now = next.Kind == TypeKind.State ? current.FindState(next.Name) : current.Find(next.Name);
-
             // An object that may be of any type is read by name, since its type may be gone.
-            isCurrent = now?.Text == next.Text
+            isCurrent = current.FindLike(next)?.Text == next.Text
                 && !next.Fields.Any(static f => f.Shape.AllWords.Contains(FieldShape.Any));
             foreach (string word in next.Fields.SelectMany(static f => f.Shape.AllWords))
             {
@@ -199,9 +194,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
                 break;
             case FieldShape.Part or FieldShape.Items:
                 throw new InvalidOperationException(
-                    $"{part.GetType().Name} no longer has {stored.Name}, which the state holds");
+                    $"{part.GetType().Name} no longer has the stored field {stored.Name}");
             case FieldShape.Contents:
-                object?[] contents = ReadItems(reader, stored.Shape.Parts[0], reader.ReadInt32())!;
+                object?[] contents = ReadItems(reader, stored.Shape.Parts[0])!;
                 if (held is not (null or Array)
                     && ValueConversion.Items(contents, field!.FieldType, TryConvert) is { } items)
                 {
@@ -223,14 +218,13 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     private object? Read(StateReader reader, FieldShape shape) => shape.Word switch
     {
         FieldShape.Nullable => reader.ReadBoolean() ? Read(reader, shape.Parts[0]) : null,
-        FieldShape.List => ReadItems(reader, shape.Parts[0], reader.ReadInt32()),
+        FieldShape.List => ReadItems(reader, shape.Parts[0]),
         FieldShape.Tuple => shape.Parts.Select(p => Read(reader, p)).ToArray(),
         FieldShape.Array when shape.Parts[0].Word == "byte" =>
             ReadReference(reader, static r => r.ReadBytes().ToArray()),
-        FieldShape.Array or FieldShape.Collection =>
-            ReadReference(reader, r => ReadItems(r, shape.Parts[0], r.ReadInt32())!),
+        FieldShape.Array or FieldShape.Collection => ReadReference(reader, r => ReadItems(r, shape.Parts[0])!),
         FieldShape.Message or FieldShape.Any => ReadReference(reader, RecordTypes.Read),
-        _ when ValueConversion.Reader(shape.Word) is { } plain => plain(reader),
+        _ when Plain.ReaderOf(shape.Word) is { } plain => plain(reader),
         _ => ReadNamed(reader, stored.Find(shape.ToString()) ?? throw new InvalidOperationException(
             $"The layout does not describe {shape}.")),
     };
@@ -265,29 +259,14 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
         return value;
     }
 
-    private object?[]? ReadItems(StateReader reader, FieldShape shape, int count)
-    {
-        if (count < 0)
-        {
-            return null;
-        }
+    private object?[]? ReadItems(StateReader reader, FieldShape item) => reader.ReadItems(r => Read(r, item));
 
-        reader.RequireLeft(count);
-        var items = new object?[count];
-        for (int i = 0; i < count; i++)
-        {
-            items[i] = Read(reader, shape);
-        }
-
-        return items;
-    }
-
-    /// <summary>Reads events, messages and objects of one type that this program lays out otherwise.</summary>
+    /// <summary>Reads events, messages and objects of a type whose layout has changed.</summary>
     private sealed class FormerCodec(FormerLayout layout, TypeShape type, uint number)
         : RecordTypes.Codec(layout._current.GetValueOrDefault(type.Name)?.Type ?? typeof(FormerRecord), number)
     {
         public override void Write(StateWriter writer, object record) =>
-            throw new NotSupportedException($"{type.Name} is written by this program's own layout only.");
+            throw new NotSupportedException($"{type.Name} cannot be written in the layout of another version.");
 
         public override object Read(StateReader reader)
         {

@@ -35,8 +35,8 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
     /// places and reasons have a form of their own.</summary>
     public object Shown => current is AgentId or TaskId or TaskSpec or Reason or Vec3 ? current : this;
 
-    /// <summary>An event or a message as another version stored it; null for one that this version lays out
-    /// alike.</summary>
+    /// <summary>An event or a message as another version stored it; null if its layout is the current
+    /// one.</summary>
     public static FormerRecord? Of(object record) => record switch
     {
         FormerEvent former => former.Content,
@@ -60,7 +60,7 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
                 .All(p => ValueConversion.AreEqual(p.GetValue(current), p.GetValue(other)));
     }
 
-    /// <summary>The text that a record with these fields has.</summary>
+    /// <summary>The fields, formatted like a C# record.</summary>
     public override string ToString() => fields.Count == 0
         ? $"{Name} {{ }}"
         : $"{Name} {{ {string.Join(", ", fields.Select(static f => $"{f.Name} = {TextOf(f.Value)}"))} }}";
@@ -69,7 +69,7 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
         ? $"[{string.Join(", ", items.Select(TextOf))}]"
         : Convert.ToString(value, CultureInfo.InvariantCulture);
 
-    /// <summary>Remembers what an object of this program was made of.</summary>
+    /// <summary>Remembers the stored record from which an object was converted.</summary>
     internal static void Keep(object record, FormerRecord stored)
     {
         Converted.Add(record, stored);

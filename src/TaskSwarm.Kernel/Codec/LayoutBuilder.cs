@@ -12,20 +12,16 @@ internal sealed class LayoutBuilder
     private readonly Dictionary<Type, TypeShape> _types = [];
     private readonly Dictionary<Type, TypeShape> _states = [];
     private readonly HashSet<Type> _met = [];
-    private readonly Queue<Type> _open = new();
+    private readonly List<Type> _open = [];
 
-    private LayoutBuilder(Assembly assembly) => _known =
-    [
-        .. RecordTypes.WithReferences([assembly]).SelectMany(static a => a.GetTypes())
-            .Where(static t => !t.IsAbstract && !t.ContainsGenericParameters
-                && t != typeof(FormerEvent) && t != typeof(FormerMessage)),
-    ];
+    private LayoutBuilder(Assembly assembly) =>
+        _known = [.. RecordTypes.ConcreteTypes([assembly]).Except([typeof(FormerEvent), typeof(FormerMessage)])];
 
     public static IEnumerable<TypeShape> OfRecords(Assembly assembly, IEnumerable<Type> records)
     {
         var builder = new LayoutBuilder(assembly);
-        builder.AddAll(typeof(DomainEvent));
-        builder.AddAll(typeof(INegotiationMessage));
+        builder.Add(builder.SubtypesOf(typeof(DomainEvent)));
+        builder.Add(builder.SubtypesOf(typeof(INegotiationMessage)));
         builder.Add(records);
         return builder.All(assembly);
     }
@@ -34,8 +30,8 @@ internal sealed class LayoutBuilder
     {
         var builder = new LayoutBuilder(assembly);
         builder.Add(RunCore.CapturedTypes);
-        builder.AddAll(typeof(DomainEvent));
-        builder.AddAll(typeof(IMessage));
+        builder.Add(builder.SubtypesOf(typeof(DomainEvent)));
+        builder.Add(builder.SubtypesOf(typeof(IMessage)));
         builder.AddState(typeof(AgentCell));
         foreach (Type owner in builder._known.Where(static t =>
             t.IsAssignableTo(typeof(Agent)) || t.IsAssignableTo(typeof(IRunReader))))
@@ -57,25 +53,23 @@ internal sealed class LayoutBuilder
         .Select(static a => new TypeShape(TypeKind.Assembly, a.GetName().Name!, []))
         .Concat(_types.Values).Concat(_states.Values);
 
-    private void AddAll(Type parent) => Add(_known.Where(t => t.IsAssignableTo(parent)));
+    private IEnumerable<Type> SubtypesOf(Type parent) => _known.Where(t => t.IsAssignableTo(parent));
 
     private void Add(IEnumerable<Type> types)
     {
-        foreach (Type type in types)
+        _open.AddRange(types);
+        for (int i = 0; i < _open.Count; i++)
         {
-            _open.Enqueue(type);
+            AddType(_open[i]);
         }
 
-        while (_open.TryDequeue(out Type? next))
-        {
-            AddType(next);
-        }
+        _open.Clear();
     }
 
-    /// <summary>Adds a type that is described by its members, or those inside another type.</summary>
+    /// <summary>Describes a type by its members, and queues the types that it contains.</summary>
     private void AddType(Type type)
     {
-        if (!_met.Add(type) || FieldShape.Words.Values.Contains(type))
+        if (!_met.Add(type) || Plain.WordOf(type) is not null)
         {
             return;
         }
@@ -83,12 +77,8 @@ internal sealed class LayoutBuilder
         FieldKind kind = FieldTypes.KindOf(type);
         if (kind == FieldKind.Open)
         {
-            // Any type that fits may stand there; events and messages are among the types anyway.
-            foreach (Type fitting in _known.Where(t => type != typeof(object) && t.IsAssignableTo(type)))
-            {
-                _open.Enqueue(fitting);
-            }
-
+            // The field may hold any subtype. Of the subtypes of object, events and messages are described anyway.
+            _open.AddRange(type == typeof(object) ? [] : SubtypesOf(type));
             if (type.IsAbstract || type == typeof(object))
             {
                 return;
@@ -96,11 +86,7 @@ internal sealed class LayoutBuilder
         }
         else if (type.HasElementType || (type.IsGenericType && !FieldTypes.IsOfAgents(type)))
         {
-            foreach (Type part in type.HasElementType ? [type.GetElementType()!] : type.GetGenericArguments())
-            {
-                _open.Enqueue(part);
-            }
-
+            _open.AddRange(FieldTypes.ArgumentsOf(type));
             return;
         }
 
@@ -121,17 +107,13 @@ internal sealed class LayoutBuilder
         {
             Type = type,
         });
-        foreach ((_, Type member) in members)
-        {
-            _open.Enqueue(member);
-        }
+        _open.AddRange(members.Select(static m => m.Type));
     }
 
     private static IEnumerable<(string Name, Type Type)> MembersOf(Type type, FieldKind kind) =>
         type.IsEnum ? []
         : kind == FieldKind.Object ? ObjectLayout.AllOf(type).Select(static f => (ObjectLayout.NameOf(f), f.FieldType))
-        : FieldCodecs.MembersOf(type).Select(static m => (
-            m is FieldInfo field ? ObjectLayout.NameOf(field) : m.Name, FieldCodecs.TypeOf(m)));
+        : FieldCodecs.MembersOf(type).Select(static m => (ObjectLayout.NameOf(m), FieldCodecs.TypeOf(m)));
 
     /// <summary>Adds the state of a type, and of the objects that its constructor makes.</summary>
     private void AddState(Type type)
@@ -152,10 +134,9 @@ internal sealed class LayoutBuilder
         Add(fields.Where(static f => f.Role != FieldRole.Part).Select(static f => f.Field.FieldType));
         foreach ((FieldInfo field, _) in fields.Where(static f => f.Role == FieldRole.Part))
         {
-            AddState(field.FieldType);
-            foreach (Type fitting in _known.Where(t => t != field.FieldType && t.IsAssignableTo(field.FieldType)))
+            foreach (Type part in SubtypesOf(field.FieldType).Prepend(field.FieldType))
             {
-                AddState(fitting);
+                AddState(part);
             }
         }
     }

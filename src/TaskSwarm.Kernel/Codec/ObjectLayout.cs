@@ -55,38 +55,31 @@ internal static class ObjectLayout
 
     /// <summary>The fields written for an object that a mutable field refers to: all but configuration.</summary>
     /// <exception cref="NotSupportedException">A field cannot be saved.</exception>
-    public static IEnumerable<FieldInfo> AllOf(Type type) =>
-        FieldTypes.FieldsOf(type).Where(static f => !IsTransient(f) && !IsConfiguration(f));
+    public static IEnumerable<FieldInfo> AllOf(Type type) => NonTransientOf(type).Where(f => !IsConfiguration(f));
 
     /// <summary>Throws if an object cannot be recreated from its written fields because it refers to
     /// configuration.</summary>
     /// <exception cref="NotSupportedException">The message names the field.</exception>
     public static void RequireWhole(Type type)
     {
-        if (FieldTypes.FieldsOf(type).FirstOrDefault(static f => !IsTransient(f) && IsConfiguration(f)) is { } field)
+        if (NonTransientOf(type).FirstOrDefault(IsConfiguration) is { } field)
         {
             throw Unkept(field, $"a {type.Name} is made anew from the state, which holds no configuration; give it to "
                 + "the methods that need it, or let the constructor of the agent make the object");
         }
     }
 
-    /// <summary>Makes an object whose fields are set afterwards: by its constructor without parameters, if it has one.
-    /// </summary>
+    /// <summary>Creates an object to be restored, by its parameterless constructor if it has one.</summary>
     public static object Create(Type type) =>
-        type.GetConstructor(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic, []) is { } made
-            ? made.Invoke(null)
-            : RuntimeHelpers.GetUninitializedObject(type);
+        type.GetConstructor(FieldTypes.Instance, [])?.Invoke(null) ?? RuntimeHelpers.GetUninitializedObject(type);
 
     /// <summary>Whether objects of the type are configuration when a read-only field holds them.</summary>
     public static bool IsImmutable(Type type) =>
         type.IsDefined(typeof(ImmutableAttribute), inherit: true)
         || (FieldTypes.IsRecord(type) && FieldTypes.FieldsOf(type).All(static f => f.IsInitOnly));
 
-    /// <summary>Throws if values of a field's type cannot be written.</summary>
-    /// <param name="type">The type.</param>
-    /// <param name="holder">The field, for the message.</param>
-    /// <param name="seen">Types already checked.</param>
-    /// <exception cref="NotSupportedException">The message names the field.</exception>
+    /// <summary>Throws if values of a type cannot be written. Types in <paramref name="seen"/> are skipped.</summary>
+    /// <exception cref="NotSupportedException">The message names <paramref name="holder"/>.</exception>
     public static void RequireValue(Type type, FieldInfo holder, HashSet<Type> seen)
     {
         if (!seen.Add(type))
@@ -103,26 +96,23 @@ internal static class ObjectLayout
 
         if (type.HasElementType || type.IsGenericType)
         {
-            foreach (Type part in type.HasElementType ? [type.GetElementType()!] : type.GetGenericArguments())
+            foreach (Type part in FieldTypes.ArgumentsOf(type))
             {
                 RequireValue(part, holder, seen);
             }
         }
-        else if (kind is FieldKind.Record or FieldKind.Struct)
+        else if (kind is FieldKind.Record or FieldKind.Struct or FieldKind.Object)
         {
-            foreach (FieldInfo field in FieldTypes.FieldsOf(type).Where(static f => !IsTransient(f)))
-            {
-                RequireValue(field.FieldType, field, seen);
-            }
-        }
-        else if (kind == FieldKind.Object)
-        {
-            foreach (FieldInfo field in AllOf(type))
+            foreach (FieldInfo field in kind == FieldKind.Object ? AllOf(type) : NonTransientOf(type))
             {
                 RequireValue(field.FieldType, field, seen);
             }
         }
     }
+
+    /// <summary>The fields of a type that are not marked <see cref="TransientAttribute"/>.</summary>
+    public static IEnumerable<FieldInfo> NonTransientOf(Type type) =>
+        FieldTypes.FieldsOf(type).Where(static f => !IsTransient(f));
 
     private static bool IsConfiguration(FieldInfo field) =>
         field.FieldType.IsDefined(typeof(ImmutableAttribute)) || FieldTypes.KindOf(field.FieldType) switch
@@ -178,8 +168,7 @@ internal static class ObjectLayout
     private static bool IsAssigned(FieldInfo field)
     {
         ReadOnlySpan<byte> token = BitConverter.GetBytes(field.MetadataToken);
-        foreach (MethodInfo method in field.DeclaringType!.GetMethods(
-            BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly))
+        foreach (MethodInfo method in field.DeclaringType!.GetMethods(FieldTypes.Declared))
         {
             ReadOnlySpan<byte> code = method.GetMethodBody()?.GetILAsByteArray();
             for (int at = code.IndexOf(token); at > 0; at = code.IndexOf(token))
@@ -199,10 +188,7 @@ internal static class ObjectLayout
     internal static bool IsTransient(FieldInfo field) =>
         field.IsDefined(typeof(TransientAttribute))
         || (field.Name.EndsWith(">k__BackingField", StringComparison.Ordinal) && field.DeclaringType!
-            .GetProperty(
-                field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)],
-                BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-            ?.IsDefined(typeof(TransientAttribute)) == true);
+            .GetProperty(NameOf(field), FieldTypes.Declared)?.IsDefined(typeof(TransientAttribute)) == true);
 
     /// <summary>.NET types without state that a reaction could change.</summary>
     private static bool IsKnownToBeConstant(Type type) =>
@@ -217,9 +203,10 @@ internal static class ObjectLayout
         $"{field.DeclaringType!.Name}.{NameOf(field)} has the type {SourceNames.Of(field.FieldType)}, which cannot "
         + $"be kept with the agent's state: {remedy}.");
 
-    /// <summary>The name in code of a field, or of the property or parameter that it belongs to.</summary>
-    public static string NameOf(FieldInfo field) =>
-        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
+    /// <summary>A member's name in source code; for a generated field, that of its property or parameter.</summary>
+    public static string NameOf(MemberInfo member) => member is FieldInfo { Name: ['<', ..] name }
+        ? name[1..name.IndexOf('>', StringComparison.Ordinal)]
+        : member.Name;
 }
 
 /// <summary>Writes all fields of an object, and recreates the object from them.</summary>
@@ -233,10 +220,9 @@ internal static class ObjectCodec<T>
         return true;
     });
 
-    private static readonly Func<T> New =
-        typeof(T).GetConstructor(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic, []) is { } made
-            ? Expression.Lambda<Func<T>>(Expression.New(made)).Compile()
-            : static () => (T)RuntimeHelpers.GetUninitializedObject(typeof(T));
+    private static readonly Func<T> New = typeof(T).GetConstructor(FieldTypes.Instance, []) is { } made
+        ? Expression.Lambda<Func<T>>(Expression.New(made)).Compile()
+        : static () => (T)RuntimeHelpers.GetUninitializedObject(typeof(T));
 
     public static void Write(StateWriter writer, T value)
     {
@@ -248,6 +234,13 @@ internal static class ObjectCodec<T>
     {
         _ = CanBeMade.Value;
         return New();
+    }
+
+    public static T Read(StateReader reader)
+    {
+        T value = Create();
+        Fill(reader, value);
+        return value;
     }
 
     /// <summary>Writes the object held by a field of an agent, or of a part of it.</summary>
@@ -343,7 +336,7 @@ internal sealed class PartCodec
     public static void Write(StateWriter writer, object? part)
     {
         if (part is not null && !(writer.LeavesOutStrategy && part is IStrategyPart)
-            && Of(part)._write is { } write && writer.Objects!.TryAdd(part, out _))
+            && Of(part)._write is { } write && writer.Objects!.TryAdd(part, writer.Objects.Count))
         {
             (part as IRestorable)?.OnSaving();
             write(writer, part);
@@ -361,10 +354,10 @@ internal sealed class PartCodec
     }
 
     public static void WriteContents<T>(StateWriter writer, T collection) =>
-        CollectionCodec<T>.Instance!.Write(writer, collection);
+        CollectionCodec<T>.Instance.Write(writer, collection);
 
     public static void ReadContents<T>(StateReader reader, T collection) =>
-        CollectionCodec<T>.Instance!.Fill(reader, collection);
+        CollectionCodec<T>.Instance.Fill(reader, collection);
 
     public static void WriteItems<T>(StateWriter writer, T[] items)
     {

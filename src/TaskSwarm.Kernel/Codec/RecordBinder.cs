@@ -6,10 +6,10 @@ using TaskSwarm.Kernel.Agents;
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Converts a stored value into a type.</summary>
-/// <returns>Whether that is exact.</returns>
+/// <returns>Whether the conversion is exact.</returns>
 internal delegate bool Conversion(object? value, Type target, out object? converted);
 
-/// <summary>Makes objects of a type of this program from the fields that another version stored.</summary>
+/// <summary>Creates objects of a current type from the fields that another version stored.</summary>
 internal sealed class RecordBinder
 {
     private readonly Type _type;
@@ -17,9 +17,7 @@ internal sealed class RecordBinder
     private readonly Member[] _parameters = [];
     private readonly Member[] _others;
 
-    /// <summary>Finds the stored field of each field that an object has now.</summary>
-    /// <param name="stored">The fields that were stored.</param>
-    /// <param name="type">The type of the objects.</param>
+    /// <summary>Matches each current field of a type with a stored field.</summary>
     public RecordBinder(TypeShape stored, Type type)
     {
         _type = type;
@@ -40,12 +38,10 @@ internal sealed class RecordBinder
 
     /// <summary>Whether a member has a name, or had it in an earlier version.</summary>
     public static bool HasName(MemberInfo member, string name) =>
-        (member is FieldInfo field ? ObjectLayout.NameOf(field) : member.Name) == name
+        ObjectLayout.NameOf(member) == name
         || member.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == name);
 
-    /// <summary>Makes an object.</summary>
-    /// <param name="values">The values of the stored fields.</param>
-    /// <param name="convert">Converts each value into the type of its field.</param>
+    /// <summary>Creates an object from the values of the stored fields.</summary>
     /// <returns>The object; null if a value cannot be converted exactly.</returns>
     public object? Bind(object?[] values, Conversion convert)
     {
@@ -89,9 +85,8 @@ internal sealed class RecordBinder
             TypeShape stored, MemberInfo member, Type type, Action<object, object?>? set,
             ParameterInfo? parameter = null)
         {
-            int index = stored.Fields.Select((f, i) => (f, i)).Where(f => HasName(member, f.f.Name)
-                    || parameter?.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == f.f.Name) == true)
-                .Select(f => f.i).FirstOrDefault(-1);
+            int index = stored.Fields.ToList().FindIndex(f => HasName(member, f.Name)
+                || parameter?.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == f.Name) == true);
             return new Member(index, type, DefaultOf(member, type, parameter), set);
         }
 
@@ -113,8 +108,8 @@ internal sealed class RecordBinder
             bool mayBeNull = (member is FieldInfo field
                 ? nullability.Create(field)
                 : nullability.Create((PropertyInfo)member)).ReadState != NullabilityState.NotNull;
-            Type? definition = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
-            return definition == typeof(ImmutableArray<>) || (!mayBeNull && ValueConversion.IsSequence(type))
+            return FieldTypes.IsGeneric(type, typeof(ImmutableArray<>))
+                || (!mayBeNull && ValueConversion.IsSequence(type))
                     ? ValueConversion.Sequence([], type)
                 : type.IsValueType ? RuntimeHelpers.GetUninitializedObject(type)
                 : type == typeof(string) && !mayBeNull ? ""

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Text;
 
 namespace TaskSwarm.Kernel.Codec;
 
@@ -8,26 +7,11 @@ namespace TaskSwarm.Kernel.Codec;
 /// settable properties, by name. A record without any is read as the instance in a static field of the type, if there
 /// is one.
 /// </summary>
-internal sealed class RecordLayout
+/// <param name="Constructor">Null for a value type without one.</param>
+/// <param name="Parameters">The property of each parameter, in order.</param>
+/// <param name="Others">Properties that are set after construction, by name.</param>
+internal sealed record RecordLayout(ConstructorInfo? Constructor, PropertyInfo[] Parameters, PropertyInfo[] Others)
 {
-    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-
-    private RecordLayout(ConstructorInfo? constructor, PropertyInfo[] parameters, PropertyInfo[] others)
-    {
-        Constructor = constructor;
-        Parameters = parameters;
-        Others = others;
-    }
-
-    /// <summary>The constructor; null for a value type without one.</summary>
-    public ConstructorInfo? Constructor { get; }
-
-    /// <summary>The property of each parameter, in order.</summary>
-    public PropertyInfo[] Parameters { get; }
-
-    /// <summary>Properties that are set after construction, by name.</summary>
-    public PropertyInfo[] Others { get; }
-
     /// <summary>All written properties, in order.</summary>
     public IEnumerable<PropertyInfo> All => Parameters.Concat(Others);
 
@@ -37,11 +21,11 @@ internal sealed class RecordLayout
     {
         PropertyInfo[] properties =
         [
-            .. type.GetProperties(Declared)
+            .. type.GetProperties(FieldTypes.Instance)
                 .Where(p => p.Name != "EqualityContract" && p.GetIndexParameters().Length == 0)
                 .OrderBy(p => p.Name, StringComparer.Ordinal),
         ];
-        ConstructorInfo? constructor = type.GetConstructors(Declared)
+        ConstructorInfo? constructor = type.GetConstructors(FieldTypes.Instance)
             .Where(c => !IsCopy(c, type))
             .OrderByDescending(c => c.GetParameters().Length)
             .FirstOrDefault();
@@ -62,56 +46,26 @@ internal sealed class RecordLayout
     /// <summary>A field that no written property covers; null if there is none.</summary>
     public static FieldInfo? HiddenFieldOf(Type type)
     {
-        HashSet<string> shown = [.. type.GetProperties(Declared).Select(static p => $"<{p.Name}>k__BackingField")];
-        return FieldTypes.FieldsOf(type).FirstOrDefault(f => !shown.Contains(f.Name) && !ObjectLayout.IsTransient(f));
+        HashSet<string> shown =
+            [.. type.GetProperties(FieldTypes.Instance).Select(static p => $"<{p.Name}>k__BackingField")];
+        return ObjectLayout.NonTransientOf(type).FirstOrDefault(f => !shown.Contains(f.Name));
     }
 
-    /// <summary>Describes the fields of a type, including nested ones, as text that changes when they do.</summary>
-    public static string Describe(Type type)
+    /// <summary>Describes the fields of an event or message, including nested ones, as text that changes when they do.
+    /// Stored runs hold a hash of it.</summary>
+    public static string Describe(Type type) => type.Name + DescribeFields(type, []);
+
+    private static string Describe(Type type, Type[] within) => type.Name + FieldTypes.KindOf(type) switch
     {
-        var text = new StringBuilder();
-        Describe(type, text, [], top: true);
-        return text.ToString();
-    }
+        _ when type.IsEnum => $"[{string.Join(',', Enum.GetNames(type))}]",
+        FieldKind.Array => Describe(type.GetElementType()!, within),
+        _ when type.IsGenericType => string.Concat(type.GetGenericArguments().Select(a => Describe(a, within))),
+        FieldKind.Record or FieldKind.Struct when !within.Contains(type) => DescribeFields(type, within),
+        _ => "",
+    };
 
-    private static void Describe(Type type, StringBuilder text, List<Type> within, bool top)
-    {
-        text.Append(type.IsGenericType ? type.GetGenericTypeDefinition().Name : type.Name);
-        FieldKind kind = FieldTypes.KindOf(type);
-        if (type.IsEnum)
-        {
-            text.Append('[').AppendJoin(',', Enum.GetNames(type)).Append(']');
-        }
-        else if (kind == FieldKind.Array)
-        {
-            Describe(type.GetElementType()!, text, within, top: false);
-        }
-        else if (type.IsGenericType)
-        {
-            foreach (Type argument in type.GetGenericArguments())
-            {
-                Describe(argument, text, within, top: false);
-            }
-        }
-        else if ((top || kind is FieldKind.Record or FieldKind.Struct) && !within.Contains(type))
-        {
-            DescribeFields(type, text, [.. within, type]);
-        }
-    }
-
-    private static void DescribeFields(Type type, StringBuilder text, List<Type> within)
-    {
-        RecordLayout layout = Of(type);
-        text.Append('(');
-        foreach (PropertyInfo property in layout.All)
-        {
-            text.Append(property.Name).Append(':');
-            Describe(property.PropertyType, text, within, top: false);
-            text.Append(';');
-        }
-
-        text.Append(')');
-    }
+    private static string DescribeFields(Type type, Type[] within) =>
+        $"({string.Concat(Of(type).All.Select(p => $"{p.Name}:{Describe(p.PropertyType, [.. within, type])};"))})";
 
     private static bool IsCopy(ConstructorInfo constructor, Type type) =>
         constructor.GetParameters() is [ParameterInfo only] && only.ParameterType == type;

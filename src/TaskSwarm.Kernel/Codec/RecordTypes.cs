@@ -45,16 +45,15 @@ public static class RecordTypes
     public static T Read<T>(StateReader reader)
         where T : class => CodecAt(reader) is var codec && codec.Type.IsAssignableTo(typeof(T))
         ? (T)codec.Read(reader)
-        : throw new InvalidOperationException($"A {codec.Type.Name} stands where a {typeof(T).Name} should.");
+        : throw new InvalidOperationException($"Expected a {typeof(T).Name}, but read a {codec.Type.Name}.");
 
     /// <summary>A hash over all events and messages of an assembly and its references, with their fields: 16
     /// hexadecimal digits.</summary>
     public static string LayoutOf(Assembly assembly)
     {
         ulong hash = 0;
-        IEnumerable<Type> types = WithReferences([assembly]).SelectMany(static a => a.GetTypes())
-            .Where(static t => !t.IsAbstract && !t.ContainsGenericParameters
-                && (typeof(IMessage).IsAssignableFrom(t) || typeof(DomainEvent).IsAssignableFrom(t)))
+        IEnumerable<Type> types = ConcreteTypes([assembly])
+            .Where(static t => typeof(IMessage).IsAssignableFrom(t) || typeof(DomainEvent).IsAssignableFrom(t))
             .OrderBy(static t => t.FullName, StringComparer.Ordinal);
         foreach (Type type in types)
         {
@@ -69,7 +68,7 @@ public static class RecordTypes
     internal static bool UsesKernel(Assembly assembly) => Users.GetOrAdd(assembly, static a =>
         a == Kernel || Array.Exists(a.GetReferencedAssemblies(), static n => n.Name == Kernel.GetName().Name));
 
-    /// <summary>The number with which objects of a type begin.</summary>
+    /// <summary>The number that identifies a type in stored bytes.</summary>
     public static uint NumberOf(Type type)
     {
         ArgumentNullException.ThrowIfNull(type);
@@ -98,16 +97,18 @@ public static class RecordTypes
 
     private static Codec Find(uint number)
     {
-        Type? type = WithReferences(AppDomain.CurrentDomain.GetAssemblies())
-            .SelectMany(static a => a.GetTypes())
-            .Where(static t => t.IsClass || typeof(IMessage).IsAssignableFrom(t))
-            .FirstOrDefault(t => !t.IsAbstract && !t.ContainsGenericParameters && NumberOf(t.FullName!) == number);
+        Type? type = ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
+            .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number);
         return type is not null
             ? CodecOf(type)
             : throw new InvalidOperationException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"No message, event or object of this program has the type number {number}."));
     }
+
+    /// <summary>The types of <see cref="WithReferences"/> that can have instances.</summary>
+    internal static IEnumerable<Type> ConcreteTypes(IEnumerable<Assembly> assemblies) => WithReferences(assemblies)
+        .SelectMany(static a => a.GetTypes()).Where(static t => !t.IsAbstract && !t.ContainsGenericParameters);
 
     /// <summary>All assemblies that use the kernel, among the given ones and their references, by name.</summary>
     internal static Assembly[] WithReferences(IEnumerable<Assembly> assemblies)
@@ -171,16 +172,7 @@ public static class RecordTypes
             }
         }
 
-        public override object Read(StateReader reader)
-        {
-            if (!IsObject)
-            {
-                return FieldCodec<T>.ReadBody(reader);
-            }
-
-            T made = ObjectCodec<T>.Create();
-            ObjectCodec<T>.Fill(reader, made);
-            return made;
-        }
+        public override object Read(StateReader reader) =>
+            IsObject ? ObjectCodec<T>.Read(reader) : FieldCodec<T>.ReadBody(reader);
     }
 }

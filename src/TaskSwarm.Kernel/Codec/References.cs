@@ -2,29 +2,7 @@ using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>
-/// Numbers the objects written into one state: each is written once, and fields that shared an object share it again
-/// after reading.
-/// </summary>
-internal sealed class WrittenObjects
-{
-    private readonly Dictionary<object, int> _numbers = new(ReferenceEqualityComparer.Instance);
-
-    /// <summary>Assigns the next number to an object.</summary>
-    /// <returns>Whether the object is new; else <paramref name="number"/> is its existing number.</returns>
-    public bool TryAdd(object value, out int number)
-    {
-        if (_numbers.TryGetValue(value, out number))
-        {
-            return false;
-        }
-
-        _numbers.Add(value, _numbers.Count);
-        return true;
-    }
-}
-
-/// <summary>The objects read from one state, by the numbers of <see cref="WrittenObjects"/>.</summary>
+/// <summary>The objects read from one state, by their numbers in <see cref="StateWriter.Objects"/>.</summary>
 internal sealed class ReadObjects
 {
     private readonly List<object?> _objects = [];
@@ -89,9 +67,9 @@ internal static class References
             return false;
         }
 
-        if (writer.Objects is WrittenObjects known && !known.TryAdd(value, out int number))
+        if (writer.Objects is { } known && !known.TryAdd(value, known.Count))
         {
-            writer.Write(FirstKnown + number);
+            writer.Write(FirstKnown + known[value]);
             return false;
         }
 

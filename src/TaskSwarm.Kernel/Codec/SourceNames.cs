@@ -1,6 +1,6 @@
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>Names of types as C# source has them, for messages.</summary>
+/// <summary>Type names in C# syntax, for error messages.</summary>
 internal static class SourceNames
 {
     private static readonly Dictionary<Type, string> Keywords = new()

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Reflection;
-using System.Text;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Kernel.Codec;
@@ -26,10 +25,10 @@ public sealed class StoredLayout
             _types.TryAdd(KeyOf(type.Kind, type.Name), type);
         }
 
-        _text = new Lazy<string>(Write);
+        _text = new Lazy<string>(() => string.Concat(_types.Values.Select(static type => type.Text + '\n')));
     }
 
-    /// <summary>Identifies the layout: equal for equal ones. 16 hexadecimal digits.</summary>
+    /// <summary>A hash of the layout, as 16 hexadecimal digits.</summary>
     public string Id => StableHash.Of(_text.Value).ToString("x16", CultureInfo.InvariantCulture);
 
     internal IEnumerable<TypeShape> Types => _types.Values;
@@ -47,7 +46,7 @@ public sealed class StoredLayout
     public static StoredLayout OfState(Assembly assembly) => new(LayoutBuilder.OfState(assembly));
 
     /// <summary>Reads the text of a layout.</summary>
-    /// <exception cref="FormatException">It is no layout.</exception>
+    /// <exception cref="FormatException">The text is not a layout.</exception>
     public static StoredLayout Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -63,6 +62,9 @@ public sealed class StoredLayout
     /// <summary>The state of an agent, a reader or a part of them; null if the layout has none of that name.</summary>
     internal TypeShape? FindState(string name) => _types.GetValueOrDefault(KeyOf(TypeKind.State, name));
 
+    /// <summary>The type of the same name and kind as one of another layout; null if there is none.</summary>
+    internal TypeShape? FindLike(TypeShape type) => _types.GetValueOrDefault(KeyOf(type.Kind, type.Name));
+
     /// <summary>Whether the states of an assembly's types are described, so that those without a description were
     /// empty.</summary>
     internal bool Covers(Assembly assembly) =>
@@ -74,15 +76,4 @@ public sealed class StoredLayout
         TypeKind.Assembly => "assembly " + name,
         _ => name,
     };
-
-    private string Write()
-    {
-        var text = new StringBuilder();
-        foreach (TypeShape type in _types.Values)
-        {
-            text.Append(type.Text).Append('\n');
-        }
-
-        return text.ToString();
-    }
 }

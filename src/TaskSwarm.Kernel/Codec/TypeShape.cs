@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>What a type in a layout is, which determines how its values are written.</summary>
+/// <summary>The category of a type in a layout; it determines how values are written.</summary>
 internal enum TypeKind
 {
     /// <summary>A domain event.</summary>
@@ -26,7 +23,7 @@ internal enum TypeKind
     /// <summary>The state of an object that its owner's constructor makes: see <see cref="PartCodec"/>.</summary>
     State,
 
-    /// <summary>No type but an assembly, all of whose states are described.</summary>
+    /// <summary>Not a type: marks an assembly whose states are all described.</summary>
     Assembly,
 }
 
@@ -53,7 +50,7 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
         string[] words = line.Split(' ');
         return words.Length >= 2 && Enum.TryParse(words[0], ignoreCase: true, out TypeKind kind)
             ? new TypeShape(kind, words[1], [.. words.Skip(2).Select(FieldLayout.Parse)])
-            : throw new FormatException($"\"{line}\" describes no type.");
+            : throw new FormatException($"\"{line}\" is not a valid type description.");
     }
 }
 
@@ -67,13 +64,13 @@ internal sealed record FieldLayout(string Name, FieldShape Shape)
         int colon = text.IndexOf(':', StringComparison.Ordinal);
         return colon > 0
             ? new FieldLayout(text[..colon], FieldShape.Parse(text[(colon + 1)..]))
-            : throw new FormatException($"\"{text}\" describes no field.");
+            : throw new FormatException($"\"{text}\" is not a valid field description.");
     }
 }
 
 /// <summary>
-/// The type of a stored field: a word with parts in parentheses. The words are those below for what the writer writes
-/// in one call; <c>nullable</c>, <c>list</c>, <c>array</c>, <c>collection</c> and <c>tuple</c>; <c>message</c> and
+/// The type of a stored field: a word with parts in parentheses. The words are those of <see cref="Plain"/> for
+/// simple values; <c>nullable</c>, <c>list</c>, <c>array</c>, <c>collection</c> and <c>tuple</c>; <c>message</c> and
 /// <c>any</c> for values that name their own type; in states <c>part</c>, <c>contents</c> and <c>items</c>; and the
 /// full names of other types.
 /// </summary>
@@ -90,38 +87,11 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
     public const string Contents = "contents";
     public const string Items = "items";
 
-    /// <summary>The types that the writer writes in one call.</summary>
-    public static readonly IReadOnlyDictionary<string, Type> Words = new SortedDictionary<string, Type>(
-        StringComparer.Ordinal)
-    {
-        ["agent"] = typeof(AgentId),
-        ["bool"] = typeof(bool),
-        ["byte"] = typeof(byte),
-        ["bytes"] = typeof(ReadOnlyMemory<byte>),
-        ["char"] = typeof(char),
-        ["double"] = typeof(double),
-        ["duration"] = typeof(SimDuration),
-        ["float"] = typeof(float),
-        ["floats"] = typeof(ImmutableArray<float>),
-        ["int"] = typeof(int),
-        ["long"] = typeof(long),
-        ["sbyte"] = typeof(sbyte),
-        ["short"] = typeof(short),
-        ["text"] = typeof(string),
-        ["time"] = typeof(SimTime),
-        ["uint"] = typeof(uint),
-        ["ulong"] = typeof(ulong),
-        ["ushort"] = typeof(ushort),
-    };
-
-    private static readonly Dictionary<Type, FieldShape> Plain =
-        Words.ToDictionary(static w => w.Value, static w => new FieldShape(w.Key));
-
     public string Word => word;
 
     public IReadOnlyList<FieldShape> Parts => parts;
 
-    /// <summary>Whether it is an instant or a duration, or none.</summary>
+    /// <summary>Whether it is an instant or a duration, possibly nullable.</summary>
     public bool IsTime => word is "time" or "duration" || (word == Nullable && parts[0].IsTime);
 
     /// <summary>All words in it, at any depth; types with arguments as a whole.</summary>
@@ -130,18 +100,13 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
     /// <summary>The shape of a value of a type, as <see cref="FieldCodec{T}"/> writes it.</summary>
     public static FieldShape Of(Type type)
     {
-        if (Plain.TryGetValue(type, out FieldShape? plain))
+        Type[] arguments = FieldTypes.ArgumentsOf(type);
+        return FieldTypes.KindOf(type) switch
         {
-            return plain;
-        }
-
-        Type[] arguments = type.GetGenericArguments();
-        FieldKind kind = FieldTypes.KindOf(type);
-        return kind switch
-        {
+            FieldKind.Plain when Plain.WordOf(type) is string plain => new FieldShape(plain),
             FieldKind.Nullable => new FieldShape(Nullable, Of(arguments[0])),
             FieldKind.List or FieldKind.ImmutableArray => new FieldShape(List, Of(arguments[0])),
-            FieldKind.Array => new FieldShape(Array, Of(type.GetElementType()!)),
+            FieldKind.Array => new FieldShape(Array, Of(arguments[0])),
             FieldKind.Collection or FieldKind.Map => new FieldShape(Collection, ItemOf(arguments)),
             FieldKind.Struct when FieldTypes.IsTuple(type) || arguments.Length == 2 && !FieldTypes.IsOfAgents(type) =>
                 new FieldShape(Tuple, [.. arguments.Select(Of)]),
@@ -164,7 +129,7 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
     {
         int at = 0;
         FieldShape shape = Parse(text, ref at);
-        return at == text.Length ? shape : throw new FormatException($"\"{text}\" describes no type of a field.");
+        return at == text.Length ? shape : throw new FormatException($"\"{text}\" is not a valid field type.");
     }
 
     public override string ToString() => parts.Count == 0 ? word : $"{word}({string.Join(',', parts)})";
@@ -192,6 +157,6 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
 
         return word.Length > 0 && at <= text.Length
             ? new FieldShape(word, parts)
-            : throw new FormatException($"\"{text}\" describes no type of a field.");
+            : throw new FormatException($"\"{text}\" is not a valid field type.");
     }
 }

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Codec;
@@ -11,39 +10,8 @@ namespace TaskSwarm.Kernel.Codec;
 /// <summary>Converts values that another version stored into types of this program, if that is exact.</summary>
 internal static class ValueConversion
 {
-    private const BindingFlags Own = BindingFlags.Static | BindingFlags.NonPublic;
-
-    private static readonly Dictionary<string, Func<StateReader, object?>> Readers = new(StringComparer.Ordinal)
-    {
-        ["agent"] = static r => r.ReadAgentId(),
-        ["bool"] = static r => r.ReadBoolean(),
-        ["byte"] = static r => checked((byte)r.ReadInt32()),
-        ["bytes"] = static r => (ReadOnlyMemory<byte>)r.ReadBytes().ToArray(),
-        ["char"] = static r => checked((char)r.ReadInt32()),
-        ["double"] = static r => r.ReadDouble(),
-        ["duration"] = static r => r.ReadDuration(),
-        ["float"] = static r => r.ReadSingle(),
-        ["floats"] = static r => r.ReadSingles(),
-        ["int"] = static r => r.ReadInt32(),
-        ["long"] = static r => r.ReadInt64(),
-        ["sbyte"] = static r => checked((sbyte)r.ReadInt32()),
-        ["short"] = static r => checked((short)r.ReadInt32()),
-        ["text"] = static r => r.ReadString(),
-        ["time"] = static r => r.ReadTime(),
-        ["uint"] = static r => r.ReadUInt32(),
-        ["ulong"] = static r => r.ReadUInt64(),
-        ["ushort"] = static r => checked((ushort)r.ReadInt32()),
-    };
-
-    /// <summary>Reads a value of one of <see cref="FieldShape.Words"/>; null for other words.</summary>
-    public static Func<StateReader, object?>? Reader(string word) => Readers.GetValueOrDefault(word);
-
-    /// <summary>Converts a value.</summary>
-    /// <param name="value">The value.</param>
-    /// <param name="target">The type.</param>
-    /// <param name="parts">Converts the items of lists and tuples.</param>
-    /// <param name="converted">The converted value.</param>
-    /// <returns>Whether that is exact.</returns>
+    /// <summary>Converts a value; <paramref name="parts"/> converts the items of lists and tuples.</summary>
+    /// <returns>Whether the conversion is exact.</returns>
     public static bool TryConvert(object? value, Type target, Conversion parts, out object? converted)
     {
         Type plain = Nullable.GetUnderlyingType(target) ?? target;
@@ -69,14 +37,13 @@ internal static class ValueConversion
                 && RecordLayout.Of(one.GetType()).All.Any()
                 && RecordLayout.Of(one.GetType()).All.All(p => AreEqual(p.GetValue(one), p.GetValue(other)))));
 
-    /// <summary>Whether a type holds any number of items.</summary>
+    /// <summary>Whether a type is an array, a list or another collection.</summary>
     public static bool IsSequence(Type type) => FieldTypes.KindOf(type) is
         FieldKind.List or FieldKind.ImmutableArray or FieldKind.Array or FieldKind.Collection or FieldKind.Map;
 
-    /// <summary>Makes a collection of items that have its types already.</summary>
+    /// <summary>Creates a collection from items that have been converted already.</summary>
     public static object Sequence(IReadOnlyList<object?> items, Type type)
     {
-        Type[] arguments = type.HasElementType ? [type.GetElementType()!] : type.GetGenericArguments();
         string name = FieldTypes.KindOf(type) switch
         {
             FieldKind.ImmutableArray => nameof(ImmutableArrayOf),
@@ -85,7 +52,8 @@ internal static class ValueConversion
             _ => "",
         };
         return name.Length > 0
-            ? typeof(ValueConversion).GetMethod(name, Own)!.MakeGenericMethod(arguments).Invoke(null, [items])!
+            ? typeof(ValueConversion).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!
+                .MakeGenericMethod(FieldTypes.ArgumentsOf(type)).Invoke(null, [items])!
             : CollectionItems.Replace(CollectionItems.Create(type), items);
     }
 
@@ -93,7 +61,7 @@ internal static class ValueConversion
     /// <returns>The items; null if one cannot be converted exactly.</returns>
     public static List<object?>? Items(IEnumerable items, Type target, Conversion parts)
     {
-        Type[] arguments = target.HasElementType ? [target.GetElementType()!] : target.GetGenericArguments();
+        Type[] arguments = FieldTypes.ArgumentsOf(target);
         Type itemType = arguments is [Type only] ? only : typeof(ValueTuple<,>).MakeGenericType(arguments);
         var converted = new List<object?>();
         foreach (object? item in items)
@@ -156,8 +124,8 @@ internal static class ValueConversion
         }
     }
 
-    /// <summary>Adds or removes a type around one value: an agent's number, a task's number, the text of a reason. Not
-    /// of times, whose unit a plain number does not tell.</summary>
+    /// <summary>Wraps or unwraps a struct with one field, such as an agent's or a task's number. Times are excluded,
+    /// because a plain number has no unit.</summary>
     private static object? Wrapped(object value, Type target)
     {
         if (target == typeof(SimTime) || target == typeof(SimDuration) || value is SimTime or SimDuration)
@@ -214,8 +182,7 @@ internal static class ValueConversion
 
     private static T[] ArrayOf<T>(IReadOnlyList<object?> items) => [.. items.Select(static i => (T)i!)];
 
-    private static ImmutableArray<T> ImmutableArrayOf<T>(IReadOnlyList<object?> items) =>
-        [.. items.Select(static i => (T)i!)];
+    private static ImmutableArray<T> ImmutableArrayOf<T>(IReadOnlyList<object?> items) => [.. ArrayOf<T>(items)];
 
     private static Dictionary<TKey, TValue> MapOf<TKey, TValue>(IReadOnlyList<object?> items)
         where TKey : notnull =>

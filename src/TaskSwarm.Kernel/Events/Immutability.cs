@@ -10,22 +10,20 @@ namespace TaskSwarm.Kernel.Events;
 /// </summary>
 public static class Immutability
 {
-    private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance;
+    private static readonly Type[] Mutable =
+        [typeof(List<>), typeof(HashSet<>), typeof(Dictionary<,>), typeof(IList<>)];
 
     /// <summary>Violations by the messages and events of an assembly; empty if all are immutable records.</summary>
-    public static IEnumerable<string> Offences(Assembly assembly)
-    {
-        return assembly.GetTypes()
-            .Where(static t => !t.IsInterface)
-            .Where(static t => typeof(IMessage).IsAssignableFrom(t) || t.IsSubclassOf(typeof(DomainEvent)))
-            .OrderBy(static t => t.FullName, StringComparer.Ordinal)
-            .SelectMany(Offences);
-    }
+    public static IEnumerable<string> Offences(Assembly assembly) => assembly.GetTypes()
+        .Where(static t => !t.IsInterface)
+        .Where(static t => typeof(IMessage).IsAssignableFrom(t) || t.IsSubclassOf(typeof(DomainEvent)))
+        .OrderBy(static t => t.FullName, StringComparer.Ordinal)
+        .SelectMany(Offences);
 
     /// <summary>Violations by a message or an event; empty if it is an immutable record.</summary>
     public static IEnumerable<string> Offences(Type type)
     {
-        if (type.GetMethod("PrintMembers", Members) is null)
+        if (type.GetMethod("PrintMembers", FieldTypes.Instance) is null)
         {
             yield return $"{type.Name} is no record";
         }
@@ -45,7 +43,7 @@ public static class Immutability
             }
         }
 
-        foreach (FieldInfo field in type.GetFields(Members))
+        foreach (FieldInfo field in type.GetFields(FieldTypes.Instance))
         {
             if (!field.IsInitOnly && !field.IsDefined(typeof(CompilerGeneratedAttribute)))
             {
@@ -54,8 +52,5 @@ public static class Immutability
         }
     }
 
-    private static bool IsMutable(Type type) => type.IsArray || (type.IsGenericType
-        && (type.GetGenericTypeDefinition() == typeof(List<>) || type.GetGenericTypeDefinition() == typeof(HashSet<>)
-            || type.GetGenericTypeDefinition() == typeof(Dictionary<,>)
-            || type.GetGenericTypeDefinition() == typeof(IList<>)));
+    private static bool IsMutable(Type type) => type.IsArray || Mutable.Any(m => FieldTypes.IsGeneric(type, m));
 }

@@ -77,23 +77,16 @@ public sealed record RunResult
     }
 
     /// <summary>Reads what <see cref="Capture"/> wrote.</summary>
-    /// <param name="simulation">The simulation.</param>
-    /// <param name="reader">The bytes.</param>
     /// <exception cref="InvalidOperationException">The bytes are of another simulation.</exception>
     public static RunResult Restore(Simulation simulation, StateReader reader)
     {
-        RunResult result = reader.Former?.Read<RunResult>(reader) ?? ObjectCodec<RunResult>.Create();
-        if (reader.Former is null)
-        {
-            ObjectCodec<RunResult>.Fill(reader, result);
-        }
-
+        RunResult result = reader.Former?.Read<RunResult>(reader) ?? ObjectCodec<RunResult>.Read(reader);
         IReadOnlyList<string> spawned = reader.Read<IReadOnlyList<string>>();
         IRunReader[] readers = RunCore.ReadersOf(simulation);
         int count = reader.ReadInt32();
         if (count != readers.Length && reader.Former is null)
         {
-            throw new InvalidOperationException($"the result is of {count} readers, the scenario has {readers.Length}");
+            throw new InvalidOperationException($"the result has {count} readers, the scenario has {readers.Length}");
         }
 
         RunCore.RestoreReaders(reader, readers);
@@ -156,13 +149,7 @@ public sealed class RunProgress
     /// <summary>Tasks known so far.</summary>
     public long Tasks => Volatile.Read(ref _tasks);
 
-    /// <summary>Sets the progress of a run that is executed elsewhere.</summary>
-    /// <param name="now">Simulated time up to which everything is committed.</param>
-    /// <param name="events">Events so far.</param>
-    /// <param name="windows">Windows so far.</param>
-    /// <param name="tasks">Tasks known so far.</param>
-    /// <param name="tasksDone">Tasks done so far.</param>
-    /// <param name="failures">Crashes so far.</param>
+    /// <summary>Sets the properties of the same names, for a run that is executed elsewhere.</summary>
     public void Show(SimTime now, long events, long windows, long tasks, long tasksDone, long failures)
     {
         Advance(now, events, windows);

@@ -13,9 +13,6 @@ namespace TaskSwarm.Processes;
 /// </summary>
 internal sealed class StoryCodec
 {
-    private const BindingFlags Own =
-        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-
     /// <summary>Marks before a variable; from 0 on they number the objects that are known.</summary>
     private const int Nothing = -1, Value = -2, Generated = -3;
 
@@ -28,7 +25,8 @@ internal sealed class StoryCodec
         _known =
         [
             agent,
-            .. _classes.Where(type => type != typeof(ProcessAgent)).SelectMany(type => type.GetFields(Own))
+            .. _classes.Where(type => type != typeof(ProcessAgent))
+                .SelectMany(type => type.GetFields(FieldTypes.Declared))
                 .Where(field => !field.FieldType.IsValueType).Select(field => field.GetValue(agent)),
         ];
     }
@@ -60,22 +58,23 @@ internal sealed class StoryCodec
         type == typeof(ProcessAgent) ? [type] : Lineage(type.BaseType!).Append(type);
 
     /// <summary>Without the step that was yielded, the thread that made the iterator, and cached delegates.</summary>
-    private static IEnumerable<FieldInfo> VariablesOf(Type generated) => generated.GetFields(Own).Where(field =>
-        field.Name is not ("<>2__current" or "<>l__initialThreadId")
-        && !field.Name.StartsWith("<>9__", StringComparison.Ordinal));
+    private static IEnumerable<FieldInfo> VariablesOf(Type generated) => generated.GetFields(FieldTypes.Declared)
+        .Where(field => field.Name is not ("<>2__current" or "<>l__initialThreadId")
+            && !field.Name.StartsWith("<>9__", StringComparison.Ordinal));
 
     /// <summary>Names the type with its fields, so that a changed program does not read the state of another.</summary>
     private static string SignatureOf(Type generated) =>
         $"{generated.DeclaringType!.Name}.{generated.Name}: "
         + string.Join(", ", VariablesOf(generated).Select(variable => $"{variable.FieldType.Name} {variable.Name}"));
 
-    private static IHolder HolderOf(Type type) =>
-        (IHolder)Activator.CreateInstance(typeof(Holder<>).MakeGenericType(type))!;
+    /// <summary>The box gives a variable the codec of a field of its type.</summary>
+    private static IStrongBox HolderOf(Type type) =>
+        (IStrongBox)Activator.CreateInstance(typeof(StrongBox<>).MakeGenericType(type))!;
 
     /// <summary>An object of a mutable class may be part of what a field holds, and would come back as a copy.
     /// </summary>
     private static bool IsMutableObject(object value) => value.GetType() is { IsClass: true } type
-        && value is not System.Collections.IEnumerable && type.GetMethod("<Clone>$") is null;
+        && value is not System.Collections.IEnumerable && !FieldTypes.IsRecord(type);
 
     private bool IsGenerated(object value) => value.GetType() is { IsGenericType: false } type
         && type.IsDefined(typeof(CompilerGeneratedAttribute)) && _classes.Contains(type.DeclaringType);
@@ -105,8 +104,8 @@ internal sealed class StoryCodec
 
     private void WriteValue(StateWriter writer, FieldInfo variable, object value)
     {
-        IHolder holder = HolderOf(variable.FieldType);
-        holder.Boxed = value;
+        IStrongBox holder = HolderOf(variable.FieldType);
+        holder.Value = value;
         try
         {
             AgentState.RequireKept(IsMutableObject(value) ? throw new NotSupportedException() : holder);
@@ -157,26 +156,9 @@ internal sealed class StoryCodec
 
     private object? ReadValue(StateReader reader, FieldInfo variable)
     {
-        IHolder holder = HolderOf(variable.FieldType);
+        IStrongBox holder = HolderOf(variable.FieldType);
         AgentState.Read(reader, holder);
-        _known.Add(holder.Boxed);
-        return holder.Boxed;
-    }
-
-    private interface IHolder
-    {
-        object? Boxed { get; set; }
-    }
-
-    /// <summary>Gives a variable the codec that a field of its type has.</summary>
-    private sealed class Holder<T> : IHolder
-    {
-        private T? _value;
-
-        public object? Boxed
-        {
-            get => _value;
-            set => _value = (T?)value;
-        }
+        _known.Add(holder.Value);
+        return holder.Value;
     }
 }
