@@ -29,8 +29,8 @@ public static class ActorHost
     /// <see cref="WindowExchangeException"/>, another process was lost.</exception>
     public static RunResult? CarryPart(RunCore run, ActorHostOptions? options = null) => Carry(run, options, default);
 
-    /// <summary>Starts an actor system for <see cref="ActorHostOptions.System"/>, such as several runs can share. It is
-    /// as small as can be, and ends only when its owner terminates it.</summary>
+    /// <summary>Starts an actor system for <see cref="ActorHostOptions.System"/>, which several runs can share. It is
+    /// minimal, and ends only when its owner terminates it.</summary>
     /// <param name="options">The log; nothing else is used.</param>
     public static ActorSystem StartSystem(ActorHostOptions options) => RunSystem.Start(options);
 
@@ -74,7 +74,7 @@ public sealed record ActorHostOptions
     /// <summary>Gives the agents' actors to participants outside the run; null: there are none.</summary>
     public RunActors? Actors { get; init; }
 
-    /// <summary>How many simulated seconds pass in a second at most; null: no limit. Messages from outside then arrive
+    /// <summary>Maximum simulated seconds per real second; null: no limit. Messages from outside then arrive
     /// at the simulated time that the clock has reached.</summary>
     public double? Pace { get; init; }
 

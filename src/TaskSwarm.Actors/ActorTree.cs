@@ -22,15 +22,13 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     private readonly RegionTurns[] _turns;
     private readonly RunPace? _pace;
 
-    /// <summary>The participants outside the run that wrote to an agent last, by agent.</summary>
+    /// <summary>For each agent, the outside actor that last sent it a message.</summary>
     private readonly SortedDictionary<int, (IActorRef Outside, IActorRef Agent)> _writers = [];
     private (AgentActorCell? Cell, AgentActor? Actor)[] _actors = [];
     private int _known;
 
-    /// <summary>Creates the actors of all agents that this process executes.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="options">Host options.</param>
-    /// <param name="pace">When messages from outside arrive; null: at the next window.</param>
+    /// <summary>Creates the actors of all agents that this process executes. Without a <paramref name="pace"/>,
+    /// messages from outside arrive at the next window.</summary>
     /// <exception cref="ArgumentException">The squads are invalid.</exception>
     public ActorTree(RunCore run, ActorHostOptions options, RunPace? pace = null)
     {
@@ -62,7 +60,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     {
         if (_root.Cell.IsTerminated)
         {
-            throw new InvalidOperationException("The actor system in which the agents lived has been terminated.");
+            throw new InvalidOperationException("The actor system of the run has been terminated.");
         }
 
         if (_known == _run.Cells.Count)
@@ -90,16 +88,14 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         }
     }
 
-    /// <summary>Called by an agent's actor: it is there, or no longer.</summary>
+    /// <summary>Registers an agent's actor; null when it has stopped.</summary>
     public void Seat(AgentId agent, AgentActorCell? cell, AgentActor? actor) =>
         _actors[agent.Index] = (cell, actor);
 
-    /// <inheritdoc/>
     public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index].Cell is AgentActorCell actor
         ? TurnsOf(region).Begin.Pass(actor)
         : agent.TakeTurn(region); // It has stopped; the kernel counts what still arrives.
 
-    /// <inheritdoc/>
     public void ReadAhead(ReadOnlySpan<int> agents)
     {
         foreach (int agent in agents)

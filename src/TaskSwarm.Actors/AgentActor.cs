@@ -60,8 +60,8 @@ internal sealed class AgentActor : ActorBase
 }
 
 /// <summary>
-/// What Akka keeps of an agent's actor. It passes turns to the actor without looking for other behaviours and for
-/// settings of log and timers, which takes as long as a short turn.
+/// The Akka cell of an agent's actor. It passes turns straight to the actor, skipping Akka's look-up of behaviours and
+/// of log and timer settings, which takes as long as a short turn.
 /// </summary>
 internal sealed class AgentActorCell(
     ActorSystemImpl system, IInternalActorRef self, Props props, MessageDispatcher dispatcher, IInternalActorRef parent)
@@ -86,10 +86,6 @@ internal sealed class AgentActorCell(
 }
 
 /// <summary>The address of an agent's actor.</summary>
-/// <param name="tree">The run's actors.</param>
-/// <param name="agent">The agent.</param>
-/// <param name="supervisor">The supervisor of its squad.</param>
-/// <param name="path">The actor's path.</param>
 internal sealed class AgentRef(ActorTree tree, AgentCell agent, LocalActorRef supervisor, ActorPath path)
     : LocalActorRef(tree.System, AgentProps, tree.Dispatcher, tree.Mailboxes, supervisor, path)
 {
@@ -116,14 +112,12 @@ internal sealed class AgentTurn : INotInfluenceReceiveTimeout
     private AgentCrash? _crash;
     private Exception? _error;
 
-    /// <param name="region">The region.</param>
-    /// <param name="goesOn">Whether the turn was interrupted by a crash.</param>
-    /// <param name="sender">The run's actor.</param>
+    /// <summary>With <paramref name="goesOn"/>, the message resumes turns that a crash has interrupted.</summary>
     public AgentTurn(RegionCore region, bool goesOn, IActorRef sender) =>
         (_region, _goesOn, _envelope) = (region, goesOn, new Envelope(this, sender));
 
     /// <summary>Hands the turn to an actor, on the calling thread.</summary>
-    /// <returns>The agent's crash, of which the actor's supervisor has been told; null when all events are
+    /// <returns>The agent's crash, which has been reported to the actor's supervisor; null when all events are
     /// handled.</returns>
     public AgentCrash? Pass(ActorCell actor)
     {

@@ -13,8 +13,6 @@ internal sealed class HostDispatcher : MessageDispatcher
 {
     private readonly ConcurrentQueue<IRunnable> _due = new();
 
-    /// <summary>Creates a dispatcher for the actors of one run.</summary>
-    /// <param name="system">The actor system in which the run lives.</param>
     public HostDispatcher(ActorSystem system)
         : base(new Settings(system)) => Id = "taskswarm.host-dispatcher";
 

@@ -29,7 +29,7 @@ internal sealed class LogBridge : ActorBase
                 Sender.Tell(new LoggerInitialized());
                 return true;
             case LogEnd end:
-                end.Reach();
+                end.Reached.TrySetResult();
                 return true;
             case LogEvent entry:
                 _receiver(new HostLogEntry(
@@ -59,13 +59,8 @@ internal sealed class LogBridgeSetup(Action<HostLogEntry> receiver) : Setup
 /// <remarks>An error, so that no log level filters it out.</remarks>
 internal sealed class LogEnd() : Error(null, nameof(LogEnd), typeof(LogEnd), "the end of the log")
 {
-    private readonly TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>Completes when the logger has received the marker.</summary>
-    public Task Reached => _reached.Task;
-
-    /// <summary>Called when the logger has received the marker.</summary>
-    public void Reach() => _reached.TrySetResult();
+    /// <summary>Completed by the logger when it has received the marker.</summary>
+    public TaskCompletionSource Reached { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 }
 
 /// <summary>One entry of the actor system's log.</summary>

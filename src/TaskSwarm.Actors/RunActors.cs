@@ -17,7 +17,7 @@ public sealed class RunActors
     public async Task<IActorRef> ActorOf(string agent) => (await _tree.Task).Find(agent)
         ?? throw new ArgumentException($"The run has no agent called {agent}, or it has stopped.", nameof(agent));
 
-    /// <summary>Ends the wait for a run that is over, or was never begun.</summary>
+    /// <summary>Cancels pending calls of <see cref="ActorOf"/>: the run is over, or was never started.</summary>
     public void End() => _tree.TrySetCanceled();
 
     internal void Set(ActorTree tree) => _tree.TrySetResult(tree);

@@ -9,7 +9,7 @@ namespace TaskSwarm.Actors;
 /// <param name="run">The run.</param>
 /// <param name="workers">The threads that execute the regions.</param>
 /// <param name="actors">The agents' actors; null if the workers call the agents directly.</param>
-/// <param name="pace">Holds the run to the clock; null: it is as fast as it can be.</param>
+/// <param name="pace">Limits the run to a multiple of real time; null: no limit.</param>
 /// <param name="cancellation">Ends the run after the current window.</param>
 internal sealed class RunLoop(
     RunCore run, WorkerTeam workers, ActorTree? actors, RunPace? pace, CancellationToken cancellation)

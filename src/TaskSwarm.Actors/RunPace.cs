@@ -4,9 +4,9 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Actors;
 
-/// <summary>Keeps a run from being faster than the clock, so that participants outside it can take part.</summary>
+/// <summary>Limits a run to a multiple of real time, so that participants outside it can take part.</summary>
 /// <param name="speed">Simulated seconds in a second.</param>
-/// <param name="start">The simulated time at which the run begins or goes on.</param>
+/// <param name="start">The simulated time at which the run starts or resumes.</param>
 internal sealed class RunPace(double speed, SimTime start)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(50);

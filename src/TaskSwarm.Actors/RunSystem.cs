@@ -50,11 +50,11 @@ internal sealed class RunSystem
         return new RunSystem(system, owner);
     }
 
-    /// <summary>Starts a system that is as small as can be: nothing but supervision uses its threads.</summary>
+    /// <summary>Starts a minimal actor system: only supervision uses its threads.</summary>
     public static ActorSystem Start(ActorHostOptions options)
     {
         string loggers = options.Log is null ? string.Empty : $"\"{typeof(LogBridge).AssemblyQualifiedName}\"";
-        string level = options.Log is null ? "OFF" : LevelName(options.LogLevel);
+        string level = options.Log is null ? "OFF" : Enum.GetName(options.LogLevel)?.ToUpperInvariant() ?? "ERROR";
         Config config = ConfigurationFactory.ParseString($$"""
             akka {
               stdout-loglevel = OFF
@@ -73,9 +73,7 @@ internal sealed class RunSystem
             : bootstrap.And(new LogBridgeSetup(options.Log)));
     }
 
-    /// <summary>Creates the actor of a run.</summary>
-    /// <param name="name">The run's name; if another one has it, a number is appended.</param>
-    /// <param name="create">Creates the actor at a path.</param>
+    /// <summary>Creates the actor of a run; if its name is taken, a number is appended.</summary>
     public LocalActorRef AddRun(string name, Func<ActorPath, LocalActorRef> create)
     {
         string element = PathElement.Of(name);
@@ -93,8 +91,6 @@ internal sealed class RunSystem
     }
 
     /// <summary>Ends a run's actors, and a system of the run's own, after its log has been forwarded.</summary>
-    /// <param name="run">The run's actor.</param>
-    /// <param name="dispatcher">The dispatcher of its actors.</param>
     public void End(LocalActorRef run, HostDispatcher dispatcher)
     {
         if (_owner == Owner.User)
@@ -110,7 +106,7 @@ internal sealed class RunSystem
 
         if (System.Settings.Setup.Get<LogBridgeSetup>().HasValue)
         {
-            EmptyLog();
+            FlushLog();
         }
 
         if (_owner == Owner.Run)
@@ -124,7 +120,7 @@ internal sealed class RunSystem
     {
         var guardian = (LocalActorRef)system.Guardian;
 
-        // Between the two steps by which Akka adds a child, another run would find the name taken and nobody there.
+        // Akka adds a child in two steps; between them, another run would find the name taken but no actor.
         using Lock.Scope scope = Adding.EnterScope();
         try
         {
@@ -139,27 +135,14 @@ internal sealed class RunSystem
     }
 
     /// <summary>Flushes the logger: a terminating actor system drops unread entries.</summary>
-    private void EmptyLog()
+    private void FlushLog()
     {
         var end = new LogEnd();
         System.EventStream.Publish(end);
-        try
-        {
-            end.Reached.WaitAsync(Patience).GetAwaiter().GetResult();
-        }
-        catch (TimeoutException)
-        {
-            // A blocked log receiver must not prevent the shutdown.
-        }
-    }
 
-    private static string LevelName(HostLogLevel level) => level switch
-    {
-        HostLogLevel.Debug => "DEBUG",
-        HostLogLevel.Info => "INFO",
-        HostLogLevel.Warning => "WARNING",
-        _ => "ERROR",
-    };
+        // A blocked log receiver must not prevent the shutdown.
+        end.Reached.Task.Wait(Patience);
+    }
 }
 
 /// <summary>The parent of runs.</summary>
@@ -178,9 +161,6 @@ internal static class ActorProps
         where TActor : ActorBase => Props.CreateBy(new Producer<TActor>(create));
 
     /// <summary>Creates a child of a supervisor.</summary>
-    /// <param name="parent">The supervisor.</param>
-    /// <param name="name">The child's path element.</param>
-    /// <param name="create">Creates the child at a path.</param>
     /// <exception cref="InvalidActorNameException">There is a child of this name.</exception>
     public static LocalActorRef AddChild(this LocalActorRef parent, string name, Func<ActorPath, LocalActorRef> create)
     {

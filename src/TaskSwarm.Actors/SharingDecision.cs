@@ -14,10 +14,10 @@ internal sealed class SharingDecision
     /// <summary>Windows of a block: a round of a contract net takes four.</summary>
     private const int BlockLength = 4;
 
-    /// <summary>Duration between two trials of the other way, as a multiple of a trial's own.</summary>
+    /// <summary>Duration between two trials of the other mode, as a multiple of a trial's own.</summary>
     private const int BetweenTrials = 100;
 
-    /// <summary>Cost of a way that is faster, to that of the other: smaller differences may be chance.</summary>
+    /// <summary>Cost ratio below which a mode counts as faster; smaller differences may be noise.</summary>
     private const double NotByChance = 0.95;
 
     /// <summary>Least duration of a block: 2 ms.</summary>
@@ -46,14 +46,14 @@ internal sealed class SharingDecision
 
     private enum Phase
     {
-        /// <summary>One way is used until the next trial.</summary>
+        /// <summary>One mode is used until the next trial.</summary>
         Settled,
 
-        /// <summary>The other way is used, but not measured: agents are still in the cache of another
+        /// <summary>The other mode is used, but not measured: agents are still in the cache of another
         /// processor.</summary>
         Changing,
 
-        /// <summary>The other way is measured.</summary>
+        /// <summary>The other mode is measured.</summary>
         Trying,
     }
 
@@ -85,7 +85,7 @@ internal sealed class SharingDecision
         (_windows, _events, _time) = (0, 0, 0);
     }
 
-    /// <summary>Takes into account how long it took to change from one way to the other.</summary>
+    /// <summary>Takes into account how long it took to change from one mode to the other.</summary>
     public void AddChange(long time) => _phaseTime += time;
 
     /// <summary>Whether much of the recent time, a fifth or more, went into long windows with long events.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Akka.Actor;
 using Akka.Event;
 using TaskSwarm.Kernel.Faults;
@@ -7,11 +5,9 @@ using TaskSwarm.Kernel.Faults;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// Supervises one squad's agents in one region, and the nested squads; or, above the top squads, a region or a run. Its
-/// children survive its own restart, so that a squad's restart restarts every member.
+/// Supervises one squad's agents in one region, and the nested squads; or, as <see cref="SquadTree.Region"/>, a region
+/// or a run. Its children survive its own restart, so that a squad's restart restarts every member.
 /// </summary>
-/// <param name="squads">The squads.</param>
-/// <param name="squad">The squad, or <see cref="SquadTree.Region"/>.</param>
 internal sealed class SquadSupervisor(SquadTree squads, int squad) : ActorBase
 {
     protected override SupervisorStrategy SupervisorStrategy() => new SquadStrategy(squads, squad);
@@ -33,8 +29,6 @@ internal sealed class SquadSupervisor(SquadTree squads, int squad) : ActorBase
 /// Applies the kernel's directive for a simulated crash. The kernel handles retry limits and back-off in simulated
 /// time, so Akka's are off. Any other exception is a runtime failure: it is escalated and ends the run.
 /// </summary>
-/// <param name="squads">The squads.</param>
-/// <param name="supervisor">The squad that supervises, or <see cref="SquadTree.Region"/>.</param>
 internal sealed class SquadStrategy(SquadTree squads, int supervisor) : OneForOneStrategy(_ => Directive.Escalate)
 {
     protected override Directive Handle(IActorRef child, Exception exception) =>
@@ -139,10 +133,5 @@ internal static class PathElement
 
     /// <summary>The name, with everything but ASCII letters, digits, <c>-</c>, <c>_</c> and <c>.</c> encoded as
     /// %XX.</summary>
-    public static string Of(string name) => name.All(IsPlain) ? name : string.Concat(
-        Encoding.UTF8.GetBytes(name).Select(static b => IsPlain((char)b)
-            ? $"{(char)b}"
-            : "%" + b.ToString("X2", CultureInfo.InvariantCulture)));
-
-    private static bool IsPlain(char c) => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.';
+    public static string Of(string name) => Uri.EscapeDataString(name).Replace(Mark, "%7E", StringComparison.Ordinal);
 }

@@ -49,10 +49,7 @@ internal sealed class WorkerTeam : IDisposable
     private Exception? _error;
     private volatile bool _closing;
 
-    /// <summary>Starts the helpers.</summary>
-    /// <param name="run">The run, whose local regions are executed.</param>
-    /// <param name="options">Host options.</param>
-    /// <param name="caller">Calls the agents; null: their regions do.</param>
+    /// <summary>Starts the helpers. Without a <paramref name="caller"/>, regions call their agents directly.</summary>
     public WorkerTeam(RunCore run, ActorHostOptions options, ITurnCaller? caller)
     {
         (_run, _caller) = (run, caller);
@@ -234,7 +231,7 @@ internal sealed class WorkerTeam : IDisposable
         }
     }
 
-    /// <summary>Waits to be woken, but looks from time to time: the calling thread may be in a long turn.</summary>
+    /// <summary>Waits to be woken, but polls as well: the calling thread may be in a long turn.</summary>
     /// <returns>Whether it was woken.</returns>
     private bool Sleep()
     {

@@ -18,7 +18,7 @@ public static class ContextShortcuts
     /// <summary>Sets a timer whose tag is a <see cref="NamedTimer"/>.</summary>
     /// <param name="context">The agent's context.</param>
     /// <param name="delay">Above zero.</param>
-    /// <param name="name">Tells the agent's timers apart; an agent with one timer needs none.</param>
+    /// <param name="name">Distinguishes the agent's timers; an agent with one timer needs none.</param>
     /// <exception cref="ArgumentOutOfRangeException">The delay is not above zero.</exception>
     public static TimerId Schedule(this AgentContext context, SimDuration delay, string name = "")
     {

@@ -10,14 +10,14 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm;
 
 /// <summary>
-/// What agents hold: arrays, collections, and objects of the program's own types. Delegates, transient fields, types
-/// marked as immutable and other types of .NET are not looked into.
+/// Traverses what agents hold: arrays, collections, and objects of the program's own types. Delegates, transient
+/// fields, types marked as immutable and other types of .NET are skipped.
 /// </summary>
 internal static class ObjectGraph
 {
     private static readonly ConcurrentDictionary<Type, Shape> Shapes = new();
 
-    /// <summary>Whether an object or a boxed value is looked into.</summary>
+    /// <summary>Whether an object or a boxed value is traversed.</summary>
     public static bool IsOpen(object value) => ShapeOf(value.GetType()).IsOpen;
 
     /// <summary>The fields of an object that may lead to others.</summary>
@@ -104,7 +104,7 @@ internal static class ObjectGraph
         return new Shape(isOpen, fields, [.. fields.Where(static f => MayLink(f.FieldType))], false, false);
     });
 
-    /// <summary>A collection of .NET that holds its items, or a class derived from one; lazy sequences are none.
+    /// <summary>A collection of .NET that holds its items, or a class derived from one; not a lazy sequence.
     /// </summary>
     private static bool IsCollection(Type? type) => type is { IsValueType: false }
         && (type.Namespace is "System.Collections" or "System.Collections.Generic" or "System.Collections.ObjectModel"

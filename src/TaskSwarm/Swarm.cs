@@ -51,8 +51,8 @@ public sealed class Swarm
     /// that the runs of this process share.</summary>
     public ActorSystem? ActorSystem { get; init; }
 
-    /// <summary>How many simulated seconds pass in a second at most, so that participants outside the run can take
-    /// part; null: the run is as fast as it can be.</summary>
+    /// <summary>Maximum simulated seconds per real second, so that participants outside the run can take part; null: no
+    /// limit.</summary>
     public double? Pace { get; init; }
 
     /// <summary>The shape of space, for agents with a position.</summary>
@@ -86,7 +86,7 @@ public sealed class Swarm
         return Add(name, 1, _ => create(), position is Vec3 at ? _ => at : null, squad)[0];
     }
 
-    /// <summary>Adds an agent called <c>initiator</c> that shares out tasks by the contract net, each when it is
+    /// <summary>Adds an agent called <c>initiator</c> that allocates tasks by the contract net, each when it is
     /// released, and ends the run when all are closed. For more, derive from <see cref="Initiator"/>.</summary>
     /// <param name="tasks">The tasks, with unique numbers.</param>
     /// <param name="participants">The agents that bid; derived from <see cref="Participant"/>.</param>
@@ -94,7 +94,7 @@ public sealed class Swarm
     public AgentId AddTasks(IEnumerable<TaskSpec> tasks, IReadOnlyList<AgentId> participants) =>
         AddInitiator(tasks, participants, null, null);
 
-    /// <summary>Adds an agent called <c>initiator</c> that shares out tasks by the contract net, with other timeouts,
+    /// <summary>Adds an agent called <c>initiator</c> that allocates tasks by the contract net, with other timeouts,
     /// limits or another award rule than the usual ones.</summary>
     /// <param name="tasks">The tasks, with unique numbers.</param>
     /// <param name="participants">The agents that bid; derived from <see cref="Participant"/>.</param>
@@ -145,7 +145,7 @@ public sealed class Swarm
         if (_groups.ContainsKey(name) || names.FirstOrDefault(_names.Contains) is not null)
         {
             throw new ArgumentException(
-                $"There is an agent or a group called {name} already; each needs a name of its own.", nameof(name));
+                $"There is an agent or a group called {name} already; names must be unique.", nameof(name));
         }
 
         int first = _agents.Count;
@@ -294,7 +294,17 @@ public sealed class Swarm
     {
         var run = new RunCore(simulation, regions: 1);
         SwarmChecks.Require(run);
-        RunResult result = Execute(run, cancellation);
+        var options = new ActorHostOptions
+        {
+            HasActors = HasActors,
+            System = ActorSystem,
+            Workers = Threads,
+            AdaptsRegions = true,
+            RunName = simulation.Name,
+            Actors = HasActors ? _actors : null,
+            Pace = Pace,
+        };
+        RunResult result = ActorHost.Run(run, options, cancellation);
 
         // A race on a shared object may be what made an agent fail, so it is reported first.
         return result.Reader<SharedObjectWatch>()!.Complaint is string complaint
@@ -302,23 +312,6 @@ public sealed class Swarm
             : result.Failure is RunFailure failure
                 ? throw new SwarmFailedException(failure)
                 : new SwarmResult(result, [.. run.Cells.Select(static cell => cell.Agent)]);
-    }
-
-    private RunResult Execute(RunCore run, CancellationToken cancellation)
-    {
-        return ActorHost.Run(
-            run,
-            new ActorHostOptions
-            {
-                HasActors = HasActors,
-                System = ActorSystem,
-                Workers = Threads,
-                AdaptsRegions = true,
-                RunName = run.Simulation.Name,
-                Actors = HasActors ? _actors : null,
-                Pace = Pace,
-            },
-            cancellation);
     }
 
     /// <summary>Adds an agent that is part of the simulated world: see <see cref="AgentBlueprint.IsEnvironment"/>.

@@ -78,10 +78,10 @@ public sealed class SwarmResult
         };
 
     /// <summary>The number of one of <see cref="Agents"/>, as for <see cref="NameOf"/>.</summary>
-    /// <exception cref="ArgumentException">It is no agent of this result.</exception>
+    /// <exception cref="ArgumentException">It is not an agent of this result.</exception>
     public AgentId IdOf(Agent agent) => _numbers.Value.TryGetValue(agent, out AgentId id)
         ? id
-        : throw new ArgumentException($"This {agent.GetType().Name} is no agent of this result.", nameof(agent));
+        : throw new ArgumentException($"This {agent.GetType().Name} is not an agent of this result.", nameof(agent));
 
     /// <summary>The values of a <see cref="Swarm.Sample"/>, in order of time.</summary>
     /// <exception cref="ArgumentException">There is no sample of this name.</exception>
