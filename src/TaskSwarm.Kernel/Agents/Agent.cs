@@ -91,7 +91,7 @@ public sealed record AgentBlueprint(string Name, Func<Agent> Create)
     /// </summary>
     public bool IsEnvironment { get; init; }
 
-    /// <summary>Apart, since most agents of large runs have no position.</summary>
+    /// <summary>Boxes the body, to save memory: most agents of large runs have no position.</summary>
     private sealed record Start(Body Body);
 }
 

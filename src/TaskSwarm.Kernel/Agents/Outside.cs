@@ -9,8 +9,8 @@ namespace TaskSwarm.Kernel.Agents;
 public sealed record InputReceived(long Number, IMessage Message) : DomainEvent;
 
 /// <summary>
-/// Stands in a run for a participant outside it, such as a sensor, a dashboard or a test. What agents send to it goes
-/// out as <see cref="Letter"/>; a letter that comes in is sent on, over the run's network, as a message of this agent.
+/// A proxy for a participant outside the run, such as a sensor, a dashboard or a test. What agents send to it goes
+/// out as <see cref="Letter"/>; an incoming letter is forwarded, over the run's network, as a message of this agent.
 /// </summary>
 public sealed class OutsideAgent : Agent
 {

@@ -73,9 +73,7 @@ public sealed class AgentSchedule
     public long EarliestStart(int task, long ready) =>
         HasRoomFor(task) ? StartFrom(task, ready, mayInsert: false) : Timetable.Impossible;
 
-    /// <summary>Adds a task.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="start">Its start.</param>
+    /// <summary>Adds a task with its start time.</summary>
     public void Add(int task, long start) => Add(task, start, start + (long)_problem.Duration[Agent, task]);
 
     internal void Add(int task, long start, long end)

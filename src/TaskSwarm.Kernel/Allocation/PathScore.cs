@@ -147,12 +147,28 @@ public sealed class PathScoreBasis
         (LeastCost, CostCeiling, Scale) = (leastCost, costCeiling, scale);
     }
 
-    private PathScoreBasis(AllocationProblem problem)
+    /// <summary>The problem.</summary>
+    public AllocationProblem Problem { get; }
+
+    /// <summary>The constant from which the weighted cost is subtracted if only cost counts: the penalty of an
+    /// unassigned task, or, where that is more than a thousand times any cost, the highest cost plus 1.</summary>
+    public double CostCeiling { get; }
+
+    /// <summary>Urgency of each task; the highest number goes first; see <see cref="TaskOrder"/>.</summary>
+    public IReadOnlyList<int> Urgency { get; }
+
+    /// <summary>The lowest weighted cost of any assignment.</summary>
+    public double LeastCost { get; }
+
+    /// <summary>Mean duration of a task in seconds.</summary>
+    public double Scale { get; }
+
+    internal bool HasTravel { get; }
+
+    /// <summary>Computes the parameters.</summary>
+    public static PathScoreBasis Of(AllocationProblem problem)
     {
-        Problem = problem;
-        HasTravel = problem.HasTravel;
         int[] urgency = new int[problem.Tasks.Count];
-        Urgency = urgency;
         IReadOnlyList<int> order = TaskOrder.Of(problem);
         for (int at = 0; at < order.Count; at++)
         {
@@ -173,33 +189,11 @@ public sealed class PathScoreBasis
             }
         }
 
-        LeastCost = least;
         double unplaced = problem.Objective.Unplaced;
-        bool tells = unplaced <= 1000 * (1 + Math.Max(Math.Abs(least), Math.Abs(most)));
-        CostCeiling = tells ? unplaced : most + 1;
-        Scale = count > 0 && sum > 0 ? sum / count : 1;
+        bool isModerate = unplaced <= 1000 * (1 + Math.Max(Math.Abs(least), Math.Abs(most)));
+        double scale = count > 0 && sum > 0 ? sum / count : 1;
+        return new PathScoreBasis(problem, urgency, least, isModerate ? unplaced : most + 1, scale);
     }
-
-    /// <summary>The problem.</summary>
-    public AllocationProblem Problem { get; }
-
-    /// <summary>The constant from which the weighted cost is subtracted if only cost counts: the penalty of an
-    /// unassigned task, or, where that is more than a thousand times any cost, the highest cost plus 1.</summary>
-    public double CostCeiling { get; }
-
-    /// <summary>Urgency of each task; the highest number goes first; see <see cref="TaskOrder"/>.</summary>
-    public IReadOnlyList<int> Urgency { get; }
-
-    /// <summary>The lowest weighted cost of any assignment.</summary>
-    public double LeastCost { get; }
-
-    /// <summary>Mean duration of a task in seconds.</summary>
-    public double Scale { get; }
-
-    internal bool HasTravel { get; }
-
-    /// <summary>Computes the parameters.</summary>
-    public static PathScoreBasis Of(AllocationProblem problem) => new PathScoreBasis(problem);
 
     /// <summary>Combines parameters computed by another agent with this agent's own problem.</summary>
     /// <param name="problem">The tasks, and at least this agent.</param>

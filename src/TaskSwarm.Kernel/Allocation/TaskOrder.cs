@@ -65,14 +65,6 @@ public static class TaskOrder
     }
 
     // Mean microseconds per byte; transfers within one agent are excluded, as in HEFT.
-    private static double MeanSlowness(AllocationProblem problem)
-    {
-        double sum = 0;
-        foreach (AllocationAgent agent in problem.Agents)
-        {
-            sum += 1e6 / agent.BytesPerSecond;
-        }
-
-        return problem.Agents.Count == 0 ? 0 : sum / problem.Agents.Count;
-    }
+    private static double MeanSlowness(AllocationProblem problem) =>
+        problem.Agents.Count == 0 ? 0 : problem.Agents.Sum(agent => 1e6 / agent.BytesPerSecond) / problem.Agents.Count;
 }

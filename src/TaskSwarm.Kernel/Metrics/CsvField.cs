@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace TaskSwarm.Kernel.Metrics;
 
-/// <summary>Fields of tables with commas between them (RFC 4180).</summary>
+/// <summary>Quoting of CSV fields (RFC 4180).</summary>
 public static class CsvField
 {
     private static readonly SearchValues<char> Special = SearchValues.Create(",\"\r\n");

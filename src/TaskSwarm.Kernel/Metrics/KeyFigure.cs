@@ -1,7 +1,7 @@
 namespace TaskSwarm.Kernel.Metrics;
 
-/// <summary>A figure that tells at a glance how a run is going. The page shows the first five that a run has, in large
-/// type, and words its verdict with them.</summary>
+/// <summary>A headline figure of a run. The page shows the first five that a run has, in large type, and bases its
+/// verdict on them.</summary>
 /// <param name="Label">What follows the number, in the plural if it is a count: <c>late orders</c>, <c>delay</c>.
 /// </param>
 /// <param name="Metric">The metric's name; null for a figure that is counted by its <see cref="Role"/>.</param>

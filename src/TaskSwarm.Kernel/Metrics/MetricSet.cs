@@ -89,16 +89,7 @@ public sealed class Distribution
         metrics.Set(name + ".max", PercentileOf(sorted, 1));
     }
 
-    private static double MeanOf(double[] sorted)
-    {
-        double sum = 0;
-        foreach (double sample in sorted)
-        {
-            sum += sample;
-        }
-
-        return sum / sorted.Length;
-    }
+    private static double MeanOf(double[] sorted) => sorted.Sum() / sorted.Length;
 
     private static double PercentileOf(double[] sorted, double share) => sorted.Length == 0
         ? double.NaN

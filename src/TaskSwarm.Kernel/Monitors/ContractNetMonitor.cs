@@ -18,7 +18,7 @@ namespace TaskSwarm.Kernel.Monitors;
 /// its award, and is not both done and failed; an answer to a cancel needs the cancel.
 /// </remarks>
 /// <param name="mostWatched">Maximum number of participations watched at once. Once it is reached, messages of new ones
-/// are only counted: whoever is watched from the middle seems to break the law.</param>
+/// are only counted: a conversation watched from its middle would cause false violations.</param>
 internal sealed class ContractNetMonitor(int mostWatched = 1_000_000) : IRunMonitor, IMessageReader
 {
     private const string Law = "contract net";
@@ -51,7 +51,7 @@ internal sealed class ContractNetMonitor(int mostWatched = 1_000_000) : IRunMoni
         {
             if (record.IsSent && record.Peer != record.Agent)
             {
-                Add(record, message, $"sends {Name(message)} in a conversation between others");
+                Add(record, message, $"sends {Name(message)} in a conversation of other agents");
             }
 
             return;

@@ -65,7 +65,7 @@ public sealed class ViolationList : IReadOnlyList<Violation>
             _items.Add(violation with
             {
                 Message = violation.Message + string.Create(
-                    CultureInfo.InvariantCulture, $" (after {Most} violations no more are kept)"),
+                    CultureInfo.InvariantCulture, $" (only the first {Most} violations are listed)"),
             });
         }
     }

@@ -31,10 +31,8 @@ internal sealed class Participation
     public bool IsOver => !_isAwarded && _undecided is null or { Count: 0 } && _takenBack is null or { Count: 0 }
         && _called.SameAs(_answered);
 
-    /// <summary>Checks a message that the initiator sends; returns the violation, or null.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="hasCrashed">Whether the initiator ever crashed: without a journal it may then repeat a
-    /// call.</param>
+    /// <summary>Checks a message that the initiator sends; returns the violation, or null. An initiator that has ever
+    /// crashed may repeat a call, if it has no journal.</summary>
     public string? SentByInitiator(ContractNetMessage message, bool hasCrashed)
     {
         switch (message)
@@ -55,7 +53,7 @@ internal sealed class Participation
                     : "acknowledges a report that never came";
             case NotUnderstood:
                 _undecided?.RemoveAll(p => p.Round == message.Round);
-                return _isAddressed ? null : "does not understand what nobody said";
+                return _isAddressed ? null : "sends not-understood without having received a message";
             default:
                 return $"sends {ContractNetMonitor.Name(message)}, which is a participant's to send";
         }
@@ -85,10 +83,8 @@ internal sealed class Participation
         return null;
     }
 
-    /// <summary>Checks a message that the participant sends; returns the violation, or null.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="hasCrashed">Whether the participant ever crashed: it may then have restored an earlier
-    /// checkpoint.</param>
+    /// <summary>Checks a message that the participant sends; returns the violation, or null. A participant that has
+    /// ever crashed may have restored an earlier checkpoint.</summary>
     public string? SentByParticipant(ContractNetMessage message, bool hasCrashed)
     {
         switch (message)

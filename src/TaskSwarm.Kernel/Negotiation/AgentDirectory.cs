@@ -13,8 +13,8 @@ public sealed record DirectoryOptions
     /// <summary>Number of agents called first; without an acceptable bid, twice as many others follow.</summary>
     public int First { get; init; } = 8;
 
-    /// <summary>After which an agent without awards registers again, then after twice as long, and so on; those with
-    /// awards do so with each heartbeat.</summary>
+    /// <summary>Interval at which an agent without awards registers again; it doubles each time. Agents with awards
+    /// register with each heartbeat.</summary>
     public SimDuration Renew { get; init; } = SimDuration.FromSeconds(300);
 
     /// <summary>Whether an agent keeps its rank if it refuses a task for lack of time. Otherwise a task that nobody can
@@ -66,9 +66,9 @@ public sealed record AgentDescription
 }
 
 /// <summary>
-/// An initiator's directory facilitator (yellow pages, FIPA00023): finds the agents that could do a task, those that
-/// could be at it first in front. It knows only what agents have registered and what the initiator sees in messages,
-/// so it may be outdated.
+/// An initiator's directory facilitator (yellow pages, FIPA00023): finds the agents that could do a task, ordered
+/// by earliest start. It knows only what agents have registered and what the initiator sees in messages, so it may be
+/// outdated.
 /// </summary>
 internal sealed class AgentDirectory : IStrategyPart
 {
@@ -78,11 +78,8 @@ internal sealed class AgentDirectory : IStrategyPart
     [Transient]
     private AgentIndex? _index;
 
-    /// <summary>Records what an agent states about itself.</summary>
-    /// <param name="agent">The agent.</param>
-    /// <param name="description">Its description.</param>
-    /// <param name="awards">How many awards it knew of. If there are others on the way, its queue is longer than it
-    /// states.</param>
+    /// <summary>Records an agent's description, written when it knew of <paramref name="awards"/> awards. If more are
+    /// in transit, its queue is longer than it states.</summary>
     public void Register(AgentId agent, AgentDescription description, int awards)
     {
         Entry entry = Of(agent);
@@ -92,11 +89,8 @@ internal sealed class AgentDirectory : IStrategyPart
         Update(agent, entry);
     }
 
-    /// <summary>Records an award: the agent will be busy for longer, and then be where the task ends.</summary>
-    /// <param name="agent">The holder.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="end">The end that its bid states; null if it states none.</param>
-    /// <param name="now">The current time.</param>
+    /// <summary>Records an award: the agent will be busy for longer, and then be where the task ends.
+    /// <paramref name="end"/> is the end stated in its bid, if any.</summary>
     public void Award(AgentId agent, TaskSpec task, SimTime? end, SimTime now)
     {
         Entry entry = Of(agent);
@@ -175,7 +169,7 @@ internal sealed class AgentDirectory : IStrategyPart
 
     /// <summary>
     /// Finds agents for a task, the earliest possible start first; ties go to the agent that has been free for longest.
-    /// For teamwork it finds so many for each skill.
+    /// For teamwork the maximum applies to each skill.
     /// </summary>
     /// <param name="task">The task.</param>
     /// <param name="now">The current time.</param>
@@ -184,7 +178,7 @@ internal sealed class AgentDirectory : IStrategyPart
     /// <param name="extra">A skill that they need besides those of the task.</param>
     public List<AgentId> Find(TaskSpec task, SimTime now, int count, Predicate<AgentId> isWanted, string? extra = null)
     {
-        _index ??= NewIndex();
+        AgentIndex index = _index ?? BuildIndex();
         var found = new List<AgentId>();
         if (!task.IsTeamwork || task.Skills.Count == 0)
         {
@@ -200,7 +194,7 @@ internal sealed class AgentDirectory : IStrategyPart
 
         return found;
 
-        IEnumerable<AgentId> Search(IReadOnlyList<string> skills) => _index.Find(task, skills, now)
+        IEnumerable<AgentId> Search(IReadOnlyList<string> skills) => index.Find(task, skills, now)
             .Where(agent => skills.All(_entries[agent.Index].Description!.Skills.Contains));
     }
 
@@ -214,22 +208,23 @@ internal sealed class AgentDirectory : IStrategyPart
         return entry;
     }
 
-    private AgentIndex NewIndex()
+    private AgentIndex BuildIndex()
     {
-        var index = new AgentIndex();
+        _index = new AgentIndex();
         foreach ((int agent, Entry entry) in _entries)
         {
-            entry.AddTo(index, new AgentId(agent));
+            Update(new AgentId(agent), entry);
         }
 
-        return index;
+        return _index;
     }
 
+    /// <summary>Adds a registered agent to the index, or changes it there.</summary>
     private void Update(AgentId agent, Entry entry)
     {
-        if (_index is not null)
+        if (entry.Description is not null)
         {
-            entry.AddTo(_index, agent);
+            _index?.Set(agent, entry.Description, entry.PostponedUntil);
         }
     }
 
@@ -245,14 +240,5 @@ internal sealed class AgentDirectory : IStrategyPart
         public int Refusals { get; set; }
 
         public SimTime PostponedUntil { get; set; }
-
-        /// <summary>Adds the agent to an index, or changes it there, once it has registered.</summary>
-        public void AddTo(AgentIndex index, AgentId agent)
-        {
-            if (Description is not null)
-            {
-                index.Set(agent, Description, PostponedUntil);
-            }
-        }
     }
 }

@@ -21,7 +21,7 @@ public sealed class ContractNetParticipant
     private readonly SortedSet<int> _initiators = [];
     private bool _beating;
 
-    /// <summary>Heartbeats in succession that were sent without awards or reports, if a directory is asked.</summary>
+    /// <summary>Heartbeats in succession that were sent without awards or reports, if there is a directory.</summary>
     private int _rests;
     private TimerId _beat;
     private SimTime _upSince;
@@ -171,13 +171,11 @@ public sealed class ContractNetParticipant
         }
 
         _held.Add(held);
-        if (!_host.OnAwarded(context, held))
+
+        // The host may have completed or failed the task within the callback.
+        if (!_host.OnAwarded(context, held) && Find(accept.Task.Id) is not null)
         {
-            // The host may have completed or failed the task in the meantime.
-            if (Find(accept.Task.Id) is not null)
-            {
-                Fail(context, accept.Task.Id, ReasonCode.NoLongerPossible);
-            }
+            Fail(context, accept.Task.Id, ReasonCode.NoLongerPossible);
         }
 
         Beat(context);

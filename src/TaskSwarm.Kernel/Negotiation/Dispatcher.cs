@@ -35,13 +35,13 @@ public abstract class Dispatcher : Initiator, IInitiatorHost
     /// <summary>Decides about the tasks.</summary>
     protected abstract IAllocationProtocol Protocol { get; }
 
-    /// <summary>Whether there are changes that the protocol has not been told of.</summary>
+    /// <summary>Whether there are changes that the protocol has not seen yet.</summary>
     protected bool HasChanges => _changes != AllocationChange.None;
 
-    /// <summary>Tells the protocol of a change, at the end of the reaction.</summary>
+    /// <summary>Notifies the protocol of a change, at the end of the reaction.</summary>
     protected void Note(AllocationChange change) => _changes |= change;
 
-    /// <summary>Has a decision carried out at the end of the reaction, after those made before it.</summary>
+    /// <summary>Queues a decision to be carried out at the end of the reaction, after those made before it.</summary>
     protected void Enqueue(Decision decision) => _decisions.Enqueue(decision);
 
     /// <summary>The agents to call for a task; by default all participants that are not considered failed.</summary>
@@ -84,8 +84,8 @@ public abstract class Dispatcher : Initiator, IInitiatorHost
         }
     }
 
-    /// <summary>Called at the end of each reaction: carries out decisions, and tells the protocol of changes, until
-    /// there are none.</summary>
+    /// <summary>Called at the end of each reaction: carries out decisions, and notifies the protocol, until
+    /// nothing changes.</summary>
     protected virtual void Settle(AgentContext context)
     {
         while (true)
@@ -207,7 +207,6 @@ public enum AllocationChange
 }
 
 /// <summary>A decision about a task; see <see cref="Dispatcher"/>.</summary>
-/// <param name="Task">The task.</param>
 public abstract record Decision(TaskId Task) : IMessage
 {
     /// <summary>Calls for proposals; the award rule selects the winner.</summary>

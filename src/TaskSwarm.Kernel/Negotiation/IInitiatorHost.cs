@@ -19,8 +19,6 @@ public interface IInitiatorHost
     bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => ParticipantsFor(context, task).Contains(agent);
 
     /// <summary>What the host knows about a task beyond its specification, for the search in a directory.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
     DirectoryQuery QueryFor(AgentContext context, TaskSpec task) => new();
 
     /// <summary>With a directory, the agents to call next, for hosts whose bids do not depend on when an agent is free.
@@ -38,8 +36,6 @@ public interface IInitiatorHost
     /// (<see cref="ContractNetInitiator.CallFor"/>) or awards it directly (<see cref="ContractNetInitiator.Award"/>),
     /// as FIPA's request protocol does.
     /// </summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
     bool CallsAtOnce(AgentContext context, TaskSpec task) => true;
 
     /// <summary>Kind-specific data of a call or an award; null for none.</summary>
@@ -48,10 +44,7 @@ public interface IInitiatorHost
     /// <param name="winner">The receiver of the award; <see cref="AgentId.None"/> in a call.</param>
     IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner) => null;
 
-    /// <summary>Decides a round instead of the award rule; for tasks that take several agents.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="bids">The valid bids.</param>
+    /// <summary>Decides a round from its valid bids instead of the award rule, for tasks that need a team.</summary>
     /// <returns>Null to apply the award rule.</returns>
     AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids) => null;
 
@@ -72,14 +65,9 @@ public interface IInitiatorHost
     /// done: its window has not passed, and an agent that could do it is in repair or busy. By default no. Asked only
     /// with <see cref="ContractNetOptions.KeepsPossibleTasks"/>.
     /// </summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
     bool MayStillBeDone(AgentContext context, TaskSpec task) => false;
 
     /// <summary>Called when no agent takes a task now; it is announced again later.</summary>
-    /// <param name="context">The initiator's context.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="reason">Why no agent takes it.</param>
     void OnPutOff(AgentContext context, TaskSpec task, Reason reason)
     {
     }

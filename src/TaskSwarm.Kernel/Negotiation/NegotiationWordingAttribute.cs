@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
-/// <summary>Words for the events of contract nets.</summary>
+/// <summary>Display texts for the events of contract nets.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class NegotiationWordingAttribute : EventWordingAttribute
 {
@@ -13,7 +13,7 @@ internal sealed class NegotiationWordingAttribute : EventWordingAttribute
     {
         RoundDecided e => $"closes the bidding for {e.Task}: {e.Proposals} of {e.Called} bid, {e.Refusals} refused",
         BidCameLate e => $"gets the bid of {e.Bidder} for {e.Task} too late",
-        WorkWasRedundant e => $"hears that {e.By} did {e.Task} once more, in vain",
+        WorkWasRedundant e => $"learns that {e.By} repeated {e.Task}, which was already done",
         _ => null,
     };
 }

@@ -8,11 +8,11 @@ namespace TaskSwarm.Kernel.Runs;
 /// <summary>A run reader of a kind whose agents drive from stop to stop. Route sheets are made with it.</summary>
 public interface IRouteSource
 {
-    /// <summary>A new reader that notes the routes, for the events of a run from its start.</summary>
+    /// <summary>A new reader that records the routes, for the events of a run from its start.</summary>
     IRouteReader NewRouteReader();
 }
 
-/// <summary>Notes who stopped where, when and for what. It reads recorded events, and is no part of a run.</summary>
+/// <summary>Records the stops of all vehicles. It reads stored events, and is not part of a run.</summary>
 public interface IRouteReader
 {
     /// <summary>Called for each event of the run, in order.</summary>
@@ -24,13 +24,13 @@ public interface IRouteReader
 
 /// <summary>The routes of a run, as driven.</summary>
 /// <param name="Tours">The tours: those of the first vehicle in their order, then those of the next one.</param>
-/// <param name="Orders">Everything that was to be moved, done or not.</param>
+/// <param name="Orders">All orders, done or not.</param>
 /// <param name="Dimensions">What each dimension of a load is called.</param>
 /// <param name="Day">The instant from which the scenario counts times of the day.</param>
 public sealed record DrivenRoutes(
     IReadOnlyList<DrivenTour> Tours, IReadOnlyList<RouteOrder> Orders, IReadOnlyList<string> Dimensions, SimTime Day);
 
-/// <summary>Something that was to be moved.</summary>
+/// <summary>A transport order.</summary>
 /// <param name="Task">Its task.</param>
 /// <param name="Name">Its name in the scenario.</param>
 /// <param name="Pickup">Where it is fetched; null if vehicles leave their depot with it.</param>
@@ -38,14 +38,14 @@ public sealed record DrivenRoutes(
 /// <param name="Load">Its size in each dimension, in the scenario's units.</param>
 public sealed record RouteOrder(TaskId Task, string Name, Vec3? Pickup, Vec3 Delivery, IReadOnlyList<double> Load)
 {
-    /// <summary>What people and other programs call its pickup.</summary>
+    /// <summary>The external name of its pickup.</summary>
     public StopLabel PickupLabel { get; init; }
 
-    /// <summary>What they call its delivery, or its only stop.</summary>
+    /// <summary>The external name of its delivery, or of its only stop.</summary>
     public StopLabel DeliveryLabel { get; init; }
 }
 
-/// <summary>What people and other programs call a stop.</summary>
+/// <summary>The external name of a stop, for route sheets and other programs.</summary>
 /// <param name="Id">Its number in the problem that was imported; null if it has none.</param>
 /// <param name="Address">Customer and address; null if they are unknown.</param>
 public readonly record struct StopLabel(long? Id, string? Address);
@@ -90,7 +90,7 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     /// <summary>What is aboard after the stop in each dimension, in the scenario's units.</summary>
     public IReadOnlyList<double> Aboard { get; init; } = [];
 
-    /// <summary>Way since the stop before, metres.</summary>
+    /// <summary>Distance from the previous stop, metres.</summary>
     public double Metres { get; init; }
 
     /// <summary>Time spent driving since the stop before.</summary>

@@ -124,8 +124,8 @@ public sealed record Moment(double Seconds, string Label);
 /// <param name="Label">On the bar; empty for none.</param>
 public sealed record GanttBar(int Row, double FromSeconds, double ToSeconds, string What, string Label = "");
 
-/// <summary>A run reader that tells the page what agents did, so that its Gantt chart has the colours and the legend of
-/// the plot.</summary>
+/// <summary>A run reader that lists the activities of agents, so that the page's Gantt chart has the colours and the
+/// legend of the plot.</summary>
 public interface IActivitySource
 {
     /// <summary>

@@ -65,7 +65,7 @@ public sealed record Scene
     /// <summary>Lines below a map, such as streets and borders, each of at least two points in metres.</summary>
     public IReadOnlyList<IReadOnlyList<Vec3>> Outlines { get; init; } = [];
 
-    /// <summary>Creates the reader that tells what changes; null if nothing does but agents and tasks.</summary>
+    /// <summary>Creates the reader of changes to the scene; null if only agents and tasks change.</summary>
     public Func<ISceneReader>? CreateReader { get; init; }
 }
 

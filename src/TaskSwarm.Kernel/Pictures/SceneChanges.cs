@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
-/// Tells from the events of a run how its <see cref="Scene"/> changes. It reads stored runs when they are watched, and
+/// Derives the changes of a <see cref="Scene"/> from the events of a run. It reads stored runs that are watched, and
 /// cannot affect a run.
 /// </summary>
 public interface ISceneReader
@@ -40,7 +40,7 @@ public interface ISceneChanges
     /// <summary>States how fast the traffic on a road is.</summary>
     /// <param name="road">Its index in <see cref="Scene.Roads"/>.</param>
     /// <param name="from">The first instant.</param>
-    /// <param name="share">Mean speed by the limit, 0 to 1; null for an empty road.</param>
+    /// <param name="share">Mean speed divided by the speed limit, 0 to 1; null for an empty road.</param>
     void SetSpeed(int road, SimTime from, double? share);
 
     /// <summary>States what the signal at the end of a lane shows.</summary>

@@ -91,7 +91,8 @@ public sealed partial class AgentCell
         return null;
     }
 
-    /// <summary>Handles an exception in agent code, which is a bug, by the scenario's error policy.</summary>
+    /// <summary>Handles an exception in agent code, which is a bug, by the scenario's error policy. Its message becomes
+    /// part of an event, so rewording any exception that a turn can throw changes digests.</summary>
     private AgentCrash? Fail(RegionCore region, SimTime now, string reactedTo, Exception error)
     {
         region.Abandon();
@@ -159,11 +160,7 @@ public sealed partial class AgentCell
     {
         bool wasUp = Status == AgentStatus.Up;
         Incarnation++;
-        if (_rare is not null)
-        {
-            _rare.CancelledTimers = null;
-        }
-
+        _rare?.CancelledTimers = null;
         if (wasUp)
         {
             Rare.CrashedAt = now;
@@ -225,7 +222,7 @@ public sealed partial class AgentCell
             ?? Update(region, now);
     }
 
-    /// <summary>Tells an agent of a changed scenario, unless it knows everything already.</summary>
+    /// <summary>Notifies an agent of a changed scenario, if its state is outdated.</summary>
     private AgentCrash? Update(RegionCore region, SimTime now) => Agent.IsOutdated
         ? Guarded(region, now, "ScenarioChanged", static (agent, context) => agent.OnScenarioChanged(context))
         : null;

@@ -52,7 +52,7 @@ public sealed partial class AgentCell
     public AgentStatus Status { get; private set; }
 
     /// <summary>The agent; a new instance after each restart.</summary>
-    /// <exception cref="InvalidOperationException">Another process carries it.</exception>
+    /// <exception cref="InvalidOperationException">It runs in another process.</exception>
     [Transient]
     public Agent Agent
     {
@@ -143,7 +143,7 @@ public sealed partial class AgentCell
         string? name = reader.ReadString();
         if (name != Name)
         {
-            throw new InvalidOperationException($"the state is of agent {name}, where the scenario has {Name}");
+            throw new InvalidOperationException($"the state belongs to agent {name}, but the scenario has {Name}");
         }
 
         AgentState.Read(reader, this);
@@ -156,16 +156,16 @@ public sealed partial class AgentCell
         AgentState.Read(reader, Agent);
     }
 
-    /// <summary>Drops the agent and its state, since another process carries it from now on.</summary>
+    /// <summary>Drops the agent and its state, since it runs in another process from now on.</summary>
     internal void Release() => (_agent, _rare, _firstPurpose, _firstStream) = (null, null, null, null);
 
     private Agent Elsewhere() => throw new InvalidOperationException($"Agent {Name} lives in another process.");
 
-    /// <summary>Applies the agent's final state, received from the process that carries it.</summary>
+    /// <summary>Applies the agent's final state, received from the process that runs it.</summary>
     internal void EndRemotely(ulong digest, long emitted, AgentStatus status) =>
         (Digest, Emitted, Status) = (digest, emitted, status);
 
-    /// <summary>Marks the agent as stopped by the process that carries it.</summary>
+    /// <summary>Marks the agent as stopped by the process that runs it.</summary>
     internal void StopRemotely() => Status = AgentStatus.Stopped;
 
     internal void Cancel(TimerId timer) => (Rare.CancelledTimers ??= []).Add(timer.Sequence);
@@ -198,7 +198,7 @@ public sealed partial class AgentCell
         return crash;
     }
 
-    /// <summary>Begins to read what a turn accesses.</summary>
+    /// <summary>Prefetches what a turn accesses.</summary>
     internal void ReadAhead()
     {
         ProcessorCache.ReadObject(_agent);

@@ -6,7 +6,7 @@ namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
 /// A region's events of one window, by receiver, and the turn of the agent that handles its events. Only the events'
-/// places are sorted, since an event holds a reference, which is slow to move.
+/// indices are sorted, since an event holds a reference, which is slow to move.
 /// </summary>
 internal sealed class DueEvents(RunCore run)
 {
@@ -16,7 +16,7 @@ internal sealed class DueEvents(RunCore run)
     private int _count;
     private int _borrowed;
 
-    // Both have a place for each event of the window.
+    // Both have an entry for each event of the window.
     private int[] _receivers = new int[256];
     private int[] _byReceiver = new int[256];
 
@@ -57,7 +57,7 @@ internal sealed class DueEvents(RunCore run)
     public bool IsBorrowed => _isContinued || _turn[_next - 1] < _borrowed;
 
     /// <summary>Adds an event.</summary>
-    /// <returns>Its place.</returns>
+    /// <returns>Its index.</returns>
     public int Add(in Envelope envelope)
     {
         if (_count == _events.Length)
@@ -69,8 +69,7 @@ internal sealed class DueEvents(RunCore run)
         return _count++;
     }
 
-    /// <summary>Adds all events of an array at once, which then belongs to this object, if there are no others.
-    /// </summary>
+    /// <summary>Takes over an array of events without copying, if there are no other events yet.</summary>
     /// <param name="events">The events; replaced with an empty array.</param>
     /// <param name="count">Their number.</param>
     /// <returns>Whether they were added.</returns>
@@ -140,10 +139,8 @@ internal sealed class DueEvents(RunCore run)
         SortTurn();
     }
 
-    /// <summary>The place after the last of some agents that have a number of events together, or hardly more.
-    /// </summary>
-    /// <param name="from">The first agent's place in <see cref="Agents"/>.</param>
-    /// <param name="events">The number of events.</param>
+    /// <summary>The end of the shortest range of <see cref="Agents"/> that starts at <paramref name="from"/> and has
+    /// at least the given number of events, or includes the last agent.</summary>
     public int EndOf(int from, int events)
     {
         int to = from + 1;
@@ -154,9 +151,7 @@ internal sealed class DueEvents(RunCore run)
         return to;
     }
 
-    /// <summary>Begins to read the events of some agents.</summary>
-    /// <param name="from">The first agent's place in <see cref="Agents"/>.</param>
-    /// <param name="to">The place after the last one.</param>
+    /// <summary>Prefetches the events of a range of <see cref="Agents"/>.</summary>
     public void ReadAhead(int from, int to)
     {
         foreach (int place in _byReceiver.AsSpan(_firsts[from].._firsts[to]))
@@ -165,9 +160,7 @@ internal sealed class DueEvents(RunCore run)
         }
     }
 
-    /// <summary>Begins to read the messages of some agents, whose events were read.</summary>
-    /// <param name="from">The first agent's place in <see cref="Agents"/>.</param>
-    /// <param name="to">The place after the last one.</param>
+    /// <summary>Prefetches the messages of a range of <see cref="Agents"/>, after their events.</summary>
     public void ReadMessagesAhead(int from, int to)
     {
         foreach (int place in _byReceiver.AsSpan(_firsts[from].._firsts[to]))
@@ -226,7 +219,7 @@ internal sealed class DueEvents(RunCore run)
         _lastWord = Math.Max(_lastWord, word);
     }
 
-    /// <summary>Lists the marked agents, and replaces the number of events of each with the place of its first.
+    /// <summary>Lists the marked agents, and replaces the number of events of each with the index of its first.
     /// </summary>
     private void ListMarked()
     {

@@ -19,7 +19,7 @@ public interface IRunReader
     {
     }
 
-    /// <summary>Called when a fork goes on under a scenario that may differ from that of all events so far.</summary>
+    /// <summary>Called when a fork continues under a scenario that may differ from that of all events so far.</summary>
     void OnScenarioChanged(SimTime at)
     {
     }
@@ -41,7 +41,7 @@ public interface IMessageReader : IRunReader
     void OnMessage(in MessageRecord record);
 }
 
-/// <summary>A reader that looks at the agents themselves between two windows, when none reacts. It must not change
+/// <summary>A reader that inspects the agents between two windows, when none reacts. It must not change
 /// them. Runs on several nodes do not call it, since no process has the states of all agents.</summary>
 internal interface IAgentInspector : IRunReader
 {

@@ -1,7 +1,7 @@
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Has agents take their turns, in place of the region itself: a host that runs each agent as an actor hands
-/// the turn to that actor.</summary>
+/// <summary>Calls the agents on behalf of their region: a host that runs each agent as an actor passes the turn to
+/// that actor.</summary>
 public interface ITurnCaller
 {
     /// <summary>Has an agent handle its events of the window, by <see cref="AgentCell.TakeTurn"/>.</summary>
@@ -10,7 +10,7 @@ public interface ITurnCaller
     /// <returns>The agent's crash; null when all events are handled.</returns>
     AgentCrash? Call(AgentCell agent, RegionCore region);
 
-    /// <summary>Begins to read what the next calls access, to have it in the processor's cache.</summary>
+    /// <summary>Prefetches what the next calls access.</summary>
     /// <param name="agents">The agents' numbers.</param>
     void ReadAhead(ReadOnlySpan<int> agents);
 }

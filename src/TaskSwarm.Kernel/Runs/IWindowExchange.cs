@@ -45,5 +45,5 @@ public enum ExchangeVerdict
     Pause,
 }
 
-/// <summary>A window cannot be closed, because a process that carries some of the run's regions was lost.</summary>
+/// <summary>A window cannot be closed, because a process that executes some of the run's regions was lost.</summary>
 public sealed class WindowExchangeException(string message) : Exception(message);

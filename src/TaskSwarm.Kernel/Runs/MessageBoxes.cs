@@ -4,8 +4,8 @@ using TaskSwarm.Kernel.Events;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
-/// Boxes of messages that are structures, for reuse, so that messages in steady state allocate nothing. Each region has
-/// its own, since processors that write to the same cache lines slow each other down.
+/// A pool of boxes for messages that are structs, so that sending allocates nothing in steady state. Each region has
+/// its own, to avoid false sharing.
 /// </summary>
 internal sealed class MessageBoxes
 {
@@ -66,7 +66,7 @@ internal sealed class MessageBoxes
         /// <summary>Boxes kept of each type; more are left to the garbage collector.</summary>
         private const int Most = 1 << 20;
 
-        /// <summary>A box has long left the processor's cache. It is read while this many others are used.</summary>
+        /// <summary>Prefetch distance, in boxes: a free box is rarely still in the cache.</summary>
         private const int Ahead = 8;
 
         private object[] _boxes = new object[64];

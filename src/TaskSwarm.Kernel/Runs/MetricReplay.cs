@@ -10,7 +10,6 @@ namespace TaskSwarm.Kernel.Runs;
 /// Computes the metrics of a recorded run as they stood at any time, without running its agents. The run's own readers
 /// receive the recorded windows; metrics of the network and the kernel are not among them.
 /// </summary>
-/// <param name="simulation">The simulation.</param>
 public sealed class MetricReplay(Simulation simulation)
 {
     private readonly IRunReader[] _readers = RunCore.ReadersOf(simulation with { CreateMonitors = static () => [] });

@@ -12,8 +12,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>The effects of a reaction are collected first and count only when the reaction has returned.</content>
 public sealed partial class RegionCore
 {
-    /// <summary>Reactions get these many contexts in turn, so one that was kept is recognised without an allocation for
-    /// each reaction. When its turn comes again it is the current one, and so does no harm.</summary>
+    /// <summary>Size of the ring of contexts. It detects a context that an agent has kept, without an allocation per
+    /// reaction. A kept context that comes round again is the current one, and so is harmless.</summary>
     private const int Contexts = 61;
 
     private const int NoContext = -1;

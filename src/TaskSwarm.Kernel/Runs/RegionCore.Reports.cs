@@ -7,7 +7,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>A region's window as bytes, for the processes that carry other regions of the run.</content>
+/// <content>A region's window as bytes, for the processes that execute other regions of the run.</content>
 public sealed partial class RegionCore
 {
     private readonly ReadOnlyMemory<byte>[][] _arrived = [[], []];
@@ -17,13 +17,13 @@ public sealed partial class RegionCore
     private ulong _remoteSum;
     private RegionState? _remoteState;
 
-    /// <summary>Whether another process carries this region; its windows arrive as reports.</summary>
+    /// <summary>Whether another process executes this region; its windows arrive as reports.</summary>
     public bool IsRemote { get; private set; }
 
     /// <summary>Whether the state of a remote region after the last window has arrived.</summary>
     internal bool HasRemoteState => _remoteState is not null;
 
-    /// <summary>Marks this region as carried by another process.</summary>
+    /// <summary>Marks this region as executed by another process.</summary>
     internal void Detach()
     {
         _remoteEarliest = Earliest;
@@ -210,10 +210,5 @@ public sealed partial class RegionCore
         bool HasState);
 
     /// <summary>A region's cells, as written by its own process, and its pending events.</summary>
-    private sealed class RegionState(ReadOnlySequence<byte> cells, IReadOnlyList<Envelope> pending)
-    {
-        public ReadOnlySequence<byte> Cells => cells;
-
-        public IReadOnlyList<Envelope> Pending => pending;
-    }
+    private sealed record RegionState(ReadOnlySequence<byte> Cells, IReadOnlyList<Envelope> Pending);
 }

@@ -14,8 +14,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// that they share, so they stay fields of one object, which one thread owns.</remarks>
 public sealed partial class RegionCore
 {
-    /// <summary>Initial capacity of lists. Small arrays of several regions would come to lie in the same cache lines,
-    /// and processors that write to the same line slow each other down.</summary>
+    /// <summary>Initial capacity of lists. Small arrays of several regions would share cache lines, and
+    /// slow their threads down (false sharing).</summary>
     private const int Ample = 64;
 
     private const int EventsAtOnce = 64;
@@ -81,9 +81,7 @@ public sealed partial class RegionCore
     /// <see cref="AgentCell.Resume"/> handles the rest of their events.</summary>
     public IReadOnlyList<CrashedAgent> Crashed => _crashed;
 
-    /// <summary>Executes the turns of all agents that have events in the window: each handles its events, in order.
-    /// </summary>
-    /// <param name="window">The window that the run has opened.</param>
+    /// <inheritdoc cref="TakeTurns(in Window, ITurnCaller)"/>
     public void TakeTurns(in Window window) => TakeTurns(window, null);
 
     /// <summary>Executes the turns of all agents that have events in the window: each handles its events, in order.
@@ -121,8 +119,8 @@ public sealed partial class RegionCore
         LeaveThread(outer);
     }
 
-    /// <summary>Begins to read what the coming turns access. The processor reads it all at the same time; during the
-    /// turns it would wait for each part.</summary>
+    /// <summary>Prefetches what the coming turns access: the loads overlap here, while the turns would stall on each
+    /// cache miss.</summary>
     private void ReadAhead(int from, int to, ReadOnlySpan<AgentCell> cells, ITurnCaller? caller)
     {
         ReadOnlySpan<int> agents = Due.Agents[from..to];
@@ -155,7 +153,7 @@ public sealed partial class RegionCore
         {
             if (message.Time < _windowEnd)
             {
-                // The turns read the messages in another order, in which the processor could not read ahead.
+                // The turns read the messages in another order, which the hardware prefetcher cannot predict.
                 read += message.Payload.GetType() == typeof(object) ? 1 : 0;
                 Due.AddBorrowed(message);
             }

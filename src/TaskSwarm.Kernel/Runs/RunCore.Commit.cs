@@ -17,6 +17,7 @@ public sealed partial class RunCore
     private readonly IAgentInspector[] _inspectors;
     private readonly TaskLedger _ledger;
     private readonly List<EventRecord> _committed = [];
+    private List<MessageRecord> _said = [];
     private List<SimTime>?[] _squadRestarts;
     private long _events;
     private TrafficCounts _traffic;
@@ -143,12 +144,12 @@ public sealed partial class RunCore
 
             foreach ((int agent, SimTime since) in region.Outbox.Outages)
             {
-                World.SetDownSince(agent, since);
+                World.Table.SetDownSince(agent, since);
             }
 
             foreach (int agent in region.Outbox.Removed)
             {
-                World.Dismiss(agent);
+                World.Table.Dismiss(agent);
             }
         }
     }
@@ -170,10 +171,8 @@ public sealed partial class RunCore
 
     private void CommitEscalations()
     {
-        IEnumerable<Escalation> inOrder = _regions
-            .SelectMany(r => r.Outbox.Escalations)
-            .OrderBy(e => e.At.Micros).ThenBy(e => e.Agent.Index);
-        foreach (Escalation escalation in inOrder)
+        foreach (Escalation escalation in _regions
+            .SelectMany(r => r.Outbox.Escalations).OrderBy(e => e.At.Micros).ThenBy(e => e.Agent.Index))
         {
             Escalate(escalation);
         }
@@ -241,8 +240,6 @@ public sealed partial class RunCore
         _failure = _failure is null || failure.Time < _failure.Time ? failure : _failure;
         _ended = true;
     }
-
-    private List<MessageRecord> _said = [];
 
     private void CommitMessages()
     {

@@ -15,7 +15,7 @@ public sealed partial class RunCore
     /// <summary>Synchronises windows with other processes; null: all regions are local.</summary>
     public IWindowExchange? Exchange { get; private set; }
 
-    /// <summary>Whether every region is carried by this process.</summary>
+    /// <summary>Whether every region is executed by this process.</summary>
     public bool IsWhole => Exchange is null;
 
     /// <summary>Whether the run's readers receive events in this process; they do in exactly one.</summary>
@@ -28,7 +28,7 @@ public sealed partial class RunCore
     /// has to be given its exchange by <see cref="Distribute"/>.</summary>
     /// <param name="simulation">The simulation.</param>
     /// <param name="regions">Number of regions of the whole run, the same in every process.</param>
-    /// <param name="here">The numbers of the regions that the process carries, ascending.</param>
+    /// <param name="here">The numbers of the regions that the process executes, ascending.</param>
     /// <param name="state">What <see cref="CaptureShare"/> wrote for these regions; null for the start of the
     /// run.</param>
     /// <exception cref="InvalidOperationException">The state is of another simulation or of other regions.</exception>
@@ -103,7 +103,7 @@ public sealed partial class RunCore
                 cell.StopRemotely();
             }
 
-            World.SetDownSince(cell.Id.Index, state.ReadTime());
+            World.Table.SetDownSince(cell.Id.Index, state.ReadTime());
         }
 
         RestoreBodies(state);
@@ -118,7 +118,7 @@ public sealed partial class RunCore
 
     /// <summary>Assigns some regions to other processes. Called before the next window, with the same partition in
     /// every process. Their agents are released.</summary>
-    /// <param name="here">The numbers of the regions that this process carries, ascending.</param>
+    /// <param name="here">The numbers of the regions that this process executes, ascending.</param>
     /// <param name="commitsEvents">Whether the readers receive events in this process.</param>
     /// <param name="exchange">Synchronises windows with the other processes.</param>
     public void Distribute(IReadOnlyList<int> here, bool commitsEvents, IWindowExchange exchange)
@@ -132,7 +132,7 @@ public sealed partial class RunCore
     }
 
     /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.
-    /// This run releases its agents and cannot go on.</summary>
+    /// This run releases its agents and cannot continue.</summary>
     /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
     public RunCore Gather()
     {
@@ -167,7 +167,7 @@ public sealed partial class RunCore
         if ((uint)number >= (uint)_regions.Length || !_regions[number].IsRemote || window != _window.Number)
         {
             throw new InvalidOperationException(
-                $"A report of region {number} in window [{window}] came to window [{_window.Number}].");
+                $"Unexpected report from region {number} for window [{window}] in window [{_window.Number}].");
         }
 
         _regions[number].Accept(report, _window, _here);

@@ -139,7 +139,7 @@ public sealed partial class RunCore
         foreach (AgentCell cell in _cells)
         {
             cell.Restore(state, Simulation.Seed);
-            World.SetDownSince(cell.Id.Index, cell.DownSince);
+            World.Table.SetDownSince(cell.Id.Index, cell.DownSince);
         }
 
         RestoreBodies(state);
@@ -161,7 +161,7 @@ public sealed partial class RunCore
         {
             throw new InvalidOperationException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"the state is of {agents} agents in {restarts.Count} squads, the scenario has {_cells.Count} in "
+                $"the state has {agents} agents in {restarts.Count} squads, the scenario has {_cells.Count} in "
                 + $"{_squadRestarts.Length}"));
         }
 
@@ -178,12 +178,12 @@ public sealed partial class RunCore
             }
             else
             {
-                World.Remove(cell.Id.Index);
+                World.Table.Remove(cell.Id.Index);
             }
 
             if (cell.Status == AgentStatus.Stopped)
             {
-                World.Dismiss(cell.Id.Index);
+                World.Table.Dismiss(cell.Id.Index);
             }
         }
     }
@@ -201,7 +201,7 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>The types of a snapshot that stand beside the agents and readers.</summary>
+    /// <summary>The types in a snapshot besides those of agents and readers.</summary>
     internal static IReadOnlyList<Type> CapturedTypes { get; } =
         [typeof(RunState), typeof(Body), typeof(Envelope), typeof((string, ulong))];
 

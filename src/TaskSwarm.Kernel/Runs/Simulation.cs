@@ -68,7 +68,7 @@ public sealed record Simulation
     /// <summary>Desired directions of the kind's own metrics.</summary>
     public IReadOnlyList<MetricGoal> MetricGoals { get; init; } = [];
 
-    /// <summary>The figures that tell at a glance how the run is going.</summary>
+    /// <summary>The key figures that summarise the run.</summary>
     public IReadOnlyList<KeyFigure> KeyFigures { get; init; } = KeyFigure.Usual;
 
     /// <summary>Makes the readers of one run: metrics, monitors of the kind, plots, plans.</summary>

@@ -171,8 +171,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         if (!isAnyTold && AddedTask() is string added)
         {
             throw new InvalidOperationException(
-                $"nobody would announce {added}: scenarios of the kind {Before.Kind} get all their tasks at the "
-                + "start");
+                $"it adds {added}, but scenarios of the kind {Before.Kind} get all their tasks at the start");
         }
     }
 

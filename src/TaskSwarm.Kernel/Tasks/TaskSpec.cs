@@ -94,7 +94,6 @@ public readonly record struct Demand(double Compute, double Storage, double Netw
 }
 
 /// <summary>A state transition of a task. Attempts are numbered from 1, one for each award.</summary>
-/// <param name="Task">The task.</param>
 public abstract record TaskEvent(TaskId Task) : DomainEvent;
 
 /// <summary>A task was announced for the first time.</summary>
@@ -129,15 +128,10 @@ public sealed record TaskReannounced(TaskId Task, Reason Reason) : TaskEvent(Tas
 public sealed record TaskCompleted(TaskId Task, int Attempt, AgentId By, SimTime CompletedAt) : TaskEvent(Task);
 
 /// <summary>No agent can do a task, or all attempts failed.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Reason">The reason.</param>
 public sealed record TaskFailed(TaskId Task, Reason Reason) : TaskEvent(Task);
 
 /// <summary>A task's deadline passed.</summary>
-/// <param name="Task">The task.</param>
 public sealed record TaskExpired(TaskId Task) : TaskEvent(Task);
 
 /// <summary>A task is no longer wanted.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Reason">The reason.</param>
 public sealed record TaskCancelled(TaskId Task, Reason Reason) : TaskEvent(Task);

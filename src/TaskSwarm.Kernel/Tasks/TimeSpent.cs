@@ -2,7 +2,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Tasks;
 
-/// <summary>What passes while a task is not done. Where several apply at once, the first counts.</summary>
+/// <summary>How the time until a task is done is spent. If several apply at once, the first counts.</summary>
 public enum TimeUse
 {
     /// <summary>An agent held the task and did not finish it.</summary>

@@ -55,38 +55,39 @@ public sealed record MapProjection(GeoPoint Origin)
     /// <summary>The place on the Earth of a position.</summary>
     public GeoPoint ToEarth(Vec3 position)
     {
-        (double xi, double eta) = ((position.Y + _north) / MeridianRadius, position.X / MeridianRadius);
-        (double xi0, double eta0) = (xi, eta);
-        for (int j = 0; j < Beta.Length; j++)
-        {
-            double k = 2 * (j + 1);
-            xi0 -= Beta[j] * Math.Sin(k * xi) * Math.Cosh(k * eta);
-            eta0 -= Beta[j] * Math.Cos(k * xi) * Math.Sinh(k * eta);
-        }
-
+        (double xi0, double eta0) =
+            AddSeries((position.Y + _north) / MeridianRadius, position.X / MeridianRadius, Beta, sign: -1);
         double conformal = Math.Sin(xi0) / Math.Cosh(eta0);
         double longitude = Math.Atan2(Math.Sinh(eta0), Math.Cos(xi0));
         return new GeoPoint(
-            Degrees(LatitudeOf(Math.Atanh(conformal))),
-            Math.IEEERemainder(Origin.Longitude + Degrees(longitude), 360));
+            double.RadiansToDegrees(LatitudeOf(Math.Atanh(conformal))),
+            Math.IEEERemainder(Origin.Longitude + double.RadiansToDegrees(longitude), 360));
     }
 
     /// <summary>Metres from the equator and the central meridian.</summary>
     private static (double X, double Y) North(double latitude, double east)
     {
-        double sin = Math.Sin(Radians(latitude));
+        double sin = Math.Sin(double.DegreesToRadians(latitude));
         double isometric = Math.Atanh(sin) - (Eccentricity * Math.Atanh(Eccentricity * sin));
-        double xi0 = Math.Atan2(Math.Sinh(isometric), Math.Cos(Radians(east)));
-        double eta0 = Math.Atanh(Math.Sin(Radians(east)) / Math.Cosh(isometric));
-        (double xi, double eta) = (xi0, eta0);
-        for (int j = 0; j < Alpha.Length; j++)
+        double xi0 = Math.Atan2(Math.Sinh(isometric), Math.Cos(double.DegreesToRadians(east)));
+        double eta0 = Math.Atanh(Math.Sin(double.DegreesToRadians(east)) / Math.Cosh(isometric));
+        (double xi, double eta) = AddSeries(xi0, eta0, Alpha, sign: 1);
+        return (MeridianRadius * eta, MeridianRadius * xi);
+    }
+
+    /// <summary>Krüger's series: <see cref="Alpha"/> is added to project, <see cref="Beta"/> subtracted to invert.
+    /// </summary>
+    private static (double Xi, double Eta) AddSeries(double xi, double eta, double[] coefficients, int sign)
+    {
+        (double Xi, double Eta) sum = (xi, eta);
+        for (int j = 0; j < coefficients.Length; j++)
         {
             double k = 2 * (j + 1);
-            xi += Alpha[j] * Math.Sin(k * xi0) * Math.Cosh(k * eta0);
-            eta += Alpha[j] * Math.Cos(k * xi0) * Math.Sinh(k * eta0);
+            sum.Xi += sign * coefficients[j] * Math.Sin(k * xi) * Math.Cosh(k * eta);
+            sum.Eta += sign * coefficients[j] * Math.Cos(k * xi) * Math.Sinh(k * eta);
         }
 
-        return (MeridianRadius * eta, MeridianRadius * xi);
+        return sum;
     }
 
     /// <summary>The latitude whose isometric latitude is given, by iteration; each step gains more than two digits.
@@ -101,8 +102,4 @@ public sealed record MapProjection(GeoPoint Origin)
 
         return Math.Asin(sin);
     }
-
-    private static double Radians(double degrees) => degrees * Math.PI / 180;
-
-    private static double Degrees(double radians) => radians * 180 / Math.PI;
 }

@@ -141,7 +141,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             int agent = (int)(hit >> 32);
             int place = (int)hit;
             Vec3 offset = world.Displacement(
-                at, _isInside ? new Vec3(_x[place], _y[place], _z[place]) : world.Bodies[agent].Position);
+                at, _isInside ? new Vec3(_x[place], _y[place], _z[place]) : world.Table.Bodies[agent].Position);
             if (agent != except && offset.LengthSquared <= radius * radius)
             {
                 neighbours[count++] = new Neighbour(new AgentId(agent), offset, _velocities[place]);
@@ -155,10 +155,10 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
     {
         double minX = double.MaxValue, maxX = double.MinValue, minY = double.MaxValue, maxY = double.MinValue;
         int present = 0;
-        ReadOnlySpan<Body> bodies = world.Bodies;
+        ReadOnlySpan<Body> bodies = world.Table.Bodies;
         for (int i = 0; i < bodies.Length; i++)
         {
-            if (world.IsPresent(i))
+            if (world.Table.IsPresent(i))
             {
                 Vec3 p = bodies[i].Position;
                 minX = Math.Min(minX, p.X);
@@ -219,19 +219,19 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             (_x, _y, _z) = (new double[places], new double[places], new double[places]);
         }
 
-        if (_cellOf.Length < world.Bodies.Length)
+        if (_cellOf.Length < world.Table.Bodies.Length)
         {
-            _cellOf = new int[world.Bodies.Length];
+            _cellOf = new int[world.Table.Bodies.Length];
         }
     }
 
     private void Sort()
     {
-        ReadOnlySpan<Body> bodies = world.Bodies;
+        ReadOnlySpan<Body> bodies = world.Table.Bodies;
         int cells = _columns * _rows;
         for (int i = 0; i < bodies.Length; i++)
         {
-            if (world.IsPresent(i))
+            if (world.Table.IsPresent(i))
             {
                 _starts[_cellOf[i] = CellOf(bodies[i].Position)]++;
             }
@@ -247,7 +247,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         // Each agent takes the last free place of its cell, so that a start moves from the cell's end to its begin.
         for (int i = bodies.Length - 1; i >= 0; i--)
         {
-            if (world.IsPresent(i))
+            if (world.Table.IsPresent(i))
             {
                 int place = --_starts[_cellOf[i]];
                 _agents[place] = i;

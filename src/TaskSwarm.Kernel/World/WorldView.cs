@@ -10,7 +10,6 @@ namespace TaskSwarm.Kernel.World;
 public sealed class WorldView
 {
     private readonly WorldSpec _spec;
-    private readonly BodyTable _table;
     private readonly SpatialGrid _grid;
     private int _indexed = -1;
 
@@ -23,27 +22,30 @@ public sealed class WorldView
     private WorldView(WorldSpec spec, BodyTable table)
     {
         _spec = spec;
-        _table = table;
+        Table = table;
         _grid = new SpatialGrid(this, spec);
     }
 
+    /// <summary>The published state, which the views of all regions share.</summary>
+    internal BodyTable Table { get; }
+
     /// <summary>Number of agents in the directory; numbers below it are valid.</summary>
-    public int Count => _table.Count;
+    public int Count => Table.Count;
 
     /// <summary>Whether an agent has a position.</summary>
-    public bool HasBody(AgentId agent) => _table.IsPresent(agent.Index);
+    public bool HasBody(AgentId agent) => Table.IsPresent(agent.Index);
 
     /// <summary>An agent's body; the origin at rest if it has none.</summary>
-    public Body BodyOf(AgentId agent) => HasBody(agent) ? _table.Bodies[agent.Index] : default;
+    public Body BodyOf(AgentId agent) => HasBody(agent) ? Table.Bodies[agent.Index] : default;
 
     /// <summary>Whether an agent has left the run for good, as FIPA's agent management system (SC00023) would answer.
     /// An agent in repair has not left.</summary>
-    public bool HasLeft(AgentId agent) => _table.HasLeft(agent.Index);
+    public bool HasLeft(AgentId agent) => Table.HasLeft(agent.Index);
 
     /// <summary>When an agent crashed that has not restarted yet; <see cref="SimTime.Never"/> if it is up or has left.
     /// Its body stays as last published, so a kind whose bodies move on by themselves computes where it is. Protocols
     /// should learn of failures by heartbeats instead.</summary>
-    public SimTime DownSince(AgentId agent) => _table.DownSince(agent.Index);
+    public SimTime DownSince(AgentId agent) => Table.DownSince(agent.Index);
 
     /// <summary>The vector from one point to another; on a torus the shortest one.</summary>
     public Vec3 Displacement(Vec3 from, Vec3 to)
@@ -60,11 +62,11 @@ public sealed class WorldView
     public void Neighbours(Vec3 at, double radius, AgentId except, List<Neighbour> found)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(radius);
-        if (_indexed != _table.Version)
+        if (_indexed != Table.Version)
         {
             // Results depend on the published bodies alone and are sorted by number, so the cell size does not matter.
             _grid.Fill(radius);
-            _indexed = _table.Version;
+            _indexed = Table.Version;
         }
 
         _grid.Collect(at, radius, except.Index, found);
@@ -72,22 +74,11 @@ public sealed class WorldView
 
     /// <summary>The same world with an index of its own, for one region: it then neither waits for others nor reads
     /// what another processor has just written.</summary>
-    internal WorldView ForRegion() => new(_spec, _table);
+    internal WorldView ForRegion() => new(_spec, Table);
 
-    internal ReadOnlySpan<Body> Bodies => _table.Bodies;
+    internal void Resize(int count) => Table.Count = count;
 
-    internal bool IsPresent(int index) => _table.IsPresent(index);
-
-    internal void Resize(int count) => _table.Count = count;
-
-    internal void Publish(int index, in Body body) => _table.Publish(index, body);
-
-    internal void Remove(int index) => _table.Remove(index);
-
-    internal void SetDownSince(int index, SimTime since) => _table.SetDownSince(index, since);
-
-    /// <summary>Records that an agent has left for good, and removes its body.</summary>
-    internal void Dismiss(int index) => _table.Dismiss(index);
+    internal void Publish(int index, in Body body) => Table.Publish(index, body);
 
     private static double Wrap(double d, double period)
     {
@@ -167,6 +158,7 @@ internal sealed class BodyTable
         }
     }
 
+    /// <summary>Records that an agent has left for good, and removes its body.</summary>
     public void Dismiss(int index)
     {
         _left.Add(index);

@@ -79,7 +79,7 @@ public sealed class NeighbourTests
         world.Neighbours(Vec3.Zero, 5, new AgentId(0), found);
         found.ShouldBeEmpty();
         world.Publish(1, Body.At(new Vec3(0, 0, 4)));
-        world.Remove(1);
+        world.Table.Remove(1);
         world.Neighbours(Vec3.Zero, 5, new AgentId(0), found);
         found.ShouldBeEmpty();
         world.HasBody(new AgentId(1)).ShouldBeFalse();

@@ -101,7 +101,7 @@ public sealed class NetworkModelTests
         Cross(new NetworkModel(link with { Range = 299.9 }), world: world).ShouldBeNull();
         world.Publish(2, Body.At(new Vec3(910, 0, 0)));
         Cross(new NetworkModel(link), world: world).ShouldNotBeNull("the way round the torus is 100 m");
-        world.Remove(2);
+        world.Table.Remove(2);
         Cross(new NetworkModel(link), world: world).ShouldNotBeNull("who has no place is never out of range");
     }
 
