@@ -1,3 +1,6 @@
+using MathNet.Numerics.Distributions;
+using MathNet.Numerics.Statistics;
+
 namespace TaskSwarm.Hosting.Comparison;
 
 /// <summary>Mean and confidence interval of a metric over several runs.</summary>
@@ -20,7 +23,7 @@ internal sealed record Estimate(int Count, double Mean, double Deviation, double
         // The deviation of equal values must be exactly zero, despite rounding in the sum.
         mean = n > 0 && values.All(v => v == values[0]) ? values[0] : mean;
         double deviation = n < 2 ? double.NaN : Math.Sqrt(values.Sum(v => (v - mean) * (v - mean)) / (n - 1));
-        double half = n < 2 ? double.NaN : StudentT.Critical(Error, n - 1) * deviation / Math.Sqrt(n);
+        double half = n < 2 ? double.NaN : StudentT.InvCDF(0, 1, n - 1, 1 - (Error / 2)) * deviation / Math.Sqrt(n);
         return new Estimate(n, mean, deviation, half);
     }
 }
@@ -82,109 +85,13 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
             return 1;
         }
 
-        return StudentT.TwoSided(
-            estimate.Mean / (estimate.Deviation / Math.Sqrt(estimate.Count)), estimate.Count - 1);
+        double t = estimate.Mean / (estimate.Deviation / Math.Sqrt(estimate.Count));
+        return 2 * StudentT.CDF(0, 1, estimate.Count - 1, -Math.Abs(t));
     }
 
     // Rounding errors from another order of summation do not count as a difference.
     private static double Exactly(double a, double b) =>
         Math.Abs(a - b) <= 1e-12 * Math.Max(Math.Abs(a), Math.Abs(b)) ? 0 : a - b;
-}
-
-/// <summary>Student's t distribution, by the regularised incomplete beta function (Press et al. 2007, section
-/// 6.4).</summary>
-internal static class StudentT
-{
-    private const int MostSteps = 300;
-    private const double Tiny = 1e-300;
-
-    private static readonly double[] Lanczos =
-    [
-        0.99999999999980993, 676.5203681218851, -1259.1392167224028, 771.32342877765313, -176.61502916214059,
-        12.507343278686905, -0.13857109526572012, 9.9843695780195716e-6, 1.5056327351493116e-7,
-    ];
-
-    /// <summary>The two-sided p-value of a t statistic.</summary>
-    /// <param name="t">The t statistic; infinity gives 0.</param>
-    /// <param name="degrees">Degrees of freedom, at least 1.</param>
-    public static double TwoSided(double t, int degrees)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(degrees, 1);
-        return double.IsInfinity(t) ? 0 : IncompleteBeta(degrees / (degrees + (t * t)), degrees / 2.0, 0.5);
-    }
-
-    /// <summary>The two-sided critical value for a probability: 2.262 for 5% and 9 degrees of freedom.</summary>
-    /// <param name="probability">Above 0, below 1.</param>
-    /// <param name="degrees">Degrees of freedom, at least 1.</param>
-    public static double Critical(double probability, int degrees)
-    {
-        double low = 0, high = 1;
-        while (TwoSided(high, degrees) > probability)
-        {
-            high *= 2;
-        }
-
-        for (int i = 0; i < MostSteps && high - low > 1e-13 * high; i++)
-        {
-            double middle = (low + high) / 2;
-            (low, high) = TwoSided(middle, degrees) > probability ? (middle, high) : (low, middle);
-        }
-
-        return (low + high) / 2;
-    }
-
-    /// <summary>The regularised incomplete beta function I_x(a, b).</summary>
-    internal static double IncompleteBeta(double x, double a, double b)
-    {
-        if (x is <= 0 or >= 1)
-        {
-            return x <= 0 ? 0 : 1;
-        }
-
-        double front = Math.Exp(
-            LogGamma(a + b) - LogGamma(a) - LogGamma(b) + (a * Math.Log(x)) + (b * Math.Log(1 - x)));
-
-        // The continued fraction converges quickly only on this side of the mean.
-        return x < (a + 1) / (a + b + 2) ? front * Fraction(x, a, b) / a : 1 - (front * Fraction(1 - x, b, a) / b);
-    }
-
-    internal static double LogGamma(double x)
-    {
-        double sum = Lanczos[0];
-        for (int i = 1; i < Lanczos.Length; i++)
-        {
-            sum += Lanczos[i] / (x - 1 + i);
-        }
-
-        double t = x + 6.5;
-        return (0.5 * Math.Log(2 * Math.PI)) + ((x - 0.5) * Math.Log(t)) - t + Math.Log(sum);
-    }
-
-    /// <summary>The continued fraction by Lentz's method.</summary>
-    private static double Fraction(double x, double a, double b)
-    {
-        double c = 1, d = 1 / NotZero(1 - ((a + b) * x / (a + 1)));
-        double result = d;
-        for (int m = 1; m <= MostSteps; m++)
-        {
-            double even = m * (b - m) * x / ((a + (2 * m) - 1) * (a + (2 * m)));
-            d = 1 / NotZero(1 + (even * d));
-            c = NotZero(1 + (even / c));
-            result *= d * c;
-            double odd = -(a + m) * (a + b + m) * x / ((a + (2 * m)) * (a + (2 * m) + 1));
-            d = 1 / NotZero(1 + (odd * d));
-            c = NotZero(1 + (odd / c));
-            result *= d * c;
-            if (Math.Abs((d * c) - 1) < 1e-15)
-            {
-                break;
-            }
-        }
-
-        return result;
-    }
-
-    private static double NotZero(double value) => Math.Abs(value) < Tiny ? Tiny : value;
 }
 
 /// <summary>
@@ -202,41 +109,17 @@ internal static class SignedRank
     /// <returns>1 if all differences are zero.</returns>
     public static double TwoSided(IReadOnlyList<double> differences)
     {
-        double[] sorted = [.. differences.Where(d => d != 0).OrderBy(Math.Abs)];
-        if (sorted.Length == 0)
+        double[] signed = [.. differences.Where(d => d != 0)];
+        if (signed.Length == 0)
         {
             return 1;
         }
 
-        int[] ranks = DoubledRanks(sorted);
-        long up = 0;
-        for (int i = 0; i < sorted.Length; i++)
-        {
-            up += sorted[i] > 0 ? ranks[i] : 0;
-        }
-
-        long all = ranks.Sum(r => (long)r);
-        long smaller = Math.Min(up, all - up);
-        return sorted.Length <= MostExact ? Exact(ranks, smaller) : Approximate(ranks, smaller);
-    }
-
-    /// <summary>Twice the mid-ranks, which are integers.</summary>
-    private static int[] DoubledRanks(double[] sorted)
-    {
-        var ranks = new int[sorted.Length];
-        for (int first = 0; first < sorted.Length;)
-        {
-            int next = first + 1;
-            while (next < sorted.Length && Math.Abs(sorted[next]) == Math.Abs(sorted[first]))
-            {
-                next++;
-            }
-
-            Array.Fill(ranks, first + 1 + next, first, next - first);
-            first = next;
-        }
-
-        return ranks;
+        // Twice the mid-ranks, which are integers.
+        int[] ranks = [.. signed.Select(Math.Abs).Ranks(RankDefinition.Average).Select(rank => (int)(2 * rank))];
+        long up = ranks.Where((_, i) => signed[i] > 0).Sum(r => (long)r);
+        long smaller = Math.Min(up, ranks.Sum(r => (long)r) - up);
+        return signed.Length <= MostExact ? Exact(ranks, smaller) : Approximate(ranks, smaller);
     }
 
     private static double Exact(int[] ranks, long smaller)
@@ -253,13 +136,7 @@ internal static class SignedRank
             }
         }
 
-        double below = 0;
-        for (long sum = 0; sum <= smaller; sum++)
-        {
-            below += ways[sum];
-        }
-
-        return Math.Min(1, 2 * below / Math.Pow(2, ranks.Length));
+        return Math.Min(1, 2 * ways.Take((int)smaller + 1).Sum() / Math.Pow(2, ranks.Length));
     }
 
     private static double Approximate(int[] ranks, long smaller)
@@ -269,24 +146,6 @@ internal static class SignedRank
 
         // Doubled ranks have a spacing of 2, so the continuity correction is 1.
         double z = Math.Max(0, mean - smaller - 1) / deviation;
-        return Math.Min(1, Complement(z / Math.Sqrt(2)));
-    }
-
-    /// <summary>erfc for non-negative values, accurate to 1.2e-7 (Press et al. 2007, section 6.2.2).</summary>
-    private static double Complement(double x)
-    {
-        double t = 1 / (1 + (0.5 * x));
-        double[] c =
-        [
-            -1.26551223, 1.00002368, 0.37409196, 0.09678418, -0.18628806, 0.27886807, -1.13520398, 1.48851587,
-            -0.82215223, 0.17087277,
-        ];
-        double sum = 0;
-        for (int i = c.Length - 1; i >= 0; i--)
-        {
-            sum = (sum * t) + c[i];
-        }
-
-        return t * Math.Exp((-x * x) + sum);
+        return 2 * Normal.CDF(0, 1, -z);
     }
 }

@@ -11,18 +11,22 @@ namespace TaskSwarm.Tests.Hosting;
 
 public sealed class StatisticsTests
 {
-    /// <summary>Reference values from tables of Student's t.</summary>
+    /// <summary>Critical values for 5% from tables of Student's t.</summary>
     [Theory]
-    [InlineData(0.05, 1, 12.7062047362)]
-    [InlineData(0.05, 2, 4.3026527299)]
-    [InlineData(0.05, 9, 2.2621571628)]
-    [InlineData(0.05, 29, 2.0452296421)]
-    [InlineData(0.01, 9, 3.2498355416)]
-    [InlineData(0.05, 1000, 1.9623390808)]
-    public void Critical_values_are_those_of_the_tables(double probability, int degrees, double expected)
+    [InlineData(1, 12.7062047362)]
+    [InlineData(2, 4.3026527299)]
+    [InlineData(9, 2.2621571628)]
+    [InlineData(29, 2.0452296421)]
+    [InlineData(1000, 1.9623390808)]
+    [InlineData(99_999, 1.9599877078)]
+    public void Intervals_and_tests_use_the_critical_values_of_the_tables(int degrees, double critical)
     {
-        StudentT.Critical(probability, degrees).ShouldBe(expected, 1e-8);
-        StudentT.TwoSided(expected, degrees).ShouldBe(probability, 1e-9);
+        // One 1 among n - 1 zeros has the mean 1 / n and the standard error 1 / n.
+        int n = degrees + 1;
+        double[] values = [1, .. new double[degrees]];
+
+        (Estimate.Of(values).HalfWidth * n).ShouldBe(critical, 1e-7);
+        PairedDifference.Student([.. values.Select(v => v + ((critical - 1) / n))]).ShouldBe(0.05, 1e-8);
     }
 
     [Fact]
