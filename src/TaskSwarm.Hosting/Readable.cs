@@ -29,14 +29,24 @@ internal static partial class Readable
     /// <summary>A name in code as words: <c>CallForProposals</c> becomes <c>call for proposals</c>.</summary>
     public static string Words(string name) => JsonNamingPolicy.SnakeCaseLower.ConvertName(name).Replace('_', ' ');
 
+    /// <summary>A member of an enumeration as JSON and tables have it: in lower case.</summary>
+    public static string Word(this Enum member) => member.ToString().ToLowerInvariant();
+
     /// <summary>An amount of data, such as <c>1.25 MB</c>.</summary>
-    public static string Bytes(long bytes) => bytes switch
+    public static string Bytes(long bytes) => bytes < 1000 ? Of(bytes, "byte") : Prefixed(bytes, "B");
+
+    /// <summary>A quantity with the prefix k, M or G, such as <c>1.25 kJ</c>.</summary>
+    public static string Prefixed(double value, string unit, bool hasGiga = true) => Math.Abs(value) switch
     {
-        >= 1_000_000_000 => Digits(bytes / 1e9) + " GB",
-        >= 1_000_000 => Digits(bytes / 1e6) + " MB",
-        >= 1_000 => Digits(bytes / 1e3) + " kB",
-        _ => Of(bytes, "byte"),
+        >= 1e9 when hasGiga => $"{Digits(value / 1e9)} G{unit}",
+        >= 1e6 => $"{Digits(value / 1e6)} M{unit}",
+        >= 1e3 => $"{Digits(value / 1e3)} k{unit}",
+        _ => $"{Digits(value)} {unit}",
     };
+
+    /// <summary>Why a file cannot be used: the system's message without the path at its end.</summary>
+    public static string FileError(Exception e) =>
+        e is UnauthorizedAccessException ? "permission denied" : e.Message.Split(" : '")[0].TrimEnd('.');
 
     /// <summary>A duration: <c>20 ms</c>, <c>4.25 s</c>, <c>3 min 20 s</c>, <c>2 h 05 min</c>.</summary>
     public static string Time(double seconds)

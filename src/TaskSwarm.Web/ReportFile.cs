@@ -24,10 +24,10 @@ internal sealed class ReportFile(RunArchive archive)
         Difference? difference = runs.Count < 2
             ? null
             : await WatchedRuns.BetweenAsync(archive, runs[0], runs[1], default);
-        var files = new Dictionary<string, RunFile>();
+        var files = new Dictionary<string, EmbeddedRun>();
         foreach (PersistedRun run in runs)
         {
-            files[run.Record.Id] = new RunFile(await PlaybackAsync(run, runs.Count), []);
+            files[run.Record.Id] = new EmbeddedRun(await PlaybackAsync(run, runs.Count), []);
         }
 
         string Data() => JsonSerializer.Serialize(
@@ -93,5 +93,5 @@ internal sealed class ReportFile(RunArchive archive)
     /// <summary>A run in the file.</summary>
     /// <param name="Playback">Its playback, compressed with gzip, in base64.</param>
     /// <param name="Stories">Histories by <c>agent:NAME</c> and <c>task:NAME</c>.</param>
-    private sealed record RunFile(string Playback, Dictionary<string, Story> Stories);
+    private sealed record EmbeddedRun(string Playback, Dictionary<string, Story> Stories);
 }

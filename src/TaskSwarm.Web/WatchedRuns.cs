@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Differences;
 using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Playback;
@@ -44,8 +45,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         (await archive.Store.ListAsync(cancellation: cancellation)).Runs
             .Where(run => run.Keep == RunKeep.Events).Reverse()
             .Select(run => new RunEntry(
-                run.Id, run.Scenario, run.Kind, run.Strategy, $"{run.Seed}", run.State.ToString().ToLowerInvariant(),
-                run.StartedAt));
+                run.Id, run.Scenario, run.Kind, run.Strategy, $"{run.Seed}", run.State.Word(), run.StartedAt));
 
     /// <summary>The playback of a run so far; null if it has not gone on.</summary>
     /// <param name="id">The run's id.</param>
@@ -91,7 +91,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             throw new RequestException(StatusCodes.Status400BadRequest, "Name either an agent or a task.");
         }
 
-        RunSoFar history = await HistoryAsync((await OpenAsync(id, cancellation)).Run, cancellation);
+        RunSoFar history = await HistoryAsync(archive, (await OpenAsync(id, cancellation)).Run, cancellation);
         return await Task.Run(() => Story.Of(
             history.Facts, agent is null ? Explainer.Task(history, task!) : Explainer.Agent(history, agent)));
     }
@@ -177,30 +177,23 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             && header.RootElement.GetProperty("run").GetProperty("state").ValueEquals(after.AsSpan(dash + 1));
     }
 
-    private Task<RunSoFar> HistoryAsync(PersistedRun run, CancellationToken cancellation) =>
-        HistoryAsync(archive, run, cancellation);
-
+    /// <summary>The history of a run; if it has not ended, its time is that of its last committed epoch.</summary>
     private static async Task<RunSoFar> HistoryAsync(
-        RunArchive archive, PersistedRun run, CancellationToken cancellation) =>
-        new(new StoredHistory(archive, run), await FactsAsync(archive, run, cancellation), cancellation);
-
-    /// <summary>The metadata of a run; if it has not ended, its time is that of its last committed epoch.</summary>
-    private static async Task<RunFacts> FactsAsync(
         RunArchive archive, PersistedRun run, CancellationToken cancellation)
     {
         RunFacts facts = RunFacts.Of(run);
-        if (run.Ending is not null || run.Record.Epochs == 0)
+        if (run.Ending is null && run.Record.Epochs > 0)
         {
-            return facts;
+            EpochBlock? last = await archive.Store.ReadEpochsAsync(run.Record.Id, run.Record.Epochs, cancellation)
+                .LastOrDefaultAsync(cancellation);
+            facts = facts with
+            {
+                SimulatedTime = new SimTime(last?.UntilMicros ?? 0),
+                IsRunning = run.Record.State == RunState.Running,
+            };
         }
 
-        EpochBlock? last = await archive.Store.ReadEpochsAsync(run.Record.Id, run.Record.Epochs, cancellation)
-            .LastOrDefaultAsync(cancellation);
-        return facts with
-        {
-            SimulatedTime = new SimTime(last?.UntilMicros ?? 0),
-            IsRunning = run.Record.State == RunState.Running,
-        };
+        return new RunSoFar(new StoredHistory(archive, run), facts, cancellation);
     }
 
     private OpenRun? Known(string id)

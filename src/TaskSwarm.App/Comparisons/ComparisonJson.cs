@@ -1,7 +1,9 @@
 using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
+using static TaskSwarm.App.Comparisons.ComparisonReport;
 
 namespace TaskSwarm.App.Comparisons;
 
@@ -39,9 +41,9 @@ internal static class ComparisonJson
                 metric = e.Metric,
                 setting = e.Parameter,
                 effects = e.Count,
-                mu = Number(e.Mean),
-                muStar = Number(e.MeanSize),
-                sigma = Number(e.Deviation),
+                mu = Finite(e.Mean),
+                muStar = Finite(e.MeanSize),
+                sigma = Finite(e.Deviation),
             });
         }
 
@@ -51,24 +53,24 @@ internal static class ComparisonJson
     private static object Metric(ComparisonPlan plan, MetricComparison metric) => new
     {
         name = metric.Metric,
-        better = metric.Direction == MetricDirection.Unknown ? null : metric.Direction.ToString().ToLowerInvariant(),
+        better = metric.Direction == MetricDirection.Unknown ? null : metric.Direction.Word(),
         best = metric.Best is int best ? plan.Columns[best].Name : null,
         results = metric.Estimates.Select((e, c) => new Dictionary<string, object?>
         {
             [plan.ColumnWord] = plan.Columns[c].Name,
             ["runs"] = e.Count,
-            ["mean"] = Number(e.Mean),
-            ["deviation"] = Number(e.Deviation),
-            ["low"] = Number(e.Mean - e.HalfWidth),
-            ["high"] = Number(e.Mean + e.HalfWidth),
+            ["mean"] = Finite(e.Mean),
+            ["deviation"] = Finite(e.Deviation),
+            ["low"] = Finite(e.Mean - e.HalfWidth),
+            ["high"] = Finite(e.Mean + e.HalfWidth),
         }),
         differences = metric.Differences.Select(d => new Dictionary<string, object?>
         {
             [plan.ColumnWord] = plan.Columns[d.Column].Name,
             ["pairs"] = d.Pairs,
-            ["mean"] = Number(d.Mean),
-            ["studentP"] = Number(d.StudentP),
-            ["wilcoxonP"] = Number(d.WilcoxonP),
+            ["mean"] = Finite(d.Mean),
+            ["studentP"] = Finite(d.StudentP),
+            ["wilcoxonP"] = Finite(d.WilcoxonP),
             ["clear"] = d.IsClear,
         }),
     };
@@ -77,7 +79,7 @@ internal static class ComparisonJson
     {
         simulatedSeconds = Seconds(award.At),
         agent = award.Agent,
-        cost = Number(award.Cost),
+        cost = Finite(award.Cost),
         start = Seconds(award.Start),
         end = Seconds(award.End),
         lateSeconds = award.Late.Seconds,
@@ -105,8 +107,6 @@ internal static class ComparisonJson
 
         return json;
     }
-
-    private static double? Number(double value) => double.IsFinite(value) ? value : null;
 
     private static double? Seconds(SimTime time) => time < SimTime.Never ? time.Seconds : null;
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Comparison;
@@ -20,6 +19,8 @@ internal static class ComparisonSummary
     public const string LeftMoreUndoneTitle = "More tasks left undone than by another run with the same seed, so that "
         + "makespan, costs and the like do not count";
 
+    public const string Tests = "paired t-test and signed-rank test, Holm's correction, both below 5 %";
+
     private const int MostNames = 8;
 
     /// <summary>A metric's display name.</summary>
@@ -29,19 +30,16 @@ internal static class ComparisonSummary
         return format.Label == format.Group ? format.Group : $"{format.Group} {format.Label}";
     }
 
-    /// <summary>One cell: mean, half-width of the confidence interval, and a mark: * best, = no significant difference
-    /// from it.</summary>
-    public static string Cell(MetricComparison metric, int column)
+    /// <summary>One cell: the mean and a mark: * best, = no significant difference from it.</summary>
+    public static string Cell(MetricComparison metric, int column) => Mean(metric, column) + Mark(metric, column);
+
+    /// <summary>A column's mean with the half-width of its confidence interval.</summary>
+    public static string Mean(MetricComparison metric, int column)
     {
         Estimate estimate = metric.Estimates[column];
-        if (estimate.Count == 0)
-        {
-            return "-";
-        }
-
         Func<double, string> write = MetricFormat.Of(metric.Metric).Write;
         string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {write(estimate.HalfWidth)}";
-        return write(estimate.Mean) + half + Mark(metric, column);
+        return estimate.Count == 0 ? "-" : write(estimate.Mean) + half;
     }
 
     /// <summary>The metrics in display order: as requested by the user, or else significant differences first, equal
@@ -165,8 +163,8 @@ internal static class EffectSummary
     /// <summary>The heads of the table.</summary>
     public static readonly IReadOnlyList<string> Heads = ["metric", "setting", "mu*", "sigma"];
 
-    /// <summary>Whether a column holds numbers.</summary>
-    public static bool IsNumber(string head) => head is "mu*" or "sigma";
+    /// <summary>The number of columns before those with numbers.</summary>
+    public const int TextColumns = 2;
 
     /// <summary>The rows: for each metric that depends on any parameter the strongest first.</summary>
     public static IEnumerable<IReadOnlyList<string>> Rows(ComparisonResult result) =>
@@ -208,89 +206,63 @@ internal static class ComparisonReport
     {
         if (result.Effects.Count > 0)
         {
-            return Table(result.Effects.Select(e => (IReadOnlyList<string>)
-            [
-                e.Metric, e.Parameter, Number(e.Count), Number(e.Mean), Number(e.MeanSize), Number(e.Deviation),
-            ]).Prepend(["metric", "setting", "effects", "mu", "mu*", "sigma"]));
+            return CsvWriter.Line("metric", "setting", "effects", "mu", "mu*", "sigma")
+                + string.Concat(result.Effects.Select(e => CsvWriter.Line(
+                    e.Metric, e.Parameter, e.Count, Finite(e.Mean), Finite(e.MeanSize), Finite(e.Deviation))));
         }
 
         SweepDesign? design = result.Plan.Design;
         IReadOnlyList<string> names = result.MetricNames;
-        IEnumerable<IReadOnlyList<string>> rows = result.All.Select(run => (IReadOnlyList<string>)
-        [
-            result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [],
-            result.Seeds[run.Seed].ToString(CultureInfo.InvariantCulture), run.Outcome, run.Reason, run.Digest ?? "",
-            .. names.Select(n => run.Metrics.TryGetValue(n, out double value) ? Number(value) : ""),
-        ]);
-        return Table(rows.Prepend(
+        string header = CsvWriter.Line(
         [
             result.Plan.ColumnWord, .. design?.Parameters.Select(p => p.Path) ?? [], "seed", "outcome", "reason",
             "digest", .. names,
-        ]));
+        ]);
+        return header + string.Concat(result.All.Select(run => CsvWriter.Line(
+        [
+            result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed], run.Outcome,
+            run.Reason, run.Digest, .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
+        ])));
     }
 
     /// <summary>Markdown: the table, the test results, and the first different awards.</summary>
     public static string Markdown(ComparisonResult result)
     {
-        var text = new StringBuilder();
-        IReadOnlyList<MetricComparison> metrics = ComparisonSummary.InOrder(result);
-        void Line(string line) => text.Append(line).Append('\n');
         if (result.Effects.Count > 0)
         {
-            Line($"| {string.Join(" | ", EffectSummary.Heads)} |");
-            Line($"|{string.Concat(EffectSummary.Heads.Select(h => EffectSummary.IsNumber(h) ? "---:|" : "---|"))}");
-            foreach (IReadOnlyList<string> row in EffectSummary.Rows(result))
-            {
-                Line($"| {string.Join(" | ", row.Select(Escape))} |");
-            }
-
-            Line("");
-            Line(EffectSummary.Explanation(result));
-            return text.ToString();
+            return Table(EffectSummary.Heads, EffectSummary.TextColumns, EffectSummary.Rows(result))
+                + $"\n{EffectSummary.Explanation(result)}\n";
         }
 
-        Line($"| {result.Plan.ColumnWord} | "
-            + string.Join(" | ", metrics.Select(m => Escape(ComparisonSummary.NameOf(m.Metric)))) + " |");
-        Line("|---|" + string.Concat(metrics.Select(_ => "---:|")));
-        for (int c = 0; c < result.Columns.Count; c++)
-        {
-            IEnumerable<string> cells = metrics.Select(m => m.Best == c
-                ? $"**{Cell(m, c)}**"
-                : Cell(m, c));
-            Line($"| {Escape(result.Columns[c].Name)} | {string.Join(" | ", cells)} |");
-        }
-
-        Line("");
-        Line($"{result.Plan.Scenario}, {Readable.Of(result.Seeds.Count, "seed")}: mean ± half of its 95 % confidence "
-            + "interval. Bold: best. =: no clear difference to the best (paired t-test and signed-rank test, Holm's "
-            + "correction, both below 5 %).");
-        Line("");
-        foreach (string line in ComparisonSummary.Differences(result))
-        {
-            Line($"- {Escape(line)}");
-        }
-
-        foreach (string line in ComparisonSummary.LeftMoreUndone(result))
-        {
-            Line($"- {ComparisonSummary.LeftMoreUndoneTitle}: {Escape(line)}");
-        }
-
-        foreach (Divergence parting in result.Divergences)
-        {
-            Line($"- {Escape(ComparisonSummary.Parting(result, parting))}");
-        }
-
-        return text.ToString();
+        IReadOnlyList<MetricComparison> metrics = ComparisonSummary.InOrder(result);
+        string table = Table(
+            [result.Plan.ColumnWord, .. metrics.Select(m => ComparisonSummary.NameOf(m.Metric))], 1,
+            result.Columns.Select((column, c) => metrics.Select(m => Cell(m, c)).Prepend(column.Name)));
+        string[] findings =
+        [
+            .. ComparisonSummary.Differences(result),
+            .. ComparisonSummary.LeftMoreUndone(result).Select(l => $"{ComparisonSummary.LeftMoreUndoneTitle}: {l}"),
+            .. result.Divergences.Select(d => ComparisonSummary.Parting(result, d)),
+        ];
+        return $"{table}\n{result.Plan.Scenario}, {Readable.Of(result.Seeds.Count, "seed")}: mean ± half of its 95 % "
+            + $"confidence interval. Bold: best. =: no clear difference to the best ({ComparisonSummary.Tests}).\n\n"
+            + string.Concat(findings.Select(line => $"- {Escape(line)}\n"));
     }
 
-    private static string Table(IEnumerable<IReadOnlyList<string>> rows) =>
-        string.Concat(rows.Select(cells => string.Join(',', cells.Select(CsvWriter.Quote)) + "\r\n"));
+    /// <summary>A value for CSV and JSON, which have none for NaN and infinity.</summary>
+    public static double? Finite(double value) => double.IsFinite(value) ? value : null;
 
-    private static string Number(double value) =>
-        double.IsFinite(value) ? value.ToString("R", CultureInfo.InvariantCulture) : "";
+    /// <summary>A Markdown table whose first columns are texts, and the others numbers.</summary>
+    private static string Table(IReadOnlyList<string> heads, int texts, IEnumerable<IEnumerable<string>> rows)
+    {
+        static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells.Select(Escape))} |\n";
+        string rule = string.Concat(heads.Select((_, i) => i < texts ? "---|" : "---:|"));
+        return $"{Row(heads)}|{rule}\n{string.Concat(rows.Select(Row))}";
+    }
 
-    private static string Cell(MetricComparison metric, int column) =>
-        Escape(ComparisonSummary.Cell(metric, column).Replace(" *", "", StringComparison.Ordinal));
+    private static string Cell(MetricComparison metric, int column) => metric.Best == column
+        ? $"**{ComparisonSummary.Mean(metric, column)}**"
+        : ComparisonSummary.Cell(metric, column);
 
     private static string Escape(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 }

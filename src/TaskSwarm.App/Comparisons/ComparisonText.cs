@@ -55,7 +55,7 @@ internal static class ComparisonText
 
         console.WriteLine();
         console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = no clear difference to it "
-            + "(paired t-test and signed-rank test, Holm's correction, both below 5 %).[/]");
+            + $"({ComparisonSummary.Tests}).[/]");
         if (result.Seeds.Count < ComparisonSummary.FewestPairs)
         {
             console.MarkupLine($"[yellow]With fewer than {ComparisonSummary.FewestPairs} seeds no difference can be "
@@ -68,10 +68,10 @@ internal static class ComparisonText
     private static void WriteEffects(IAnsiConsole console, ComparisonResult result)
     {
         var table = new Table().Border(TableBorder.None);
-        foreach (string head in EffectSummary.Heads)
+        foreach ((int i, string head) in EffectSummary.Heads.Index())
         {
             var column = new TableColumn($"[grey]{head}[/]") { Padding = new Padding(0, 0, Gap, 0) };
-            table.AddColumn(EffectSummary.IsNumber(head) ? column.RightAligned().NoWrap() : column);
+            table.AddColumn(i < EffectSummary.TextColumns ? column : column.RightAligned().NoWrap());
         }
 
         foreach (IReadOnlyList<string> row in EffectSummary.Rows(result))
@@ -177,16 +177,11 @@ internal static class ComparisonText
                 .RightAligned().PadLeft(0).PadRight(Gap).Width(Math.Min(WidthOf(result, metric), room)));
         }
 
-        for (int c = 0; c < result.Columns.Count; c++)
+        foreach ((int column, string label) in labels.Index())
         {
-            int column = c;
+            string Cell(MetricComparison metric) => Markup.Escape(ComparisonSummary.Cell(metric, column));
             table.AddRow(
-            [
-                Markup.Escape(labels[c]),
-                .. page.Select(m => m.Best == column
-                    ? $"[bold green]{Markup.Escape(ComparisonSummary.Cell(m, column))}[/]"
-                    : Markup.Escape(ComparisonSummary.Cell(m, column))),
-            ]);
+                [Markup.Escape(label), .. page.Select(m => m.Best == column ? $"[bold green]{Cell(m)}[/]" : Cell(m))]);
         }
 
         return table;

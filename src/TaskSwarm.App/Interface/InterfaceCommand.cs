@@ -41,7 +41,7 @@ internal static class InterfaceCommand
                 .. root.Subcommands.SelectMany(c => CommandLines.Of(c, "")), .. ExitCodes(), .. Columns(),
                 .. Instruments(), .. RunRequests.Routes.Select(r => "route page " + r),
                 .. HealthEndpoint.Routes.Select(r => "route node GET " + r),
-                .. ScenarioFields.Of(catalog.Schema()), .. DeclaredLines(),
+                .. FieldLines.Of(catalog.Schema()), .. DeclaredLines(),
             ],
             StringComparer.Ordinal);
 

@@ -1,5 +1,6 @@
 using ScottPlot;
 using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.App.Pictures.PanelDrawing;
 
 namespace TaskSwarm.App.Pictures;
 
@@ -43,8 +44,6 @@ internal static class BandDrawing
     private const float PointSize = 7;
     private const double Margin = 0.05;
 
-    /// <summary>Draws the panel.</summary>
-    /// <returns>Its height in pixels.</returns>
     public static int Draw(Plot plot, BandPanel panel)
     {
         if (panel.Dots.Count > 0)
@@ -69,13 +68,13 @@ internal static class BandDrawing
         {
             plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericManual(
                 [.. panel.Categories.Select((_, i) => (double)i)],
-                [.. panel.Categories.Select(c => PanelDrawing.Shorten(c, 20))]);
+                [.. panel.Categories.Select(c => Shorten(c, 20))]);
         }
 
         plot.XLabel(panel.XLabel);
         plot.YLabel(panel.YLabel);
-        int legend = PanelDrawing.ShowLines(plot, [.. panel.Bands.Select(b => b.ShortName)]);
-        return Math.Max(DataHeight, legend) + PanelDrawing.Top + PanelDrawing.Bottom;
+        int legend = ShowLines(plot, [.. panel.Bands.Select(b => b.ShortName)]);
+        return Math.Max(DataHeight, legend);
     }
 
     private static void DrawBand(Plot plot, IReadOnlyList<BandPoint> points, int number, bool isJoined)

@@ -4,6 +4,7 @@ using SkiaSharp;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.App.Pictures.PanelDrawing;
 
 namespace TaskSwarm.App.Pictures;
 
@@ -16,11 +17,8 @@ internal static class GanttDrawing
     private const int LabelHeight = 14;
     private const int ThickestBar = 28;
     private const double LeastBordered = 4;
-    private const double CharacterWidth = 6.2;
 
-    /// <summary>Draws the panel.</summary>
-    /// <returns>Its height in pixels.</returns>
-    public static int Draw(Plot plot, GanttPanel panel, int width, ActivityColours colours, LocalClock? clock)
+    public static int Draw(Plot plot, GanttPanel panel, ActivityColours colours, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
             .Concat(panel.Moments.Select(m => m.Seconds)));
@@ -29,32 +27,31 @@ internal static class GanttDrawing
         LegendItem[] legend = [.. colours.All.Where(look => look.Name.Length > 0 && used.Contains(look)).Select(Item)];
         int rowHeight = Math.Max(
             Math.Clamp(MostHeight / rows, LeastRowHeight, RowHeight),
-            (int)Math.Ceiling(PanelDrawing.HeightFor(legend.Length) / (double)rows));
-        double pixels = width - PanelDrawing.Left - PanelDrawing.Right;
+            (int)Math.Ceiling(HeightFor(legend.Length) / (double)rows));
         foreach (GanttBar bar in panel.Bars)
         {
-            DrawBar(plot, bar, colours.Of(bar.What), time, pixels, rowHeight);
+            DrawBar(plot, bar, colours.Of(bar.What), time, rowHeight);
         }
 
-        double heads = time.LevelsOf(panel.Moments, pixels) * (LabelHeight + 2) / (double)rowHeight;
+        double heads = time.LevelsOf(panel.Moments) * (LabelHeight + 2) / (double)rowHeight;
         double top = -0.5 - heads;
         int data = (int)((rows + heads) * rowHeight);
         plot.Axes.SetLimits(time.From, time.To, rows - 0.5, top);
-        time.Draw(plot, panel.Moments, pixels, top, -(LabelHeight + 2) / (double)rowHeight);
+        time.Draw(plot, panel.Moments, top, -(LabelHeight + 2) / (double)rowHeight);
         time.Label(plot, clock);
         LabelRows(plot, panel.Rows, rowHeight);
         plot.Grid.YAxisStyle.IsVisible = false;
-        PanelDrawing.ShowLegend(plot, legend);
-        return data + PanelDrawing.Top + PanelDrawing.Bottom;
+        ShowLegend(plot, legend);
+        return data;
     }
 
-    private static void DrawBar(Plot plot, GanttBar bar, ActivityLook look, TimeAxis time, double pixels, int rowHeight)
+    private static void DrawBar(Plot plot, GanttBar bar, ActivityLook look, TimeAxis time, int rowHeight)
     {
         double from = time.Scale(bar.FromSeconds), to = time.Scale(bar.ToSeconds);
         double half = Math.Min(0.38, ThickestBar / 2.0 / rowHeight);
         ScottPlot.Plottables.Rectangle box = plot.Add.Rectangle(from, to, bar.Row - half, bar.Row + half);
         (box.FillColor, box.FillHatch, box.FillHatchColor) = FillOf(look);
-        double room = (to - from) / (time.To - time.From) * pixels;
+        double room = (to - from) / (time.To - time.From) * DataWidth;
 
         // A border would hide a very narrow bar.
         box.LineColor = room > LeastBordered ? Colors.White : box.FillColor;
@@ -80,7 +77,7 @@ internal static class GanttDrawing
         var ticks = new ScottPlot.TickGenerators.NumericManual();
         for (int row = 0; row < rows.Count; row += step)
         {
-            ticks.AddMajor(row, PanelDrawing.Shorten(
+            ticks.AddMajor(row, Shorten(
                 rows[row].Length == 0 ? row.ToString(CultureInfo.InvariantCulture) : rows[row], 14));
         }
 
@@ -90,7 +87,7 @@ internal static class GanttDrawing
 
     private static LegendItem Item(ActivityLook look)
     {
-        var item = new LegendItem { LabelText = PanelDrawing.Shorten(look.Name, 22), LineWidth = 0 };
+        var item = new LegendItem { LabelText = Shorten(look.Name, 22), LineWidth = 0 };
         (item.FillColor, item.FillHatch, item.FillHatchColor) = FillOf(look);
         return item;
     }

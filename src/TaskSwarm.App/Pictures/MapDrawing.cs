@@ -1,6 +1,8 @@
 using ScottPlot;
+using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
+using static TaskSwarm.App.Pictures.PanelDrawing;
 
 namespace TaskSwarm.App.Pictures;
 
@@ -14,12 +16,15 @@ internal static class MapDrawing
     private const int ManyMarks = 100;
     private const double Kilometre = 1000;
 
-    /// <summary>Draws a map.</summary>
-    /// <returns>The height in pixels for the map's aspect ratio.</returns>
-    public static int Draw(Plot plot, MapPanel map, int width)
+    public static int Draw(Plot plot, MapPanel map)
     {
-        Area area = Area.Of(map);
-        double unit = area.Size >= 5 * Kilometre ? Kilometre : 1;
+        Extent extent = Extent.Empty.With(map.Tracks.SelectMany(t => t.Points)).With(
+            from mark in map.Marks
+            from sign in (int[])[-1, 1]
+            select mark.At + new Vec3(sign * mark.Radius, sign * mark.Radius, 0));
+        (Vec3 low, Vec3 high) = extent.IsEmpty ? new Extent(Vec3.Zero, new Vec3(1, 1, 0)) : extent;
+        double size = Math.Max(Math.Max(high.X - low.X, high.Y - low.Y), 1e-3);
+        double unit = size >= 5 * Kilometre ? Kilometre : 1;
         foreach (Mark obstacle in map.Marks.Where(m => m.Kind == MarkKind.Obstacle && m.Radius > 0))
         {
             ScottPlot.Plottables.Ellipse circle = plot.Add.Circle(
@@ -28,7 +33,7 @@ internal static class MapDrawing
             circle.LineColor = Palette.Ink;
         }
 
-        foreach (Track track in map.Tracks)
+        foreach (Track track in map.Tracks.Where(t => t.Points.Count > 0))
         {
             DrawTrack(plot, track, unit, map.Tracks.Count);
         }
@@ -44,33 +49,21 @@ internal static class MapDrawing
         string name = unit == Kilometre ? "km" : "m";
         plot.XLabel($"east ({name})");
         plot.YLabel($"north ({name})");
-        int height = Fit(plot, area, unit, width);
-        PanelDrawing.ShowLegend(plot, Legend(map, height - PanelDrawing.Top - PanelDrawing.Bottom));
+        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit);
+        ShowLegend(plot, Legend(map, height));
         return height;
     }
 
     private static void DrawTrack(Plot plot, Track track, double unit, int tracks)
     {
-        if (track.Points.Count == 0)
-        {
-            return;
-        }
-
-        ScottPlot.Plottables.Scatter line = plot.Add.ScatterLine(
-            track.Points.Select(p => new Coordinates(p.X / unit, p.Y / unit)).ToArray());
+        ScottPlot.Plottables.Scatter line = AddLine(
+            plot, track.Points.Select(p => new Coordinates(p.X / unit, p.Y / unit)), track.Colour);
 
         // Draw overlapping tracks thinner and half transparent, so that their density is visible.
-        if (track.IsRoad)
-        {
-            line.Color = Palette.Colour(track.Colour);
-            line.LineWidth = 4;
-            return;
-        }
-
         bool many = tracks > ManyTracks;
-        line.Color = Palette.Colour(track.Colour).WithAlpha(many ? 0.35 : 0.85);
-        line.LineWidth = many ? 1 : 1.6f;
-        line.LinePattern = many ? LinePattern.Solid : Palette.Pattern(track.Colour);
+        line.Color = track.IsRoad ? line.Color : line.Color.WithAlpha(many ? 0.35 : 0.85);
+        line.LineWidth = track.IsRoad ? 4 : many ? 1 : 1.6f;
+        line.LinePattern = track.IsRoad || many ? LinePattern.Solid : line.LinePattern;
     }
 
     private static void DrawMarks(Plot plot, MarkKind kind, Mark[] marks, double unit)
@@ -92,13 +85,8 @@ internal static class MapDrawing
             .Where(m => m.Name.Length > 0).GroupBy(m => m.At);
         foreach (IGrouping<Vec3, Mark> place in places)
         {
-            string label = string.Join('\n', place.Select(m => PanelDrawing.Shorten(m.Name, 24)).Distinct());
-            ScottPlot.Plottables.Text text = plot.Add.Text(label, place.Key.X / unit, place.Key.Y / unit);
-            text.LabelFontSize = 11;
-            text.LabelFontColor = Palette.Ink;
-            text.LabelAlignment = Alignment.LowerLeft;
-            text.OffsetX = 5;
-            text.OffsetY = -3;
+            string label = string.Join('\n', place.Select(m => Shorten(m.Name, 24)).Distinct());
+            AddLabel(plot, label, new Coordinates(place.Key.X / unit, place.Key.Y / unit), Alignment.LowerLeft, 5, -3);
         }
     }
 
@@ -107,62 +95,25 @@ internal static class MapDrawing
         List<LegendItem> items = [];
         Track[] named = [.. map.Tracks.Where(t => t.Name.Length > 0).DistinctBy(t => t.Name)];
         MarkKind[] kinds = [.. map.Marks.Select(m => m.Kind).Distinct().Order()];
-        if (PanelDrawing.HeightFor(named.Length + kinds.Length) <= height)
+        if (HeightFor(named.Length + kinds.Length) <= height)
         {
-            items.AddRange(named.Select(t => PanelDrawing.LineItem(t.Name, t.Colour)));
+            items.AddRange(named.Select(t => LineItem(t.Name, t.Colour)));
         }
 
         items.AddRange(kinds.Select(k => MarkStyle.Of(k).Item));
         return items;
     }
 
-    private static int Fit(Plot plot, Area area, double unit, int width)
+    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit)
     {
-        double pixels = width - PanelDrawing.Left - PanelDrawing.Right;
-        double margin = 0.05 * area.Size;
-        double spanX = area.Width + (2 * margin);
-        double spanY = area.Height + (2 * margin);
-        int data = (int)Math.Clamp(pixels * spanY / spanX, LeastHeight, MostHeight);
+        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, MostHeight);
 
         // The tighter axis determines the scale; the other one shows more of the surroundings.
-        double scale = Math.Max(spanX / pixels, spanY / data);
-        double halfX = scale * pixels / 2, halfY = scale * data / 2;
+        double scale = Math.Max(span.X / DataWidth, span.Y / height);
+        double halfX = scale * DataWidth / 2, halfY = scale * height / 2;
         plot.Axes.SetLimits(
-            (area.Centre.X - halfX) / unit, (area.Centre.X + halfX) / unit,
-            (area.Centre.Y - halfY) / unit, (area.Centre.Y + halfY) / unit);
-        return data + PanelDrawing.Top + PanelDrawing.Bottom;
-    }
-
-    private readonly record struct Area(double Left, double Right, double Low, double High)
-    {
-        public double Width => Right - Left;
-
-        public double Height => High - Low;
-
-        public double Size => Math.Max(Math.Max(Width, Height), 1e-3);
-
-        public Vec3 Centre => new((Left + Right) / 2, (Low + High) / 2, 0);
-
-        public static Area Of(MapPanel map)
-        {
-            var area = new Area(
-                double.PositiveInfinity, double.NegativeInfinity, double.PositiveInfinity, double.NegativeInfinity);
-            foreach (Vec3 p in map.Tracks.SelectMany(t => t.Points))
-            {
-                area = area.With(p, 0);
-            }
-
-            foreach (Mark mark in map.Marks)
-            {
-                area = area.With(mark.At, mark.Radius);
-            }
-
-            return area.Left > area.Right ? new Area(0, 1, 0, 1) : area;
-        }
-
-        private Area With(Vec3 p, double radius) => new(
-            Math.Min(Left, p.X - radius), Math.Max(Right, p.X + radius),
-            Math.Min(Low, p.Y - radius), Math.Max(High, p.Y + radius));
+            (centre.X - halfX) / unit, (centre.X + halfX) / unit, (centre.Y - halfY) / unit, (centre.Y + halfY) / unit);
+        return height;
     }
 }
 

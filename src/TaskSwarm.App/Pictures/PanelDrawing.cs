@@ -5,26 +5,27 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Pictures;
 
-/// <summary>Draws one panel. Frames and legends have fixed sizes, so that panels align.</summary>
+/// <summary>Draws one panel. Frames and legends have fixed sizes, so that panels align. The drawing of each type of
+/// panel returns the height of its data in pixels.</summary>
 internal static class PanelDrawing
 {
-    /// <summary>Space left of the data, for tick labels.</summary>
-    public const int Left = 96;
+    /// <summary>Width of the data in pixels.</summary>
+    public const double DataWidth = PictureFile.Width - Left - Right;
 
-    /// <summary>Space right of the data, for the legend.</summary>
-    public const int Right = 210;
+    /// <summary>Mean width of a label's characters in pixels.</summary>
+    public const double CharacterWidth = 6.2;
 
-    /// <summary>Space above the data, for the panel's title.</summary>
-    public const int Top = 40;
-
-    /// <summary>Space below the data, for tick labels and the axis' label.</summary>
-    public const int Bottom = 56;
+    // Space around the data: for tick labels, the legend, the title, and the label of the horizontal axis.
+    private const int Left = 96;
+    private const int Right = 210;
+    private const int Top = 40;
+    private const int Bottom = 56;
 
     /// <summary>Height of a legend entry in pixels.</summary>
     private const int EntryHeight = 20;
 
     /// <summary>The plot of a panel and its height in pixels.</summary>
-    public static (Plot Plot, int Height) Of(PlotPanel panel, int width, ActivityColours colours, LocalClock? clock)
+    public static (Plot Plot, int Height) Of(PlotPanel panel, ActivityColours colours, LocalClock? clock)
     {
         var plot = new Plot();
         plot.Title(panel.Title, 15);
@@ -35,11 +36,11 @@ internal static class PanelDrawing
         plot.RenderManager.ClearCanvasBeforeEachRender = false;
         plot.Layout.Fixed(new PixelPadding(Left, Right, Bottom, Top));
         plot.Grid.MajorLineColor = Palette.Faint.WithAlpha(0.5);
-        int height = panel switch
+        int dataHeight = panel switch
         {
-            MapPanel map => MapDrawing.Draw(plot, map, width),
-            SeriesPanel series => SeriesDrawing.Draw(plot, series, width, clock),
-            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, width, colours, clock),
+            MapPanel map => MapDrawing.Draw(plot, map),
+            SeriesPanel series => SeriesDrawing.Draw(plot, series, clock),
+            GanttPanel gantt => GanttDrawing.Draw(plot, gantt, colours, clock),
             TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road, clock),
             BandPanel bands => BandDrawing.Draw(plot, bands),
             _ => throw new InvalidOperationException($"There is no drawing of {panel.GetType().Name}."),
@@ -50,7 +51,7 @@ internal static class PanelDrawing
             axis.Label.FontSize = 13;
         }
 
-        return (plot, height);
+        return (plot, Top + dataHeight + Bottom);
     }
 
     /// <summary>The height in pixels that the data needs beside a legend. Beside lower data, the legend would go on in
@@ -99,6 +100,28 @@ internal static class PanelDrawing
         LinePattern = Palette.Pattern(colour),
         LineWidth = 2,
     };
+
+    /// <summary>Adds a label at a point of the data, moved by some pixels.</summary>
+    public static ScottPlot.Plottables.Text AddLabel(
+        Plot plot, string label, Coordinates at, Alignment alignment, float right, float down)
+    {
+        ScottPlot.Plottables.Text text = plot.Add.Text(label, at);
+        text.LabelFontSize = 11;
+        text.LabelFontColor = Palette.Ink;
+        text.LabelAlignment = alignment;
+        (text.OffsetX, text.OffsetY) = (right, down);
+        return text;
+    }
+
+    /// <summary>Adds a line in the colour and pattern of its number.</summary>
+    public static ScottPlot.Plottables.Scatter AddLine(Plot plot, IEnumerable<Coordinates> points, int number)
+    {
+        ScottPlot.Plottables.Scatter line = plot.Add.ScatterLine(points.ToArray());
+        line.Color = Palette.Colour(number);
+        line.LinePattern = Palette.Pattern(number);
+        line.LineWidth = 1.8f;
+        return line;
+    }
 
     /// <summary>A text, truncated to a maximum length.</summary>
     public static string Shorten(string text, int most) => text.Length <= most ? text : text[..(most - 1)] + "…";

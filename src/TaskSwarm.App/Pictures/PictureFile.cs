@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Hosting.Export;
@@ -15,7 +13,8 @@ namespace TaskSwarm.App.Pictures;
 /// <summary>Writes plots to image files.</summary>
 internal static class PictureFile
 {
-    private const int Width = 1200;
+    public const int Width = 1200;
+
     private const int TitleHeight = 48;
     private const float TitleSize = 20;
 
@@ -36,7 +35,7 @@ internal static class PictureFile
 
         EmbeddedFont.Use();
         var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, Width, colours, clock))];
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         if (IsPng(path))
         {
@@ -125,44 +124,27 @@ internal static class CurveTable
     /// omitted.</summary>
     public static void Save(RunPlot picture, string path)
     {
-        using var writer = new StreamWriter(path, append: false, new UTF8Encoding(false)) { NewLine = "\r\n" };
-        if (picture.Panels.Any(p => p is BandPanel))
+        using var writer = new StreamWriter(path);
+        foreach (string line in picture.Panels.Any(p => p is BandPanel) ? Bands(picture) : Curves(picture))
         {
-            Save(picture.Panels.OfType<BandPanel>(), writer);
-            return;
-        }
-
-        writer.WriteLine("panel,series,seconds,value");
-        foreach (SeriesPanel panel in picture.Panels.OfType<SeriesPanel>())
-        {
-            foreach (Series series in panel.Series)
-            {
-                string head = $"{CsvWriter.Quote($"{panel.Title}, {panel.YLabel}")},{CsvWriter.Quote(series.Name)}";
-                for (int i = 0; i < series.Seconds.Count; i++)
-                {
-                    writer.WriteLine(string.Create(
-                        CultureInfo.InvariantCulture, $"{head},{series.Seconds[i]:R},{series.Values[i]:R}"));
-                }
-            }
+            writer.Write(line);
         }
     }
 
-    private static void Save(IEnumerable<BandPanel> panels, StreamWriter writer)
-    {
-        writer.WriteLine("panel,series,x,mean,low,high");
-        foreach (BandPanel panel in panels)
-        {
-            foreach ((string name, BandPoint p) in panel.Bands.SelectMany(b => b.Points.Select(p => (b.Name, p))))
-            {
-                string x = panel.Categories.Count > 0
-                    ? CsvWriter.Quote(panel.Categories[(int)p.X])
-                    : p.X.ToString("R", CultureInfo.InvariantCulture);
-                writer.WriteLine(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{CsvWriter.Quote(panel.Title)},{CsvWriter.Quote(name)},{x},{p.Mean:R},{p.Low:R},{p.High:R}"));
-            }
-        }
-    }
+    private static IEnumerable<string> Curves(RunPlot picture) => (
+        from panel in picture.Panels.OfType<SeriesPanel>()
+        from series in panel.Series
+        from point in series.Seconds.Zip(series.Values)
+        select CsvWriter.Line($"{panel.Title}, {panel.YLabel}", series.Name, point.First, point.Second))
+        .Prepend(CsvWriter.Line("panel", "series", "seconds", "value"));
+
+    private static IEnumerable<string> Bands(RunPlot picture) => (
+        from panel in picture.Panels.OfType<BandPanel>()
+        from band in panel.Bands
+        from point in band.Points
+        let x = panel.Categories.Count > 0 ? panel.Categories[(int)point.X] : (object)point.X
+        select CsvWriter.Line(panel.Title, band.Name, x, point.Mean, point.Low, point.High))
+        .Prepend(CsvWriter.Line("panel", "series", "x", "mean", "low", "high"));
 }
 
 /// <summary>The default plot for kinds without their own: a Gantt chart of tasks by agent.</summary>

@@ -1,6 +1,7 @@
 using ScottPlot;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.App.Pictures.PanelDrawing;
 
 namespace TaskSwarm.App.Pictures;
 
@@ -10,47 +11,29 @@ internal static class SeriesDrawing
     private const int DataHeight = 200;
     private const double LabelHeight = 16;
 
-    /// <summary>Draws the panel.</summary>
-    /// <returns>Its height in pixels.</returns>
-    public static int Draw(Plot plot, SeriesPanel panel, int width, LocalClock? clock)
+    public static int Draw(Plot plot, SeriesPanel panel, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(
             panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)));
         for (int i = 0; i < panel.Series.Count; i++)
         {
-            Series series = panel.Series[i];
-            ScottPlot.Plottables.Scatter line = plot.Add.ScatterLine(
-                series.Seconds.Zip(series.Values, (s, v) => new Coordinates(time.Scale(s), v)).ToArray());
-            line.Color = Palette.Colour(i);
-            line.LinePattern = Palette.Pattern(i);
-            line.LineWidth = 1.8f;
+            AddLine(plot, time.PointsOf(panel.Series[i]), i);
         }
 
-        (double low, double high) = Range(panel);
-        double pixels = width - PanelDrawing.Left - PanelDrawing.Right;
-        double heads = time.LevelsOf(panel.Moments, pixels) * LabelHeight;
+        double[] values = [.. panel.Series.SelectMany(s => s.Values).Where(double.IsFinite)];
+        double low = values.Append(0).Min(), high = values.Append(low).Max();
+        high = high > low ? high : low + 1;
+        double heads = time.LevelsOf(panel.Moments) * LabelHeight;
 
         // Reserve space above the highest value for the labels of moments.
         double perPixel = (high - low) / (DataHeight - heads - 8);
         double top = high + (perPixel * (heads + 6));
         plot.Axes.SetLimits(time.From, time.To, low, top);
-        time.Draw(plot, panel.Moments, pixels, top, perPixel * LabelHeight);
+        time.Draw(plot, panel.Moments, top, perPixel * LabelHeight);
         time.Label(plot, clock);
         plot.YLabel(panel.YLabel);
-        int legend = PanelDrawing.ShowLines(plot, [.. panel.Series.Select(s => s.Name)]);
-        return Math.Max(DataHeight, legend) + PanelDrawing.Top + PanelDrawing.Bottom;
-    }
-
-    private static (double Low, double High) Range(SeriesPanel panel)
-    {
-        double low = 0, high = double.NegativeInfinity;
-        foreach (double value in panel.Series.SelectMany(s => s.Values).Where(double.IsFinite))
-        {
-            low = Math.Min(low, value);
-            high = Math.Max(high, value);
-        }
-
-        return high > low ? (low, high) : (low, low + 1);
+        int legend = ShowLines(plot, [.. panel.Series.Select(s => s.Name)]);
+        return Math.Max(DataHeight, legend);
     }
 }
 
@@ -60,16 +43,13 @@ internal static class TimeSpaceDrawing
     private const int DataHeight = 420;
     private const float BarHeight = 5;
 
-    /// <summary>Draws the panel.</summary>
-    /// <returns>Its height in pixels.</returns>
     public static int Draw(Plot plot, TimeSpacePanel panel, LocalClock? clock)
     {
         TimeAxis time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds));
         foreach (Series path in panel.Paths)
         {
-            ScottPlot.Plottables.Scatter line = plot.Add.ScatterLine(
-                path.Seconds.Zip(path.Values, (s, v) => new Coordinates(time.Scale(s), v)).ToArray());
-            line.Color = Palette.Colour(0).WithAlpha(0.6);
+            ScottPlot.Plottables.Scatter line = AddLine(plot, time.PointsOf(path), 0);
+            line.Color = line.Color.WithAlpha(0.6);
             line.LineWidth = 0.8f;
         }
 
@@ -83,22 +63,16 @@ internal static class TimeSpaceDrawing
                 red.LineWidth = BarHeight;
             }
 
-            ScottPlot.Plottables.Text text = plot.Add.Text(
-                PanelDrawing.Shorten(signal.Name, 28), time.From, signal.Metres);
-            text.LabelFontSize = 11;
-            text.LabelFontColor = Palette.Ink;
-            text.LabelBackgroundColor = Colors.White.WithAlpha(0.7);
-            text.LabelAlignment = Alignment.LowerLeft;
-            text.OffsetX = 3;
-            text.OffsetY = -3;
+            AddLabel(plot, Shorten(signal.Name, 28), new(time.From, signal.Metres), Alignment.LowerLeft, 3, -3)
+                .LabelBackgroundColor = Colors.White.WithAlpha(0.7);
         }
 
         double end = panel.Paths.SelectMany(p => p.Values).DefaultIfEmpty(1).Max();
         plot.Axes.SetLimits(time.From, time.To, 0, end);
         time.Label(plot, clock);
         plot.YLabel("along the road (m)");
-        PanelDrawing.ShowLegend(plot, []);
-        return DataHeight + PanelDrawing.Top + PanelDrawing.Bottom;
+        ShowLegend(plot, []);
+        return DataHeight;
     }
 }
 
@@ -108,8 +82,6 @@ internal sealed class TimeAxis
 {
     private const int MostLabels = 24;
     private const int Levels = 3;
-    private const double LabelSize = 11;
-    private const double CharacterWidth = 6.2;
     private const int MostTicks = 12;
     private const double Day = 86_400;
 
@@ -144,15 +116,13 @@ internal sealed class TimeAxis
     /// <summary>Creates an axis that contains some times in seconds.</summary>
     public static TimeAxis Of(IEnumerable<double> seconds)
     {
-        double from = double.PositiveInfinity, to = double.NegativeInfinity;
-        foreach (double s in seconds)
-        {
-            from = Math.Min(from, s);
-            to = Math.Max(to, s);
-        }
-
-        return from > to ? new TimeAxis(0, 1) : new TimeAxis(Math.Min(from, 0), to);
+        double[] all = [.. seconds];
+        return all.Length == 0 ? new TimeAxis(0, 1) : new TimeAxis(Math.Min(all.Min(), 0), all.Max());
     }
+
+    /// <summary>A series' points in the axis' unit.</summary>
+    public IEnumerable<Coordinates> PointsOf(Series series) =>
+        series.Seconds.Zip(series.Values, (seconds, value) => new Coordinates(Scale(seconds), value));
 
     /// <summary>Converts seconds to the axis' unit.</summary>
     public double Scale(double seconds) => seconds / _unit;
@@ -188,18 +158,14 @@ internal sealed class TimeAxis
     }
 
     /// <summary>Number of label rows for some moments, from 0 to 3.</summary>
-    public int LevelsOf(IReadOnlyList<Moment> moments, double pixels) =>
-        moments.Count is 0 or > MostLabels ? 0 : Place(moments, pixels).Max(p => p.Level) + 1;
+    public int LevelsOf(IReadOnlyList<Moment> moments) =>
+        moments.Count is 0 or > MostLabels ? 0 : Place(moments).Max(p => p.Level) + 1;
 
-    /// <summary>Draws moments as vertical lines, with labels in rows from the top.</summary>
-    /// <param name="plot">The plot.</param>
-    /// <param name="moments">The moments.</param>
-    /// <param name="pixels">Width of the data area in pixels.</param>
-    /// <param name="top">Upper end of the other axis.</param>
-    /// <param name="row">Distance of label rows on the other axis; negative if that points down.</param>
-    public void Draw(Plot plot, IReadOnlyList<Moment> moments, double pixels, double top, double row)
+    /// <summary>Draws moments as vertical lines, with labels in rows. <paramref name="top"/> and the distance of rows
+    /// are on the other axis; the distance is negative if that points down.</summary>
+    public void Draw(Plot plot, IReadOnlyList<Moment> moments, double top, double row)
     {
-        foreach ((Moment moment, int level) in Place(moments, pixels))
+        foreach ((Moment moment, int level) in Place(moments))
         {
             ScottPlot.Plottables.VerticalLine line = plot.Add.VerticalLine(Scale(moment.Seconds));
             line.Color = Palette.Alarm.WithAlpha(0.8);
@@ -207,26 +173,22 @@ internal sealed class TimeAxis
             line.LineWidth = 1.3f;
             if (moments.Count <= MostLabels && moment.Label.Length > 0)
             {
-                ScottPlot.Plottables.Text text = plot.Add.Text(
-                    PanelDrawing.Shorten(moment.Label, 28), Scale(moment.Seconds), top - (level * row));
-                text.LabelFontSize = (float)LabelSize;
-                text.LabelFontColor = Palette.Ink;
-                text.LabelAlignment = IsLate(moment, pixels) ? Alignment.UpperRight : Alignment.UpperLeft;
-                text.OffsetY = 4;
-                text.OffsetX = IsLate(moment, pixels) ? -3 : 3;
+                AddLabel(
+                    plot, Shorten(moment.Label, 28), new Coordinates(Scale(moment.Seconds), top - (level * row)),
+                    IsLate(moment) ? Alignment.UpperRight : Alignment.UpperLeft, IsLate(moment) ? -3 : 3, 4);
             }
         }
     }
 
     // Each label goes to the first row with free space at its position, or else to the last row.
-    private IEnumerable<(Moment Moment, int Level)> Place(IReadOnlyList<Moment> moments, double pixels)
+    private IEnumerable<(Moment Moment, int Level)> Place(IReadOnlyList<Moment> moments)
     {
         double[] free = new double[Levels];
         foreach (Moment moment in moments.OrderBy(m => m.Seconds))
         {
-            double x = Pixel(moment, pixels);
-            double width = Math.Min(moment.Label.Length, 28) * CharacterWidth;
-            double start = IsLate(moment, pixels) ? x - width : x;
+            double x = Pixel(moment);
+            double width = WidthOf(moment);
+            double start = IsLate(moment) ? x - width : x;
             int level = Array.FindIndex(free, f => f <= start);
             level = level < 0 ? Levels - 1 : level;
             free[level] = start + width + 8;
@@ -234,9 +196,10 @@ internal sealed class TimeAxis
         }
     }
 
-    private double Pixel(Moment moment, double pixels) => (Scale(moment.Seconds) - From) / (To - From) * pixels;
+    private double Pixel(Moment moment) => (Scale(moment.Seconds) - From) / (To - From) * DataWidth;
 
     // Labels near the right edge are drawn to the left of their line.
-    private bool IsLate(Moment moment, double pixels) =>
-        Pixel(moment, pixels) + (Math.Min(moment.Label.Length, 28) * CharacterWidth) > pixels;
+    private bool IsLate(Moment moment) => Pixel(moment) + WidthOf(moment) > DataWidth;
+
+    private static double WidthOf(Moment moment) => Math.Min(moment.Label.Length, 28) * CharacterWidth;
 }

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using SkiaSharp;
+using TaskSwarm.App.Pictures.Frames;
 
 namespace TaskSwarm.App.Pictures;
 

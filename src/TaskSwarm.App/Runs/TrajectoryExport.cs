@@ -52,7 +52,7 @@ internal sealed class TrajectoryExport(Terminal terminal)
 
     private int WriteFolder(TrajectorySet set, TrajectoryFormat format, string folder, bool mayReplace, string written)
     {
-        (string Path, Trajectory Agent)[] files =
+        (string Path, FlightPath Agent)[] files =
             [.. format.FilesOf(set).Select(f => (Path.Combine(folder, f.Name), f.Agent))];
         if (File.Exists(folder) || (!mayReplace && files.Any(file => File.Exists(file.Path))))
         {
@@ -64,7 +64,7 @@ internal sealed class TrajectoryExport(Terminal terminal)
         try
         {
             Directory.CreateDirectory(folder);
-            foreach ((string path, Trajectory agent) in files)
+            foreach ((string path, FlightPath agent) in files)
             {
                 string? reason = OutputFile.Write(path, draft =>
                 {

@@ -45,7 +45,7 @@ internal sealed class AwardLog : IRunReader
                 task?.Name ?? award.Task.ToString(), record.Time,
                 result.AgentNames.ElementAtOrDefault(award.Winner.Index) ?? award.Winner.ToString(), award.Cost,
                 task?.StartedAt ?? SimTime.Never, task?.EndedAt ?? SimTime.Never, task?.Due ?? SimTime.Never,
-                (task?.State ?? TaskState.Awarded).ToString().ToLowerInvariant());
+                (task?.State ?? TaskState.Awarded).Word());
         }),
     ];
 }

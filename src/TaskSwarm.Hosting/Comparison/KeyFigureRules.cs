@@ -12,9 +12,6 @@ internal static class KeyFigureRules
     public static bool NeedsDueTimes(this KeyFigure figure) =>
         figure.Role == FigureRole.Late || figure == KeyFigure.Delay;
 
-    /// <summary>The figure's role as the page writes it.</summary>
-    public static string RoleWord(this KeyFigure figure) => figure.Role.ToString().ToLowerInvariant();
-
     /// <summary>The figure's unit, as of a metric; empty for a count.</summary>
     public static string Unit(this KeyFigure figure) =>
         figure.IsShare ? MetricUnit.ShareOfOne : MetricUnit.Of(figure.Metric ?? "") ?? "";

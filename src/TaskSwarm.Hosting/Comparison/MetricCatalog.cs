@@ -60,12 +60,8 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 
     /// <summary>The direction in which a metric improves, <c>lower</c> or <c>higher</c>; null if it is unknown.
     /// </summary>
-    public string? Better(string name) => Find(name)?.Direction switch
-    {
-        MetricDirection.Lower => "lower",
-        MetricDirection.Higher => "higher",
-        _ => null,
-    };
+    public string? Better(string name) =>
+        Find(name) is { Direction: not MetricDirection.Unknown } goal ? goal.Direction.Word() : null;
 
     /// <summary>The default selection from the metrics of some runs, in display order.</summary>
     public IReadOnlyList<string> Choose(IEnumerable<string> names) =>

@@ -45,7 +45,7 @@ internal sealed record ParameterEffect(
 
     /// <summary>The elementary effect on one trajectory; NaN if runs are missing.</summary>
     private static double Elementary(
-        SweepDesign design, Trajectory trajectory, int parameter, MetricComparison metric)
+        SweepDesign design, MorrisTrajectory trajectory, int parameter, MetricComparison metric)
     {
         int step = trajectory.Moved.Index().First(m => m.Item == parameter).Index;
         (int from, int to) = (trajectory.Points[step], trajectory.Points[step + 1]);

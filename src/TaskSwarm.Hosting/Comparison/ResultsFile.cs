@@ -77,7 +77,7 @@ internal sealed class ResultsFile : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            objection = $"cannot be opened ({ReasonOf(e)})";
+            objection = $"cannot be opened ({Readable.FileError(e)})";
         }
 
         file?.Dispose();
@@ -114,7 +114,7 @@ internal sealed class ResultsFile : IDisposable
             {
                 // More lines after half a line would be lost with it.
                 _isBroken = true;
-                _failed(ReasonOf(e));
+                _failed(Readable.FileError(e));
             }
         }
     }
@@ -129,7 +129,7 @@ internal sealed class ResultsFile : IDisposable
         {
             if (!_isBroken)
             {
-                _failed(ReasonOf(e));
+                _failed(Readable.FileError(e));
             }
         }
         finally
@@ -137,9 +137,6 @@ internal sealed class ResultsFile : IDisposable
             _file.Dispose();
         }
     }
-
-    /// <summary>The system's message without the path at its end.</summary>
-    private static string ReasonOf(Exception e) => e.Message.Split(" : '")[0].TrimEnd('.');
 
     private static byte[] LineOf<T>(T value) => [.. JsonSerializer.SerializeToUtf8Bytes(value, Json), (byte)'\n'];
 

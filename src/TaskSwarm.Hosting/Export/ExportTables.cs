@@ -84,7 +84,7 @@ internal static class ExportTables
         new ExportTable<ExportRow<TaskRecord>>("tasks", "A task as the ledger has it at the end of the run.")
             .Column("task", "Its number.", r => r.Value.Id.Number)
             .Column("task_name", "Its name, unique in the run.", r => r.Value.Name)
-            .Column("state", "How it ended, or where it stood: " + States() + ".", r => Word(r.Value.State))
+            .Column("state", "How it ended, or where it stood: " + States() + ".", r => r.Value.State.Word())
             .Column("release_s", "When it became known.", r => r.Value.Release.Seconds, "s")
             .Column("announced_s", "When it was first announced.", r => r.Value.AnnouncedAt.Seconds, "s")
             .Optional("awarded_s", "When it was first awarded.", r => Seconds(r.Value.FirstAwardAt), "s")
@@ -103,9 +103,7 @@ internal static class ExportTables
                 "reason", "Why the last attempt, or the task, came to nothing; of a done task, why an earlier attempt "
                 + "did.", r => r.Value.Reason);
 
-    private static string States() => string.Join(", ", Enum.GetValues<TaskState>().Select(Word));
-
-    private static string Word(TaskState state) => state.ToString().ToLowerInvariant();
+    private static string States() => string.Join(", ", Enum.GetValues<TaskState>().Select(s => s.Word()));
 
     private static double? Seconds(SimTime time) => time < SimTime.Never ? time.Seconds : null;
 }

@@ -1,7 +1,5 @@
 using System.Collections;
 using System.Runtime.CompilerServices;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
@@ -20,12 +18,6 @@ namespace TaskSwarm.Hosting.Export;
 /// <param name="facts">Provides the agents' names.</param>
 internal sealed class RecordJson(RunFacts facts)
 {
-    /// <summary>Escapes only what JSON requires: the output is not embedded in HTML.</summary>
-    private static readonly JsonSerializerOptions Options = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
     private object? _last;
     private string _lastText = "";
 
@@ -35,7 +27,7 @@ internal sealed class RecordJson(RunFacts facts)
         // A call for proposals is one object sent to many agents: reuse its text.
         if (!ReferenceEquals(record, _last))
         {
-            (_last, _lastText) = (record, ObjectOf(record, isNested: false).ToJsonString(Options));
+            (_last, _lastText) = (record, ObjectOf(record, isNested: false).ToJsonString(PlainJson.Compact));
         }
 
         return _lastText;

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using Parquet;
 using Parquet.Schema;
@@ -18,7 +17,7 @@ internal interface IRowWriter
     ValueTask WriteAsync(object?[] row, CancellationToken cancellation);
 
     /// <summary>Writes the remaining rows. The stream stays open.</summary>
-    ValueTask CompleteAsync(CancellationToken cancellation);
+    ValueTask CompleteAsync(CancellationToken cancellation) => ValueTask.CompletedTask;
 }
 
 /// <summary>
@@ -42,10 +41,9 @@ internal sealed class CsvWriter : IRowWriter
         return ValueTask.CompletedTask;
     }
 
-    public ValueTask CompleteAsync(CancellationToken cancellation) => ValueTask.CompletedTask;
-
-    /// <summary>A text as a field, quoted if necessary.</summary>
-    public static string Quote(string text) => CsvField.Quote(text);
+    /// <summary>A line of a table without a schema, with its line break. Numbers have all digits.</summary>
+    public static string Line(params IEnumerable<object?> cells) =>
+        string.Join(',', cells.Select(c => CsvField.Quote(FormattableString.Invariant($"{c}")))) + "\r\n";
 
     /// <summary>Writes a row.</summary>
     public void Write(IEnumerable<object?> values) =>
@@ -54,7 +52,7 @@ internal sealed class CsvWriter : IRowWriter
     private static string Field(object? value) => value switch
     {
         double number => double.IsFinite(number) ? RealText.Of(number) : "",
-        string text => text.Length == 0 ? "\"\"" : Quote(text),
+        string text => text.Length == 0 ? "\"\"" : CsvField.Quote(text),
         _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
     };
 }
@@ -62,15 +60,9 @@ internal sealed class CsvWriter : IRowWriter
 /// <summary>JSON Lines: one object per row with every column, null for a missing value.</summary>
 internal sealed class JsonLinesWriter(TableSchema table, Stream stream) : IRowWriter
 {
-    private static readonly JsonWriterOptions Options = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        SkipValidation = true,
-    };
-
     public ValueTask WriteAsync(object?[] row, CancellationToken cancellation)
     {
-        using (var json = new Utf8JsonWriter(stream, Options))
+        using (var json = new Utf8JsonWriter(stream, PlainJson.Streamed))
         {
             json.WriteStartObject();
             for (int i = 0; i < row.Length; i++)
@@ -92,8 +84,6 @@ internal sealed class JsonLinesWriter(TableSchema table, Stream stream) : IRowWr
         stream.Write("\n"u8);
         return ValueTask.CompletedTask;
     }
-
-    public ValueTask CompleteAsync(CancellationToken cancellation) => ValueTask.CompletedTask;
 }
 
 /// <summary>

@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
@@ -19,13 +18,7 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
 {
     private const int BufferSize = 1 << 16;
 
-    private readonly Utf8JsonWriter _json = new(output, new JsonWriterOptions
-    {
-        // Only what JSON requires is escaped: the output is not embedded in HTML.
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        SkipValidation = true,
-    });
-
+    private readonly Utf8JsonWriter _json = new(output, PlainJson.Streamed);
     private long _flows;
 
     /// <summary>Starts the file.</summary>

@@ -100,7 +100,7 @@ internal sealed class TracedMessages(
         {
             _underWay.Send(record, (byte)_names.Of(name));
         }
-        else if (_underWay.Receive(record) is SentMessage sent)
+        else if (_underWay.Receive(record) is MatchedMessage sent)
         {
             writer.WriteArrow(name, TrackOf(record.Peer), sent.Sent, TrackOf(record.Agent), record.Time);
         }
@@ -108,7 +108,7 @@ internal sealed class TracedMessages(
 
     private void WriteLost(SimTime now)
     {
-        foreach (SentMessage sent in _underWay.Lost(now, forget: true))
+        foreach (MatchedMessage sent in _underWay.Lost(now, forget: true))
         {
             Diagnosis fate = outages.FateOf(facts, sent.From, sent.To, sent.Sent);
             if (fate.Cause != Cause.RunEnded)

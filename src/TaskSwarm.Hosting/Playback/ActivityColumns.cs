@@ -7,9 +7,8 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Hosting.Playback;
 
 /// <summary>
-/// Writes what gives the page's Gantt chart the meaning of the kind's plot: the activity of each bar of work
-/// (<c>bar.activity</c>), bars for states that are no work (<c>state.*</c>), and how each activity looks
-/// (<c>activity.looks</c>, JSON in UTF-8).
+/// Writes the page's Gantt chart with the meaning of the kind's plot: bars of work (<c>bar.*</c>), bars for states that
+/// are no work (<c>state.*</c>), and how each activity looks (<c>activity.looks</c>, JSON in UTF-8).
 /// </summary>
 internal sealed class ActivityColumns
 {
@@ -44,6 +43,16 @@ internal sealed class ActivityColumns
         PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
     {
         var columns = new ActivityColumns(run);
+        void WriteBars(string name, WorkBar[] all, string kindColumn)
+        {
+            file.Add($"{name}.agent", all.Select(b => b.Agent));
+            file.Add($"{name}.from", all.Select(b => run.Clock.Of(b.From)));
+            file.Add($"{name}.to", all.Select(b => run.Clock.Of(b.To)));
+            file.Add($"{name}.task", all.Select(b => numberOf(b.Task)));
+            file.Add($"{name}.{kindColumn}", all.Select(b => b.Kind));
+        }
+
+        WriteBars("bar", bars, "kind");
         file.Add("bar.activity", columns.ActivitiesOf(bars));
         WorkBar[] states = BarMerger.Merge(
             [
@@ -51,18 +60,14 @@ internal sealed class ActivityColumns
                     .OrderBy(s => s.Agent).ThenBy(s => s.From),
             ],
             now, limit);
-        file.Add("state.agent", states.Select(s => s.Agent));
-        file.Add("state.from", states.Select(s => run.Clock.Of(s.From)));
-        file.Add("state.to", states.Select(s => run.Clock.Of(s.To)));
-        file.Add("state.task", states.Select(s => numberOf(s.Task)));
-        file.Add("state.activity", states.Select(s => s.Kind));
+        WriteBars("state", states, "activity");
         file.Add("activity.looks", JsonSerializer.SerializeToUtf8Bytes(columns._colours.All.Select(look => new
         {
             name = look.Name,
             light = look.Colour.Light,
             dark = look.Colour.Dark,
-            role = look.Role.ToString().ToLowerInvariant(),
-            pattern = look.Pattern.ToString().ToLowerInvariant(),
+            role = look.Role.Word(),
+            pattern = look.Pattern.Word(),
         })));
     }
 

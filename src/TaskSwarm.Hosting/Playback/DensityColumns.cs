@@ -56,7 +56,7 @@ internal sealed class DensityColumns
             : [.. Enumerable.Range(0, MostFrames).Select(i => new SimTime(run.Now.Micros / MostFrames * i))];
     }
 
-    private void Count(IReadOnlyList<Waypoint> path)
+    private void Count(IReadOnlyList<Keyframe> path)
     {
         int next = 0;
         for (int frame = 0; path.Count > 0 && frame < _frames.Length; frame++)
@@ -77,6 +77,6 @@ internal sealed class DensityColumns
         }
     }
 
-    private static Vec3 Between(in Waypoint from, in Waypoint to, SimTime at) =>
+    private static Vec3 Between(in Keyframe from, in Keyframe to, SimTime at) =>
         from.Position + ((to.Position - from.Position) * ((at - from.At).Micros / (double)(to.At - from.At).Micros));
 }

@@ -35,7 +35,7 @@ internal static class FigureColumns
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
             PlaybackFigure In(string times, string values, int? total = null) =>
-                new(figure.Label, figure.RoleWord(), figure.Unit(), times, values, figure.Better(goals), total);
+                new(figure.Label, figure.Role.Word(), figure.Unit(), times, values, figure.Better(goals), total);
             if (!hasDueTimes && figure.NeedsDueTimes())
             {
                 return null;

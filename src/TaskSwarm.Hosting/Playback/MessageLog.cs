@@ -20,14 +20,14 @@ internal sealed class MessageLog(NetworkModel network)
     private readonly WordTable _kinds = new(byte.MaxValue);
     private readonly Dictionary<string, string> _names = [];
     private readonly MessageMatcher _open = new(network);
-    private readonly Thinned<SentMessage> _awards = new(MostKept);
-    private readonly Thinned<SentMessage> _lost = new(MostKept);
-    private readonly Thinned<SentMessage> _others = new(MostKept);
+    private readonly Thinned<MatchedMessage> _awards = new(MostKept);
+    private readonly Thinned<MatchedMessage> _lost = new(MostKept);
+    private readonly Thinned<MatchedMessage> _others = new(MostKept);
     private int _sweepAt = FirstSweep;
     private long _skipped;
     private bool _isSkipping;
 
-    /// <summary>Names of the messages' types, and what was transferred, by <see cref="SentMessage.Kind"/>.</summary>
+    /// <summary>Names of the messages' types, and what was transferred, by <see cref="MatchedMessage.Kind"/>.</summary>
     public IReadOnlyList<string> Kinds => _kinds.Words;
 
     /// <summary>The number of messages sent.</summary>
@@ -68,7 +68,7 @@ internal sealed class MessageLog(NetworkModel network)
         if (record.Event is ITransferEvent passing && passing.Transfer is Transfer transfer)
         {
             byte kind = (byte)_kinds.Of(transfer.Content);
-            _others.Add(new SentMessage(
+            _others.Add(new MatchedMessage(
                 transfer.Sent ?? record.Time, transfer.From, transfer.To ?? record.Agent, kind,
                 transfer.Task?.Number ?? -1)
             {
@@ -91,10 +91,10 @@ internal sealed class MessageLog(NetworkModel network)
     }
 
     /// <summary>Lost messages, in the order of sending.</summary>
-    public IEnumerable<SentMessage> Lost(SimTime now, int limit)
+    public IEnumerable<MatchedMessage> Lost(SimTime now, int limit)
     {
-        var lost = new Thinned<SentMessage>(Math.Max(1, limit));
-        foreach (SentMessage message in _lost.Kept.Concat(_open.Lost(now, forget: false)))
+        var lost = new Thinned<MatchedMessage>(Math.Max(1, limit));
+        foreach (MatchedMessage message in _lost.Kept.Concat(_open.Lost(now, forget: false)))
         {
             lost.Add(message);
         }
@@ -104,9 +104,9 @@ internal sealed class MessageLog(NetworkModel network)
 
     /// <summary>A selection of all messages in the order of sending: first awards and losses, then as many others as a
     /// limit allows. Messages on their way are left out.</summary>
-    public SentMessage[] Take(SimTime now, int limit)
+    public MatchedMessage[] Take(SimTime now, int limit)
     {
-        SentMessage[] first =
+        MatchedMessage[] first =
         [
             .. _awards.Take(limit / 3).Where(m => m.Received < SimTime.Never), .. Lost(now, limit / 3),
         ];
@@ -119,7 +119,7 @@ internal sealed class MessageLog(NetworkModel network)
 
     private void SetLostAside(SimTime now)
     {
-        foreach (SentMessage lost in _open.Lost(now, forget: true))
+        foreach (MatchedMessage lost in _open.Lost(now, forget: true))
         {
             _lost.Add(lost);
         }

@@ -12,7 +12,7 @@ namespace TaskSwarm.Hosting.Playback;
 /// <param name="To">The receiver.</param>
 /// <param name="Kind">Its number among the words of its reader.</param>
 /// <param name="Task">The task's number; -1 for none.</param>
-internal sealed record SentMessage(SimTime Sent, AgentId From, AgentId To, byte Kind, int Task)
+internal sealed record MatchedMessage(SimTime Sent, AgentId From, AgentId To, byte Kind, int Task)
 {
     /// <summary>When it was received; <see cref="SimTime.Never"/> if it was lost or is on its way.</summary>
     public SimTime Received { get; set; } = SimTime.Never;
@@ -25,7 +25,7 @@ internal sealed record SentMessage(SimTime Sent, AgentId From, AgentId To, byte 
 /// <param name="network">The network, for the time that a message can take.</param>
 internal sealed class MessageMatcher(NetworkModel network)
 {
-    private readonly Dictionary<Key, List<SentMessage>> _open = [];
+    private readonly Dictionary<Key, List<MatchedMessage>> _open = [];
 
     /// <summary>The longest time from sending to receipt.</summary>
     public SimDuration Slowest { get; } = SlowestOf(network);
@@ -36,26 +36,26 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>Adds a message that was sent.</summary>
     /// <param name="record">The message.</param>
     /// <param name="kind">Its kind, as a number of the reader's.</param>
-    public SentMessage Send(in MessageRecord record, byte kind)
+    public MatchedMessage Send(in MessageRecord record, byte kind)
     {
         var key = Key.Of(record);
-        var message = new SentMessage(record.Time, record.Agent, record.Peer, kind, key.Task);
+        var message = new MatchedMessage(record.Time, record.Agent, record.Peer, kind, key.Task);
         _open.GetOrAdd(key, static _ => []).Add(message);
         return message;
     }
 
     /// <summary>The message that a receipt belongs to; null if it is unknown.</summary>
-    public SentMessage? Receive(in MessageRecord record)
+    public MatchedMessage? Receive(in MessageRecord record)
     {
         (var key, SimTime at) = (Key.Of(record), record.Time);
-        List<SentMessage> sent = _open.GetValueOrDefault(key) ?? [];
+        List<MatchedMessage> sent = _open.GetValueOrDefault(key) ?? [];
         int index = sent.FindLastIndex(m => m.Sent + network.Lookahead <= at);
         if (index < 0)
         {
             return null;
         }
 
-        SentMessage message = sent[index];
+        MatchedMessage message = sent[index];
         message.Received = at;
         Forget(key, m => ReferenceEquals(m, message));
         return message;
@@ -64,10 +64,10 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The messages that can no longer arrive, in the order of sending.</summary>
     /// <param name="now">The end of the last window.</param>
     /// <param name="forget">Whether to forget them.</param>
-    public IReadOnlyList<SentMessage> Lost(SimTime now, bool forget)
+    public IReadOnlyList<MatchedMessage> Lost(SimTime now, bool forget)
     {
-        bool IsLost(SentMessage message) => message.Sent + Slowest < now;
-        SentMessage[] lost =
+        bool IsLost(MatchedMessage message) => message.Sent + Slowest < now;
+        MatchedMessage[] lost =
         [
             .. _open.Values.SelectMany(sent => sent).Where(IsLost)
                 .OrderBy(m => m.Sent).ThenBy(m => m.From).ThenBy(m => m.To).ThenBy(m => m.Task),
@@ -83,7 +83,7 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>Forgets all messages.</summary>
     public void Clear() => _open.Clear();
 
-    private void Forget(in Key key, Predicate<SentMessage> which)
+    private void Forget(in Key key, Predicate<MatchedMessage> which)
     {
         _open[key].RemoveAll(which);
         if (_open[key].Count == 0)

@@ -15,7 +15,7 @@ namespace TaskSwarm.Hosting.Playback;
 /// <param name="Task">The task; null for none.</param>
 /// <param name="Text">The cause, the delay of a late task, or a note that continues the agent's name; empty for
 /// none.</param>
-internal sealed record Moment(SimTime At, string Kind, int Agent, TaskId? Task, string Text);
+internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? Task, string Text);
 
 /// <summary>Faults, losses, late tasks, awards, and what a kind finds notable.</summary>
 /// <param name="account">The account of the run; it reads each event first.</param>
@@ -23,9 +23,9 @@ internal sealed class MomentLog(RunAccount account)
 {
     private const int MostKept = 100_000;
 
-    private readonly Thinned<Moment> _awards = new(MostKept);
-    private readonly Thinned<Moment> _notes = new(MostKept);
-    private readonly Thinned<Moment> _faults = new(MostKept);
+    private readonly Thinned<TimelineMark> _awards = new(MostKept);
+    private readonly Thinned<TimelineMark> _notes = new(MostKept);
+    private readonly Thinned<TimelineMark> _faults = new(MostKept);
 
     public void OnEvent(in EventRecord record)
     {
@@ -33,19 +33,19 @@ internal sealed class MomentLog(RunAccount account)
         switch (record.Event)
         {
             case TaskAwarded awarded:
-                _awards.Add(new Moment(at, "award", awarded.Winner.Index, awarded.Task, ""));
+                _awards.Add(new TimelineMark(at, "award", awarded.Winner.Index, awarded.Task, ""));
                 break;
             case AgentCrashed crashed:
-                _faults.Add(new Moment(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)));
+                _faults.Add(new TimelineMark(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)));
                 break;
             case AgentRestarted:
-                _faults.Add(new Moment(at, "recovery", agent, null, ""));
+                _faults.Add(new TimelineMark(at, "recovery", agent, null, ""));
                 break;
             case AgentStopped stopped:
-                _faults.Add(new Moment(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
+                _faults.Add(new TimelineMark(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
                 break;
             case FailureDetected detected:
-                _faults.Add(new Moment(at, "detection", detected.Failed.Index, null, ""));
+                _faults.Add(new TimelineMark(at, "detection", detected.Failed.Index, null, ""));
                 break;
             case TaskReannounced again:
                 AgentId? holder = account.Find(again.Task)?.LostBy(at, again.Reason);
@@ -58,11 +58,11 @@ internal sealed class MomentLog(RunAccount account)
                 AddSetback(at, "loss", expired.Task, "deadline passed", null);
                 break;
             case TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late:
-                _faults.Add(new Moment(
+                _faults.Add(new TimelineMark(
                     late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)));
                 break;
             case INotableEvent notable when notable.Note is EventNote note:
-                (note.IsFault ? _faults : _notes).Add(new Moment(
+                (note.IsFault ? _faults : _notes).Add(new TimelineMark(
                     at, note.IsFault ? "fault" : "note", agent, note.Task, Readable.Spans(note.Text)));
                 break;
             default:
@@ -71,11 +71,11 @@ internal sealed class MomentLog(RunAccount account)
     }
 
     /// <summary>The moments in order of time; some awards and notes among them are left out.</summary>
-    public IEnumerable<Moment> Take(PlaybackLimits limits) => _awards.Take(limits.Awards)
+    public IEnumerable<TimelineMark> Take(PlaybackLimits limits) => _awards.Take(limits.Awards)
         .Concat(_notes.Take(limits.Awards)).Concat(_faults.Take(limits.Faults)).OrderBy(m => m.At);
 
     /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
     /// their names while the run goes on.</summary>
     private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) => _faults.Add(
-        new Moment(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
+        new TimelineMark(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
 }

@@ -9,7 +9,7 @@ namespace TaskSwarm.Hosting.Playback;
 /// <param name="At">The instant.</param>
 /// <param name="Position">The position.</param>
 /// <param name="IsDeparture">Whether an event states the movement to the next waypoint.</param>
-internal readonly record struct Waypoint(SimTime At, Vec3 Position, bool IsDeparture = false);
+internal readonly record struct Keyframe(SimTime At, Vec3 Position, bool IsDeparture = false);
 
 /// <summary>Where agents were: movements stated by events, and sampled bodies where no event states any.</summary>
 internal sealed class MovementLog
@@ -20,8 +20,8 @@ internal sealed class MovementLog
     private const int ManySamples = 4;
 
     private readonly List<SampledGroup> _groups = [];
-    private readonly SortedDictionary<int, List<Waypoint>> _stated = [];
-    private readonly List<Waypoint> _samples = [];
+    private readonly SortedDictionary<int, List<Keyframe>> _stated = [];
+    private readonly List<Keyframe> _samples = [];
     private long _waypoints;
     private double _tolerance = 1.0 / 4096;
 
@@ -60,20 +60,20 @@ internal sealed class MovementLog
             return;
         }
 
-        List<Waypoint> path = _stated.GetOrAdd(record.Agent.Index, static _ => []);
+        List<Keyframe> path = _stated.GetOrAdd(record.Agent.Index, static _ => []);
         SimTime departure = movement.Departure ?? record.Time;
         SimTime arrival = SimTime.Max(departure, movement.Arrival ?? record.Time);
         int before = path.Count;
-        while (path is [.., Waypoint last] && last.At > departure)
+        while (path is [.., Keyframe last] && last.At > departure)
         {
             path.RemoveAt(path.Count - 1);
         }
 
         bool isLeg = arrival > departure || movement.To != movement.From;
-        path.Add(new Waypoint(departure, movement.From, isLeg));
+        path.Add(new Keyframe(departure, movement.From, isLeg));
         if (isLeg)
         {
-            path.Add(new Waypoint(arrival, movement.To));
+            path.Add(new Keyframe(arrival, movement.To));
         }
 
         Extent = Extent.With(movement.From).With(movement.To);
@@ -88,9 +88,9 @@ internal sealed class MovementLog
     public bool Has(int agent) => _stated.ContainsKey(agent) || _groups.Exists(g => g.Has(agent));
 
     /// <summary>Adds the positions of an agent to an empty path, in order.</summary>
-    public void Read(int agent, List<Waypoint> path)
+    public void Read(int agent, List<Keyframe> path)
     {
-        if (!_stated.TryGetValue(agent, out List<Waypoint>? stated))
+        if (!_stated.TryGetValue(agent, out List<Keyframe>? stated))
         {
             ReadSamples(agent, path);
             return;
@@ -119,10 +119,10 @@ internal sealed class MovementLog
     }
 
     /// <summary>Whether an agent moved, but no event says how: it broke down on its way, for example.</summary>
-    private static bool IsUnexplained(in Waypoint from, in Waypoint to) =>
+    private static bool IsUnexplained(in Keyframe from, in Keyframe to) =>
         !from.IsDeparture && from.Position != to.Position;
 
-    private void ReadSamples(int agent, List<Waypoint> path)
+    private void ReadSamples(int agent, List<Keyframe> path)
     {
         foreach (SampledGroup group in _groups)
         {
@@ -137,14 +137,14 @@ internal sealed class MovementLog
         double metres = Math.Max(size.X, size.Y) * _tolerance;
         _tolerance *= 2;
         _waypoints = 0;
-        foreach (List<Waypoint> path in _stated.Values)
+        foreach (List<Keyframe> path in _stated.Values)
         {
             Simplify(path, new Vec3(metres, metres, metres));
             _waypoints += path.Count;
         }
     }
 
-    private static void Simplify(List<Waypoint> path, Vec3 tolerance)
+    private static void Simplify(List<Keyframe> path, Vec3 tolerance)
     {
         var line = new SwingFilter(tolerance);
         line.Begin(path[0].At.Seconds, path[0].Position);
@@ -219,14 +219,14 @@ internal sealed class SampledGroup(int[] agents)
     }
 
     /// <summary>Adds the positions of an agent to a path.</summary>
-    public void Read(int agent, List<Waypoint> path)
+    public void Read(int agent, List<Keyframe> path)
     {
         int i = 3 * Array.BinarySearch(agents, agent);
         if (i >= 0)
         {
             foreach ((SimTime at, float[] from) in _samples)
             {
-                path.Add(new Waypoint(at, new Vec3(from[i], from[i + 1], from[i + 2])));
+                path.Add(new Keyframe(at, new Vec3(from[i], from[i + 1], from[i + 2])));
             }
         }
     }

@@ -41,19 +41,11 @@ internal readonly struct PlaybackGrid
 /// <param name="tolerance">In units of the grid, for each axis.</param>
 internal sealed class PathColumns(Vec3 tolerance)
 {
+    private readonly List<uint> _first = [0];
+    private readonly List<(uint Time, ushort X, ushort Y, ushort Z)> _points = [];
     private SwingFilter _line = new(tolerance);
     private (uint Time, ushort X, ushort Y, ushort Z)? _last;
     private bool _isKept;
-
-    public List<uint> First { get; } = [0];
-
-    public List<uint> Time { get; } = [];
-
-    public List<ushort> X { get; } = [];
-
-    public List<ushort> Y { get; } = [];
-
-    public List<ushort> Z { get; } = [];
 
     /// <summary>Adds the next point of an agent. Another point at the same time is a jump.</summary>
     public void Add(uint time, (ushort X, ushort Y, ushort Z) at)
@@ -91,7 +83,19 @@ internal sealed class PathColumns(Vec3 tolerance)
         }
 
         _last = null;
-        First.Add((uint)Time.Count);
+        _first.Add((uint)_points.Count);
+    }
+
+    public void Write(PlaybackFile file, bool isVolume)
+    {
+        file.Add("path.first", _first);
+        file.Add("path.time", _points.Select(p => p.Time));
+        file.Add("path.x", _points.Select(p => p.X));
+        file.Add("path.y", _points.Select(p => p.Y));
+        if (isVolume)
+        {
+            file.Add("path.z", _points.Select(p => p.Z));
+        }
     }
 
     private void KeepLast()
@@ -105,9 +109,6 @@ internal sealed class PathColumns(Vec3 tolerance)
     private void Keep((uint Time, ushort X, ushort Y, ushort Z) point)
     {
         (_last, _isKept) = (point, true);
-        Time.Add(point.Time);
-        X.Add(point.X);
-        Y.Add(point.Y);
-        Z.Add(point.Z);
+        _points.Add(point);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class PlaybackStage
     private readonly Dictionary<int, AgentPlace> _places;
     private readonly SceneLayout _layout;
     private readonly WorldView _world;
-    private readonly List<Waypoint> _path = [];
+    private readonly List<Keyframe> _path = [];
     private int _nextBar;
 
     /// <summary>Sets the stage for a run so far.</summary>
@@ -43,7 +43,7 @@ internal sealed class PlaybackStage
         Grid = new PlaybackGrid(
             taken.With(_layout.Places.Values).With(_layout.Areas.SelectMany(a => new[] { a.Low, a.High })));
         bool isLaidOut = taken.IsEmpty || run.Tasks.AreLaidOut;
-        Space = isLaidOut ? "graph" : run.Scene.Space.ToString().ToLowerInvariant();
+        Space = isLaidOut ? "graph" : run.Scene.Space.Word();
     }
 
     public PlaybackGrid Grid { get; }
@@ -55,12 +55,12 @@ internal sealed class PlaybackStage
     public string Space { get; }
 
     /// <summary>The path of an agent, until the next call. Agents must come in order.</summary>
-    public IReadOnlyList<Waypoint> PathOf(int agent)
+    public IReadOnlyList<Keyframe> PathOf(int agent)
     {
         _path.Clear();
         if (_places.TryGetValue(agent, out AgentPlace place))
         {
-            _path.Add(new Waypoint(SimTime.Zero, place.At));
+            _path.Add(new Keyframe(SimTime.Zero, place.At));
             if (place.Speed is double speed)
             {
                 Travel(agent, speed);
@@ -68,7 +68,7 @@ internal sealed class PlaybackStage
         }
         else if (_layout.Places.TryGetValue(agent, out Vec3 home))
         {
-            _path.Add(new Waypoint(SimTime.Zero, home));
+            _path.Add(new Keyframe(SimTime.Zero, home));
             Visit(agent, home);
         }
         else
@@ -86,23 +86,16 @@ internal sealed class PlaybackStage
     /// <summary>An agent with a speed sets out to its next task when it is free and has the task.</summary>
     private void Travel(int agent, double speed)
     {
-        foreach (WorkBar bar in BarsOf(agent))
+        foreach ((WorkBar bar, TaskPlace place, Keyframe last, SimTime begin) in VisitsOf(agent))
         {
-            Waypoint last = _path[^1];
-            if (!_run.Tasks.Places.TryGetValue(bar.Task, out TaskPlace place) || bar.To <= last.At)
-            {
-                continue;
-            }
-
-            SimTime begin = SimTime.Max(bar.From, last.At);
             var way = SimDuration.FromSeconds(Math.Min(last.Position.DistanceTo(place.At) / speed, 1e9));
             SimTime awarded = _run.Account.Find(new TaskId(bar.Task))?.Awards
                 .FindLast(a => a.Winner.Index == agent && a.At <= begin)?.At ?? SimTime.Zero;
             SimTime departure = SimTime.Min(SimTime.Max(awarded, last.At), begin);
-            _path.Add(new Waypoint(departure, last.Position));
-            _path.Add(new Waypoint(SimTime.Min(departure + way, begin), place.At));
-            _path.Add(new Waypoint(begin, place.At));
-            _path.Add(new Waypoint(bar.To, place.To ?? place.At));
+            _path.Add(new Keyframe(departure, last.Position));
+            _path.Add(new Keyframe(SimTime.Min(departure + way, begin), place.At));
+            _path.Add(new Keyframe(begin, place.At));
+            _path.Add(new Keyframe(bar.To, place.To ?? place.At));
         }
     }
 
@@ -110,47 +103,37 @@ internal sealed class PlaybackStage
     private void Visit(int agent, Vec3 home)
     {
         var longest = new SimDuration(Math.Max(1, _run.Now.Micros / WalksPerRun));
-        foreach (WorkBar bar in BarsOf(agent))
+        foreach ((WorkBar bar, TaskPlace place, Keyframe last, SimTime begin) in VisitsOf(agent))
         {
-            Waypoint last = _path[^1];
-            if (!_run.Tasks.Places.TryGetValue(bar.Task, out TaskPlace place) || bar.To <= last.At)
-            {
-                continue;
-            }
-
-            SimTime begin = SimTime.Max(bar.From, last.At);
             if (begin - last.At > longest * 3)
             {
-                _path.Add(new Waypoint(last.At + longest, home));
-                _path.Add(new Waypoint(begin, home));
+                _path.Add(new Keyframe(last.At + longest, home));
+                _path.Add(new Keyframe(begin, home));
             }
 
             // It arrives in the first part of its work, since it may have ended other work a moment before.
             var walk = new SimDuration(Math.Min(longest.Micros, (bar.To - begin).Micros / 4));
-            _path.Add(new Waypoint(begin + walk, place.At));
-            _path.Add(new Waypoint(bar.To, place.To ?? place.At));
+            _path.Add(new Keyframe(begin + walk, place.At));
+            _path.Add(new Keyframe(bar.To, place.To ?? place.At));
         }
 
         if (_path.Count > 1 && _run.Now - _path[^1].At > longest)
         {
-            _path.Add(new Waypoint(_path[^1].At + longest, home));
+            _path.Add(new Keyframe(_path[^1].At + longest, home));
         }
     }
 
-    private ReadOnlySpan<WorkBar> BarsOf(int agent)
+    /// <summary>An agent's work on tasks with a place, each with the end of its path so far.</summary>
+    private IEnumerable<(WorkBar Bar, TaskPlace Place, Keyframe Last, SimTime Begin)> VisitsOf(int agent)
     {
-        while (_nextBar < _bars.Length && _bars[_nextBar].Agent < agent)
+        for (; _nextBar < _bars.Length && _bars[_nextBar].Agent <= agent; _nextBar++)
         {
-            _nextBar++;
+            (WorkBar bar, Keyframe last) = (_bars[_nextBar], _path[^1]);
+            if (bar.Agent == agent && bar.To > last.At && _run.Tasks.Places.TryGetValue(bar.Task, out TaskPlace place))
+            {
+                yield return (bar, place, last, SimTime.Max(bar.From, last.At));
+            }
         }
-
-        int first = _nextBar;
-        while (_nextBar < _bars.Length && _bars[_nextBar].Agent == agent)
-        {
-            _nextBar++;
-        }
-
-        return _bars.AsSpan(first, _nextBar - first);
     }
 
     /// <summary>On a torus, an agent that leaves at one side appears at the other: half-way it jumps.</summary>
@@ -158,13 +141,13 @@ internal sealed class PlaybackStage
     {
         for (int i = _path.Count - 1; i > 0; i--)
         {
-            (Waypoint from, Waypoint to) = (_path[i - 1], _path[i]);
+            (Keyframe from, Keyframe to) = (_path[i - 1], _path[i]);
             Vec3 way = _world.Displacement(from.Position, to.Position);
             if ((to.Position - from.Position - way).LengthSquared > 1e-6 * way.LengthSquared + 1e-6)
             {
                 SimTime halfway = from.At + new SimDuration((to.At - from.At).Micros / 2);
-                _path.Insert(i, new Waypoint(halfway, to.Position - (way / 2)));
-                _path.Insert(i, new Waypoint(halfway, from.Position + (way / 2)));
+                _path.Insert(i, new Keyframe(halfway, to.Position - (way / 2)));
+                _path.Insert(i, new Keyframe(halfway, from.Position + (way / 2)));
             }
         }
     }

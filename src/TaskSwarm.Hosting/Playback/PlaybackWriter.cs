@@ -71,7 +71,6 @@ internal sealed class PlaybackWriter
         else
         {
             WriteAgents(stage);
-            WriteBars();
             ActivityColumns.Write(_file, _run, _bars, _now, NumberOf, _limits.Bars);
         }
 
@@ -123,12 +122,12 @@ internal sealed class PlaybackWriter
             Box = stage.Grid.Box,
             Marks =
             [
-                .. _run.Scene.Marks.Select(m => new PlaybackMark(m.Name, WordOf(m.Kind), Numbers(m.At), m.Radius)),
+                .. _run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius)),
             ],
             Areas =
             [
                 .. stage.Areas.Select(a => new PlaybackArea(
-                    a.Name, WordOf(a.Form), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
+                    a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle)
                 {
                     Corners = a.Form == AreaForm.Polygon ? [.. a.Corners.Select(c => new[] { c.X, c.Y })] : null,
                     During = a.During is var (from, until) ? [from.Seconds, until.Seconds] : null,
@@ -142,7 +141,7 @@ internal sealed class PlaybackWriter
             ],
             Squads = [.. simulation.Squads.Select(s => s.Name)],
             Tasks = [.. _tasks.Select(t => NameOf(new TaskId(t)))],
-            ChangeKinds = [.. Enum.GetValues<TaskChangeKind>().Select(WordOf)],
+            ChangeKinds = [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
             BarKinds = _run.Work.Kinds,
             MessageKinds = _run.Messages.Kinds,
             MessageTotal = _run.Messages.Total,
@@ -162,7 +161,7 @@ internal sealed class PlaybackWriter
         var paths = new PathColumns(stage.Grid.UnitsIn(_limits.PathError, _limits.Width, _limits.Height));
         for (int agent = 0; agent < _run.AgentCount; agent++)
         {
-            foreach (Waypoint point in stage.PathOf(agent))
+            foreach (Keyframe point in stage.PathOf(agent))
             {
                 paths.Add(_run.Clock.Of(point.At), stage.Grid.Of(point.Position));
             }
@@ -170,20 +169,8 @@ internal sealed class PlaybackWriter
             paths.End();
         }
 
-        _file.Add("path.first", paths.First);
-        _file.Add("path.time", paths.Time);
-        _file.Add("path.x", paths.X);
-        _file.Add("path.y", paths.Y);
-        if (stage.Space == "volume")
-        {
-            _file.Add("path.z", paths.Z);
-        }
-
-        var status = StatusColumns.Within(_run, _bars, 4 * _limits.Bars);
-        _file.Add("status.first", status.First);
-        _file.Add("status.time", status.Time);
-        _file.Add("status.value", status.Value);
-        _file.Add("status.held", status.Held);
+        paths.Write(_file, isVolume: stage.Space == "volume");
+        StatusColumns.Write(_file, _run, _bars, 4 * _limits.Bars);
         _run.Changes.WriteAgents(_file, _run.AgentCount, 4 * _limits.Bars);
     }
 
@@ -234,18 +221,9 @@ internal sealed class PlaybackWriter
         _file.Add("link.to", links.Select(l => l.Second.Index));
     }
 
-    private void WriteBars()
-    {
-        _file.Add("bar.agent", _bars.Select(b => b.Agent));
-        _file.Add("bar.from", _bars.Select(b => _run.Clock.Of(b.From)));
-        _file.Add("bar.to", _bars.Select(b => _run.Clock.Of(b.To)));
-        _file.Add("bar.task", _bars.Select(b => NumberOf(b.Task)));
-        _file.Add("bar.kind", _bars.Select(b => b.Kind));
-    }
-
     private string[] WriteMoments(out string[] kinds)
     {
-        Moment[] moments =
+        TimelineMark[] moments =
         [
             .. _run.Moments.Take(_limits).Concat(_run.Messages.Lost(_now, _limits.Faults / 4).Select(Loss))
                 .OrderBy(m => m.At),
@@ -262,7 +240,7 @@ internal sealed class PlaybackWriter
         return [.. texts.Words];
     }
 
-    private Moment Loss(SentMessage message) => new(
+    private TimelineMark Loss(MatchedMessage message) => new(
         message.Sent, "message-lost", message.From.Index, message.Task < 0 ? null : new TaskId(message.Task),
         _run.Messages.Kinds[message.Kind]);
 
@@ -270,7 +248,7 @@ internal sealed class PlaybackWriter
 
     private void WriteMessages()
     {
-        SentMessage[] messages = _run.Messages.Take(_now, _limits.Messages);
+        MatchedMessage[] messages = _run.Messages.Take(_now, _limits.Messages);
         _file.Add("message.sent", messages.Select(m => _run.Clock.Of(m.Sent)));
         _file.Add("message.received", messages.Select(m => _run.Clock.Of(m.Received)));
         _file.Add("message.from", messages.Select(m => Math.Max(-1, m.From.Index)));
@@ -283,10 +261,6 @@ internal sealed class PlaybackWriter
     private int NumberOf(int task) => _taskNumbers.GetValueOrDefault(task, -1);
 
     private static double[] Numbers(Vec3 at) => [at.X, at.Y, at.Z];
-
-    private static string WordOf<T>(T value)
-        where T : struct, Enum
-        => value.ToString().ToLowerInvariant();
 }
 
 /// <summary>The state of a run.</summary>

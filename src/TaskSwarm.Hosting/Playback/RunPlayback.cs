@@ -58,7 +58,7 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         }
 
         bool isGoingOn = run.Record.State == RunState.Running;
-        bool isKnown = _epoch == run.Record.Epochs && _state?.Word == WordOf(run.Record.State);
+        bool isKnown = _epoch == run.Record.Epochs && _state?.Word == run.Record.State.Word();
         if (isKnown || (isGoingOn && _state is not null && !HasTimeLeft))
         {
             return;
@@ -68,8 +68,8 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         await ReadAsync(_builder, run, isGoingOn, cancellation);
         _facts = new StoredHistory(archive, run).Facts;
         _state = isGoingOn
-            ? new PlaybackState(WordOf(run.Record.State), "", "")
-            : new PlaybackState(WordOf(run.Record.State), _facts.EndReason, run.Ending?.Reproduce ?? "")
+            ? new PlaybackState(run.Record.State.Word(), "", "")
+            : new PlaybackState(run.Record.State.Word(), _facts.EndReason, run.Ending?.Reproduce ?? "")
             {
                 Shortfall = run.Ending is StoredEnding ending ? Shortfall.Of(ending.Result) : null,
             };
@@ -107,6 +107,4 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
             }
         }
     }
-
-    private static string WordOf(RunState state) => state.ToString().ToLowerInvariant();
 }

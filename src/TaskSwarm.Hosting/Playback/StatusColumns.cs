@@ -3,21 +3,24 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Playback;
 
+/// <summary>The values of the column <c>status.value</c>.</summary>
+internal enum PlaybackStatus : byte
+{
+    Idle,
+    Busy,
+    Down,
+    Gone,
+}
+
 /// <summary>Whether agents work, wait, are down or have left, and how many tasks they hold.</summary>
 internal sealed class StatusColumns
 {
-    private const byte Idle = 0;
-    private const byte Busy = 1;
-    private const byte Down = 2;
-    private const byte Gone = 3;
-
+    private readonly List<uint> _first = [0];
+    private readonly List<(uint At, PlaybackStatus Status, ushort Held)> _rows = [];
     private readonly List<(uint At, int Busy, int Down, int Held, int Gone)> _changes = [];
     private readonly uint _step;
 
-    /// <summary>Writes the columns.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="bars">Its bars, by agent.</param>
-    /// <param name="step">Changes within so many ticks become one.</param>
+    /// <summary>Changes within <paramref name="step"/> ticks become one; bars are ordered by agent.</summary>
     private StatusColumns(PlaybackBuilder run, WorkBar[] bars, uint step)
     {
         _step = step;
@@ -53,32 +56,27 @@ internal sealed class StatusColumns
                 _changes.Add((run.Clock.Of(gone), 0, 0, 0, 1));
             }
 
-            Write();
-            First.Add((uint)Time.Count);
+            AddRows();
+            _first.Add((uint)_rows.Count);
         }
     }
 
-    /// <summary>The columns with at most a number of changes, the times of which are rounded if necessary.</summary>
-    public static StatusColumns Within(PlaybackBuilder run, WorkBar[] bars, int limit)
+    /// <summary>Writes at most a number of changes, the times of which are rounded if necessary.</summary>
+    public static void Write(PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, int limit)
     {
         const uint Pixels = 16_000;
         var columns = new StatusColumns(run, bars, 1);
         uint end = run.Clock.Of(run.Now);
-        for (uint step = 1 + (end / Pixels); columns.Time.Count > limit && step <= end; step *= 2)
+        for (uint step = 1 + (end / Pixels); columns._rows.Count > limit && step <= end; step *= 2)
         {
             columns = new StatusColumns(run, bars, step);
         }
 
-        return columns;
+        file.Add("status.first", columns._first);
+        file.Add("status.time", columns._rows.Select(row => row.At));
+        file.Add("status.value", columns._rows.Select(row => (byte)row.Status));
+        file.Add("status.held", columns._rows.Select(row => row.Held));
     }
-
-    public List<uint> First { get; } = [0];
-
-    public List<uint> Time { get; } = [];
-
-    public List<byte> Value { get; } = [];
-
-    public List<ushort> Held { get; } = [];
 
     private void AddBar(in PlaybackClock clock, in WorkBar bar)
     {
@@ -98,11 +96,11 @@ internal sealed class StatusColumns
         }
     }
 
-    private void Write()
+    private void AddRows()
     {
         _changes.Sort(static (a, b) => a.At.CompareTo(b.At));
         (int busy, int down, int held, int gone) = (0, 0, 0, 0);
-        (byte Value, ushort Held) before = (Idle, 0);
+        (PlaybackStatus, ushort) before = (PlaybackStatus.Idle, 0);
         for (int i = 0; i < _changes.Count; i++)
         {
             (uint at, int moreBusy, int moreDown, int moreHeld, int moreGone) = _changes[i];
@@ -112,13 +110,12 @@ internal sealed class StatusColumns
                 continue;
             }
 
-            byte value = gone > 0 ? Gone : down > 0 ? Down : busy > 0 ? Busy : Idle;
-            (byte, ushort) now = (value, (ushort)Math.Clamp(held, 0, ushort.MaxValue));
+            PlaybackStatus status = gone > 0 ? PlaybackStatus.Gone : down > 0 ? PlaybackStatus.Down
+                : busy > 0 ? PlaybackStatus.Busy : PlaybackStatus.Idle;
+            (PlaybackStatus Status, ushort Held) now = (status, (ushort)Math.Clamp(held, 0, ushort.MaxValue));
             if (now != before)
             {
-                Time.Add(at);
-                Value.Add(now.Item1);
-                Held.Add(now.Item2);
+                _rows.Add((at, now.Status, now.Held));
                 before = now;
             }
         }

@@ -31,7 +31,7 @@ internal sealed record SweepDesign(
     private const int Levels = 4;
 
     /// <summary>The trajectories of Morris' design; empty for the others.</summary>
-    public IReadOnlyList<Trajectory> Trajectories { get; init; } = [];
+    public IReadOnlyList<MorrisTrajectory> Trajectories { get; init; } = [];
 
     /// <summary>All combinations, the last parameter changing fastest.</summary>
     /// <param name="parameters">The parameters.</param>
@@ -97,7 +97,7 @@ internal sealed record SweepDesign(
     public static SweepDesign Morris(IReadOnlyList<SweepParameter> parameters, int count, ulong seed)
     {
         var points = new PointSet();
-        var trajectories = new List<Trajectory>();
+        var trajectories = new List<MorrisTrajectory>();
         var random = new RandomStream(seed, "trajectories", "morris");
         int[] order = [.. Enumerable.Range(0, parameters.Count).Where(p => !parameters[p].IsFixed)];
         for (int i = 0; i < count; i++)
@@ -113,7 +113,7 @@ internal sealed record SweepDesign(
                 visited.Add(Point());
             }
 
-            trajectories.Add(new Trajectory(visited, [.. order]));
+            trajectories.Add(new MorrisTrajectory(visited, [.. order]));
         }
 
         return new SweepDesign(DesignMethod.Morris, parameters, points.All) { Trajectories = trajectories };
@@ -134,19 +134,14 @@ internal sealed record SweepDesign(
     /// <summary>Numbers distinct points in the order in which they are added.</summary>
     private sealed class PointSet
     {
-        private readonly Dictionary<string, int> _numbers = [];
-        private readonly List<IReadOnlyList<string>> _points = [];
+        private readonly OrderedDictionary<string, IReadOnlyList<string>> _points = [];
 
-        public IReadOnlyList<IReadOnlyList<string>> All => _points;
+        public IReadOnlyList<IReadOnlyList<string>> All => _points.Values;
 
         public int Add(IReadOnlyList<string> point)
         {
-            if (_numbers.TryAdd(string.Join('\n', point), _points.Count))
-            {
-                _points.Add(point);
-            }
-
-            return _numbers[string.Join('\n', point)];
+            _points.TryAdd(string.Join('\n', point), point, out int number);
+            return number;
         }
     }
 }
@@ -154,4 +149,4 @@ internal sealed record SweepDesign(
 /// <summary>A path through the points of a design on which one parameter changes at each step.</summary>
 /// <param name="Points">Indices of the points, one more than steps.</param>
 /// <param name="Moved">Index of the parameter that changes at each step.</param>
-internal sealed record Trajectory(IReadOnlyList<int> Points, IReadOnlyList<int> Moved);
+internal sealed record MorrisTrajectory(IReadOnlyList<int> Points, IReadOnlyList<int> Moved);

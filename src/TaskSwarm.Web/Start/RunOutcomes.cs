@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
@@ -12,7 +13,7 @@ namespace TaskSwarm.Web.Start;
 /// <param name="Shortfall">What it did not achieve, in a few words; empty if it did everything.</param>
 /// <param name="Undone">The number of tasks that are not done.</param>
 /// <param name="Figures">Its key figures; none before its end.</param>
-internal sealed record Outcome(string Shortfall, int Undone, IReadOnlyList<FinalFigure> Figures);
+internal sealed record FinalOutcome(string Shortfall, int Undone, IReadOnlyList<FinalFigure> Figures);
 
 /// <summary>A key figure at the end of a run; the fields are those of a playback's figures.</summary>
 internal sealed record FinalFigure(string Label, string Role, string Unit, double Value, string? Better);
@@ -22,23 +23,23 @@ internal sealed record FinalFigure(string Label, string Role, string Unit, doubl
 /// <param name="archive">The runs.</param>
 internal sealed class RunOutcomes(RunArchive archive)
 {
-    private readonly ConcurrentDictionary<string, Outcome> _ended = new();
+    private readonly ConcurrentDictionary<string, FinalOutcome> _ended = new();
 
     /// <summary>The outcome of a run.</summary>
-    public async Task<Outcome> OfAsync(string id, CancellationToken cancellation)
+    public async Task<FinalOutcome> OfAsync(string id, CancellationToken cancellation)
     {
-        if (_ended.TryGetValue(id, out Outcome? known))
+        if (_ended.TryGetValue(id, out FinalOutcome? known))
         {
             return known;
         }
 
         PersistedRun run = await archive.FindAsync(id, cancellation);
-        Outcome outcome = await LowPriority.Run(() => Task.FromResult(
-            run.HasEnded && run.Ending is StoredEnding ending ? Of(ending.Result) : new Outcome("", 0, [])));
+        FinalOutcome outcome = await LowPriority.Run(() => Task.FromResult(
+            run.HasEnded && run.Ending is StoredEnding ending ? Of(ending.Result) : new FinalOutcome("", 0, [])));
         return run.HasEnded ? _ended[run.Record.Id] = outcome : outcome;
     }
 
-    private static Outcome Of(RunResult result)
+    private static FinalOutcome Of(RunResult result)
     {
         var shortfall = Shortfall.Of(result);
         var goals = new MetricCatalog(result.Simulation.MetricGoals);
@@ -53,9 +54,9 @@ internal sealed class RunOutcomes(RunArchive archive)
             _ => tasks.Count(t => t.State == TaskState.Done && (figure.Role != FigureRole.Late || t.EndedAt > t.Due)),
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
-            ? new FinalFigure(figure.Label, figure.RoleWord(), figure.Unit(), value, figure.Better(goals))
+            ? new FinalFigure(figure.Label, figure.Role.Word(), figure.Unit(), value, figure.Better(goals))
             : null;
-        return new Outcome(
+        return new FinalOutcome(
             shortfall.Text, shortfall.Count,
             [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(KeyFigureRules.Most)]);
     }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Shouldly;
 using SkiaSharp;
 using TaskSwarm.App.Pictures;
+using TaskSwarm.App.Pictures.Frames;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
@@ -64,10 +65,10 @@ public sealed class VideoTests : IDisposable
         using var drawing = new FrameDrawing(run, seconds: 30);
         int victim = run.Header.Agents.ToList().IndexOf("medium-2");
 
-        run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeGreaterThan(1);
-        (Pixel(0.2, besides: 6) == FrameDrawing.Paper).ShouldBeFalse("a disc or a ring");
-        (Pixel(0.8, besides: 6) == FrameDrawing.Paper).ShouldBeTrue("beside a cross");
-        (Pixel(0.8, besides: 0) == FrameDrawing.Paper).ShouldBeFalse("a cross");
+        run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeGreaterThan(PlaybackStatus.Busy);
+        (Pixel(0.2, besides: 6) == Frame.Paper).ShouldBeFalse("a disc or a ring");
+        (Pixel(0.8, besides: 6) == Frame.Paper).ShouldBeTrue("beside a cross");
+        (Pixel(0.8, besides: 0) == Frame.Paper).ShouldBeFalse("a cross");
 
         double TickAt(double part) => part * run.Header.End / run.Header.Tick;
 

@@ -117,7 +117,7 @@ public sealed class SweepDesignTests
         var design = SweepDesign.Morris(parameters, 30, 3);
 
         design.Trajectories.Count.ShouldBe(30);
-        foreach (Trajectory trajectory in design.Trajectories)
+        foreach (MorrisTrajectory trajectory in design.Trajectories)
         {
             trajectory.Moved.Order().ShouldBe([0, 1, 3]);
             for (int i = 0; i < trajectory.Moved.Count; i++)

@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Xml;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Hosting.Export.Routes;
@@ -12,35 +10,21 @@ namespace TaskSwarm.Hosting.Export.Routes;
 /// <summary>Writes route sheets for maps and navigation devices. Lines are straight from stop to stop.</summary>
 internal static class RouteMap
 {
-    private static readonly JsonWriterOptions Json = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Indented = true,
-    };
-
     /// <summary>Without a byte order mark, at which some devices stop.</summary>
     private static readonly XmlWriterSettings Xml = new() { Indent = true, Encoding = new UTF8Encoding(false) };
 
     /// <summary>GeoJSON (RFC 7946): a line for each tour, and a point for each row of the table.</summary>
     public static void WriteGeoJson(RouteSheet sheet, Stream stream)
     {
-        using var json = new Utf8JsonWriter(stream, Json);
-        json.WriteStartObject();
-        json.WriteString("type", "FeatureCollection");
-        json.WriteStartArray("features");
-        foreach (DrivenTour tour in sheet.Routes.Tours.Where(t => t.Stops.Count > 1))
-        {
-            WriteLine(json, sheet.Map!, tour);
-        }
-
-        ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, sheet.Map);
-        foreach (RouteRow row in RouteTable.RowsOf(sheet))
-        {
-            WritePoint(json, sheet, table, row);
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
+        MapProjection map = sheet.Map!;
+        ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, map);
+        IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
+            "LineString", tour.Stops.Select(stop => PositionOf(map, stop.Place)),
+            new { vehicle = tour.Vehicle, tour = tour.Tour, km = RouteTable.Kilometres(tour.Stops.Sum(s => s.Metres)) }));
+        IEnumerable<object> points = RouteTable.RowsOf(sheet).Select(row => Feature(
+            "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
+        JsonSerializer.Serialize(
+            stream, new { type = "FeatureCollection", features = lines.Concat(points) }, PlainJson.Indented);
     }
 
     /// <summary>GPX 1.1: a route for each vehicle, and a waypoint for each order that was not done.</summary>
@@ -74,57 +58,15 @@ internal static class RouteMap
         xml.WriteEndElement();
     }
 
-    private static void WriteLine(Utf8JsonWriter json, MapProjection map, DrivenTour tour)
-    {
-        json.WriteStartObject();
-        json.WriteString("type", "Feature");
-        json.WriteStartObject("geometry");
-        json.WriteString("type", "LineString");
-        json.WriteStartArray("coordinates");
-        foreach (RouteStop stop in tour.Stops)
-        {
-            WritePosition(json, map, stop.Place);
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteStartObject("properties");
-        json.WriteString("vehicle", tour.Vehicle);
-        json.WriteNumber("tour", tour.Tour);
-        json.WriteNumber("km", Math.Round(tour.Stops.Sum(s => s.Metres) / 1000, 3));
-        json.WriteEndObject();
-        json.WriteEndObject();
-    }
-
-    private static void WritePoint(
-        Utf8JsonWriter json, RouteSheet sheet, ExportTable<RouteRow> table, RouteRow row)
-    {
-        json.WriteStartObject();
-        json.WriteString("type", "Feature");
-        json.WriteStartObject("geometry");
-        json.WriteString("type", "Point");
-        json.WritePropertyName("coordinates");
-        WritePosition(json, sheet.Map!, row.Place);
-        json.WriteEndObject();
-        json.WriteStartObject("properties");
-        foreach ((ExportColumn column, object? value) in table.Columns.Zip(table.ValuesOf(row)))
-        {
-            json.WritePropertyName(column.Name);
-            JsonSerializer.Serialize(json, value is SimTime time ? sheet.Clock.TextOf(time) : value);
-        }
-
-        json.WriteEndObject();
-        json.WriteEndObject();
-    }
+    /// <summary>A feature of GeoJSON, with the type of its geometry.</summary>
+    public static object Feature(string type, object coordinates, object properties) =>
+        new { type = "Feature", geometry = new { type, coordinates }, properties };
 
     /// <summary>Longitude first, as in all formats of JSON for maps.</summary>
-    public static void WritePosition(Utf8JsonWriter json, MapProjection map, Vec3 place)
+    public static double[] PositionOf(MapProjection map, Vec3 place)
     {
         GeoPoint point = RouteTable.OnEarth(map, place);
-        json.WriteStartArray();
-        json.WriteNumberValue(point.Longitude);
-        json.WriteNumberValue(point.Latitude);
-        json.WriteEndArray();
+        return [point.Longitude, point.Latitude];
     }
 
     private static void WritePlace(

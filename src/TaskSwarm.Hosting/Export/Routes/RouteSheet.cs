@@ -9,23 +9,13 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Hosting.Export.Routes;
 
 /// <summary>What a dispatcher gets from a run: the stops of every vehicle, and the orders that were not done.</summary>
-internal sealed class RouteSheet
+internal sealed record RouteSheet(
+    Simulation Simulation, DrivenRoutes Routes, RunClock Clock, IReadOnlyList<UndoneOrder> Undone)
 {
-    private RouteSheet(
-        Simulation simulation, DrivenRoutes routes, RunClock clock, IReadOnlyList<UndoneOrder> undone) =>
-        (Name, Routes, Undone, Clock, Map) = (simulation.Name, routes, undone, clock, simulation.Map);
-
-    /// <summary>The scenario's name.</summary>
-    public string Name { get; }
-
-    public DrivenRoutes Routes { get; }
-
-    public IReadOnlyList<UndoneOrder> Undone { get; }
-
-    public RunClock Clock { get; }
+    public string Name => Simulation.Name;
 
     /// <summary>Where on the Earth it was; null for a scenario in metres.</summary>
-    public MapProjection? Map { get; }
+    public MapProjection? Map => Simulation.Map;
 
     /// <summary>The vehicles that drove, each with its tours in order.</summary>
     public IEnumerable<IGrouping<string, DrivenTour>> Vehicles => Routes.Tours.GroupBy(t => t.Vehicle);

@@ -54,15 +54,21 @@ internal static class RouteTable
     public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
         sheet.Vehicles.SelectMany(StopsOf).Concat(sheet.Undone.Select(u => new RouteRow(null, null, null, null, u)));
 
-    /// <summary>A position in degrees, to the centimetre.</summary>
-    public static GeoPoint OnEarth(MapProjection map, Vec3 place)
+    /// <summary>A row's cells by the names of their columns, with instants as a format shows them.</summary>
+    public static Dictionary<string, object?> CellsOf(
+        this ExportTable<RouteRow> table, RouteRow row, Func<SimTime, object> show) =>
+        table.Columns.Zip(table.ValuesOf(row))
+            .ToDictionary(cell => cell.First.Name, cell => cell.Second is SimTime time ? show(time) : cell.Second);
+
+    /// <summary>A position in degrees, by default to the centimetre.</summary>
+    public static GeoPoint OnEarth(MapProjection map, Vec3 place, int digits = DegreeDigits)
     {
         GeoPoint point = map.ToEarth(place);
-        return new GeoPoint(Math.Round(point.Latitude, DegreeDigits), Math.Round(point.Longitude, DegreeDigits));
+        return new GeoPoint(Math.Round(point.Latitude, digits), Math.Round(point.Longitude, digits));
     }
 
     /// <summary>The word for a kind of stop.</summary>
-    public static string WordFor(RouteStopKind? kind) => kind?.ToString().ToLowerInvariant() ?? Undone;
+    public static string WordFor(RouteStopKind? kind) => kind?.Word() ?? Undone;
 
     /// <summary>The rows of one vehicle.</summary>
     public static IEnumerable<RouteRow> StopsOf(IEnumerable<DrivenTour> tours)
@@ -78,7 +84,7 @@ internal static class RouteTable
         }
     }
 
-    private static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;
+    public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;
 }
 
 /// <summary>A row: a stop of a tour, or an order that was not done.</summary>

@@ -1,7 +1,6 @@
 using MiniExcelLibs;
 using MiniExcelLibs.Attributes;
 using MiniExcelLibs.OpenXml;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Export.Routes;
@@ -18,16 +17,14 @@ internal static class RouteWorkbook
     public static void Write(RouteSheet sheet, Stream stream)
     {
         ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, sheet.Map);
-        string[] names = [.. table.Columns.Select(c => c.Name)];
         var configuration = new OpenXmlConfiguration
         {
             TableStyles = TableStyles.None,
             DynamicColumns = [.. table.Columns.Select(c => Format(c, sheet.Clock.HasDates))],
         };
+        object CellOf(SimTime time) => sheet.Clock.DateOf(time) as object ?? sheet.Clock.TextOf(time);
         MiniExcel.SaveAs(
-            stream,
-            RouteTable.RowsOf(sheet).Select(row => names.Zip(table.ValuesOf(row)).ToDictionary(
-                cell => cell.First, cell => CellOf(sheet.Clock, cell.Second))),
+            stream, RouteTable.RowsOf(sheet).Select(row => table.CellsOf(row, CellOf)),
             sheetName: table.Name, configuration: configuration);
     }
 
@@ -45,7 +42,4 @@ internal static class RouteWorkbook
 
         return format;
     }
-
-    private static object? CellOf(RunClock clock, object? value) =>
-        value is SimTime time ? clock.DateOf(time) as object ?? clock.TextOf(time) : value;
 }

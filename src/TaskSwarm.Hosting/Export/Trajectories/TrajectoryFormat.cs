@@ -9,7 +9,7 @@ namespace TaskSwarm.Hosting.Export.Trajectories;
 /// <param name="Ending">What the name of each of its files ends in.</param>
 /// <param name="WriteAgent">Writes the file of one agent; null if one file holds all.</param>
 internal sealed record TrajectoryFormat(
-    string Name, string Ending, Action<TrajectorySet, Trajectory, Stream>? WriteAgent)
+    string Name, string Ending, Action<TrajectorySet, FlightPath, Stream>? WriteAgent)
 {
     /// <summary>Polynomial pieces that fit into the 4 kB of a Crazyflie's memory for trajectories.</summary>
     private const int CrazyfliePieces = 31;
@@ -59,7 +59,7 @@ internal sealed record TrajectoryFormat(
     }
 
     /// <summary>The name of an agent's file; only letters, digits and dashes of its own name are kept.</summary>
-    public IEnumerable<(string Name, Trajectory Agent)> FilesOf(TrajectorySet set) => set.Agents
+    public IEnumerable<(string Name, FlightPath Agent)> FilesOf(TrajectorySet set) => set.Agents
         .GroupBy(
             agent => string.Concat(agent.Name.Select(c => char.IsLetterOrDigit(c) ? c : '-')),
             StringComparer.OrdinalIgnoreCase)
@@ -80,7 +80,7 @@ internal sealed record TrajectoryFormat(
         else
         {
             using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
-            foreach ((string name, Trajectory agent) in FilesOf(set))
+            foreach ((string name, FlightPath agent) in FilesOf(set))
             {
                 cancellation.ThrowIfCancellationRequested();
                 using Stream entry = zip.CreateEntry(name).Open();

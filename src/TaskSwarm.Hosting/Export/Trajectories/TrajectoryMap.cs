@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Hosting.Export.Routes;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -20,22 +21,17 @@ internal static class TrajectoryMap
         json.WritePropertyName("origin");
         JsonSerializer.Serialize(json, PositionOf(map, Vec3.Zero)[..(map.Altitude is null ? 2 : 3)]);
         json.WriteStartArray("features");
-        foreach (Trajectory agent in set.Agents)
+        foreach (FlightPath agent in set.Agents)
         {
             cancellation.ThrowIfCancellationRequested();
             IEnumerable<TrajectoryPoint> points = set.PointsOf(agent);
             IEnumerable<double[]> coordinates = points.Select(p => PositionOf(map, p.Body.Position));
-            JsonSerializer.Serialize(json, new
+            JsonSerializer.Serialize(json, RouteMap.Feature("LineString", coordinates, new
             {
-                type = "Feature",
-                geometry = new { type = "LineString", coordinates },
-                properties = new
-                {
-                    name = agent.Name,
-                    times_s = points.Select(p => p.Seconds),
-                    lights = points.Select(p => Invariant($"#{p.Rgb:x6}")),
-                },
-            });
+                name = agent.Name,
+                times_s = points.Select(p => p.Seconds),
+                lights = points.Select(p => Invariant($"#{p.Rgb:x6}")),
+            }));
         }
 
         json.WriteEndArray();
@@ -43,11 +39,7 @@ internal static class TrajectoryMap
     }
 
     /// <summary>The place of a position, to about a millimetre.</summary>
-    public static GeoPoint OnEarth(MapProjection map, Vec3 at)
-    {
-        GeoPoint point = map.ToEarth(at);
-        return new GeoPoint(Math.Round(point.Latitude, DegreeDigits), Math.Round(point.Longitude, DegreeDigits));
-    }
+    public static GeoPoint OnEarth(MapProjection map, Vec3 at) => RouteTable.OnEarth(map, at, DegreeDigits);
 
     /// <summary>Longitude, latitude, and metres above sea level, or above the ground if its altitude is unknown.
     /// </summary>

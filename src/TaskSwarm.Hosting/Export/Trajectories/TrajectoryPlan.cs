@@ -8,6 +8,7 @@ namespace TaskSwarm.Hosting.Export.Trajectories;
 /// waypoints with their speeds and waits, and a landing if it landed.</summary>
 internal sealed class TrajectoryPlan
 {
+    // Numbers of MAVLink's MAV_CMD.
     private const int Waypoint = 16;
     private const int Land = 21;
     private const int Takeoff = 22;
@@ -25,15 +26,13 @@ internal sealed class TrajectoryPlan
     /// <summary>A speed that differs from the last by less than this share needs no command.</summary>
     private const double SameSpeed = 0.1;
 
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
-
     private readonly MapProjection _map;
     private readonly List<object> _items = [];
     private double _speed;
 
     private TrajectoryPlan(MapProjection map) => _map = map;
 
-    public static void Write(TrajectorySet set, Trajectory agent, Stream stream)
+    public static void Write(TrajectorySet set, FlightPath agent, Stream stream)
     {
         List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
         var plan = new TrajectoryPlan(set.Map!);
@@ -59,7 +58,7 @@ internal sealed class TrajectoryPlan
                 geoFence = new { version = 2, circles = Array.Empty<int>(), polygons = Array.Empty<int>() },
                 rallyPoints = new { version = 2, points = Array.Empty<int>() },
             },
-            Indented);
+            PlainJson.Indented);
     }
 
     /// <summary>The points between which the agent moves in a straight line at one speed, within the tolerance.

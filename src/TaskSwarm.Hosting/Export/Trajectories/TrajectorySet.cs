@@ -22,14 +22,14 @@ internal sealed class TrajectorySet
 
     private readonly TrajectoryRequest _request;
 
-    private TrajectorySet(IReadOnlyList<Trajectory> agents, TrajectoryRequest request, MapProjection? map)
+    private TrajectorySet(IReadOnlyList<FlightPath> agents, TrajectoryRequest request, MapProjection? map)
     {
         (Agents, _request, Map) = (agents, request, request.Map ?? map);
         Rate = request.Rate ?? Math.Min(HighestRate, Math.Round(1 / agents.Min(agent => agent.Step), 6));
         Millis = (long)Math.Round(1000 * (Math.Min(agents.Max(a => a.End), request.To.Seconds) - request.From.Seconds));
     }
 
-    public IReadOnlyList<Trajectory> Agents { get; }
+    public IReadOnlyList<FlightPath> Agents { get; }
 
     /// <summary>Where on the Earth they are; null if nobody has said.</summary>
     public MapProjection? Map { get; }
@@ -47,13 +47,13 @@ internal sealed class TrajectorySet
     /// <exception cref="RunArchiveException">The run has none in the time that is asked for.</exception>
     public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
     {
-        var agents = new SortedDictionary<int, Trajectory>();
+        var agents = new SortedDictionary<int, FlightPath>();
         foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(window => window.Events))
         {
             cancellation.ThrowIfCancellationRequested();
             if (record.Event is ITrajectoryEvent { Body: var body })
             {
-                Trajectory trajectory = TrajectoryOf(record);
+                FlightPath trajectory = TrajectoryOf(record);
                 if (trajectory.IsEmpty
                     && run.Facts.Simulation.Agents.ElementAtOrDefault(record.Agent.Index)?.Body is { } start)
                 {
@@ -69,7 +69,7 @@ internal sealed class TrajectorySet
             }
         }
 
-        Trajectory[] moving = [.. agents.Values.Where(agent => !agent.IsEmpty)];
+        FlightPath[] moving = [.. agents.Values.Where(agent => !agent.IsEmpty)];
         if (moving.Length == 0)
         {
             throw new RunArchiveException(
@@ -81,13 +81,12 @@ internal sealed class TrajectorySet
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
             $"Nothing was flown in that time: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));
 
-        Trajectory TrajectoryOf(EventRecord record) => agents.TryGetValue(record.Agent.Index, out Trajectory? known)
-            ? known
-            : agents[record.Agent.Index] = new Trajectory(run.Facts.NameOf(record.Agent));
+        FlightPath TrajectoryOf(EventRecord record) =>
+            agents.GetOrAdd(record.Agent.Index, _ => new FlightPath(run.Facts.NameOf(record.Agent)));
     }
 
     /// <summary>The points of an agent at the rate, from 0 to the end; at least two.</summary>
-    public IEnumerable<TrajectoryPoint> PointsOf(Trajectory agent)
+    public IEnumerable<TrajectoryPoint> PointsOf(FlightPath agent)
     {
         for (long k = 0, millis = -1; millis < Millis; k++)
         {

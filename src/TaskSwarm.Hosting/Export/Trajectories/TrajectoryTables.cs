@@ -10,13 +10,13 @@ internal static class TrajectoryTables
     private const int Coefficients = 8;
 
     /// <summary>Skybrush's table: milliseconds, metres, and the light from 0 to 255.</summary>
-    public static void WriteSkybrush(TrajectorySet set, Trajectory agent, Stream stream) => Write(
+    public static void WriteSkybrush(TrajectorySet set, FlightPath agent, Stream stream) => Write(
         stream, "Time [msec],x [m],y [m],z [m],Red,Green,Blue",
         set.PointsOf(agent).Select(p => Invariant($"{p.Millis},{Cells(p.Body.Position)},{Colour(p.Rgb)}")));
 
     /// <summary>PX4's <c>vehicle_local_position</c> as <c>ulog2csv</c> writes it: microseconds, and north, east, down.
     /// The light follows in columns of its own.</summary>
-    public static void WriteUlog(TrajectorySet set, Trajectory agent, Stream stream)
+    public static void WriteUlog(TrajectorySet set, FlightPath agent, Stream stream)
     {
         static string Down(Vec3 v) => Cells(new Vec3(v.Y, v.X, -v.Z));
         string reference = set.Map is { } map
@@ -29,7 +29,7 @@ internal static class TrajectoryTables
     }
 
     /// <summary>Crazyswarm's polynomials of degree 7: a cubic from each point to the next, and a yaw of zero.</summary>
-    public static void WriteCrazyswarm(TrajectorySet set, Trajectory agent, Stream stream)
+    public static void WriteCrazyswarm(TrajectorySet set, FlightPath agent, Stream stream)
     {
         string[] axes = ["x", "y", "z", "yaw"];
         IEnumerable<TrajectoryPoint> points = set.PointsOf(agent);
@@ -40,7 +40,7 @@ internal static class TrajectoryTables
             points.Zip(points.Skip(1), (from, to) =>
             {
                 double span = (to.Millis - from.Millis) / 1000.0;
-                (Vec3 square, Vec3 cube) = Trajectory.Hermite(from.Body, to.Body, span);
+                (Vec3 square, Vec3 cube) = FlightPath.Hermite(from.Body, to.Body, span);
                 Vec3[] terms = [from.Body.Position, from.Body.Velocity, square, cube, .. new Vec3[Coefficients - 4]];
                 IEnumerable<double> row =
                     [span, .. terms.Select(t => t.X), .. terms.Select(t => t.Y), .. terms.Select(t => t.Z)];

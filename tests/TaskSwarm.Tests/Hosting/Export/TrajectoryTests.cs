@@ -36,7 +36,7 @@ public sealed class TrajectoryTests : CommandLineTest
     [Fact]
     public void Between_samples_a_cubic_is_followed_exactly()
     {
-        var cubic = new Trajectory("t^3");
+        var cubic = new FlightPath("t^3");
         cubic.Add(1, new Body(new Vec3(1, 0, 0), new Vec3(3, 0, 0)));
         cubic.Add(3, new Body(new Vec3(27, 0, 0), new Vec3(27, 0, 0)));
 
@@ -47,7 +47,7 @@ public sealed class TrajectoryTests : CommandLineTest
     [Fact]
     public void Across_a_gap_in_the_samples_velocities_do_not_count()
     {
-        var crashed = new Trajectory("crashed");
+        var crashed = new FlightPath("crashed");
         foreach (int second in (int[])[0, 1, 2, 100])
         {
             crashed.Add(second, new Body(new Vec3(Math.Min(second, 2), 0, 0), new Vec3(1, 0, 0)));
@@ -76,7 +76,7 @@ public sealed class TrajectoryTests : CommandLineTest
         IReadOnlyList<TimedPath> read = SomeFile.Of("a", Export(format, rate)).Show();
 
         read.Count.ShouldBe(2);
-        foreach ((Trajectory drone, TimedPath path) in recorded.Agents.Zip(read))
+        foreach ((FlightPath drone, TimedPath path) in recorded.Agents.Zip(read))
         {
             recorded.PointsOf(drone).Max(p => p.Body.Position.DistanceTo(path.PositionAt(p.Seconds)))
                 .ShouldBeLessThan(0.005);

@@ -1,5 +1,5 @@
 using Shouldly;
-using TaskSwarm.App.Pictures;
+using TaskSwarm.App.Pictures.Frames;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Tests.Scenarios.FormationFlight;
 using Xunit;

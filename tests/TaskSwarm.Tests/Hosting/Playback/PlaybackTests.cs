@@ -208,7 +208,7 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
         refusal.Message.ShouldContain("--keep");
     }
 
-    private static SentMessage[] LossesOf(Workshop shop)
+    private static MatchedMessage[] LossesOf(Workshop shop)
     {
         PlaybackBuilder run = PlaybackReader.BuilderOf(LiveHistory.Of(shop.Build()));
         return [.. run.Messages.Lost(run.Now, 1000)];

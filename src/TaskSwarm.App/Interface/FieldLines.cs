@@ -4,7 +4,7 @@ namespace TaskSwarm.App.Interface;
 
 /// <summary>The fields of scenario files as lines, such as <c>field logistics.network.loss</c>, with the words that
 /// they take. Sections that differ by a word have it in brackets: <c>collaboration[protocol=gossip]</c>.</summary>
-internal static class ScenarioFields
+internal static class FieldLines
 {
     /// <summary>The lines of a JSON Schema.</summary>
     public static IEnumerable<string> Of(string schema) =>

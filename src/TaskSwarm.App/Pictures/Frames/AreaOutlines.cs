@@ -1,7 +1,7 @@
 using SkiaSharp;
 using TaskSwarm.Hosting.Playback;
 
-namespace TaskSwarm.App.Pictures;
+namespace TaskSwarm.App.Pictures.Frames;
 
 /// <summary>The edges of obstacles and areas, as a video draws them.</summary>
 internal static class AreaOutlines
