@@ -70,7 +70,7 @@ internal static class CommandLine
             return Refuse(
                 terminal, args, ExitCode.Failed,
                 [$"{Program}: {e.GetType().Name}: {e.Message.ReplaceLineEndings(" ")}"],
-                $"This is a bug in {Program}. Please report it with its details: {details}");
+                $"This is a bug in {Program}. Please report it with these details: {details}");
         }
     }
 
@@ -81,8 +81,7 @@ internal static class CommandLine
     public static RootCommand Root(Terminal terminal, ScenarioCatalog catalog)
     {
         var root = new RootCommand(
-            "Simulates swarms of agents that bid for tasks, fail and recover. The same scenario with the same seed is "
-            + "the same run, on any number of threads.")
+            "Deterministic simulator for swarms of agents that bid for tasks, fail and recover")
         {
             ShippedScenarios.ByName(new RunCommand(terminal, catalog).Build()),
             ShippedScenarios.ByName(new RunCommand(terminal, catalog).BuildTraining()),
@@ -110,7 +109,7 @@ internal static class CommandLine
         {
             if (ViewCommand.IsDefault(terminal))
             {
-                terminal.Error.WriteLine($"This opens the start page; '{Program} --help' lists the commands.");
+                terminal.Error.WriteLine($"Opening the start page. See '{Program} --help' for the commands.");
                 return Run(["view"], terminal, catalog);
             }
 
@@ -197,7 +196,7 @@ internal static class CommandLine
 
 /// <summary>A command with examples at the end of its help.</summary>
 /// <param name="name">Its name.</param>
-/// <param name="description">Its description, one sentence.</param>
+/// <param name="description">Its description: one imperative line.</param>
 /// <param name="examples">Command lines without the program's name.</param>
 internal sealed class DocumentedCommand(string name, string description, params IReadOnlyList<string> examples)
     : Command(name, description)
@@ -294,5 +293,10 @@ internal static class ExitCode
 internal sealed class UsageException(params IReadOnlyList<string> messages)
     : Exception(string.Join(Environment.NewLine, messages))
 {
+    public UsageException(IEnumerable<Problem> problems)
+        : this([.. problems.Select(problem => problem.ToString())])
+    {
+    }
+
     public IReadOnlyList<string> Messages => messages;
 }

@@ -14,12 +14,7 @@ internal static class Options
 {
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromDays(30);
 
-    /// <summary>An option of any type.</summary>
-    /// <param name="name">Its name, such as <c>--seed</c>.</param>
-    /// <param name="helpName">The placeholder for its value in the help.</param>
-    /// <param name="description">Its description.</param>
-    /// <param name="read">Parses a text; null if it is invalid.</param>
-    /// <param name="expected">A description of valid values.</param>
+    /// <summary>An option of any type; <paramref name="read"/> returns null for a text that is invalid.</summary>
     public static Option<T> Of<T>(
         string name, string helpName, string description, Func<string, T> read, string expected) => new(name)
         {
@@ -38,7 +33,7 @@ internal static class Options
             name, "N,...", description,
             text => text.Split(',').Select(part => ReadNumber(part, min, max)).ToArray() is var numbers
                 && numbers.All(n => n is not null) ? [.. numbers.OfType<int>()] : null,
-            $"whole numbers from {min} to {max}, commas between");
+            $"whole numbers from {min} to {max}, separated by commas");
 
     /// <summary>A number above zero.</summary>
     public static Option<double?> NumberAboveZero(string name, double max, string description) => Of<double?>(
@@ -93,27 +88,36 @@ internal static class Options
             : null,
         "a time above 0 and up to 30 days, such as 90s");
 
-    /// <summary>The option to replace existing files.</summary>
-    public static Option<bool> Force() => new("--force") { Description = "Replace the file if there is one." };
-
-    /// <summary>The option for one JSON object on standard output.</summary>
-    /// <param name="usual">The default output.</param>
-    public static Option<string?> Format(string usual) => Choice(
-        "--format", $"What to print: {usual} (default), or one JSON object.", "text", "json");
-
-    /// <summary>The option for the whole summary of a run.</summary>
-    public static Option<bool> AllMetrics() => new("--all")
-    {
-        Description = "Show all metrics in the summary, and what the simulation cost.",
-    };
-
-    /// <summary>The option that changes values of a scenario.</summary>
-    public static Option<string[]> Set(string description, string helpName = "path=value") => new("--set")
+    /// <summary>A text that may be given several times.</summary>
+    public static Option<string[]> Repeated(string name, string helpName, string description) => new(name)
     {
         Description = description,
         HelpName = helpName,
-        AllowMultipleArgumentsPerToken = false,
     };
+
+    /// <summary>An option without a value.</summary>
+    public static Option<bool> Flag(string name, string description, params string[] aliases) =>
+        new(name, aliases) { Description = description };
+
+    /// <summary>An argument that may be left out.</summary>
+    public static Argument<string?> Optional(string name, string description) =>
+        new(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
+
+    /// <summary>An argument with at least one value.</summary>
+    public static Argument<string[]> Several(string name, string description) =>
+        new(name) { Description = description, Arity = ArgumentArity.OneOrMore };
+
+    public static Option<bool> Force() => Flag("--force", "Overwrite existing files");
+
+    /// <summary>The option for one JSON object on standard output instead of the usual text.</summary>
+    public static Option<string?> Format(string usual) =>
+        Choice("--format", $"Print {usual} or one JSON object (default: text)", "text", "json");
+
+    public static Option<bool> AllMetrics() => Flag("--all", "Show all metrics and the cost of the simulation");
+
+    /// <summary>The option that changes values of a scenario.</summary>
+    public static Option<string[]> Set(string description, string helpName = "path=value") =>
+        Repeated("--set", helpName, description);
 
     /// <summary>Adds several options to a command.</summary>
     public static void Add(this Command command, IEnumerable<Option> options)
@@ -154,12 +158,9 @@ internal static class Options
 /// <param name="hasDebug">Whether there is a debug level.</param>
 internal sealed class LogOptions(bool hasDebug)
 {
-    private readonly Option<bool> _verbose = new("--verbose", "-v") { Description = "Tell more on the way." };
-
-    private readonly Option<bool> _debug = new("--debug", "-vv") { Description = "Tell everything on the way." };
-
-    private readonly Option<string?> _file = Options.Text(
-        "--log-file", "FILE", "Log into a file, one JSON object a line.");
+    private readonly Option<bool> _verbose = Options.Flag("--verbose", "Verbose output", "-v");
+    private readonly Option<bool> _debug = Options.Flag("--debug", "Debug output, with stack traces", "-vv");
+    private readonly Option<string?> _file = Options.Text("--log-file", "FILE", "Log to a file, as JSON lines");
 
     public IReadOnlyList<Option> All => hasDebug ? [_verbose, _debug, _file] : [_verbose, _file];
 
@@ -181,8 +182,7 @@ internal static class TelemetryOptions
 {
     /// <summary>The address of an OTLP collector.</summary>
     public static Option<Uri?> Otlp() => Options.Of(
-        "--otlp", "URL", "Send metrics and traces to an OpenTelemetry collector, such as http://localhost:4318; the "
-        + "variables OTEL_... of the environment hold too.",
+        "--otlp", "URL", "Send metrics and traces to an OpenTelemetry collector; OTEL_* variables also apply",
         text => Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url.Scheme is "http" or "https" ? url : null,
         "a URL, such as http://localhost:4318");
 

@@ -10,26 +10,20 @@ namespace TaskSwarm.App.Comparisons;
 /// <summary><c>compare</c>: runs a scenario under several strategies with the same seeds.</summary>
 internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string[]> _subjects = new("FILE|RUN")
-    {
-        Description = "The scenario, with --strategies; or two or more runs of the store (see "
-            + $"'{CommandLine.Program} runs list').",
-        Arity = ArgumentArity.OneOrMore,
-    };
+    private readonly Argument<string[]> _subjects = Options.Several(
+        "FILE|RUN", "A scenario file, with --strategies, or two or more stored runs");
 
     private readonly Option<string?> _strategies = Options.Text(
-        "--strategies", "a,b,c",
-        $"The strategies for a scenario, with commas between them (see '{CommandLine.Program} kinds').");
+        "--strategies", "a,b,c", $"Strategies to compare (see '{CommandLine.Program} kinds')");
 
     private readonly StoreOption _store = new(terminal, catalog);
 
-    private readonly Option<string[]> _set = Options.Set(
-        "Change any value of the scenario in all runs. May be given several times.");
+    private readonly Option<string[]> _set = Options.Set("Override a scenario value in all runs (repeatable)");
 
     private readonly ComparisonOptions _common = new();
 
     public Command Build() => new DocumentedCommand(
-        "compare", "Run a scenario under several strategies, or take stored runs, and tell which serves best.",
+        "compare", "Compare strategies or stored runs",
         "compare city-couriers --strategies contract-net,iterated-contract-net",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
         "compare k7f2 p3ab")
@@ -51,7 +45,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         return subjects is not [string file]
-            ? throw new UsageException("--strategies: expected one scenario; runs have their strategies already")
+            ? throw new UsageException("--strategies: expected one scenario; to compare stored runs, omit this option")
             : session.Make(file, "strategy",
             [
                 .. strategies.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)

@@ -16,10 +16,10 @@ internal static class ComparisonSummary
     public const int FewestPairs = 6;
 
     /// <summary>The title of <see cref="LeftMoreUndone"/>.</summary>
-    public const string LeftMoreUndoneTitle = "More tasks left undone than by another run with the same seed, so that "
-        + "makespan, costs and the like do not count";
+    public const string LeftMoreUndoneTitle =
+        "Completed fewer tasks than another run with the same seed (makespan and costs are not compared)";
 
-    public const string Tests = "paired t-test and signed-rank test, Holm's correction, both below 5 %";
+    public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
     private const int MostNames = 8;
 
@@ -61,7 +61,7 @@ internal static class ComparisonSummary
         [
             .. result.Metrics.Where(HasClearDifference).Select(
                 m => $"{NameOf(m.Metric)}: {Verdict(m, result.Columns)}"),
-            .. unclear.Length > 0 ? (string[])[$"no clear difference: {string.Join(", ", unclear)}"] : [],
+            .. unclear.Length > 0 ? (string[])[$"no significant difference: {string.Join(", ", unclear)}"] : [],
             .. equal.Length > 0 ? (string[])[$"no difference: {string.Join(", ", equal)}"] : [],
         ];
     }
@@ -84,8 +84,8 @@ internal static class ComparisonSummary
         string[] clear = First(metric.Differences.Where(d => d.IsClear).OrderBy(d => Math.Abs(d.Mean)).Select(d =>
             $"{columns[d.Column].Name} ({By(metric, d, best)}{Chance(d)})"));
         return $"best {columns[best].Name}"
-            + $"; clearly worse: {string.Join(", ", clear)}"
-            + (unclear.Length > 0 ? $"; no clear difference to {string.Join(", ", unclear)}" : "");
+            + $"; significantly worse: {string.Join(", ", clear)}"
+            + (unclear.Length > 0 ? $"; not significantly worse: {string.Join(", ", unclear)}" : "");
     }
 
     /// <summary>The first of many names, and how many more there are.</summary>
@@ -98,21 +98,22 @@ internal static class ComparisonSummary
     }
 
     /// <summary>The first award in which a column differs from the reference, and its consequence.</summary>
-    public static string Parting(ComparisonResult result, Divergence parting)
+    public static string DivergenceLine(ComparisonResult result, Divergence divergence)
     {
-        string here = result.Columns[parting.Column].Name, there = result.Columns[parting.Reference].Name;
-        if (parting.Task is null)
+        string here = result.Columns[divergence.Column].Name;
+        string there = result.Columns[divergence.Reference].Name;
+        if (divergence.Task is null)
         {
-            return $"{here} gives every task to the same agent as {there}";
+            return $"{here} assigns every task to the same agent as {there}";
         }
 
         MetricComparison? lead = result.Metrics.FirstOrDefault(m => m.Best is not null);
         string led = lead is null
             ? ""
-            : $"; {NameOf(lead.Metric)} {Final(result, parting.Column, lead.Metric)} instead of "
-                + Final(result, parting.Reference, lead.Metric);
-        return $"{here} parts from {there} at {Moment(parting.At)}: {parting.Task} goes to {Fate(parting.Here)} "
-            + $"instead of {Fate(parting.There)}{led}";
+            : $"; {NameOf(lead.Metric)} {Final(result, divergence.Column, lead.Metric)} instead of "
+                + Final(result, divergence.Reference, lead.Metric);
+        return $"{here} diverges from {there} at {Moment(divergence.At)}: {divergence.Task} goes to "
+            + $"{Fate(divergence.Here)} instead of {Fate(divergence.There)}{led}";
     }
 
     private static string Mark(MetricComparison metric, int column) =>
@@ -143,7 +144,7 @@ internal static class ComparisonSummary
         }
 
         string end = award.State == "done"
-            ? $"{(award.Start < SimTime.Never ? $"begun {Moment(award.Start)}, " : "")}done {Moment(award.End)}"
+            ? $"{(award.Start < SimTime.Never ? $"started {Moment(award.Start)}, " : "")}done {Moment(award.End)}"
                 + (award.Late > SimDuration.Zero ? $", {Readable.Time(award.Late.Seconds)} late" : "")
             : award.State;
         return $"{award.Agent} (cost {Readable.Digits(award.Cost)}, {end})";
@@ -180,9 +181,9 @@ internal static class EffectSummary
 
     /// <summary>What the columns mean.</summary>
     public static string Explanation(ComparisonResult result) =>
-        $"Morris screening, {Readable.Count(result.Plan.Design!.Trajectories.Count)} trajectories. mu*: mean size of "
-        + "the change if the setting goes through its whole range. sigma: standard deviation of the change; large if "
-        + "it is not linear or depends on the other settings.";
+        $"Morris screening, {Readable.Count(result.Plan.Design!.Trajectories.Count)} trajectories. mu*: mean absolute "
+        + "change over the setting's whole range. sigma: standard deviation of the change; large if the effect is "
+        + "nonlinear or depends on other settings.";
 
     /// <summary>The metrics that depend on no parameter, in one line; empty if there are none.</summary>
     public static string Unaffected(ComparisonResult result)
@@ -242,10 +243,10 @@ internal static class ComparisonReport
         [
             .. ComparisonSummary.Differences(result),
             .. ComparisonSummary.LeftMoreUndone(result).Select(l => $"{ComparisonSummary.LeftMoreUndoneTitle}: {l}"),
-            .. result.Divergences.Select(d => ComparisonSummary.Parting(result, d)),
+            .. result.Divergences.Select(d => ComparisonSummary.DivergenceLine(result, d)),
         ];
         return $"{table}\n{result.Plan.Scenario}, {Readable.Of(result.Seeds.Count, "seed")}: mean ± half of its 95 % "
-            + $"confidence interval. Bold: best. =: no clear difference to the best ({ComparisonSummary.Tests}).\n\n"
+            + $"confidence interval. Bold: best. =: not significantly worse ({ComparisonSummary.Tests}).\n\n"
             + string.Concat(findings.Select(line => $"- {Escape(line)}\n"));
     }
 

@@ -24,62 +24,46 @@ namespace TaskSwarm.App.Comparisons;
 internal sealed class ComparisonOptions
 {
     private readonly Option<IReadOnlyList<ulong>?> _seeds = Options.Of(
-        "--seeds", "LIST", "Seeds of the runs, such as 1..10 or 1,4,9; 1..10 if not given.", SeedList.Parse,
-        "seeds, each once, such as 1..10 or 3 or 1,4,9");
+        "--seeds", "LIST", "Seeds to run, such as 1..10 or 1,4,9 (default: 1..10)", SeedList.Parse,
+        "distinct seeds, such as 1..10 or 3 or 1,4,9");
 
-    private readonly Option<string?> _duration = Options.Text(
-        "--duration", "T", "Simulated time at which runs end, instead of the scenario's.");
-
-    private readonly Option<string[]> _metric = new("--metric")
-    {
-        Description = "Show this figure; may be given several times. If none is, those that say most.",
-        HelpName = "NAME",
-        AllowMultipleArgumentsPerToken = false,
-    };
-
-    private readonly Option<int?> _workers = Options.WholeNumber(
-        "--workers", HostSettings.MaxWorkers,
-        "Runs at a time; as many as processors if not given. It never changes the results.");
-
-    private readonly Option<string?> _format = Options.Choice(
-        "--format", "What to print: tables for people (default), one JSON object, a CSV row a run, or Markdown.",
-        "text", "json", "csv", "markdown");
-
-    private readonly Option<string?> _out = Options.Text(
-        "--out", "FILE", "Write the report into a file instead of the screen.");
-
-    private readonly Option<string?> _results = Options.Text(
-        "--results", "FILE", "Keep each run in this file as it ends. After an interruption the same command makes only "
-        + "the runs that are missing.");
+    private readonly Option<string[]> _metric = Options.Repeated(
+        "--metric", "NAME", "Metric to show (repeatable; default: the main metrics)");
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
-        "--nodes", ClusterRunOptions.MostLocalNodes,
-        "Node processes that are started on this machine and make one run each at a time.");
+        "--nodes", ClusterRunOptions.MostLocalNodes, "Distribute the runs over N local node processes");
 
     private readonly ClusterOptions _cluster = new(
-        $"Members of a running cluster, whose nodes make one run each at a time; see '{CommandLine.Program} node'.");
+        $"Distribute the runs over the nodes of this cluster (see '{CommandLine.Program} node')");
 
     private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "With nodes: how long to wait for the first one before giving up; 1min if not given, 5min for nodes of this "
-        + "machine.");
+        "Time to wait for the first node (default: 1min; 5min for local nodes)");
+
+    public Option<string?> Duration { get; } = Options.Text(
+        "--duration", "T", "Simulated time of each run (default: the scenario's)");
+
+    public Option<int?> Workers { get; } = Options.WholeNumber(
+        "--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+
+    public Option<string?> Results { get; } = Options.Text(
+        "--results", "FILE", "Save each finished run to a file; repeating the command skips the saved runs");
+
+    public Option<string?> Format { get; } = Options.Choice(
+        "--format", "Output format (default: text)", "text", "json", "csv", "markdown");
+
+    public Option<string?> Out { get; } = Options.Text(
+        "--out", "FILE", "Write the report to a file (default: standard output)");
 
     public IReadOnlyList<Option> All =>
     [
-        _seeds, _duration, _metric, _workers, _results, _format, _out, _nodes, _cluster.SeedNodes, _cluster.Config,
+        _seeds, Duration, _metric, Workers, Results, Format, Out, _nodes, _cluster.SeedNodes, _cluster.Config,
         _joinTimeout,
     ];
 
-    /// <summary>The seeds.</summary>
     public IReadOnlyList<ulong> Seeds(ParseResult parsed) => parsed.GetValue(_seeds) ?? SeedList.Parse("1..10")!;
-
-    /// <summary>The duration, if given.</summary>
-    public string? Duration(ParseResult parsed) => parsed.GetValue(_duration);
 
     /// <summary>The metrics; empty for the default selection.</summary>
     public string[] Metrics(ParseResult parsed) => [.. (parsed.GetValue(_metric) ?? []).Distinct()];
-
-    /// <summary>Number of concurrent runs; null if not given.</summary>
-    public int? Workers(ParseResult parsed) => parsed.GetValue(_workers);
 
     /// <summary>The nodes that make the runs; null if this process makes them.</summary>
     /// <exception cref="UsageException">The options are incompatible, or a file cannot be read.</exception>
@@ -92,20 +76,9 @@ internal sealed class ComparisonOptions
             (null, false) => null,
             (null, true) => new ClusterRunSettings(cluster, FreeNodes.Most, timeout ?? RunOrder.UsualJoinTimeout),
             (int nodes, false) => new ClusterRunSettings(cluster, nodes, timeout ?? ClusterRunOptions.LocalJoinTimeout),
-            _ => throw new UsageException(
-                "--nodes: found also --seed-nodes; expected nodes to start on this machine, or a cluster, all of whose "
-                + "nodes take part"),
+            _ => throw new UsageException("--nodes starts local nodes and --seed-nodes joins a cluster; use only one"),
         };
     }
-
-    /// <summary>The file that keeps the runs, if given.</summary>
-    public string? Results(ParseResult parsed) => parsed.GetValue(_results);
-
-    /// <summary>The format of the report: text, json, csv or markdown.</summary>
-    public string Format(ParseResult parsed) => parsed.GetValue(_format) ?? "text";
-
-    /// <summary>The file for the report; null for standard output.</summary>
-    public string? Out(ParseResult parsed) => parsed.GetValue(_out);
 }
 
 /// <summary>One comparison from the command line: validates everything first, shows progress, and writes the
@@ -131,32 +104,27 @@ internal sealed class ComparisonSession(
     /// <returns>The exit code.</returns>
     public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
     {
-        if (options.Out(parsed) is string report && OutputFile.Objection(report, mayReplace: true) is string objection)
-        {
-            throw new UsageException($"--out {report}: {objection}");
-        }
-
+        OutputFile.Require(parsed.GetValue(options.Out), mayReplace: true, "--out");
         ClusterRunSettings? nodes = options.Nodes(parsed);
         if (columns.Count == 0)
         {
             throw new UsageException("--strategies: found none; expected names, such as contract-net,static");
         }
 
-        columns =
-            [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = options.Duration(parsed) } })];
+        string? duration = parsed.GetValue(options.Duration), resultsFile = parsed.GetValue(options.Results);
+        columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];
         ReplacedSettings.Check(terminal, columns);
         ScenarioLoader loader = catalog.Loader;
         ComparisonPlan plan = Plan(loader, file, columnWord, columns);
         using Logger log = RunLog.Open(LogSettings.Quiet, terminal.Error);
         using var signals = new TerminationSignals(() => terminal.Error.WriteLine(
-            "Ending the runs under way; press Ctrl-C again to end at once."));
+            "Stopping the active runs; press Ctrl-C again to quit immediately."));
         bool isKept = true;
         ComparisonResult result;
         using (ResultsFile? results = OpenResults(plan, reason =>
         {
             isKept = false;
-            terminal.Error.WriteLine(
-                $"{options.Results(parsed)}: cannot be written ({reason}); the runs go on, but are no longer kept");
+            terminal.Error.WriteLine($"{resultsFile}: cannot be written ({reason}); continuing without saving runs");
         }))
         {
             var progress = new ComparisonProgress(plan.Runs, results?.Runs.Count ?? 0);
@@ -165,7 +133,8 @@ internal sealed class ComparisonSession(
             result = nodes is not null
                 ? RunOnNodesAsync(plan, nodes, log, progress, results, signals.Token).GetAwaiter().GetResult()
                 : new ComparisonService(loader, log).Run(
-                    plan, options.Workers(parsed) ?? Environment.ProcessorCount, progress, results, signals.Token);
+                    plan, parsed.GetValue(options.Workers) ?? Environment.ProcessorCount, progress, results,
+                    signals.Token);
         }
 
         int code = Show(result);
@@ -174,9 +143,9 @@ internal sealed class ComparisonSession(
             return isKept ? code : ExitCode.Failed;
         }
 
-        terminal.Error.WriteLine(options.Results(parsed) is string kept && isKept
-            ? $"{kept} keeps the runs that have ended; the same command makes the others."
-            : "With --results FILE the same command would make only the runs that are missing.");
+        terminal.Error.WriteLine(resultsFile is not null && isKept
+            ? $"The finished runs are saved in {resultsFile}; repeat the command to run the rest."
+            : "Use --results FILE to save finished runs and resume after an interruption.");
         return ExitCode.Interrupted;
     }
 
@@ -194,14 +163,14 @@ internal sealed class ComparisonSession(
             var nodes = new FreeNodes(terminal, client, catalog.Loader);
             nodes.WaitForFirst(settings, stop.Token);
             ComparisonResult result = new ComparisonService(catalog.Loader, log) { Elsewhere = nodes.Make }.Run(
-                plan, options.Workers(parsed) ?? settings.Nodes, progress, results, stop.Token);
+                plan, parsed.GetValue(options.Workers) ?? settings.Nodes, progress, results, stop.Token);
             return local?.StartFailure is string failure ? throw new ClusterException(failure) : result;
         }
         finally
         {
             if (local is { AllGone.IsCancellationRequested: true, StartFailure: null })
             {
-                terminal.Error.WriteLine("All node processes have ended before the runs did.");
+                terminal.Error.WriteLine("All node processes exited before the runs finished.");
             }
 
             await (local?.EndAsync() ?? Task.CompletedTask);
@@ -211,32 +180,26 @@ internal sealed class ComparisonSession(
     /// <summary>Opens the file that keeps the runs; null if none is wanted.</summary>
     private ResultsFile? OpenResults(ComparisonPlan plan, Action<string> failed)
     {
-        if (options.Results(parsed) is not string file)
+        if (parsed.GetValue(options.Results) is not string file)
         {
             return null;
         }
 
-        string objection = OutputFile.Objection(file, mayReplace: true) ?? "";
+        OutputFile.Require(file, mayReplace: true, "--results");
         string version = ProgramBuild.Of(catalog.Kinds.Single(k => k.Name == plan.Kind));
-        ResultsFile? results = objection.Length > 0
-            ? null
-            : ResultsFile.Open(file, plan, version, failed, out objection);
-        if (results is null)
-        {
-            throw new UsageException($"--results {file}: {objection}");
-        }
-
+        ResultsFile results = ResultsFile.Open(file, plan, version, failed, out string objection)
+            ?? throw new UsageException($"--results {file}: {objection}");
         if (results.Runs.Count > 0)
         {
             terminal.Error.WriteLine(
-                $"{file}: {Readable.Count(results.Runs.Count)} of {Readable.Of(plan.Runs, "run")} made already"
+                $"{file}: {Readable.Count(results.Runs.Count)} of {Readable.Of(plan.Runs, "run")} already done"
                 + OtherBuilds(results));
         }
 
         if (results.DamagedLines > 0)
         {
             terminal.Error.WriteLine(
-                $"{file}: {Readable.Of(results.DamagedLines, "damaged line")}; the runs are made again");
+                $"{file}: {Readable.Of(results.DamagedLines, "damaged line")}; those runs will be repeated");
         }
 
         return results;
@@ -245,8 +208,7 @@ internal sealed class ComparisonSession(
     /// <summary>Says that other builds made some runs: who has changed the code since may want them anew.</summary>
     private static string OtherBuilds(ResultsFile results) => results.RunsOfOtherBuilds == 0
         ? ""
-        : $", {Readable.Count(results.RunsOfOtherBuilds)} of them by other builds of the program; name another file "
-            + "to make all of them with this one";
+        : $", {Readable.Count(results.RunsOfOtherBuilds)} of them by another build; use a new file to repeat all runs";
 
     /// <summary>Reports a finished comparison.</summary>
     /// <returns>The exit code.</returns>
@@ -279,13 +241,13 @@ internal sealed class ComparisonSession(
         string seed = seeds[0].ToString(CultureInfo.InvariantCulture);
         var notes = new List<string>();
         string text = loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
-            ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
+            ?? throw new UsageException(unreadable);
         var companions = new Dictionary<string, string>();
         ScenarioResult Load(ComparisonColumn column) =>
             loader.LoadText(file, text, column.Overrides with { Seed = seed }, companions);
 
         // Keep nothing of the simulations: there may be a thousand.
-        string[] ProblemsOf(ScenarioResult loaded)
+        IReadOnlyList<Problem> ProblemsOf(ScenarioResult loaded)
         {
             notes.AddRange(loaded.Notes.Except(notes));
             foreach ((string name, string content) in loaded.Companions)
@@ -293,18 +255,19 @@ internal sealed class ComparisonSession(
                 companions.TryAdd(name, content);
             }
 
-            return loaded.Simulation is null ? [.. ScenarioCommands.Problems(loaded)] : [];
+            return loaded.Problems;
         }
 
         // If the first column lacks a data set that can be downloaded, offer this once for all columns.
         ScenarioResult first = MissingData.Load(terminal, () => Load(columns[0]));
-        string[][] problems = [ProblemsOf(first), .. columns.Skip(1).Select(column => ProblemsOf(Load(column)))];
+        IReadOnlyList<Problem>[] problems =
+            [ProblemsOf(first), .. columns.Skip(1).Select(column => ProblemsOf(Load(column)))];
 
         // Report problems common to all columns only once: they belong to the scenario.
-        string[] common = [.. problems[0].Where(p => problems.All(other => other.Contains(p)))];
+        Problem[] common = [.. problems[0].Where(p => problems.All(other => other.Contains(p)))];
         string[] reasons =
         [
-            .. common,
+            .. ScenarioCommands.Problems(common, first.ProblemCount - first.Problems.Count),
             .. columns.SelectMany((c, i) => problems[i].Except(common).Select(p => Reason(columnWord, c, p)))
                 .DistinctBy(r => r.Cause).Take(MostReasons).Select(r => r.Text),
         ];
@@ -326,14 +289,13 @@ internal sealed class ComparisonSession(
 
     /// <summary>A problem of one column, and what it has in common with those of others: a wrong path is wrong with
     /// every value.</summary>
-    private static (string Text, string Cause) Reason(string columnWord, ComparisonColumn column, string problem)
+    private static (string Text, object Cause) Reason(string columnWord, ComparisonColumn column, Problem problem)
     {
-        string? change = column.Overrides.Set.FirstOrDefault(
-            s => problem.StartsWith($"--set {s}: ", StringComparison.Ordinal));
+        string? change = column.Overrides.Set.FirstOrDefault(s => problem.Place.File == $"--set {s}");
         string text = $"{columnWord} {column.Name}: {problem}";
         return change is null
             ? (text, text)
-            : (problem, change.Split('=')[0] + problem[$"--set {change}".Length..]);
+            : (problem.ToString(), (change.Split('=')[0], problem with { Place = default }));
     }
 
     /// <summary>Finds the requested metrics, also by the names that tables show. If no run has any of them, the result
@@ -355,7 +317,7 @@ internal sealed class ComparisonSession(
             {
                 string hint = Suggestion.DidYouMean(metric, known) ?? "expected a name such as " + string.Join(
                     ", ", known.OrderByDescending(n => n.AsSpan().CommonPrefixLength(metric)).Take(MostHints));
-                terminal.Error.WriteLine($"--metric {metric}: no run has it; {hint}");
+                terminal.Error.WriteLine($"--metric {metric}: no such metric; {hint}");
             }
         }
 
@@ -364,12 +326,12 @@ internal sealed class ComparisonSession(
 
     private int Report(ComparisonResult result)
     {
-        string? file = options.Out(parsed);
+        string? file = parsed.GetValue(options.Out);
         var page = new StringWriter(CultureInfo.InvariantCulture);
         Terminal screen = file is null
             ? terminal
             : new Terminal { Out = page, Error = terminal.Error, Width = terminal.Width };
-        switch (options.Format(parsed))
+        switch (parsed.GetValue(options.Format))
         {
             case "json":
                 screen.Out.WriteLine(ComparisonJson.Of(result));

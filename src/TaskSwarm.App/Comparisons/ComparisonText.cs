@@ -31,15 +31,15 @@ internal static class ComparisonText
             WriteMeans(console, result);
         }
 
-        WriteList(console, $"First partings, seed {result.Seeds[0]}",
-            result.Divergences.Select(d => ComparisonSummary.Parting(result, d)));
+        WriteList(console, $"First divergences, seed {result.Seeds[0]}",
+            result.Divergences.Select(d => ComparisonSummary.DivergenceLine(result, d)));
         int missing = result.All.Count(r => r.Outcome == "not run");
-        WriteList(console, "Runs that do not count",
+        WriteList(console, "Excluded runs",
         [
             .. result.All.Where(r => !r.IsComplete && r.Outcome != "not run").Select(
                 r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.Outcome}"
                     + (r.Reason.Length == 0 || r.Reason == r.Outcome ? "" : $", {r.Reason}")),
-            .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not made"] : [],
+            .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not started"] : [],
         ]);
     }
 
@@ -54,12 +54,11 @@ internal static class ComparisonText
         }
 
         console.WriteLine();
-        console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = no clear difference to it "
+        console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse "
             + $"({ComparisonSummary.Tests}).[/]");
         if (result.Seeds.Count < ComparisonSummary.FewestPairs)
         {
-            console.MarkupLine($"[yellow]With fewer than {ComparisonSummary.FewestPairs} seeds no difference can be "
-                + "called clear.[/]");
+            console.MarkupLine($"[yellow]Significance needs at least {ComparisonSummary.FewestPairs} seeds.[/]");
         }
 
         WriteList(console, "Differences", ComparisonSummary.Differences(result));

@@ -29,14 +29,13 @@ internal static class ReplacedSettings
             if (values.Length > 1)
             {
                 throw new UsageException(path == "seed"
-                    ? $"seed: found {values.Length} values of a setting; expected --seeds {string.Join(',', values)}, "
-                        + "with which each setting is run"
-                    : $"{path}: found {values.Length} values, which {option} replaces; expected one of both");
+                    ? $"seed: found {values.Length} values; use --seeds {string.Join(',', values)} instead"
+                    : $"{path}: found {values.Length} values, which {option} overrides; use only one of the two");
             }
 
             if (values is [string only])
             {
-                terminal.Error.WriteLine($"{path}={only} has no effect beside {option}");
+                terminal.Error.WriteLine($"{path}={only} is ignored: {option} overrides it");
             }
         }
     }

@@ -16,43 +16,37 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     private const int UsualPoints = 64;
     private const int UsualTrajectories = 10;
 
-    private readonly Argument<string> _file = new("FILE") { Description = "The scenario." };
+    private readonly Argument<string> _file = new("FILE") { Description = "Scenario file" };
 
-    private readonly Option<string[]> _set = Options.Set(
-        "Values that a setting goes through. May be given several times.", "path=a,b,c");
+    private readonly Option<string[]> _set = Options.Set("Values of a setting to try (repeatable)", "path=a,b,c");
 
-    private readonly Option<string[]> _vary = new("--vary")
-    {
-        Description = "A range from which a setting takes its values, such as faults[0].at=10s..90s. May be given "
-            + "several times.",
-        HelpName = "path=LOW..HIGH",
-        AllowMultipleArgumentsPerToken = false,
-    };
+    private readonly Option<string[]> _vary = Options.Repeated(
+        "--vary", "path=LOW..HIGH", "Range of a setting, such as faults[0].at=10s..90s (repeatable)");
 
     private readonly Option<string?> _design = Options.Choice(
-        "--design", "Which values are run together: all combinations (grid, the default), a sample of them, or those "
-        + "that show which settings matter (morris).", "grid", "latin-hypercube", "sobol", "morris");
+        "--design", "Run all combinations, a sample, or a sensitivity screening (default: grid)",
+        "grid", "latin-hypercube", "sobol", "morris");
 
     private readonly Option<int?> _points = Options.WholeNumber(
-        "--points", MostColumns, $"Settings of a sample ({UsualPoints} if not given); values of each range in a grid "
-        + $"({UsualSteps}); trajectories of morris ({UsualTrajectories}).");
+        "--points", MostColumns, $"Values per range in a grid (default: {UsualSteps}), sample size (default: "
+        + $"{UsualPoints}), or Morris trajectories (default: {UsualTrajectories})");
 
     private readonly Option<int?> _designSeed = Options.WholeNumber(
-        "--design-seed", int.MaxValue, "Draws another sample. The same number gives the same settings.");
+        "--design-seed", int.MaxValue, "Seed for drawing a different sample");
 
     private readonly Option<string?> _strategy = Options.Text(
-        "--strategy", "S", "How tasks find agents, instead of the scenario's strategy.");
+        "--strategy", "S", "Allocation strategy (default: the scenario's)");
 
     private readonly Option<string?> _plot = Options.Text(
-        "--plot", "FILE", "Draw the metrics over a setting into a .png or .svg, or write the curves into a .csv.");
+        "--plot", "FILE", "Plot the metrics to a .png or .svg file, or write the curves to a .csv file");
 
     private readonly Option<string?> _over = Options.Text(
-        "--over", "path", "The setting on the horizontal axis of the plot; the first range if not given.");
+        "--over", "path", "Setting on the plot's x axis (default: the first range)");
 
     private readonly ComparisonOptions _common = new();
 
     public Command Build() => new DocumentedCommand(
-        "sweep", "Run a scenario with several values of its settings.",
+        "sweep", "Run a scenario over a range of settings",
         "sweep scenario.yaml --set network.loss=0%,1%,5% --seeds 1..20 --results loss.jsonl",
         "sweep scenario.yaml --vary faults[0].at=10s..90s --points 9 --plot faults.png",
         "sweep scenario.yaml --vary network.loss=0%..5% --vary faults[0].at=10s..90s --design morris")
@@ -133,18 +127,16 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         if (parsed.GetValue(_plot) is not string file)
         {
             return parsed.GetValue(_over) is string axis
-                ? throw new UsageException($"--over {axis}: expected --plot FILE too")
+                ? throw new UsageException($"--over {axis}: requires --plot FILE")
                 : null;
         }
 
-        string? objection = PictureFile.IsSupported(file)
-            ? OutputFile.Objection(file, mayReplace: true)
-            : "expected a file that ends in .png, .svg or .csv";
-        if (objection is not null)
+        if (!PictureFile.IsSupported(file))
         {
-            throw new UsageException($"--plot {file}: {objection}");
+            throw new UsageException($"--plot {file}: expected a file that ends in .png, .svg or .csv");
         }
 
+        OutputFile.Require(file, mayReplace: true, "--plot");
         string[] paths = [.. design.Parameters.Select(p => p.Path)];
         string over = parsed.GetValue(_over) ?? design.Parameters.OrderBy(p => p.IsFixed)
             .ThenByDescending(p => p is RangeParameter).First().Path;

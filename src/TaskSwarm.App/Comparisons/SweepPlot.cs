@@ -20,16 +20,8 @@ internal sealed record SweepPlot(string File, int Over)
 
     /// <summary>Draws a finished sweep.</summary>
     /// <returns>The exit code.</returns>
-    public int Save(Terminal terminal, ComparisonResult result)
-    {
-        string? reason = OutputFile.Write(File, draft => PictureFile.Save(Of(result), draft));
-        if (reason is not null)
-        {
-            terminal.Error.WriteLine($"{File}: cannot be written ({reason})");
-        }
-
-        return reason is null ? ExitCode.Done : ExitCode.Failed;
-    }
+    public int Save(Terminal terminal, ComparisonResult result) => OutputFile.Report(
+        terminal, File, OutputFile.Write(File, draft => PictureFile.Save(Of(result), draft)), written: null);
 
     /// <summary>The plot: one panel for each metric.</summary>
     internal RunPlot Of(ComparisonResult result)

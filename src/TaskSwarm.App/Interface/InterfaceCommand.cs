@@ -20,9 +20,7 @@ internal static class InterfaceCommand
     private const string Declared = "declared.txt";
 
     public static Command Build(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(
-        "interface",
-        "List what scripts can rely on: commands, options, exit codes, JSON fields, columns, metrics, settings and "
-        + "fields of scenario files. Later versions only add to it.",
+        "interface", "List the stable interface for scripts: options, fields, metrics",
         "interface", "interface | grep '^metric logistics'").Does(parsed =>
     {
         foreach (string line in Lines(parsed.RootCommandResult.Command, catalog))

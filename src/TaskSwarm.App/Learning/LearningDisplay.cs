@@ -40,7 +40,7 @@ internal sealed class LearningDisplay
     {
         if (_log?.Curve() is not { Count: > 0 } curve)
         {
-            return StatusLine.Fit(width, "  ", _name, "no episode has ended yet");
+            return StatusLine.Fit(width, "  ", _name, "waiting for the first episode");
         }
 
         double progress = _log.Progress;

@@ -13,7 +13,7 @@ namespace TaskSwarm.App.Learning;
 internal static class TrainedPolicies
 {
     /// <summary>Why a scenario that cannot be loaded for a training cannot be trained at all; null if it could, so that
-    /// its problems tell more.</summary>
+    /// its problems are reported instead.</summary>
     public static IReadOnlyList<string>? Objection(ScenarioCatalog catalog, RunOptions options, string text)
     {
         if (options.Overrides.Strategy != LearningPlan.Strategy)
@@ -37,19 +37,19 @@ internal static class TrainedPolicies
     {
         LearningLog log = simulation.CreateReaders().OfType<LearningLog>().FirstOrDefault()
             ?? throw new UsageException(
-                $"--strategy {simulation.Strategy}: agents do not learn by it; expected {LearningPlan.Strategy}");
+                $"--strategy {simulation.Strategy}: cannot be trained; expected {LearningPlan.Strategy}");
         if (!log.HasFiles)
         {
             throw new UsageException(
-                "learning.algorithm: found q-learning, whose table no ONNX file holds; expected ppo or dqn, or 'run' "
-                + "with --set learning.train=true");
+                "learning.algorithm: a q-learning table cannot be saved as ONNX; use ppo or dqn, or 'run' with "
+                + "--set learning.train=true");
         }
 
         if (!log.IsShared && simulation.Agents.Count > 1
             && !file.Contains(LearningPlan.AgentsName, StringComparison.Ordinal))
         {
             throw new UsageException(
-                $"--out {file}: each agent learns a policy of its own; expected {LearningPlan.AgentsName} in the name, "
+                $"--out {file}: each agent learns its own policy; expected {LearningPlan.AgentsName} in the name, "
                 + $"such as policy-{LearningPlan.AgentsName}.onnx");
         }
     }
@@ -88,10 +88,10 @@ internal sealed class PolicyCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly StoreOption _store = new(terminal, catalog);
 
     private readonly Option<string> _out = Options.Required(
-        "--out", "FILE.onnx", "The file; {agent} stands for an agent's name, if each has a policy of its own.");
+        "--out", "FILE.onnx", "Policy file to write; use {agent} in the name for one policy per agent");
 
     public Command Build() => new DocumentedCommand(
-        "policy", "Write what the agents of a stored run have learnt, also if it was cut off.",
+        "policy", "Export the policy of a stored training run",
         "policy k7f2 --out policy.onnx")
     {
         _run, _out, _store,
@@ -100,23 +100,13 @@ internal sealed class PolicyCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Write(RunArchive archive, PersistedRun run, string file)
     {
         RunResult result = archive.LastResultAsync(run).GetAwaiter().GetResult() ?? throw new UsageException(
-            $"Run {run.Record.Id} was cut off before its first snapshot: resume it first.");
+            $"Run {run.Record.Id} was interrupted before its first snapshot; resume it first.");
         if (result.Reader<IFileSource>() is null)
         {
-            throw new UsageException($"Run {run.Record.Id} was no training, so it has no policy.");
+            throw new UsageException($"Run {run.Record.Id} is not a training run and has no policy.");
         }
 
-        if (OutputFile.Objection(file, mayReplace: true) is string objection)
-        {
-            throw new UsageException($"--out {file}: {objection}");
-        }
-
-        if (TrainedPolicies.Write(terminal, result, file) is string reason)
-        {
-            terminal.Error.WriteLine($"{file}: cannot be written ({reason})");
-            return ExitCode.Failed;
-        }
-
-        return ExitCode.Done;
+        OutputFile.Require(file, mayReplace: true, "--out");
+        return OutputFile.Report(terminal, file, TrainedPolicies.Write(terminal, result, file), written: null);
     }
 }

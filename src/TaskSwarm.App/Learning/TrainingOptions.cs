@@ -12,17 +12,15 @@ internal sealed class TrainingOptions
 {
     /// <summary>The policy with which agents decide, or go on learning.</summary>
     public Option<string?> Policy { get; } = Options.Text(
-        "--policy", "FILE.onnx",
-        "Let agents decide by a policy from 'train', or from another program; {agent} stands for an agent's name.");
+        "--policy", "FILE.onnx", "Use a trained policy; {agent} is replaced by each agent's name");
 
     /// <summary>The number of episodes.</summary>
     public Option<int?> Episodes { get; } = Options.WholeNumber(
-        "--episodes", 100_000_000, "Episodes of the training, instead of the scenario's.");
+        "--episodes", 100_000_000, "Number of training episodes (default: the scenario's)");
 
     /// <summary>The file for the trained policy.</summary>
     public Option<string> Out { get; } = Options.Required(
-        "--out", "FILE.onnx",
-        "Where the policy is written; {agent} stands for an agent's name, if each learns a policy of its own.");
+        "--out", "FILE.onnx", "Policy file to write; use {agent} in the name for one policy per agent");
 
     /// <summary>Lets agents decide by the given policy, if there is one.</summary>
     public ScenarioOverrides WithPolicy(ParseResult parsed, ScenarioOverrides overrides)

@@ -37,7 +37,7 @@ internal sealed record MetricFormat(string Group, string Label, Func<double, str
         {
             "1/s" => PerSecond,
             "s" => Readable.Time,
-            "B" => Bytes,
+            "B" => v => Readable.Prefixed(v, "B"),
             "J" => Joules,
             "kJ" => v => Joules(v * 1000),
             "1" => Percent,
@@ -52,20 +52,7 @@ internal sealed record MetricFormat(string Group, string Label, Func<double, str
 
     private static string Percent(double share) => Readable.Digits(share * 100) + " %";
 
-    private static string Joules(double joules) => Math.Abs(joules) switch
-    {
-        >= 1e6 => Readable.Digits(joules / 1e6) + " MJ",
-        >= 1e3 => Readable.Digits(joules / 1e3) + " kJ",
-        _ => Readable.Digits(joules) + " J",
-    };
-
-    private static string Bytes(double bytes) => Math.Abs(bytes) switch
-    {
-        >= 1e9 => Readable.Digits(bytes / 1e9) + " GB",
-        >= 1e6 => Readable.Digits(bytes / 1e6) + " MB",
-        >= 1e3 => Readable.Digits(bytes / 1e3) + " kB",
-        _ => Readable.Digits(bytes) + " B",
-    };
+    private static string Joules(double joules) => Readable.Prefixed(joules, "J", hasGiga: false);
 }
 
 /// <summary>One row of the table of metrics: a value, or the four statistics of a distribution.</summary>

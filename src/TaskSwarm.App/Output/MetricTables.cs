@@ -64,13 +64,19 @@ internal static class MetricTables
         string[] labels = [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct()];
         WriteTable(console, labels, [.. byAgent.Take(MostAgents).Select(agent => new TableLine(
             agent.Key, "", [.. labels.Select(label => Cell(agent, label))]))]);
-        if (byAgent.Count > MostAgents)
-        {
-            console.MarkupLine($"  [grey]and {Readable.Count(byAgent.Count - MostAgents)} more[/]");
-        }
+        WriteRest(console, byAgent.Count - MostAgents);
 
         static string Cell(IEnumerable<AgentMetric> agent, string label) =>
             agent.FirstOrDefault(m => m.Format.Label == label) is { } metric ? metric.Format.Write(metric.Value) : "";
+    }
+
+    /// <summary>Counts what a list has left out, if anything.</summary>
+    public static void WriteRest(IAnsiConsole console, int count, string what = "more")
+    {
+        if (count > 0)
+        {
+            console.MarkupLine($"  [grey]and {Readable.Count(count)} {what}[/]");
+        }
     }
 
     /// <summary>One line each, or one paragraph each on a narrow screen.</summary>

@@ -1,3 +1,4 @@
+using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Output;
 
@@ -11,11 +12,21 @@ internal static class OutputFile
     public static string? Objection(string path, bool mayReplace)
     {
         string? folder = FolderOf(path);
-        return folder is null ? "is not the path of a file"
+        return folder is null ? "is not a file path"
             : Directory.Exists(path) ? "is a folder"
-            : !Directory.Exists(folder) ? $"cannot be written: there is no folder {folder}"
-            : File.Exists(path) && !mayReplace ? "exists already; use --force to replace it"
+            : !Directory.Exists(folder) ? $"cannot be written: folder {folder} does not exist"
+            : File.Exists(path) && !mayReplace ? "already exists; use --force to overwrite it"
             : null;
+    }
+
+    /// <summary>Refuses a file that cannot be written, with the name of its option if it has one.</summary>
+    /// <exception cref="UsageException">There is an <see cref="Objection"/>.</exception>
+    public static void Require(string? path, bool mayReplace, string option = "")
+    {
+        if (path is not null && Objection(path, mayReplace) is string objection)
+        {
+            throw new UsageException($"{(option.Length > 0 ? option + " " : "")}{path}: {objection}");
+        }
     }
 
     /// <summary>Writes a file atomically: first to a temporary file beside it, which is then renamed.</summary>
@@ -46,7 +57,7 @@ internal static class OutputFile
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
             Discard(draft);
-            return Reason(e);
+            return Readable.FileError(e);
         }
         catch
         {
@@ -63,53 +74,62 @@ internal static class OutputFile
         writer.Write(text);
     });
 
-    /// <summary>Writes a command's only output file, or reports why it failed.</summary>
-    /// <returns>The exit code: a usage error for an invalid path, a failure for a disk error.</returns>
+    /// <summary>Writes a command's only output file, and reports it.</summary>
+    /// <returns>The exit code.</returns>
     public static int Create(Terminal terminal, string file, string text, bool mayReplace)
     {
-        string? objection = Objection(file, mayReplace);
-        string? reason = objection is null ? WriteText(file, text) : null;
-        terminal.Error.WriteLine(
-            $"{file}: {objection ?? (reason is null ? "written" : $"cannot be written ({reason})")}");
-        return objection is not null ? ExitCode.Usage : reason is not null ? ExitCode.Failed : ExitCode.Done;
+        if (Objection(file, mayReplace) is string objection)
+        {
+            terminal.Error.WriteLine($"{file}: {objection}");
+            return ExitCode.Usage;
+        }
+
+        return Report(terminal, file, WriteText(file, text));
     }
 
-    /// <summary>Writes a command's output file, which may take long, unless the user interrupts it; reports the
-    /// result.</summary>
-    /// <param name="terminal">Receives the report.</param>
-    /// <param name="file">The file.</param>
-    /// <param name="write">Writes the content to a path.</param>
-    /// <param name="written">What is said of a file that was written.</param>
-    /// <param name="nothing">What was not done if the user interrupts it.</param>
+    /// <summary>Writes a command's output file, which may take long, unless the user interrupts it.</summary>
     /// <returns>The exit code.</returns>
-    public static int WriteLong(
-        Terminal terminal, string file, Action<string, CancellationToken> write, string written, string nothing)
+    public static int Export(Terminal terminal, string file, string written, Action<Stream, CancellationToken> write) =>
+        Interruptible(terminal, file, interrupts => Report(
+            terminal, file, WriteStream(file, stream => write(stream, interrupts)), written));
+
+    /// <summary>Writes a binary file atomically.</summary>
+    public static string? WriteStream(string path, Action<Stream> write) => Write(path, draft =>
+    {
+        using FileStream stream = File.Create(draft);
+        write(stream);
+    });
+
+    /// <summary>Executes the writing of a file or folder, which Ctrl-C cancels.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Interruptible(Terminal terminal, string path, Func<CancellationToken, int> write)
     {
         using var signals = new TerminationSignals(() => { });
         try
         {
-            string? reason = Write(file, draft => write(draft, signals.Token));
-            terminal.Error.WriteLine($"{file}: {(reason is null ? written : $"cannot be written ({reason})")}");
-            return reason is null ? ExitCode.Done : ExitCode.Failed;
+            return write(signals.Token);
         }
         catch (OperationCanceledException) when (signals.Token.IsCancellationRequested)
         {
-            terminal.Error.WriteLine($"Interrupted: {nothing}.");
+            terminal.Error.WriteLine($"Interrupted: {path} was not written.");
             return ExitCode.Interrupted;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return Report(terminal, path, Readable.FileError(e));
         }
     }
 
-    /// <summary>Why a file could not be written, without the path of the temporary file.</summary>
-    public static string Reason(Exception e)
+    /// <summary>Says why a file could not be written or, without a reason, that it was; null says nothing.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Report(Terminal terminal, string file, string? reason, string? written = "written")
     {
-        if (e is UnauthorizedAccessException)
+        if ((reason is null ? written : $"cannot be written ({reason})") is string message)
         {
-            return "permission denied";
+            terminal.Error.WriteLine($"{file}: {message}");
         }
 
-        // Remove the path: the system's messages end in " : 'path'".
-        int quote = e.Message.IndexOf(" : '", StringComparison.Ordinal);
-        return (quote < 0 ? e.Message : e.Message[..quote]).TrimEnd('.');
+        return reason is null ? ExitCode.Done : ExitCode.Failed;
     }
 
     /// <summary>Whether a path is a device, a pipe or an open file descriptor, which a rename would replace. All of

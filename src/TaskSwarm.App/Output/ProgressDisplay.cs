@@ -39,7 +39,7 @@ internal sealed class ProgressDisplay : IDisposable
         Func<TimeSpan, int, string>? line = null)
     {
         using var signals = new TerminationSignals(() => terminal.Error.WriteLine(
-            "Ending after this window; press Ctrl-C again to end at once."));
+            "Stopping; press Ctrl-C again to quit immediately."));
         ProgressDisplay? display = null;
         try
         {
@@ -165,7 +165,7 @@ internal static class StatusLine
 
     /// <summary>The progress of a comparison.</summary>
     public static string Of(string name, ComparisonProgress progress, TimeSpan elapsed, int width) => Fit(
-        width, ", ", $"{name}: {progress.Ended}/{progress.Total} runs", $"{progress.UnderWay} under way",
+        width, ", ", $"{name}: {progress.Ended}/{progress.Total} runs", $"{progress.UnderWay} running",
         progress.Failed == 0 ? "" : $"{Readable.Count(progress.Failed)} failed",
         progress.Made == 0
             ? ""

@@ -27,7 +27,7 @@ internal static class VideoFile
     /// <summary>Why no video can be written to a path; null if one can.</summary>
     public static string? Objection(string path) =>
         !Formats.ContainsKey(Path.GetExtension(path)) ? "expected a name that ends in .mp4, .webm or .gif"
-        : !IsInstalled() ? $"videos need {Encoder}, which is not there; install it by 'apt install ffmpeg', "
+        : !IsInstalled() ? $"videos need {Encoder}, which was not found; install it with 'apt install ffmpeg', "
             + "'brew install ffmpeg' or 'winget install ffmpeg'"
         : null;
 

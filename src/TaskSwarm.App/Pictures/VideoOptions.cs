@@ -11,10 +11,10 @@ internal sealed class VideoOptions
     private const double UsualSeconds = 30;
 
     private readonly Option<string?> _file = Options.Text(
-        "--video", "FILE", "Draw the run into a video; the name ends in .mp4, .webm or .gif. Needs ffmpeg.");
+        "--video", "FILE", "Render the run to an .mp4, .webm or .gif file (requires ffmpeg)");
 
     private readonly Option<double?> _seconds = Options.NumberAboveZero(
-        "--seconds", 600, $"The length of the video; {UsualSeconds} if not given.");
+        "--seconds", 600, $"Length of the video (default: {UsualSeconds})");
 
     public IReadOnlyList<Option> All => [_file, _seconds];
 
@@ -46,8 +46,7 @@ internal sealed class VideoOptions
             // Points for all of them: a video need not keep pace with its time while it is made.
             Agents = int.MaxValue,
         }).GetAwaiter().GetResult();
-        return OutputFile.WriteLong(
-            terminal, file, (draft, interrupts) => VideoFile.Save(content, draft, seconds, interrupts), "written",
-            "no video was written");
+        return OutputFile.Interruptible(terminal, file, interrupts => OutputFile.Report(
+            terminal, file, OutputFile.Write(file, draft => VideoFile.Save(content, draft, seconds, interrupts))));
     }
 }

@@ -12,19 +12,12 @@ namespace TaskSwarm.App.Runs;
 internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _run = StoreOption.Run();
-
-    private readonly Argument<string?> _task = new("TASK")
-    {
-        Description = "The task's name.",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-
-    private readonly Option<string?> _agent = Options.Text("--agent", "ID", "Explain what an agent did instead.");
-
+    private readonly Argument<string?> _task = Options.Optional("TASK", "Name of the task");
+    private readonly Option<string?> _agent = Options.Text("--agent", "ID", "Explain an agent instead of a task");
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "explain", "Tell from a persisted run how a task or an agent fared, and why it was late or not done.",
+        "explain", "Explain what happened to a task or an agent in a stored run",
         "explain k7f2 order-12", "explain k7f2 --agent van-2")
     {
         _run, _task, _agent, _store,
@@ -40,7 +33,7 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
         if (run.Gap is string gap)
         {
             RunResult result = archive.LastResultAsync(run).GetAwaiter().GetResult()
-                ?? throw new RunArchiveException($"{gap} It was cut off before its end: resume it first.");
+                ?? throw new RunArchiveException($"{gap} It was interrupted; resume it first.");
             ReplayCommand.WriteGap(terminal, run);
             facts = RunFacts.Of(run.Record.Id, result);
             explanation = agent is not null
@@ -67,8 +60,7 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "diff", "Tell the first event in which two persisted runs part, then how paths and figures differ.",
-        "diff k7f2 p3ab")
+        "diff", "Show where two stored runs diverge", "diff k7f2 p3ab")
     {
         _first, _second, _store,
     }.Does(parsed => _store.Use(parsed, _first, (archive, first) =>

@@ -100,10 +100,7 @@ internal static class RunSummary
             console.Write(new Padder(new Markup(Line(undone)), new Padding(2, 0, 0, 0)));
         }
 
-        if (shortfall.Undone.Count > MostListed)
-        {
-            console.MarkupLine($"  [grey]and {Readable.Count(shortfall.Undone.Count - MostListed)} other reasons[/]");
-        }
+        MetricTables.WriteRest(console, shortfall.Undone.Count - MostListed, "other reasons");
 
         // Misses include the tasks that were given up, which stand above. Where tasks have stops, a pickup can be late
         // although its task is not.
@@ -199,7 +196,7 @@ internal static class RunSummary
         double each = (double)Whole(result.Metrics, "negotiation.called") / Whole(result.Metrics, "negotiation.rounds");
         return
         [
-            ("asked", $"{Readable.Digits(each)} agents a call, chosen by a directory "
+            ("asked", $"{Readable.Digits(each)} agents per call, chosen by a directory "
                 + "[grey](all: --set allocation.directory=none)[/]"),
         ];
     }
@@ -246,7 +243,7 @@ internal static class RunSummary
 
     private static string Exchange(ClusterCost cost, long messages) =>
         $"; reports of {Readable.Short(cost.BytesSent)} bytes, {Readable.Digits(cost.BytesPerMessage(messages))} "
-        + $"a message; {Readable.Time(cost.WaitedMilliseconds / 1000)} of waiting a window";
+        + $"per message; {Readable.Time(cost.WaitedMilliseconds / 1000)} of waiting per window";
 
     private static string Speed(double speed) => Readable.Short(speed >= 10 ? Math.Round(speed) : speed);
 
@@ -272,7 +269,7 @@ internal static class RunSummary
         TaskState.Announced => "not placed",
         TaskState.Awarded => "placed but not begun",
         TaskState.Started => "under way",
-        _ => state.ToString().ToLowerInvariant(),
+        _ => state.Word(),
     };
 
     private static string Failures(MetricSet metrics)
@@ -306,22 +303,13 @@ internal static class RunSummary
         }
 
         console.WriteLine();
-        console.MarkupLine("[bold red]Laws were broken[/]");
-        WriteFirst(console, result.Violations, v => v.ToText(result.AgentNames), "red");
-    }
-
-    private static void WriteFirst<T>(
-        IAnsiConsole console, IReadOnlyCollection<T> items, Func<T, string> text, string colour = "default")
-    {
-        foreach (T item in items.Take(MostListed))
+        console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")}[/]");
+        foreach (string violation in result.Violations.Take(MostListed).Select(v => v.ToText(result.AgentNames)))
         {
-            console.MarkupLine($"  [{colour}]{Markup.Escape(text(item))}[/]");
+            console.MarkupLine($"  [red]{Markup.Escape(violation)}[/]");
         }
 
-        if (items.Count > MostListed)
-        {
-            console.MarkupLine($"  [grey]and {Readable.Count(items.Count - MostListed)} more[/]");
-        }
+        MetricTables.WriteRest(console, result.Violations.Count - MostListed);
     }
 
     /// <summary>What limited the result or the speed, one paragraph of markup each.</summary>
@@ -348,8 +336,8 @@ internal static class RunSummary
 
         if (result.Metrics.Find("cbba.rising.gains") is double rising and > 0)
         {
-            yield return $"[yellow]Gains rose {Readable.Of((long)rising, "time")}[/]: tasks were worth more behind "
-                + "others than alone. Agents agree all the same, but the promise of half of the optimum does not hold.";
+            yield return $"[yellow]Gains rose {Readable.Of((long)rising, "time")}[/]: some tasks were worth more "
+                + "in a bundle than alone. CBBA still converges, but its guarantee of half the optimum does not hold.";
         }
     }
 }

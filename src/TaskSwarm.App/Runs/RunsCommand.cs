@@ -17,38 +17,32 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly StoreOption _store = new(terminal, catalog);
     private readonly Option<string?> _format = Options.Format("a table");
     private readonly Option<bool> _all = Options.AllMetrics();
-    private readonly Option<string?> _scenario = Options.Text("--scenario", "NAME", "Runs of this scenario only.");
-    private readonly Option<string?> _kind = Options.Text("--kind", "KIND", "Runs of this kind of scenario only.");
+    private readonly Option<string?> _scenario = Options.Text("--scenario", "NAME", "Only runs of this scenario");
+    private readonly Option<string?> _kind = Options.Text("--kind", "KIND", "Only runs of this kind");
 
     private readonly Option<DateTimeOffset?> _since = Moment(
-        "--since", "Runs that were started at this time or later: a date, or how long ago, such as 2h.");
+        "--since", "Only runs started since a date or a time ago, such as 2026-03-31 or 2h");
 
-    private readonly Option<DateTimeOffset?> _until = Moment(
-        "--until", "Runs that were started before this time.");
+    private readonly Option<DateTimeOffset?> _until = Moment("--until", "Only runs started before this time");
 
-    private readonly Argument<string[]> _runs = new("RUN")
-    {
-        Description = "The runs to delete, by their ids or the beginnings of them.",
-        Arity = ArgumentArity.OneOrMore,
-    };
-
+    private readonly Argument<string[]> _runs = Options.Several("RUN", "Run IDs or unique prefixes");
     private readonly Argument<string> _run = StoreOption.Run();
 
     public Command Build() => new DocumentedCommand(
-        "runs", "List, show, export and delete the runs of the store.",
+        "runs", "Manage stored runs",
         ["runs list --kind logistics --since 2d", "runs show k7f2", .. ExportCommand.Examples, "runs delete k7f2"])
     {
-        new DocumentedCommand("list", "List the runs of the store, oldest first.")
+        new DocumentedCommand("list", "List stored runs, oldest first")
         {
             _scenario, _kind, _since, _until, _format, _store,
         }.Does(parsed => _store.Use(
             parsed, archive => List(archive, parsed), missing: () => Write(new RunListing([], []), parsed))),
-        new DocumentedCommand("show", "Tell all that is known of a run, and its summary.")
+        new DocumentedCommand("show", "Show the details and the summary of a stored run")
         {
             _run, _format, _all, _store,
         }.Does(parsed => _store.Use(parsed, _run, (_, run) => Show(run, parsed))),
         new ExportCommand(terminal, catalog).Build(),
-        new DocumentedCommand("delete", "Delete runs and give their space back.") { _runs, _store }
+        new DocumentedCommand("delete", "Delete stored runs") { _runs, _store }
             .Does(parsed => _store.Use(parsed, archive => Delete(archive.Store, parsed.GetRequiredValue(_runs)))),
     };
 
@@ -97,7 +91,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private static Option<DateTimeOffset?> Moment(string name, string description) => Options.Of(
         name, "WHEN", description, ReadMoment,
-        "a date from 1970 on such as 2026-03-31 or 2026-03-31T18:00, or how long ago, such as 2h or 3d");
+        "a date from 1970 on, such as 2026-03-31 or 2026-03-31T18:00, or a time ago, such as 2h or 3d");
 
     private static DateTimeOffset? ReadMoment(string text)
     {
@@ -128,7 +122,8 @@ internal static class RunListText
             .. runs.Runs.Select(run => (string[])
             [
                 run.Id, run.Scenario, run.Kind, run.Strategy, run.Seed.ToString(CultureInfo.InvariantCulture),
-                State(run), When(run.StartedAt), Readable.Time(run.SimulatedMicros / 1e6), Readable.Bytes(run.Bytes),
+                run.State.Word(), When(run.StartedAt), Readable.Time(run.SimulatedMicros / 1e6),
+                Readable.Bytes(run.Bytes),
             ]),
             .. runs.Damaged.Select(run => (string[])[run.Id, "?", "?", "?", "?", "damaged", "?", "?", "?"]),
         ];
@@ -144,7 +139,7 @@ internal static class RunListText
         Grid grid = Terminal.NamedValues();
         void Add(string name, string value) => grid.AddRow(new Markup($"[grey]{name}[/]"), new Text(value));
         Add("run", record.Id);
-        Add("state", State(record));
+        Add("state", record.State.Word());
         Add("file", run.Description.File);
         Add("started", When(record.StartedAt) + (record.EndedAt is DateTimeOffset end ? $", ended {When(end)}" : ""));
         Add("version", record.Version);
@@ -152,7 +147,7 @@ internal static class RunListText
         Add("kept", RunArchive.Word(record.Keep));
         string perEvent = record.Events == 0
             ? ""
-            : $", {Readable.Digits((double)record.Bytes / record.Events)} bytes an event";
+            : $", {Readable.Digits((double)record.Bytes / record.Events)} bytes per event";
         string epochs = Readable.Of(record.Epochs - record.ForkEpoch, "epoch");
         Add("stored", $"{Readable.Bytes(record.Bytes)} in {epochs}{perEvent}");
         if (record.Parent is string parent)
@@ -194,7 +189,7 @@ internal static class RunListText
         ["kind"] = run.Kind,
         ["strategy"] = run.Strategy,
         ["seed"] = run.Seed,
-        ["state"] = State(run),
+        ["state"] = run.State.Word(),
         ["started"] = run.StartedAt.UtcDateTime.ToString("O", CultureInfo.InvariantCulture),
         ["ended"] = run.EndedAt?.UtcDateTime.ToString("O", CultureInfo.InvariantCulture),
         ["version"] = run.Version,
@@ -208,8 +203,6 @@ internal static class RunListText
         ["epochs"] = run.Epochs,
         ["bytes"] = run.Bytes,
     };
-
-    private static string State(RunRecord run) => run.State.ToString().ToLowerInvariant();
 
     private static string When(DateTimeOffset moment) =>
         moment.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);

@@ -32,7 +32,7 @@ internal static partial class ShellCommand
     /// <param name="run">Its id.</param>
     /// <param name="store">The store option; null for the user's default store.</param>
     public static IReadOnlyList<string> ResumeHint(Terminal terminal, string run, string? store) =>
-        ["Go on with it:", "  " + AsStarted(terminal, Of(["resume", run, .. Store(store)]))];
+        ["Resume it with:", "  " + AsStarted(terminal, Of(["resume", run, .. Store(store)]))];
 
     /// <summary>A command of this program as the user would type it here. Stored commands and those in JSON begin with
     /// the program's name instead, since they outlive the way in which it was started.</summary>

@@ -16,40 +16,37 @@ internal sealed class ModelCommand(Terminal terminal)
 {
     private const int MostClasses = 256;
 
-    private readonly Argument<string> _file = new("FILE") { Description = "The ONNX file." };
+    private readonly Argument<string> _file = new("FILE") { Description = "ONNX file" };
 
     private readonly Option<string?> _data = Options.Of<string?>(
-        "--data", "NAME|FILE.npz", $"The images; {DataSets.Subset} if not given.",
+        "--data", "NAME|FILE.npz", $"Data set (default: {DataSets.Subset})",
         text => DataSets.Names.Contains(text) || IsArchive(text) ? text : null,
-        string.Join(" or ", DataSets.Names) + ", or a file of NumPy (.npz)");
+        string.Join(" or ", DataSets.Names) + ", or a NumPy file (.npz)");
 
     private readonly Option<IReadOnlyList<int>?> _hidden = Options.WholeNumbers(
-        "--hidden", 0, 100_000, "Units of each hidden layer, such as 64 or 200,200; 64 if not given, 0 for none.");
+        "--hidden", 0, 100_000, "Sizes of the hidden layers, such as 200,200; 0 for none (default: 64)");
 
-    private readonly Option<int?> _epochs = Options.WholeNumber(
-        "--epochs", 10_000, "Passes over the images; 5 if not given.");
+    private readonly Option<int?> _epochs = Options.WholeNumber("--epochs", 10_000, "Training epochs (default: 5)");
 
-    private readonly Option<double?> _rate = Options.NumberAboveZero(
-        "--rate", 1000, "Learning rate; 0.1 if not given.");
+    private readonly Option<double?> _rate = Options.NumberAboveZero("--rate", 1000, "Learning rate (default: 0.1)");
 
     private readonly Option<int?> _seed = Options.WholeNumber(
-        "--seed", int.MaxValue, "Seed of first weights and of the order of images; 1 if not given.");
+        "--seed", int.MaxValue, "Seed for the initial weights and the shuffling (default: 1)");
 
     private readonly Option<IReadOnlyList<int>?> _classes = Options.WholeNumbers(
-        "--classes", 0, MostClasses - 1, "Learn images of these classes only, such as 0,1,2; of all if not given.");
+        "--classes", 0, MostClasses - 1, "Train only on these classes, such as 0,1,2 (default: all)");
 
     private readonly Option<bool> _force = Options.Force();
 
     private readonly Option<string?> _with = Options.Text(
-        "--with", "FIELDS",
-        "What the file does not say, as in a scenario beside onnx.file, such as \"output: features, white: 255\".");
+        "--with", "FIELDS", "Model settings as in a scenario's onnx section, such as \"output: features, white: 255\".");
 
     public Command Build() => new DocumentedCommand(
-        "model", "Models in ONNX files, for members of collaborations.", "model train digits.onnx --hidden 32",
+        "model", "Train, inspect and fit models", "model train digits.onnx --hidden 32",
         "model train low.onnx --classes 0,1,2,3,4", "model show digits.onnx",
         "model show silero_vad.onnx --data sounds.npz --with \"window: 256, inputs: { sr: 8000 }\"")
     {
-        new DocumentedCommand("train", "Train a multilayer perceptron and write it as an ONNX file.")
+        new DocumentedCommand("train", "Train a multilayer perceptron and save it as ONNX")
         {
             _file, _data, _hidden, _epochs, _rate, _seed, _classes, _force,
         }.Does(parsed => Train(
@@ -59,7 +56,7 @@ internal sealed class ModelCommand(Terminal terminal)
                 new SgdSettings(parsed.GetValue(_rate) ?? 0.1, Epochs: parsed.GetValue(_epochs) ?? 5),
                 (ulong)(parsed.GetValue(_seed) ?? 1), parsed.GetValue(_classes)),
             parsed.GetValue(_force))),
-        new DocumentedCommand("show", "Tell what an ONNX file holds, and how well it tells images apart.")
+        new DocumentedCommand("show", "Show an ONNX model and its test accuracy")
         {
             _file, _data, _with,
         }.Does(parsed => Show(
@@ -68,20 +65,14 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private int Train(string file, TrainingOrder order, bool mayReplace)
     {
-        if (OutputFile.Objection(file, mayReplace) is string objection)
-        {
-            terminal.Error.WriteLine($"{file}: {objection}");
-            return ExitCode.Usage;
-        }
-
+        OutputFile.Require(file, mayReplace);
         DataSet data = Open(order.Data);
         int[] members = [.. Enumerable.Range(0, data.Training.Count).Where(
             image => order.Classes?.Contains(data.Training.Labels[image]) ?? true)];
         if (order.Classes?.Except([.. data.Training.Labels]).ToArray() is [int unknown, ..])
         {
-            terminal.Error.WriteLine(
+            throw new UsageException(
                 $"--classes: found {unknown}; expected classes from 0 to {data.Training.Classes - 1}");
-            return ExitCode.Usage;
         }
 
         double parameters = PerceptronShape.CountParameters(order.SizesFor(data.Training));
@@ -96,22 +87,18 @@ internal sealed class ModelCommand(Terminal terminal)
         TrainedPerceptron model = order.Train(data.Training, members);
         if (!Perceptron.AreFinite(model.Parameters))
         {
-            terminal.Error.WriteLine($"{file}: not written: the weights grew beyond all numbers; try a lower --rate");
+            terminal.Error.WriteLine($"{file}: not written: training diverged; try a lower --rate");
             return ExitCode.Failed;
         }
 
-        byte[] bytes = OnnxFile.Of(model);
-        if (OutputFile.Write(file, draft => File.WriteAllBytes(draft, bytes)) is string reason)
+        string? reason = OutputFile.WriteStream(file, stream => stream.Write(OnnxFile.Of(model)));
+        if (reason is null)
         {
-            terminal.Error.WriteLine($"{file}: cannot be written ({reason})");
-            return ExitCode.Failed;
+            terminal.Out.WriteLine($"{model.Shape} trained on {members.Length} images of {order.Data}; test accuracy: "
+                + Accuracy(model, data.Testing));
         }
 
-        terminal.Out.WriteLine(
-            $"{model.Shape} has learnt {members.Length} images of {order.Data}; of the test images it tells "
-            + $"{Told(model, data.Testing)}");
-        terminal.Error.WriteLine($"{file}: written");
-        return ExitCode.Done;
+        return OutputFile.Report(terminal, file, reason);
     }
 
     private int Show(string file, string name, string? fields)
@@ -119,7 +106,7 @@ internal sealed class ModelCommand(Terminal terminal)
         var problems = new Problems();
         if (PretrainedModel.ReadSettings("--with", fields ?? "", problems) is not { } settings)
         {
-            throw new UsageException([.. problems.InOrder().Select(problem => problem.ToString())]);
+            throw new UsageException(problems.InOrder());
         }
 
         DataSet data = Open(name);
@@ -133,15 +120,14 @@ internal sealed class ModelCommand(Terminal terminal)
         }
         catch (InvalidDataException error)
         {
-            terminal.Error.WriteLine($"{file}: {error.Message}");
-            return ExitCode.Usage;
+            throw new UsageException($"{file}: {error.Message}");
         }
     }
 
     private void Show(OnnxFacts facts, OnnxSignature signature, byte[] bytes)
     {
-        string writer = facts.Producer.Length > 0 ? facts.Producer : "a program that does not say";
-        Write($"written by  {writer}, operators of version {facts.OperatorVersion}");
+        string writer = facts.Producer.Length > 0 ? facts.Producer : "an unknown program";
+        Write($"written by  {writer}, opset {facts.OperatorVersion}");
         foreach (string input in signature.Inputs)
         {
             Write($"input       {input}");
@@ -162,24 +148,24 @@ internal sealed class ModelCommand(Terminal terminal)
         string meaning = model.Output switch
         {
             OnnxOutput.Probabilities => "probabilities",
-            OnnxOutput.Logits => "logits: softmax makes probabilities of them",
-            _ => "features: members learn the classes from them",
+            OnnxOutput.Logits => "logits (softmax gives probabilities)",
+            _ => "features (members train a classifier on them)",
         };
         Write($"meaning     {meaning}");
-        Write($"operations  {model.OperationsPerImage:N0} an image, if two for each parameter");
+        Write($"operations  {model.OperationsPerImage:N0} per image (two per parameter)");
         if (model.Output == OnnxOutput.Features)
         {
             Write($"features    {model.Outputs}");
             var order = new TrainingOrder(name, [], new SgdSettings(0.1, Epochs: 5), 1, null);
             LabelledImages features = FeatureClassifier.FeaturesOf(model, data.Training);
             TrainedPerceptron head = order.Train(features, [.. Enumerable.Range(0, features.Count)]);
-            string told = Told(new FeatureClassifier(model, head), data.Testing);
-            Write($"tells       {told} of {name}, by softmax regression on the features");
+            string accuracy = Accuracy(new FeatureClassifier(model, head), data.Testing);
+            Write($"accuracy    {accuracy} on {name}, by softmax regression on the features");
             return;
         }
 
         Write($"classes     {model.Classes}");
-        Write($"tells       {Told(model, data.Testing)} of {name}");
+        Write($"accuracy    {Accuracy(model, data.Testing)} on {name}");
     }
 
     private void Write(FormattableString line) => terminal.Out.WriteLine(line.ToString(CultureInfo.InvariantCulture));
@@ -188,37 +174,25 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private DataSet Open(string name)
     {
-        if (IsArchive(name))
-        {
-            try
-            {
-                return NumpyArchive.Read(NumpyArchive.ReadFile(name));
-            }
-            catch (InvalidDataException error)
-            {
-                throw new UsageException($"{name}: {error.Message}");
-            }
-        }
-
         try
         {
-            return DataSets.Open(name);
+            return IsArchive(name) ? NumpyArchive.Read(NumpyArchive.ReadFile(name)) : DataSets.Open(name);
         }
         catch (InvalidDataException error)
         {
+            string remedy = IsArchive(name) ? "" : $". Get it with: {CommandLine.Program} data get {name}";
             return MissingData.TryFetch(terminal, name)
                 ? DataSets.Open(name)
-                : throw new UsageException($"{name}: {error.Message}. Get it with: "
-                    + $"{CommandLine.Program} data get {name}");
+                : throw new UsageException($"{name}: {error.Message}{remedy}");
         }
     }
 
-    private static string Told(IClassifier model, LabelledImages images)
+    private static string Accuracy(IClassifier model, LabelledImages images)
     {
         Evaluation found = Evaluation.Of(model, images);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{found.Right} of {found.Count} right ({found.Accuracy:P1}), cross-entropy {found.Loss:0.000}");
+            $"{found.Right} of {found.Count} correct ({found.Accuracy:P1}), cross-entropy {found.Loss:0.000}");
     }
 
     /// <summary>The settings of a training: data, layers, optimiser, seed.</summary>

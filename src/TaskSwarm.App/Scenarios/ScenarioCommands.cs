@@ -14,14 +14,10 @@ internal static class ScenarioCommands
     /// <summary><c>validate</c>: reports the errors in scenario files.</summary>
     public static Command Validate(Terminal terminal, ScenarioCatalog catalog)
     {
-        var files = new Argument<string[]>("FILE")
-        {
-            Description = "Scenarios to check.",
-            Arity = ArgumentArity.OneOrMore,
-        };
-        Option<string[]> set = Options.Set("Check with a value changed, as run does. May be given several times.");
+        Argument<string[]> files = Options.Several("FILE", "Scenario files");
+        Option<string[]> set = Options.Set("Override a scenario value before checking (repeatable)");
         return new DocumentedCommand(
-            "validate", "Check scenarios: every error with its line and column, nothing started.",
+            "validate", "Check scenario files without running them",
             "validate my.yaml") { files, set }.Does(parsed =>
         {
             int code = ExitCode.Done;
@@ -34,7 +30,7 @@ internal static class ScenarioCommands
                 {
                     terminal.Error.WriteLines(loaded.Notes);
                     terminal.Out.WriteLine(
-                        $"{ShippedScenarios.AsTyped(file)}: good ({simulation.Kind}, "
+                        $"{ShippedScenarios.AsTyped(file)}: valid ({simulation.Kind}, "
                         + $"{Readable.Of(simulation.Agents.Count, "agent")}, "
                         + $"{Readable.Time(simulation.End.Seconds)})");
                 }
@@ -53,11 +49,11 @@ internal static class ScenarioCommands
     public static Command New(Terminal terminal, ScenarioCatalog catalog)
     {
         Argument<string> kind = Options.ChoiceArgument(
-            "KIND", "What the scenario is about.", [.. catalog.Kinds.Select(k => k.Name)]);
-        var file = new Argument<string>("FILE") { Description = "The scenario to write." };
+            "KIND", "Kind of scenario", [.. catalog.Kinds.Select(k => k.Name)]);
+        var file = new Argument<string>("FILE") { Description = "Scenario file to write" };
         Option<bool> force = Options.Force();
         return new DocumentedCommand(
-            "new", "Write a small scenario with comments, to start from.", "new formation-flight my-flight.yaml")
+            "new", "Create a scenario file from a template", "new formation-flight my-flight.yaml")
         {
             kind, file, force,
         }.Does(parsed => OutputFile.Create(
@@ -69,42 +65,36 @@ internal static class ScenarioCommands
     public static Command Import(Terminal terminal, ScenarioCatalog catalog)
     {
         Argument<string> format = Options.ChoiceArgument(
-            "FORMAT", "The file's format, which tables and files of flights need not: "
-            + string.Join("; ", catalog.Importers.Select(i => $"{i.Name}, {i.Description}")) + ".",
+            "FORMAT", "Input format, optional for tables and flight files: "
+            + string.Join("; ", catalog.Importers.Select(i => $"{i.Name}, {i.Description}")),
             [.. catalog.Importers.Select(i => i.Name)]);
-        var file = new Argument<string>("FILE") { Description = "The file, packed (.gz) or not." };
-        Option<string> output = Options.Required("--out", "SCENARIO.yaml", "The scenario to write.");
+        var file = new Argument<string>("FILE") { Description = "Input file, plain or compressed" };
+        Option<string> output = Options.Required("--out", "SCENARIO.yaml", "Scenario file to write");
         Option<string?> instance = Options.Text(
-            "--instance", "NUMBER|NAME", "Which instance of a file with several, from 1. Without it they are listed.");
+            "--instance", "NUMBER|NAME", "Instance to import if the file has several, from 1 (default: list them)");
         Option<bool> force = Options.Force();
         SortedDictionary<string, Option<string?>> others = new(StringComparer.Ordinal);
         foreach (SecondFile other in catalog.Importers.Select(i => i.Other).OfType<SecondFile>())
         {
-            others.TryAdd(other.Option, Options.Text(other.Option, other.Value, other.Description));
+            others.TryAdd(other.Option, Options.Text(other.Option, other.Value, other.Description.TrimEnd('.')));
         }
 
-        var command = new DocumentedCommand(
-            "import", "Make a runnable scenario of tables, of a mission or show, or of a public instance.",
+        return new DocumentedCommand(
+            "import", "Convert tables, flight files or benchmark instances to a scenario",
             "import orders.csv --vehicles vehicles.csv --out day.yaml", "import li-lim lc101.txt --out lc101.yaml",
             "import solomon c101.txt.gz --out c101.yaml", "import survey.plan --out survey.yaml",
             "import jobshop jobshop1.txt --instance ft10 --out ft10.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
-            format, file, output, instance, force,
-        };
-        foreach (Option<string?> other in others.Values)
-        {
-            command.Add(other);
-        }
-
-        return command.Does(parsed =>
+            format, file, output, instance, force, others.Values,
+        }.Does(parsed =>
         {
             string scenario = parsed.GetRequiredValue(output);
             IScenarioImporter importer = catalog.Importers.Single(i => i.Name == parsed.GetRequiredValue(format));
             if (parsed.GetValue(instance) is { } chosen)
             {
                 importer = importer.ForInstance(chosen) ?? throw new UsageException(
-                    $"a file of format {importer.Name} holds one instance; leave out --instance");
+                    $"a {importer.Name} file contains only one instance; omit --instance");
             }
 
             ImportResult made = ReadImported(
@@ -156,12 +146,12 @@ internal static class ScenarioCommands
 
         if (other is not null)
         {
-            throw new UsageException($"--vehicles belongs to a table of orders; {file} has vehicles of its own");
+            throw new UsageException($"--vehicles requires a table of orders; {file} defines its own vehicles");
         }
 
         var notes = new List<string>();
         string text = catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
-            ?? throw new UsageException([.. unreadable.Select(p => p.ToString())]);
+            ?? throw new UsageException(unreadable);
         terminal.Error.WriteLines(notes);
         return new ImportResult(text, []);
     }
@@ -173,7 +163,7 @@ internal static class ScenarioCommands
         terminal.Error.WriteLines(imported.Notes);
         return imported.ScenarioAt(scenario) is { } text
             ? imported with { Scenario = text }
-            : throw new UsageException([.. imported.Problems.Select(p => p.ToString())]);
+            : throw new UsageException(imported.Problems);
     }
 
     /// <summary>The problems of a scenario that was imported, at the rows of its tables.</summary>
@@ -182,7 +172,7 @@ internal static class ScenarioCommands
 
     /// <summary><c>kinds</c>: lists the kinds of scenarios, their strategies and shipped scenarios.</summary>
     public static Command Kinds(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(
-        "kinds", "List the kinds of scenarios, their strategies and shipped scenarios.", "kinds").Does(_ =>
+        "kinds", "List scenario kinds, their strategies and shipped scenarios", "kinds").Does(_ =>
     {
         foreach (IScenarioKind kind in catalog.Kinds)
         {
@@ -201,9 +191,9 @@ internal static class ScenarioCommands
     /// <summary><c>schema</c>: prints the JSON Schema for completion and validation in editors.</summary>
     public static Command Schema(Terminal terminal, ScenarioCatalog catalog)
     {
-        Option<string?> output = Options.Text("--out", "FILE", "Write into a file instead of the screen.");
+        Option<string?> output = Options.Text("--out", "FILE", "Write to a file (default: standard output)");
         return new DocumentedCommand(
-            "schema", "Print the JSON Schema of scenario files, for editors.", "schema --out taskswarm.schema.json")
+            "schema", "Print the JSON Schema of scenario files", "schema --out taskswarm.schema.json")
         {
             output,
         }.Does(parsed =>
@@ -230,15 +220,16 @@ internal static class ScenarioCommands
                 Command? known = group.Subcommands.FirstOrDefault(c => c.Name == word);
                 if (known is null)
                 {
-                    known = new Command(word, $"Commands about a {word}.");
+                    known = new Command(word, $"Manage {word} files");
                     group.Add(known);
                 }
 
                 group = known;
             }
 
-            var file = new Argument<string>("FILE") { Description = own.FileDescription };
-            group.Add(new DocumentedCommand(words[^1], own.Description, $"{own.Name} FILE") { file }.Does(parsed =>
+            var file = new Argument<string>("FILE") { Description = own.FileDescription.TrimEnd('.') };
+            string description = own.Description.TrimEnd('.');
+            group.Add(new DocumentedCommand(words[^1], description, $"{own.Name} FILE") { file }.Does(parsed =>
             {
                 string path = parsed.GetRequiredValue(file);
                 var notes = new List<string>();
@@ -246,18 +237,19 @@ internal static class ScenarioCommands
                     ?? throw new UsageException(error!.ToString());
                 terminal.Error.WriteLines(notes);
                 FileAnswer answer = own.Run(text, path);
-                terminal.Out.WriteLine(
-                    answer.Text ?? throw new UsageException([.. answer.Problems.Select(p => p.ToString())]));
+                terminal.Out.WriteLine(answer.Text ?? throw new UsageException(answer.Problems));
                 return ExitCode.Done;
             }));
         }
     }
 
     /// <summary>The problems of a scenario, one per line, and a line with the number of those not listed.</summary>
-    public static IReadOnlyList<string> Problems(ScenarioResult result)
+    public static IReadOnlyList<string> Problems(ScenarioResult result) =>
+        Problems(result.Problems, result.ProblemCount - result.Problems.Count);
+
+    public static IReadOnlyList<string> Problems(IEnumerable<Problem> problems, int unlisted)
     {
-        int unlisted = result.ProblemCount - result.Problems.Count;
-        IEnumerable<string> listed = result.Problems.Select(p => p.ToString());
+        IEnumerable<string> listed = problems.Select(p => p.ToString());
         return [.. unlisted > 0 ? listed.Append($"and {Readable.Of(unlisted, "more problem")}") : listed];
     }
 }

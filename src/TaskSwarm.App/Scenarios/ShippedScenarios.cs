@@ -32,8 +32,8 @@ internal static class ShippedScenarios
         }
 
         Argument argument = command.Arguments.Single();
-        argument.Description += " A shipped scenario needs only its name, such as city-couriers (see "
-            + $"'{CommandLine.Program} kinds').";
+        argument.Description = $"{argument.Description?.TrimEnd('.')}. Shipped scenarios can be given by name (see "
+            + $"'{CommandLine.Program} kinds')";
         if (argument is Argument<string[]> files)
         {
             files.CustomParser = result =>
@@ -65,7 +65,7 @@ internal static class ShippedScenarios
         // Any other word is a missing file, which the command reports as it does for a path.
         if (found is null && !Directory.Exists(word) && Suggestion.DidYouMean(word, files.Select(NameOf)) is { } meant)
         {
-            result.AddError($"{word}: found no such file or shipped scenario; {meant}");
+            result.AddError($"{word}: no such file or shipped scenario; {meant}");
         }
 
         return found ?? word;

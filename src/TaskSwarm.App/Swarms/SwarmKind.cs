@@ -23,7 +23,7 @@ internal sealed record SwarmSections;
 internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<SwarmSections>
 {
     private const int LongestName = 50;
-    private const string Decides = "the agents of this program decide as their code says";
+    private const string Decides = "this program's agents make their own decisions";
 
     private static readonly Strategy Own = new("own", StrategyFamily.Central, Decides)
     {

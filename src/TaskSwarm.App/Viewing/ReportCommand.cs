@@ -12,29 +12,18 @@ namespace TaskSwarm.App.Viewing;
 internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _run = StoreOption.Run();
-
-    private readonly Argument<string?> _second = new("RUN2")
-    {
-        Description = "Another run, to compare.",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-
-    private readonly Option<string?> _out = Options.Text("--out", "FILE.html", "The page to write.");
+    private readonly Argument<string?> _second = Options.Optional("RUN2", "Second run to compare with");
+    private readonly Option<string?> _out = Options.Text("--out", "FILE.html", "HTML file to write");
     private readonly VideoOptions _video = new();
     private readonly Option<bool> _force = Options.Force();
     private readonly StoreOption _store = new(terminal, catalog);
 
-    public Command Build()
+    public Command Build() => new DocumentedCommand(
+        "report", "Save a run as a self-contained HTML page or a video",
+        "report k7f2 --out run.html", "report k7f2 p3ab --out comparison.html", "report k7f2 --video run.mp4")
     {
-        var command = new DocumentedCommand(
-            "report", "Write a run into one HTML file that plays it anywhere, without a network, or into a video.",
-            "report k7f2 --out run.html", "report k7f2 p3ab --out comparison.html", "report k7f2 --video run.mp4")
-        {
-            _run, _second, _out, _force, _store,
-        };
-        command.Add(_video.All);
-        return command.Does(Write);
-    }
+        _run, _second, _out, _force, _store, _video.All,
+    }.Does(Write);
 
     private int Write(ParseResult parsed)
     {
@@ -42,14 +31,10 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
         string? page = parsed.GetValue(_out);
         if (page is null && !wantsVideo)
         {
-            throw new UsageException("Name the file to write: --out run.html, or --video run.mp4.");
+            throw new UsageException("report: expected --out FILE.html or --video FILE");
         }
 
-        if (page is not null && OutputFile.Objection(page, mayReplace) is string objection)
-        {
-            throw new UsageException($"--out {page}: {objection}");
-        }
-
+        OutputFile.Require(page, mayReplace, "--out");
         return _store.Use(parsed, archive =>
         {
             int code = page is null

@@ -101,7 +101,7 @@ internal sealed class RunPage : IDisposable
     public void Stay()
     {
         using var signals = new TerminationSignals(static () => { });
-        _terminal.Error.WriteLine("Press Ctrl-C to close the page.");
+        _terminal.Error.WriteLine("Press Ctrl-C to stop the server.");
         signals.Token.WaitHandle.WaitOne();
     }
 

@@ -12,32 +12,20 @@ namespace TaskSwarm.App.Viewing;
 /// </summary>
 internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string?> _run = new("RUN")
-    {
-        Description = $"A run's id or the beginning of it (see '{CommandLine.Program} runs list'), or 'last'. If not "
-            + (ShippedScenarios.Exist
-                ? "given, the start page with the shipped scenarios and your runs."
-                : "given, the last one."),
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private readonly Argument<string?> _run = Options.Optional(
+        "RUN", $"Run ID, unique prefix or 'last' (default: {(ShippedScenarios.Exist ? "the start page" : "last")})");
 
-    private readonly Option<string?> _with = Options.Text("--with", "RUN2", "Show another run beside it, in step.");
+    private readonly Option<string?> _with = Options.Text("--with", "RUN2", "Show a second run side by side");
 
     private readonly Option<int?> _port = Options.WholeNumber(
-        "--port", ushort.MaxValue, "The port on this machine at which the page is served; any free one if not given.");
+        "--port", ushort.MaxValue, "Local port to serve the page on (default: any free port)");
 
-    private readonly Option<bool> _noBrowser = new("--no-browser")
-    {
-        Description = "Print the page's address only, and open it yourself.",
-    };
+    private readonly Option<bool> _noBrowser = Options.Flag("--no-browser", "Print the URL without opening a browser");
 
     private readonly StoreOption _store = new(terminal, catalog);
 
     /// <summary>The option of commands that make runs.</summary>
-    public static Option<bool> OptionOfRuns() => new("--view")
-    {
-        Description = "Watch the run in your browser while it is made, and afterwards until you press Ctrl-C.",
-    };
+    public static Option<bool> OptionOfRuns() => Options.Flag("--view", "Watch the run live in the browser");
 
     /// <summary>Resumes or forks a run, watched if the command line says so.</summary>
     /// <param name="terminal">Receives the address.</param>
@@ -67,7 +55,7 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
         ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected && Browser.IsAtHand();
 
     public Command Build() => new DocumentedCommand(
-        "view", "Watch a run in your browser: play it, ask why, and try what would happen if.", "view",
+        "view", "Open a run or the start page in the browser", "view",
         "view last", "view k7f2 --with p3ab", "view --port 8080 --no-browser")
     {
         _run, _with, _port, _noBrowser, _store,
@@ -88,7 +76,7 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             RunStore made = StoreOption.OpenAsync(terminal, parsed.GetValue(_store), create: true)
                 .GetAwaiter().GetResult();
-            terminal.Error.WriteLine($"There are no runs yet; they will be kept in {made.Address}.");
+            terminal.Error.WriteLine($"No runs yet; they will be stored in {made.Address}.");
             made.DisposeAsync().AsTask().GetAwaiter().GetResult();
             return _store.Use(parsed, Show);
         }
@@ -111,6 +99,6 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
     public static string Watchable(PersistedRun run) => run.Gap is not string gap
         ? run.Record.Id
         : throw new RunArchiveException(run.Ending is StoredEnding ending
-            ? $"{gap} To watch it, make it again with all its events: {ending.Reproduce}"
+            ? $"{gap} To watch it, repeat it with all events stored: {ending.Reproduce}"
             : gap);
 }

@@ -235,7 +235,7 @@ internal static class StoredComparison
         if (!run.HasEnded || run.Ending is not StoredEnding { Result: RunResult result })
         {
             throw new RunArchiveException(
-                $"Run {run.Record.Id} was cut off before its end: resume it, then compare it.");
+                $"Run {run.Record.Id} was interrupted; resume it before comparing.");
         }
 
         return new ComparedRun(column, 0).Ended(result, run.Record.Keep != RunKeep.Events ? null : () =>

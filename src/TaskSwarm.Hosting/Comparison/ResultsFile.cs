@@ -69,7 +69,7 @@ internal sealed class ResultsFile : IDisposable
                 return results;
             }
 
-            objection += "; name another file, or delete this one";
+            objection += "; use another file or delete this one";
         }
         catch (IOException) when (file is null && File.Exists(path))
         {
@@ -154,7 +154,7 @@ internal sealed class ResultsFile : IDisposable
             _file.ReadExactly(begun);
             if (_file.Length >= head.Length || !head.AsSpan().StartsWith(begun))
             {
-                return "holds something else than results";
+                return "is not a results file";
             }
 
             _file.SetLength(0);
@@ -166,13 +166,13 @@ internal sealed class ResultsFile : IDisposable
         string first = Lines().First();
         if (Parse<ResultsFormat>(first) is { Format: > ResultsFormat.Newest, Version: string newer } format)
         {
-            return $"holds results in format {format.Format} of version {newer}; this is {_version}, which reads "
+            return $"contains results in format {format.Format} of version {newer}; this is {_version}, which reads "
                 + $"format {ResultsFormat.Newest}";
         }
 
         if (Parse<ResultsHeader>(first) is not { Columns: not null, Hash: not null, Version: string version } found)
         {
-            return "holds something else than results";
+            return "is not a results file";
         }
 
         if (expected.DifferenceFrom(found, _plan.ColumnWord) is string difference)
@@ -300,13 +300,13 @@ internal sealed record ResultsHeader(
     {
         int column = Enumerable.Range(0, Math.Min(Columns.Count, found.Columns.Count))
             .FirstOrDefault(i => Columns[i] != found.Columns[i], -1);
-        return found.Scenario != Scenario ? $"holds results of the scenario {found.Scenario}, not of {Scenario}"
-            : found.Seeds != Seeds ? $"holds results of the seeds {found.Seeds}, not of {Seeds}"
-            : column >= 0 ? $"holds results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, not "
+        return found.Scenario != Scenario ? $"contains results of the scenario {found.Scenario}, not of {Scenario}"
+            : found.Seeds != Seeds ? $"contains results of the seeds {found.Seeds}, not of {Seeds}"
+            : column >= 0 ? $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, not "
                 + Columns[column]
             : found.Columns.Count != Columns.Count
-                ? $"holds results of other runs: {found.Columns.Count} of a {columnWord} each, not {Columns.Count}"
-            : found.Hash != Hash ? $"holds results of {Scenario} before it was changed"
+                ? $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}"
+            : found.Hash != Hash ? $"contains results of {Scenario} before it was changed"
             : null;
     }
 

@@ -91,7 +91,7 @@ internal sealed record RunDifference(
         }
 
         IEnumerable<string> rest = AreEqual
-            ? ["the runs committed the same"]
+            ? ["the runs are identical"]
             : [.. EventLines(), .. Trajectories.Select(t => t.ToText()), .. Metrics.Select(MetricLine)];
         foreach (string line in rest)
         {
@@ -107,7 +107,7 @@ internal sealed record RunDifference(
             string were = without.Length == 1 ? "was" : "were";
             return without.Length == 0
                 ? ["no event differs"]
-                : [$"where they part is not known: {string.Join(" and ", without)} {were} kept without events"];
+                : [$"first difference unknown: {string.Join(" and ", without)} {were} stored without events"];
         }
 
         return
@@ -156,7 +156,7 @@ internal sealed record TrajectoryDifference(
     string Agent, SimTime FirstApart, double Largest, SimTime LargestAt, string? OnlyIn)
 {
     public string ToText() => $"trajectory of {Agent}: " + (OnlyIn is not null ? $"only in {OnlyIn}" : string.Create(
-        CultureInfo.InvariantCulture, $"apart from {FirstApart} on, at most {Largest:0.###} m at {LargestAt}"));
+        CultureInfo.InvariantCulture, $"differs from {FirstApart} on, by at most {Largest:0.###} m at {LargestAt}"));
 }
 
 /// <summary>A metric with its value in each run; null for a run without it.</summary>

@@ -72,7 +72,7 @@ internal sealed class Explainer
             run, run.Facts.Simulation.Facts?.Find(task) is TaskId known ? [known] : [], [], task);
         return explainer._tasks.Count > 0
             ? explainer.Explain(explainer._tasks.First(), task)
-            : Unknown(run.Facts, "has announced no task", task);
+            : Unknown(run.Facts, "has no announced task", task);
     }
 
     /// <summary>The explanation of an agent.</summary>
@@ -182,7 +182,7 @@ internal sealed class Explainer
     /// <summary>What is said of an unknown task or agent.</summary>
     internal static Explanation Unknown(RunFacts facts, string has, string subject) => new(
         subject, [],
-        new Conclusion(ExplanationOutcome.Unknown, Cause.None, $"The run {facts.Name} {has} {subject}."));
+        new Conclusion(ExplanationOutcome.Unknown, Cause.None, $"Run {facts.Name} {has} {subject}."));
 
     private Conclusion Unannounced(string task, int parts) => parts > 0
         ? new Conclusion(
@@ -209,7 +209,7 @@ internal static class LedgerExplainer
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task) is not TaskRecord record)
         {
-            return Explainer.Unknown(facts, "has announced no task", task);
+            return Explainer.Unknown(facts, "has no announced task", task);
         }
 
         var timeline = new Timeline();

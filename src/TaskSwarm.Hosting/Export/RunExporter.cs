@@ -65,7 +65,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
     {
         if (request.From > request.To)
         {
-            throw new RunArchiveException($"Nothing lies between {request.From} and {request.To}.");
+            throw new RunArchiveException($"--from {request.From} is after --to {request.To}.");
         }
 
         RunResult? result = run.Ending is StoredEnding ending ? ending.Result : null;
@@ -129,12 +129,12 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
     {
         if (run.Gap is string gap)
         {
-            yield return $"{gap} So events, messages and trajectories are left out.";
+            yield return $"{gap} Events, messages and trajectories are not exported.";
         }
 
         if (!hasEnded)
         {
-            yield return $"Run {run.Record.Id} has not come to its end: metrics and tasks are left out.";
+            yield return $"Run {run.Record.Id} has not finished; metrics and tasks are not exported.";
         }
     }
 }
@@ -196,13 +196,13 @@ internal sealed class ExportFolder : IDisposable
         string path = request.Folder;
         if (path.Length == 0 || File.Exists(path))
         {
-            throw new RunArchiveException($"\"{path}\" is not the path of a folder.");
+            throw new RunArchiveException($"\"{path}\" is not a folder path.");
         }
 
         if (!request.Force && Earlier().FirstOrDefault() is string there)
         {
             throw new RunArchiveException(
-                $"{there} exists already; use --force to replace the files of an earlier export.");
+                $"{there} already exists; use --force to overwrite the earlier export.");
         }
 
         _made = Directory.Exists(path) ? null : path;

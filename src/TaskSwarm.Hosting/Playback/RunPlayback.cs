@@ -54,7 +54,7 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         PersistedRun run = await archive.FindAsync(id, cancellation);
         if (run.Gap is string gap)
         {
-            throw new RunArchiveException($"{gap} There is nothing to show of its windows.");
+            throw new RunArchiveException($"{gap} It cannot be played back.");
         }
 
         bool isGoingOn = run.Record.State == RunState.Running;

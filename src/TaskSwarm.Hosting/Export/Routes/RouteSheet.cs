@@ -27,7 +27,7 @@ internal sealed record RouteSheet(
         Simulation simulation = run.Facts.Simulation;
         IRouteReader reader = simulation.CreateReaders().OfType<IRouteSource>().FirstOrDefault()?.NewRouteReader()
             ?? throw new RunArchiveException(
-                "Route sheets are for runs whose vehicles fetch and bring orders; "
+                "Route sheets require a run with vehicles and orders; "
                 + $"{run.Facts.Name} is of kind {simulation.Kind}.");
         HashSet<TaskId> done = [];
         foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events))

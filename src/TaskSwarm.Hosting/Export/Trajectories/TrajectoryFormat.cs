@@ -42,15 +42,15 @@ internal sealed record TrajectoryFormat(
     {
         double steps = Math.Ceiling(set.Millis / 1000.0 * set.Rate);
         string? objection = NeedsDegrees && set.Map is null
-            ? $"{Name} needs latitudes and longitudes, and the scenario has no origin: give one with --origin LAT,LON."
+            ? $"{Name} needs latitudes and longitudes, and the scenario has no origin; use --origin LAT,LON."
             : IsOfAgent(path) && set.Agents.Count > 1
-                ? Invariant($"{Name} has a file for each of the {set.Agents.Count} agents: name a folder or a .zip.")
+                ? Invariant($"{Name} writes one file for each of the {set.Agents.Count} agents; use a folder or .zip.")
             : steps * set.Agents.Count > MostPoints
-                ? Invariant($"That would be more than {MostPoints:0} points: lower --rate, or give --from and --to.")
+                ? Invariant($"The export exceeds {MostPoints:0} points; lower --rate, or use --from and --to.")
             : null;
         string?[] notes =
         [
-            !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Left out the lights: {Name} has none." : null,
+            !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
             steps > MostSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MostSteps}: lower --rate.")
                 : null,

@@ -73,13 +73,13 @@ internal sealed class TrajectorySet
         if (moving.Length == 0)
         {
             throw new RunArchiveException(
-                $"Trajectories are for runs that record positions with velocities, such as flights; {run.Facts.Name} "
-                + $"of kind {run.Facts.Simulation.Kind} has none. --format csv writes the positions that it has.");
+                $"Trajectories require recorded positions and velocities, as in flights; {run.Facts.Name} of kind "
+                + $"{run.Facts.Simulation.Kind} has none. Use --format csv for its positions.");
         }
 
         var set = new TrajectorySet(moving, request, run.Facts.Simulation.Map);
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
-            $"Nothing was flown in that time: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));
+            $"The time range is empty: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));
 
         FlightPath TrajectoryOf(EventRecord record) =>
             agents.GetOrAdd(record.Agent.Index, _ => new FlightPath(run.Facts.NameOf(record.Agent)));
