@@ -32,9 +32,6 @@ internal static class CommandLine
     public static string Program { get; } = FindProgram();
 
     /// <summary>Runs the program.</summary>
-    /// <param name="args">The command-line arguments.</param>
-    /// <param name="terminal">The terminal for all output.</param>
-    /// <param name="catalog">The available kinds of scenarios and strategies.</param>
     /// <returns>The exit code.</returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal, ScenarioCatalog catalog)
     {

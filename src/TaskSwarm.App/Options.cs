@@ -155,7 +155,6 @@ internal static class Options
 }
 
 /// <summary>The logging options.</summary>
-/// <param name="hasDebug">Whether there is a debug level.</param>
 internal sealed class LogOptions(bool hasDebug)
 {
     private readonly Option<bool> _verbose = Options.Flag("--verbose", "Verbose output", "-v");
@@ -202,6 +201,5 @@ internal static class TelemetryOptions
     }
 
     /// <summary>Identifies this process in metrics and traces.</summary>
-    /// <param name="instance">The service instance id.</param>
     public static TelemetrySettings SettingsFor(string instance) => new(instance, Runs.RunReport.Version);
 }

@@ -7,8 +7,6 @@ namespace TaskSwarm.Web;
 
 /// <summary>Reads a run's events around any instant. Remembers where its epochs end, so that a long run is read from
 /// its start only once.</summary>
-/// <param name="store">The store.</param>
-/// <param name="read">The run.</param>
 internal sealed class EventPages(RunStore store, PersistedRun read)
 {
     private readonly string _run = read.Record.Id;

@@ -13,7 +13,6 @@ internal static class PageFiles
     public static string Html(string settings) => Replace(Read("index.html"), Settings, settings);
 
     /// <summary>A file as text.</summary>
-    /// <param name="name">Its name, such as <c>page.js</c>.</param>
     public static string Read(string name)
     {
         using var reader = new StreamReader(

@@ -8,7 +8,6 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Web;
 
 /// <summary>Writes one or two runs with the page that plays them into one HTML file, which needs no network.</summary>
-/// <param name="archive">The runs.</param>
 internal sealed class ReportFile(RunArchive archive)
 {
     /// <summary>Largest size of a file, in bytes.</summary>

@@ -17,9 +17,6 @@ namespace TaskSwarm.Web;
 /// What the page asks about runs, answered from their store alone: so watching a run cannot change it, and runs of
 /// other processes and clusters can be watched while they go on.
 /// </summary>
-/// <param name="archive">The runs.</param>
-/// <param name="catalog">The kinds of scenarios and strategies.</param>
-/// <param name="forks">Executes forks.</param>
 internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, BackgroundForks forks) : IAsyncDisposable
 {
     /// <summary>Most events in one answer.</summary>

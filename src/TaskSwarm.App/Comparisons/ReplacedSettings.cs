@@ -12,8 +12,6 @@ internal static class ReplacedSettings
 {
     /// <summary>Refuses several values of such a setting, since all runs would be the same; says of a single value that
     /// it has no effect.</summary>
-    /// <param name="terminal">Where to say it.</param>
-    /// <param name="columns">What is compared.</param>
     /// <exception cref="UsageException">A setting that has no effect has several values.</exception>
     public static void Check(Terminal terminal, IReadOnlyList<ComparisonColumn> columns)
     {

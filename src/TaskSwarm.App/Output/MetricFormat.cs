@@ -94,16 +94,11 @@ internal sealed record MetricRow(MetricFormat Format, IReadOnlyList<double> Figu
 }
 
 /// <summary>A metric of a single agent, named <c>group.agent.figure</c>.</summary>
-/// <param name="Name">The metric's name.</param>
-/// <param name="Format">The format of the figure.</param>
-/// <param name="Value">Its value.</param>
 internal sealed record AgentMetric(string Name, MetricFormat Format, double Value)
 {
     private static readonly char[] Digits = [.. "0123456789"];
 
     /// <summary>The metrics of single agents, by the agent's name; <c>van-2</c> comes before <c>van-10</c>.</summary>
-    /// <param name="metrics">All metrics of a run.</param>
-    /// <param name="agents">The names of its agents.</param>
     public static ILookup<string, AgentMetric> Of(
         IReadOnlyDictionary<string, double> metrics, IReadOnlyList<string> agents)
     {

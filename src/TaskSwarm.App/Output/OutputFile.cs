@@ -7,8 +7,6 @@ internal static class OutputFile
 {
     /// <summary>Why a file cannot be written, as far as this can be checked in advance; null if no obstacle is
     /// found.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="mayReplace">Whether an existing file may be replaced.</param>
     public static string? Objection(string path, bool mayReplace)
     {
         string? folder = FolderOf(path);

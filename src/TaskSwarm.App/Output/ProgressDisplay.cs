@@ -86,8 +86,6 @@ internal sealed class ProgressDisplay : IDisposable
 
 /// <summary>A run's progress as one line of text. Speeds are averages over the last seconds, so that a slowdown is
 /// visible.</summary>
-/// <param name="name">The scenario's name.</param>
-/// <param name="end">The run's end in simulated time.</param>
 internal sealed class RunProgressLine(string name, SimTime end)
 {
     private const int BarWidth = 10;

@@ -72,7 +72,6 @@ internal sealed class RunPage : IDisposable
     }
 
     /// <summary>Prints the address, and opens the page.</summary>
-    /// <param name="inBrowser">Whether to start a browser.</param>
     public void Open(bool inBrowser = true)
     {
         bool isOpen = inBrowser && Browser.Open(_server.AddressForOnce);

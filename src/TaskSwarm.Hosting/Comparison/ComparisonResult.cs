@@ -28,8 +28,6 @@ internal sealed record ComparisonResult(
     public IReadOnlyList<string> MetricNames => NamesIn(All);
 
     /// <summary>Compares finished runs.</summary>
-    /// <param name="plan">What was compared.</param>
-    /// <param name="runs">The runs, by column and seed.</param>
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {
         runs = MarkIncomplete(runs);
@@ -90,9 +88,6 @@ internal sealed record MetricComparison(
     public required IReadOnlyList<IReadOnlyList<double?>> Values { get; init; }
 
     /// <summary>Compares the columns.</summary>
-    /// <param name="metric">The metric.</param>
-    /// <param name="runs">Every run, by column and seed.</param>
-    /// <param name="catalog">The directions of metrics.</param>
     public static MetricComparison Of(
         string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricCatalog catalog)
     {

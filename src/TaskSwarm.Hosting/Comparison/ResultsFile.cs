@@ -294,8 +294,6 @@ internal sealed record ResultsHeader(
     }
 
     /// <summary>How the comparison of a file differs from this one, for the user; null if it does not.</summary>
-    /// <param name="found">The file's header.</param>
-    /// <param name="columnWord">What a column is.</param>
     public string? DifferenceFrom(ResultsHeader found, string columnWord)
     {
         int column = Enumerable.Range(0, Math.Min(Columns.Count, found.Columns.Count))

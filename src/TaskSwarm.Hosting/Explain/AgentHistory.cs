@@ -10,9 +10,6 @@ using static TaskSwarm.Hosting.Explain.ExplanationText;
 namespace TaskSwarm.Hosting.Explain;
 
 /// <summary>Explains what one agent did: its replies to calls, its awards, its work and its failures.</summary>
-/// <param name="facts">The run's metadata.</param>
-/// <param name="times">What all agents did.</param>
-/// <param name="agent">The agent.</param>
 internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent)
 {
     private readonly SortedDictionary<int, TaskLife> _tasks = [];

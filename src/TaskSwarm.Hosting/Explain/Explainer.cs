@@ -64,8 +64,6 @@ internal sealed class Explainer
     public Outages Outages => _account.Outages;
 
     /// <summary>The explanation of a task.</summary>
-    /// <param name="run">The committed run, with its messages.</param>
-    /// <param name="task">The task's name.</param>
     public static Explanation Task(IRunHistory run, string task)
     {
         var explainer = new Explainer(
@@ -76,8 +74,6 @@ internal sealed class Explainer
     }
 
     /// <summary>The explanation of an agent.</summary>
-    /// <param name="run">The committed run, with its messages.</param>
-    /// <param name="agent">The agent's name.</param>
     public static Explanation Agent(IRunHistory run, string agent)
     {
         int index = run.Facts.AgentNames.ToList().IndexOf(agent);

@@ -6,9 +6,6 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Hosting.Explain;
 
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
-/// <param name="Subject">The task's or the agent's name.</param>
-/// <param name="Lines">The history, in order.</param>
-/// <param name="Conclusion">The conclusion.</param>
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
     /// <summary>The explanation as text: one line per entry, then the conclusion.</summary>
@@ -81,9 +78,6 @@ internal enum EntryKind
 }
 
 /// <summary>Why a task was late or not completed, or a summary of an agent's work.</summary>
-/// <param name="Outcome">The outcome.</param>
-/// <param name="Cause">The main cause.</param>
-/// <param name="Text">One or two sentences for display.</param>
 internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, string Text);
 
 /// <summary>The outcome of a task.</summary>

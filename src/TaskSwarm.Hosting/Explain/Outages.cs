@@ -70,10 +70,6 @@ internal sealed class Outages
     }
 
     /// <summary>Why a message was never received, as a clause that continues <c>was</c>.</summary>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="from">The sender.</param>
-    /// <param name="to">The receiver.</param>
-    /// <param name="sentAt">When it was sent.</param>
     public Diagnosis FateOf(RunFacts facts, AgentId from, AgentId to, SimTime sentAt)
     {
         if (facts.Simulation.Faults.OfType<Fault.Silence>().Any(

@@ -25,7 +25,6 @@ internal enum TaskChangeKind : byte
 }
 
 /// <summary>The life of one task as its events tell it, and the negotiations for it as its messages do.</summary>
-/// <param name="id">The task.</param>
 internal sealed partial class TaskLife(TaskId id)
 {
     public TaskId Id { get; } = id;
@@ -76,7 +75,6 @@ internal sealed partial class TaskLife(TaskId id)
     public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Held => Since(TaskChangeKind.Awarded);
 
     /// <summary>When agents were at the task: from each start on, for as long as they held it and were up.</summary>
-    /// <param name="outages">The outages of all agents.</param>
     public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Work(Outages outages) =>
         Since(TaskChangeKind.Started).Select(
             w => w with { Until = outages.Within(w.Agent, w.From, w.Until)?.From ?? w.Until });

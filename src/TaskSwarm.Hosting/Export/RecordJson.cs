@@ -15,7 +15,6 @@ namespace TaskSwarm.Hosting.Export;
 /// Serializes an event or a message as a JSON object with all its fields: agents by name, tasks by number, times in
 /// seconds, points as [x, y, z]. <c>Never</c>, no agent, and non-finite numbers become null.
 /// </summary>
-/// <param name="facts">Provides the agents' names.</param>
 internal sealed class RecordJson(RunFacts facts)
 {
     private object? _last;

@@ -50,8 +50,6 @@ internal sealed record ExportResult(IReadOnlyList<ExportedFile> Files, IReadOnly
 internal sealed record ExportedFile(TableSchema Table, string Path, long Rows);
 
 /// <summary>Exports a persisted run, one file per table.</summary>
-/// <param name="archive">The archive of the run.</param>
-/// <param name="run">The run.</param>
 internal sealed class RunExporter(RunArchive archive, PersistedRun run)
 {
     /// <summary>Writes the tables. Data that the run does not contain are omitted and reported in the notes. If the

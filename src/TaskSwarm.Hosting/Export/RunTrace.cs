@@ -15,7 +15,6 @@ namespace TaskSwarm.Hosting.Export;
 /// Writes a run as a trace: work, tasks and outages as slices on the tracks of their agents, messages as arrows, all
 /// other events as instants, open tasks as a counter. Reads the run once; memory holds only what is not over yet.
 /// </summary>
-/// <param name="history">The run.</param>
 internal sealed class RunTrace(IRunHistory history)
 {
     /// <summary>Writes the trace.</summary>

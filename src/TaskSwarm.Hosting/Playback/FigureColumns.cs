@@ -24,9 +24,6 @@ internal static class FigureColumns
     private const int MostSteps = 10_000;
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
-    /// <param name="file">Receives the columns of counts.</param>
-    /// <param name="run">What was collected.</param>
-    /// <param name="metrics">The curves that the file has.</param>
     public static PlaybackFigure[] Write(PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics)
     {
         var goals = new MetricCatalog(run.Simulation.MetricGoals);

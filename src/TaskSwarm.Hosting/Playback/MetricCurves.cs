@@ -7,7 +7,6 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Hosting.Playback;
 
 /// <summary>The metrics of a run at some instants.</summary>
-/// <param name="simulation">The simulation.</param>
 internal sealed class MetricCurves(Simulation simulation)
 {
     /// <summary>The column with the ticks of all curves.</summary>

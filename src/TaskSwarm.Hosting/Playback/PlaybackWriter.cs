@@ -32,10 +32,6 @@ internal sealed class PlaybackWriter
     }
 
     /// <summary>The run as a file.</summary>
-    /// <param name="run">What was collected.</param>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="state">The state and the command that repeats the run.</param>
-    /// <param name="limits">What the receiver can show.</param>
     /// <exception cref="ArgumentException">The limit of the file's size is below the least one.</exception>
     public static byte[] Write(PlaybackBuilder run, RunFacts facts, PlaybackState state, PlaybackLimits limits)
     {

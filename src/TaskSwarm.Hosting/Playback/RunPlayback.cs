@@ -8,8 +8,6 @@ namespace TaskSwarm.Hosting.Playback;
 /// The playback of a stored run, which may still go on. Safe for concurrent callers. While the run goes on, it takes
 /// little of the processor that the run may need: what it cannot read in that time follows later.
 /// </summary>
-/// <param name="archive">The archive of the run.</param>
-/// <param name="id">The run's id.</param>
 internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
 {
     /// <summary>The largest part of a processor for a run that goes on, after <see cref="Free"/>.</summary>
@@ -29,8 +27,6 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
     private bool HasTimeLeft => _spent < Free + (Share * Stopwatch.GetElapsedTime(_opened));
 
     /// <summary>Reads what was stored since the last call, and returns the run so far as a file.</summary>
-    /// <param name="limits">What the receiver can show.</param>
-    /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="StoreException">The store cannot be read.</exception>
     /// <exception cref="RunArchiveException">The run was stored without its events, or by another version.</exception>
     public async Task<byte[]> ReadAsync(PlaybackLimits limits, CancellationToken cancellation = default)

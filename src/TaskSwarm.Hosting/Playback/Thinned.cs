@@ -2,7 +2,6 @@ namespace TaskSwarm.Hosting.Playback;
 
 /// <summary>Keeps evenly spaced entries of a sequence of unknown length: every n-th, where n doubles whenever there are
 /// too many.</summary>
-/// <param name="most">The largest number of entries.</param>
 internal sealed class Thinned<T>(int most)
 {
     private long _stride = 1;

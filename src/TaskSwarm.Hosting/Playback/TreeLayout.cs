@@ -7,8 +7,6 @@ namespace TaskSwarm.Hosting.Playback;
 internal static class TreeLayout
 {
     /// <summary>The places; null if the links do not form one tree.</summary>
-    /// <param name="agents">Number of agents.</param>
-    /// <param name="neighbours">The linked agents of each.</param>
     public static Dictionary<int, Vec3>? Place(int agents, ILookup<int, int> neighbours)
     {
         if (agents < 3 || neighbours.Count < agents || neighbours.Sum(n => n.Count()) != 2 * (agents - 1))

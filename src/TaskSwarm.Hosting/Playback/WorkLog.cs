@@ -18,7 +18,6 @@ internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int
 /// When agents work, are down or have left. Working times are those that a kind's events state
 /// (<see cref="IExplainedEvent.Work"/>), or else last from the start of a task to its end.
 /// </summary>
-/// <param name="account">The account of the run.</param>
 internal sealed class WorkLog(RunAccount account)
 {
     /// <summary>The kind of a bar for an agent that is down.</summary>

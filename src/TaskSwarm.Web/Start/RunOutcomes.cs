@@ -20,7 +20,6 @@ internal sealed record FinalFigure(string Label, string Role, string Unit, doubl
 
 /// <summary>Tells how runs ended from their stored endings: their events, which a playback needs, are not read.
 /// </summary>
-/// <param name="archive">The runs.</param>
 internal sealed class RunOutcomes(RunArchive archive)
 {
     private readonly ConcurrentDictionary<string, FinalOutcome> _ended = new();

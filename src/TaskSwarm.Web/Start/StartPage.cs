@@ -3,9 +3,6 @@ using TaskSwarm.Hosting.Runs;
 namespace TaskSwarm.Web.Start;
 
 /// <summary>What the start page asks for: shipped scenarios, new runs of them, and how stored runs ended.</summary>
-/// <param name="archive">The runs.</param>
-/// <param name="gallery">The shipped scenarios.</param>
-/// <param name="background">Executes runs.</param>
 internal sealed class StartPage(RunArchive archive, ScenarioGallery gallery, BackgroundForks background)
 {
     public ScenarioGallery Gallery => gallery;

@@ -32,9 +32,6 @@ internal static class RouteFile
     }
 
     /// <summary>Writes a sheet.</summary>
-    /// <param name="sheet">The sheet, as checked.</param>
-    /// <param name="path">Selects the format.</param>
-    /// <param name="stream">Receives the file.</param>
     public static void Write(RouteSheet sheet, string path, Stream stream) => Find(path)!.Write(sheet, stream);
 
     /// <summary>Writes the table as CSV. A text that a spreadsheet would take for a formula gets an apostrophe in

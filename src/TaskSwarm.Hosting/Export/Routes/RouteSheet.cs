@@ -54,6 +54,4 @@ internal sealed record RouteSheet(
 }
 
 /// <summary>An order that was not done.</summary>
-/// <param name="Order">The order.</param>
-/// <param name="Reason">Why, in a sentence or two.</param>
 internal sealed record UndoneOrder(RouteOrder Order, string Reason);

@@ -12,7 +12,6 @@ internal readonly record struct TrajectoryPoint(long Millis, Body Body, int Rgb)
 }
 
 /// <summary>The recorded motion and lights of one agent, which can be read at any instant.</summary>
-/// <param name="name">The agent's name.</param>
 internal sealed class FlightPath(string name)
 {
     /// <summary>So many usual steps without a sample are a gap, over which velocities say nothing.</summary>
