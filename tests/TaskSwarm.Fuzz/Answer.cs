@@ -25,7 +25,7 @@ internal sealed partial record Answer(IReadOnlyList<string> Args, int Code, stri
     private static readonly string[] Forbidden =
     [
         "This is a bug", "Unhandled exception", "Stack overflow", "   at TaskSwarm.", "   at System.", "   at Akka.",
-        "The run stopped on an error", "Laws were broken",
+        "The run stopped on an error", "violation found", "violations found",
     ];
 
     /// <summary>Runs the program in this process.</summary>

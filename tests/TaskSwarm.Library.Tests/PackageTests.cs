@@ -71,7 +71,7 @@ public sealed class PackageTests : IDisposable
         await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.2.0\n" + program);
         File.Copy(WorkingCopy.PathOf("samples", "Warehouse", "depot.yaml"), _stranger.PathOf("depot.yaml"));
 
-        (await WarehouseAsync("validate depot.yaml")).ShouldContain("good (warehouse, 9 agents");
+        (await WarehouseAsync("validate depot.yaml")).ShouldContain("valid (warehouse, 9 agents");
         (await WarehouseAsync("schema")).ShouldContain("how many people fetch orders");
         JsonNode run = JsonNode.Parse(
             await WarehouseAsync("run depot.yaml --nodes 3 --set orders=40 --plot run.png --format json"))!;

@@ -73,7 +73,7 @@ public sealed class KillTests : IDisposable
         made.ShouldBeInRange(400, 999);
         TaskSwarmProcess.Ended resumed = TaskSwarmProcess.Run(Sweep(killed));
 
-        resumed.Error.ShouldContain(" of 1,000 runs made already");
+        resumed.Error.ShouldContain(" of 1,000 runs already done");
         resumed.Output.ShouldBe(uninterrupted.Output);
         File.ReadLines(killed).Order(StringComparer.Ordinal).ShouldBe(
             File.ReadLines(whole).Order(StringComparer.Ordinal));

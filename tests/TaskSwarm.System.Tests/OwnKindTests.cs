@@ -57,8 +57,8 @@ public sealed class OwnKindTests : IDisposable
     }
 
     [Theory]
-    [InlineData("good (warehouse, 9 agents", "validate", Depot)]
-    [InlineData("good (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
+    [InlineData("valid (warehouse, 9 agents", "validate", Depot)]
+    [InlineData("valid (warehouse, 21 agents", "validate", Depot, "--set", "pickers=20")]
     [InlineData("how many people fetch orders", "schema")]
     [InlineData("warehouse: pickers fetch orders", "kinds")]
     [InlineData("did you mean \"cheapest-first\"?", "run", Depot, "--strategy", "cheapest-frist")]

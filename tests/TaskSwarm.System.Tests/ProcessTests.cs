@@ -77,7 +77,7 @@ public sealed class ProcessTests : IDisposable
         ended.Json["simulatedSeconds"]!.GetValue<double>().ShouldBeLessThan(360_000);
         ended.Error.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries).ShouldBe(
         [
-            "Ending after this window; press Ctrl-C again to end at once.", "Go on with it:",
+            "Stopping; press Ctrl-C again to quit immediately.", "Resume it with:",
             $"  {AsStarted} resume {ended.Run}",
         ]);
     }

@@ -90,7 +90,7 @@ public sealed partial class ReleasedFileTests : IDisposable
         TaskSwarmProcess.Ended continued = InProcess.Run([.. command[..^3], copy, .. command[^2..]]);
 
         continued.Code.ShouldBe(0, continued.Error);
-        continued.Error.ShouldContain($" made already, {runs.Length} of them by other builds");
+        continued.Error.ShouldContain($" already done, {runs.Length} of them by another build");
         continued.Error.ShouldNotContain("damaged");
         runs.ShouldAllBe(run => continued.Output.Contains(Digest().Match(run).Value));
         File.ReadLines(copy).Skip(1).Take(runs.Length).ShouldBe(runs);

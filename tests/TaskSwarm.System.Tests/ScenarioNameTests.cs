@@ -42,7 +42,7 @@ public sealed class ScenarioNameTests : IDisposable
     }
 
     [Theory]
-    [InlineData("\nmontage: good (workflow", "validate", "three-tasks", "montage")]
+    [InlineData("\nmontage: valid (workflow", "validate", "three-tasks", "montage")]
     [InlineData("three-tasks (workflow)", "compare", "three-tasks", "--strategies", "static,heft", "--seeds", "1")]
     [InlineData("three-tasks (workflow)", "sweep", "three-tasks", "--set", "network.loss=0%,1%", "--seeds", "1")]
     [InlineData("whose agents do not learn", "train", "three-tasks", "--out", "policy.onnx")]
@@ -66,7 +66,7 @@ public sealed class ScenarioNameTests : IDisposable
         File.Copy(
             Path.Combine(Repository.Root, "scenarios", "workflow", "three-tasks.yaml"), Path.Combine(_folder, "ft06"));
 
-        RunElsewhere("validate", "ft06").Output.ShouldStartWith("ft06: good (workflow");
+        RunElsewhere("validate", "ft06").Output.ShouldStartWith("ft06: valid (workflow");
     }
 
     private TaskSwarmProcess.Ended RunElsewhere(params string[] args)

@@ -303,7 +303,7 @@ internal static class RunSummary
         }
 
         console.WriteLine();
-        console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")}[/]");
+        console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")} found[/]");
         foreach (string violation in result.Violations.Take(MostListed).Select(v => v.ToText(result.AgentNames)))
         {
             console.MarkupLine($"  [red]{Markup.Escape(violation)}[/]");

@@ -32,7 +32,7 @@ internal sealed class DataCommand(Terminal terminal)
         foreach (string name in DataSets.Names)
         {
             string state = name == DataSets.Subset ? "built in"
-                : DataSetDownload.Obstacle(name) is { } obstacle ? $"not installed: {obstacle}"
+                : DataSetDownload.Obstacle(name) is { } obstacle ? $"not there: {obstacle}"
                 : $"in {DataFolder.Of(name)}";
             terminal.Out.WriteLine($"{name,-12} {state}");
         }

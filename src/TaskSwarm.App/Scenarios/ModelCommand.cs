@@ -39,7 +39,7 @@ internal sealed class ModelCommand(Terminal terminal)
     private readonly Option<bool> _force = Options.Force();
 
     private readonly Option<string?> _with = Options.Text(
-        "--with", "FIELDS", "Model settings as in a scenario's onnx section, such as \"output: features, white: 255\".");
+        "--with", "FIELDS", "Settings as in a scenario's onnx section, such as \"output: features, white: 255\".");
 
     public Command Build() => new DocumentedCommand(
         "model", "Train, inspect and fit models", "model train digits.onnx --hidden 32",

@@ -300,8 +300,8 @@ internal sealed record ResultsHeader(
             .FirstOrDefault(i => Columns[i] != found.Columns[i], -1);
         return found.Scenario != Scenario ? $"contains results of the scenario {found.Scenario}, not of {Scenario}"
             : found.Seeds != Seeds ? $"contains results of the seeds {found.Seeds}, not of {Seeds}"
-            : column >= 0 ? $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, not "
-                + Columns[column]
+            : column >= 0 ? $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, "
+                + $"not {Columns[column]}"
             : found.Columns.Count != Columns.Count
                 ? $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}"
             : found.Hash != Hash ? $"contains results of {Scenario} before it was changed"

@@ -76,6 +76,7 @@ internal sealed class MomentLog(RunAccount account)
 
     /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
     /// their names while the run goes on.</summary>
-    private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) => _faults.Add(
-        new TimelineMark(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
+    private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
+        _faults.Add(new TimelineMark(
+            at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
 }

@@ -53,8 +53,8 @@ public sealed class CompareTests : CommandLineTest
         string text = _out.ToString();
         text.ShouldContain("2 strategies with 2 seeds each, 4 runs");
         text.ShouldContain(" ± ");
-        text.ShouldContain("no clear difference");
-        text.ShouldContain("With fewer than 6 seeds no difference can be called clear.");
+        text.ShouldContain("no significant difference");
+        text.ShouldContain("Significance needs at least 6 seeds.");
         text.Split('\n').ShouldAllBe(l => l.Length <= 80);
     }
 
@@ -162,7 +162,7 @@ public sealed class CompareTests : CommandLineTest
         string[] lines = [.. ComparisonSummary.Differences(result)];
 
         lines.Length.ShouldBe(2);
-        lines[0].ShouldStartWith("distance: best a; clearly worse: b (+100 %");
+        lines[0].ShouldStartWith("distance: best a; significantly worse: b (+100 %");
         lines[1].ShouldBe("no difference: tasks success rate, collisions, cost total");
         ComparisonSummary.InOrder(result)[0].Metric.ShouldBe("distance.km");
     }

@@ -37,7 +37,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
         Run("runs", "export", store.Summary.Record.Id, "--out", store.NewFolder(), "--store", store.Store)
             .ShouldBe(ExitCode.Done);
 
-        _error.ToString().ShouldContain("events, messages and trajectories are left out");
+        _error.ToString().ShouldContain("Events, messages and trajectories are not exported");
         _out.ToString().ShouldNotContain("events.parquet");
     }
 
@@ -75,7 +75,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
     [Theory]
     [InlineData(".txt", "ends in .csv, .xlsx, .html, .json, .geojson or .gpx")]
     [InlineData(".gpx", ".gpx needs latitudes and longitudes")]
-    [InlineData(".csv", "without --from and --to", "--from", "1h")]
+    [InlineData(".csv", "omit --from and --to", "--from", "1h")]
     public void Routes_that_cannot_be_written_are_refused(string ending, string message, params string[] options)
     {
         string file = store.NewFolder() + ending;

@@ -17,7 +17,7 @@ public sealed class ModelCommandTests : CommandLineTest
 
         File.ReadAllBytes(At("digits.onnx"))
             .ShouldBe(File.ReadAllBytes(WorkingCopy.PathOf("tests", "TaskSwarm.Tests", "Data", "digits.onnx")));
-        _out.ToString().ShouldStartWith("784-8-10 has learnt 1500 images of mnist-2000; of the test images it tells ");
+        _out.ToString().ShouldStartWith("784-8-10 trained on 1500 images of mnist-2000; test accuracy: ");
         _error.ToString().ShouldBe($"{At("digits.onnx")}: written\n");
     }
 
@@ -29,16 +29,16 @@ public sealed class ModelCommandTests : CommandLineTest
 
         _out.ToString().Split('\n').ShouldBe(
         [
-            "written by  TaskSwarm, operators of version 13",
+            "written by  TaskSwarm, opset 13",
             "input       pixels: float[batch, 784]",
             "output      probabilities: float[batch, 10]",
             "parameters  6,370",
             "size        25,856 bytes",
             "SHA-256     ba4a0659ad1251a6e6e68ea000de7622dfed9eed60d099d511baf8243d21d83d",
             "meaning     probabilities",
-            "operations  12,740 an image, if two for each parameter",
+            "operations  12,740 per image (two per parameter)",
             "classes     10",
-            "tells       399 of 500 right (79.8 %), cross-entropy 0.832 of mnist-2000",
+            "accuracy    399 of 500 correct (79.8 %), cross-entropy 0.832 on mnist-2000",
             "",
         ]);
         _error.ToString().ShouldBeEmpty();
@@ -62,7 +62,7 @@ public sealed class ModelCommandTests : CommandLineTest
         Run(show).ShouldBe(missing is null ? ExitCode.Done : ExitCode.Usage, _error.ToString());
 
         _error.ToString().ShouldContain(missing ?? "");
-        _out.ToString().Contains("tells       59 of 60 right", StringComparison.Ordinal).ShouldBe(missing is null);
+        _out.ToString().Contains("accuracy    59 of 60 correct", StringComparison.Ordinal).ShouldBe(missing is null);
     }
 
     [Fact]
@@ -71,16 +71,16 @@ public sealed class ModelCommandTests : CommandLineTest
         Run("model", "train", At("low.onnx"), "--hidden", "0", "--epochs", "3", "--classes", "0,1")
             .ShouldBe(ExitCode.Done);
 
-        _out.ToString().ShouldStartWith("784-10 has learnt 300 images");
+        _out.ToString().ShouldStartWith("784-10 trained on 300 images");
         int right = int.Parse(
-            _out.ToString().Split("it tells ")[1].Split(' ')[0], CultureInfo.InvariantCulture);
+            _out.ToString().Split("accuracy: ")[1].Split(' ')[0], CultureInfo.InvariantCulture);
         right.ShouldBeInRange(90, 100);
     }
 
     [Theory]
     [InlineData("--classes: found 10; expected classes from 0 to 9", "--classes", "3,10")]
-    [InlineData("--classes: found \"a\"; expected whole numbers from 0 to 255, commas between", "--classes", "a")]
-    [InlineData("--hidden: found \"8,\"; expected whole numbers from 0 to 100000, commas between", "--hidden", "8,")]
+    [InlineData("--classes: found \"a\"; expected whole numbers from 0 to 255, separated by commas", "--classes", "a")]
+    [InlineData("--hidden: found \"8,\"; expected whole numbers from 0 to 100000, separated by commas", "--hidden", "8,")]
     [InlineData("--rate: found \"0\"; expected a number above 0, at most 1000", "--rate", "0")]
     [InlineData("--data: found \"mnist-200\"; expected mnist or mnist-2000", "--data", "mnist-200")]
     public void What_cannot_be_trained_is_said_and_nothing_is_written(string message, params string[] options)
@@ -97,7 +97,7 @@ public sealed class ModelCommandTests : CommandLineTest
         Run("model", "train", At("new.onnx"), "--rate", "1000", "--hidden", "64,64,64,64").ShouldBe(ExitCode.Failed);
 
         _error.ToString().ShouldBe(
-            $"{At("new.onnx")}: not written: the weights grew beyond all numbers; try a lower --rate\n");
+            $"{At("new.onnx")}: not written: training diverged; try a lower --rate\n");
         Directory.GetFiles(_folder).ShouldBeEmpty();
     }
 
@@ -108,7 +108,7 @@ public sealed class ModelCommandTests : CommandLineTest
 
         Run("model", "train", At("mine.onnx")).ShouldBe(ExitCode.Usage);
 
-        _error.ToString().ShouldBe($"{At("mine.onnx")}: exists already; use --force to replace it\n");
+        _error.ToString().ShouldBe($"{At("mine.onnx")}: already exists; use --force to overwrite it\n");
         File.ReadAllText(At("mine.onnx")).ShouldBe("mine");
     }
 

@@ -67,11 +67,11 @@ public sealed class OutputFileTests : IDisposable
         string file = Path.Combine(_folder, "there.txt");
         File.WriteAllText(file, "");
 
-        OutputFile.Objection("", true).ShouldBe("is not the path of a file");
+        OutputFile.Objection("", true).ShouldBe("is not a file path");
         OutputFile.Objection(_folder, true).ShouldBe("is a folder");
         OutputFile.Objection(Path.Combine(_folder, "no", "x"), true)
-            .ShouldBe($"cannot be written: there is no folder {Path.Combine(_folder, "no")}");
-        OutputFile.Objection(file, false).ShouldBe("exists already; use --force to replace it");
+            .ShouldBe($"cannot be written: folder {Path.Combine(_folder, "no")} does not exist");
+        OutputFile.Objection(file, false).ShouldBe("already exists; use --force to overwrite it");
         OutputFile.Objection(file, true).ShouldBeNull();
         OutputFile.Objection(Path.Combine(_folder, "new.txt"), false).ShouldBeNull();
     }

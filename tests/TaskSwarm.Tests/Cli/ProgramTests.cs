@@ -98,7 +98,7 @@ public sealed class ProgramTests : CommandLineTest
         Run("run", Scenario("does: repeat")).ShouldBe(ExitCode.Failed);
 
         _out.ToString().ShouldContain("monday failed");
-        _out.ToString().ShouldContain("Laws were broken");
+        _out.ToString().ShouldContain("1 violation found");
         _out.ToString().ShouldContain("task ledger: recruit at 3s in push-ups: TaskCompleted");
     }
 
@@ -188,7 +188,7 @@ public sealed class ProgramTests : CommandLineTest
 
         Run("validate", good, bad).ShouldBe(ExitCode.Usage);
 
-        _out.ToString().ShouldBe($"{good}: good (drill, 1 agent, 10 s){Environment.NewLine}");
+        _out.ToString().ShouldBe($"{good}: valid (drill, 1 agent, 10 s){Environment.NewLine}");
         _error.ToString().ShouldStartWith($"{bad}:2:7: kind: ");
     }
 
@@ -232,7 +232,7 @@ public sealed class ProgramTests : CommandLineTest
         Program(Shipped.Kinds, "import", "li-lim", instance, "--out", scenario).ShouldBe(ExitCode.Usage);
 
         File.ReadAllText(scenario).ShouldContain("name: tiny-one");
-        _error.ToString().ShouldContain("exists already; use --force to replace it");
+        _error.ToString().ShouldContain("already exists; use --force to overwrite it");
     }
 
     [Fact]
@@ -249,7 +249,7 @@ public sealed class ProgramTests : CommandLineTest
             .ShouldBe(ExitCode.Done, _error.ToString());
 
         _error.ToString().ShouldContain("2  'aa2': 1 jobs, 2 machines");
-        _error.ToString().ShouldContain("holds one instance; leave out --instance");
+        _error.ToString().ShouldContain("contains only one instance; omit --instance");
         File.ReadAllText(scenario).ShouldContain("name: aa2");
     }
 
@@ -320,7 +320,7 @@ public sealed class ProgramTests : CommandLineTest
 
         Run("run", Scenario("does: draw"), "--plot", plot).ShouldBe(ExitCode.Usage);
 
-        _error.ToString().ShouldStartWith($"--plot {plot}: cannot be written: there is no folder");
+        _error.ToString().ShouldStartWith($"--plot {plot}: cannot be written: folder ");
         _out.ToString().ShouldBeEmpty();
     }
 

@@ -91,8 +91,8 @@ public sealed class RefusalTests : CommandLineTest
     [InlineData("combinations", "sweep", "FILE", "--vary", "seed=1..9", "--design", "morris", "--points", "600")]
     [InlineData("--plot", "sweep", "FILE", "--vary", "seed=1..9", "--plot", "curves.pdf")]
     [InlineData("expected one of seed", "sweep", "FILE", "--vary", "seed=1..9", "--plot", "a.png", "--over", "name")]
-    [InlineData("also --seed-nodes", "sweep", "FILE", "--vary", "seed=1..9", "--nodes", "2", "--seed-nodes", "a:1")]
-    [InlineData("expected --plot FILE too", "sweep", "FILE", "--vary", "seed=1..9", "--over", "seed")]
+    [InlineData("use only one", "sweep", "FILE", "--vary", "seed=1..9", "--nodes", "2", "--seed-nodes", "a:1")]
+    [InlineData("requires --plot FILE", "sweep", "FILE", "--vary", "seed=1..9", "--over", "seed")]
     [InlineData("expected --vary for a range", "sweep", "FILE", "--set", "seed=1..9")]
     [InlineData("--results", "sweep", "FILE", "--vary", "network.loss=1%..9%", "--results", "/nowhere/results")]
     [InlineData("TASK", "explain", "k7f2")]
@@ -198,7 +198,7 @@ public sealed class RefusalTests : CommandLineTest
         }).Simulation.ShouldBeNull();
 
         loaded.ShouldBe(loads);
-        Said().Contains("The data set mnist is not here.", StringComparison.Ordinal).ShouldBe(asked);
+        Said().Contains("Data set mnist is missing.", StringComparison.Ordinal).ShouldBe(asked);
     }
 
     private static IEnumerable<(string[] Path, Command Command)> Commands(Command command, string[] path) =>

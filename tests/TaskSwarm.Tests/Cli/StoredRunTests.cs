@@ -105,9 +105,9 @@ public sealed class StoredRunTests : CommandLineTest
         Run("explain", run, "sit-ups").ShouldBe(ExitCode.Usage);
 
         Run("diff", whole, run).ShouldBe(ExitCode.Done);
-        _out.ToString().ShouldBe("the runs committed the same" + Environment.NewLine);
+        _out.ToString().ShouldBe("the runs are identical" + Environment.NewLine);
         Run("diff", Make("--set", "does=fail"), run).ShouldBe(ExitCode.Done);
-        _out.ToString().ShouldContain($"where they part is not known: {run} was kept without events");
+        _out.ToString().ShouldContain($"first difference unknown: {run} was stored without events");
         _out.ToString().ShouldContain("metric tasks.success.rate");
     }
 

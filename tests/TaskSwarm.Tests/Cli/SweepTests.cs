@@ -25,7 +25,7 @@ public sealed partial class SweepTests : CommandLineTest
         // Killed while it wrote the sixth run.
         File.WriteAllText(Results, string.Join('\n', lines[..6]) + "\n" + lines[6][..40]);
         Sweep("--format", format).ShouldBe(whole);
-        _error.ToString().ShouldContain("results.jsonl: 5 of 12 runs made already");
+        _error.ToString().ShouldContain("results.jsonl: 5 of 12 runs already done");
         File.ReadAllLines(Results).Order(StringComparer.Ordinal).ShouldBe(lines.Order(StringComparer.Ordinal));
 
         // Nothing is left to do, and nothing is done.
@@ -97,13 +97,13 @@ public sealed partial class SweepTests : CommandLineTest
         File.WriteAllLines(Results, [lines[0].Replace(build, "another", StringComparison.Ordinal), .. lines[1..6]]);
 
         Sweep().ShouldBe(whole);
-        _error.ToString().ShouldContain("results.jsonl: 5 of 12 runs made already, 5 of them by other builds of the");
+        _error.ToString().ShouldContain("results.jsonl: 5 of 12 runs already done, 5 of them by another build");
         string[] continued = File.ReadAllLines(Results);
         continued[..6].ShouldAllBe(line => !line.Contains(build));
         continued[6..].ShouldAllBe(line => line.Contains(build));
 
         Sweep().ShouldBe(whole);
-        _error.ToString().ShouldContain("12 of 12 runs made already, 5 of them by other builds of the program;");
+        _error.ToString().ShouldContain("12 of 12 runs already done, 5 of them by another build;");
         File.ReadAllLines(Results).ShouldBe(continued);
     }
 
@@ -135,7 +135,7 @@ public sealed partial class SweepTests : CommandLineTest
         {
             File.WriteAllText(Results, text);
             Call(Shipped.Catalog, [.. Arguments()]).ShouldBe(ExitCode.Usage);
-            _error.ToString().ShouldContain("holds something else than results");
+            _error.ToString().ShouldContain("is not a results file");
             File.ReadAllText(Results).ShouldBe(text);
         }
 
@@ -190,9 +190,9 @@ public sealed partial class SweepTests : CommandLineTest
     }
 
     [Theory]
-    [InlineData("seed: found 3 values of a setting; expected --seeds 1,2,3", "--set", "seed=1,2,3")]
-    [InlineData("seed: found 2 values of a setting; expected --seeds 4,5", "--vary", "seed=4..5")]
-    [InlineData("duration: found 2 values, which --duration replaces", "--set", "duration=1h,2h", "--duration", "3h")]
+    [InlineData("seed: found 3 values; use --seeds 1,2,3", "--set", "seed=1,2,3")]
+    [InlineData("seed: found 2 values; use --seeds 4,5", "--vary", "seed=4..5")]
+    [InlineData("duration: found 2 values, which --duration overrides", "--set", "duration=1h,2h", "--duration", "3h")]
     public void Values_that_an_option_replaces_are_refused(string cause, params string[] options)
     {
         string file = Path.Combine(_folder, "jobs.yaml");
@@ -224,7 +224,7 @@ public sealed partial class SweepTests : CommandLineTest
         Sweep("--metric", "crew.make").ShouldBe(whole);
 
         _error.ToString().ShouldContain(
-            "--metric crew.make: no run has it; expected a name such as crew.makespan.seconds, ");
+            "--metric crew.make: no such metric; expected a name such as crew.makespan.seconds, ");
     }
 
     private string[] Arguments(bool keepsFile = false)

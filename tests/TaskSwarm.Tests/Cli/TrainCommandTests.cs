@@ -46,9 +46,9 @@ public sealed class TrainCommandTests : CommandLineTest
     }
 
     [Theory]
-    [InlineData("--set learning.algorithm=dqn", "each agent learns a policy of its own; expected {agent} in the name")]
-    [InlineData("--set learning.algorithm=q-learning", "whose table no ONNX file holds")]
-    [InlineData("--strategy greedy", "--strategy greedy: agents do not learn by it; expected learned")]
+    [InlineData("--set learning.algorithm=dqn", "each agent learns its own policy; expected {agent} in the name")]
+    [InlineData("--set learning.algorithm=q-learning", "cannot be saved as ONNX")]
+    [InlineData("--strategy greedy", "--strategy greedy: cannot be trained; expected learned")]
     public void Trainings_without_a_policy_to_write_are_refused(string options, string reason)
     {
         Train(["--out", Policy, "--store", "none", .. options.Split(' ')]).ShouldBe(ExitCode.Usage);
@@ -75,7 +75,7 @@ public sealed class TrainCommandTests : CommandLineTest
 
         Call(Shipped.Catalog, "policy", "last", "--out", Policy, "--store", Store).ShouldBe(ExitCode.Usage);
 
-        _error.ToString().ShouldContain("was no training");
+        _error.ToString().ShouldContain("is not a training run");
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed class VideoTests : IDisposable
         using var drawing = new FrameDrawing(run, seconds: 30);
         int victim = run.Header.Agents.ToList().IndexOf("medium-2");
 
-        run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeGreaterThan(PlaybackStatus.Busy);
+        run.StatusAt(victim, TickAt(0.8)).Status.ShouldBeOneOf(PlaybackStatus.Down, PlaybackStatus.Gone);
         (Pixel(0.2, besides: 6) == Frame.Paper).ShouldBeFalse("a disc or a ring");
         (Pixel(0.8, besides: 6) == Frame.Paper).ShouldBeTrue("beside a cross");
         (Pixel(0.8, besides: 0) == Frame.Paper).ShouldBeFalse("a cross");

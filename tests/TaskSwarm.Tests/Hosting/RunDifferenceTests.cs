@@ -30,7 +30,7 @@ public sealed class RunDifferenceTests
         RunDifference difference = RunDifference.Between(
             LiveHistory.Of(simulation, "one", samplesEvery: 5), LiveHistory.Of(simulation, "other", samplesEvery: 5));
         difference.AreEqual.ShouldBeTrue(difference.ToText());
-        difference.ToText().ShouldBe("the runs committed the same\n");
+        difference.ToText().ShouldBe("the runs are identical\n");
     }
 
     [Fact]

@@ -18,9 +18,10 @@ internal static class RouteMap
     {
         MapProjection map = sheet.Map!;
         ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, map);
+        static double? LengthOf(DrivenTour tour) => RouteTable.Kilometres(tour.Stops.Sum(s => s.Metres));
         IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
             "LineString", tour.Stops.Select(stop => PositionOf(map, stop.Place)),
-            new { vehicle = tour.Vehicle, tour = tour.Tour, km = RouteTable.Kilometres(tour.Stops.Sum(s => s.Metres)) }));
+            new { vehicle = tour.Vehicle, tour = tour.Tour, km = LengthOf(tour) }));
         IEnumerable<object> points = RouteTable.RowsOf(sheet).Select(row => Feature(
             "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
         JsonSerializer.Serialize(

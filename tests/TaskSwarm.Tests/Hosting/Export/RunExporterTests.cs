@@ -144,7 +144,7 @@ public sealed class RunExporterTests(StoredRun store) : IClassFixture<StoredRun>
         (string folder, ExportResult export) = await store.ExportAsync(
             store.CutOff, new ExportRequest(ExportFormat.Csv, store.NewFolder()));
 
-        export.Notes.ShouldHaveSingleItem().ShouldContain("has not come to its end");
+        export.Notes.ShouldHaveSingleItem().ShouldContain("has not finished");
         Names(folder).ShouldBe(["agents.csv", "events.csv", "messages.csv", "trajectories.csv"]);
         export.Files[0].Rows.ShouldBe((await store.WindowsAsync()).Sum(w => w.Events.Count));
     }
