@@ -131,7 +131,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
                 : null;
         }
 
-        if (!PictureFile.IsSupported(file))
+        if (!PlotFile.IsSupported(file))
         {
             throw new UsageException($"--plot {file}: expected a file that ends in .png, .svg or .csv");
         }

@@ -10,7 +10,7 @@ namespace TaskSwarm.App.Pictures;
 internal static class PanelDrawing
 {
     /// <summary>Width of the data in pixels.</summary>
-    public const double DataWidth = PictureFile.Width - Left - Right;
+    public const double DataWidth = PlotFile.Width - Left - Right;
 
     /// <summary>Mean width of a label's characters in pixels.</summary>
     public const double CharacterWidth = 6.2;

@@ -340,7 +340,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             }
         }
 
-        Try(options.Plot, file => OutputFile.Write(file, draft => PictureFile.Save(
+        Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
             Plot(report), draft, LocalClock.Of(report.Result.Simulation.Calendar, report.Result.SimulatedTime))));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
@@ -375,7 +375,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         ? "--view: the page reads the run from its store; expected no --store none"
         : options.IsWatched && options.Keep != RunKeep.Events
         ? $"--view: the page shows the run's events; expected no --keep {RunArchive.Word(options.Keep)}"
-        : options.Plot is string plot && !PictureFile.IsSupported(plot)
+        : options.Plot is string plot && !PlotFile.IsSupported(plot)
         ? $"--plot {plot}: expected a file that ends in .png, .svg or .csv"
         : Objection("--plot", options.Plot) ?? Objection("--plan", options.Plan)
             ?? Objection("--out", options.TrainedPolicy);

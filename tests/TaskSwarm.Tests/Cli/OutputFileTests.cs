@@ -42,7 +42,7 @@ public sealed class OutputFileTests : IDisposable
         File.CreateSymbolicLink(link, "/dev/full");
         var picture = new RunPlot("Title", [new SeriesPanel("a", "b", [new Series("c", [0, 1], [1, 2])], [])]);
 
-        OutputFile.Write(link, file => PictureFile.Save(picture, file)).ShouldBe("No space left on device");
+        OutputFile.Write(link, file => PlotFile.Save(picture, file)).ShouldBe("No space left on device");
 
         Directory.GetFiles(_folder).ShouldBe([link]);
     }

@@ -33,7 +33,7 @@ public sealed class PictureTests : IDisposable
     {
         string file = Path.Combine(_folder, "all.svg");
 
-        PictureFile.Save(Everything, file);
+        PlotFile.Save(Everything, file);
 
         string svg = File.ReadAllText(file);
         svg.ShouldContain("<svg");
@@ -50,7 +50,7 @@ public sealed class PictureTests : IDisposable
             new SeriesPanel("Loss, on \"test\"", "nats", [new Series("a", [0, 0.1], [1, 1.0 / 3])], []),
         ]);
 
-        PictureFile.Save(picture, file);
+        PlotFile.Save(picture, file);
 
         File.ReadAllText(file).ShouldBe(
             "panel,series,seconds,value\r\n\"Loss, on \"\"test\"\", nats\",a,0,1\r\n"
@@ -145,7 +145,7 @@ public sealed class PictureTests : IDisposable
     private SKBitmap Draw(RunPlot picture)
     {
         string file = Path.Combine(_folder, "picture.png");
-        PictureFile.Save(picture, file);
+        PlotFile.Save(picture, file);
         return SKBitmap.Decode(file);
     }
 

@@ -11,7 +11,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.App.Pictures;
 
 /// <summary>Writes plots to image files.</summary>
-internal static class PictureFile
+internal static class PlotFile
 {
     public const int Width = 1200;
 
