@@ -80,7 +80,8 @@ public sealed class ModelCommandTests : CommandLineTest
     [Theory]
     [InlineData("--classes: found 10; expected classes from 0 to 9", "--classes", "3,10")]
     [InlineData("--classes: found \"a\"; expected whole numbers from 0 to 255, separated by commas", "--classes", "a")]
-    [InlineData("--hidden: found \"8,\"; expected whole numbers from 0 to 100000, separated by commas", "--hidden", "8,")]
+    [InlineData("--hidden: found \"8,\"; expected whole numbers from 0 to 100000, separated by commas",
+        "--hidden", "8,")]
     [InlineData("--rate: found \"0\"; expected a number above 0, at most 1000", "--rate", "0")]
     [InlineData("--data: found \"mnist-200\"; expected mnist or mnist-2000", "--data", "mnist-200")]
     public void What_cannot_be_trained_is_said_and_nothing_is_written(string message, params string[] options)
