@@ -62,6 +62,12 @@ internal sealed class SquadTree
             _parents[i] = squads[i].Parent is string parent ? NumberOf(parent, squads[i].Name) : Region;
             _nested.Add((_parents[i], squads[i].Name));
         }
+
+        // Supervisors are created by recursion over the parents, which a cycle would never end.
+        for (int i = 0; i < squads.Count; i++)
+        {
+            _ = ChildToward(Region, i);
+        }
     }
 
     /// <summary>The squad that a squad is nested in, or <see cref="Region"/>.</summary>
@@ -82,7 +88,7 @@ internal sealed class SquadTree
         {
             if (depth > _squads.Count)
             {
-                throw new InvalidOperationException($"Squad {_squads[squad].Name} is nested within itself.");
+                throw new ArgumentException($"Squad {_squads[squad].Name} is nested within itself.");
             }
 
             child = _parents[child];

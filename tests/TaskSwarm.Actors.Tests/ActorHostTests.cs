@@ -98,6 +98,16 @@ public sealed class ActorHostTests
             .ShouldContain("Squad swarm lies in squad nowhere, which is not declared.");
     }
 
+    [Fact]
+    public void A_squad_within_itself_fails_before_anything_runs()
+    {
+        Simulation simulation = Simulation(static (_, _) => { }) with
+        {
+            Squads = [new SquadSpec("swarm", SupervisionPolicy.Default) { Parent = "swarm" }],
+        };
+        Should.Throw<ArgumentException>(() => Run(simulation)).Message.ShouldBe("Squad swarm is nested within itself.");
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(1025)]
