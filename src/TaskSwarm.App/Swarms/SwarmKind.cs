@@ -25,10 +25,7 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
     private const int LongestName = 50;
     private const string Decides = "this program's agents make their own decisions";
 
-    private static readonly Strategy Own = new("own", StrategyFamily.Central, Decides)
-    {
-        Allocator = static _ => throw new NotSupportedException($"There is no allocator: {Decides}."),
-    };
+    private static readonly Strategy Own = new ControlMethod("own", Decides).Strategy;
 
     private static readonly Assembly Program = Assembly.GetEntryAssembly() is { } entry
         && entry.GetReferencedAssemblies().Any(static a => a.Name == typeof(Agent).Assembly.GetName().Name)
