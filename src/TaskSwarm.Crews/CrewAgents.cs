@@ -10,25 +10,23 @@ public static class CrewAgents
     /// <summary>The dispatcher's name.</summary>
     public const string DispatcherName = "dispatcher";
 
-    /// <summary>The dispatcher.</summary>
     internal static readonly AgentId DispatcherId = new(0);
 
     /// <summary>The dispatcher, then one worker for each agent of the plan.</summary>
     internal static IReadOnlyList<AgentBlueprint> Of(CrewPlan plan)
     {
         var tasks = new CrewTasks(plan);
-        var agents = new List<AgentBlueprint> { new(DispatcherName, () => new Agents.DispatcherAgent(tasks)) };
         bool hasPlaces = plan.Whole.HasTravel && plan.Whole.Travel is null;
-        for (int a = 0; a < plan.Whole.Agents.Count; a++)
-        {
-            int index = a;
-            AllocationAgent agent = plan.Whole.Agents[a];
-            var blueprint = new AgentBlueprint(agent.Name, () => new Agents.WorkerAgent(tasks, index));
-            agents.Add(hasPlaces ? blueprint with { Body = Body.At(agent.Place) } : blueprint);
-        }
-
-        return agents;
+        AgentBlueprint Worker(AllocationAgent agent, int index) =>
+            new(agent.Name, () => new WorkerAgent(new CrewMember(tasks, index)))
+            {
+                Body = hasPlaces ? Body.At(agent.Place) : null,
+            };
+        return [new(DispatcherName, () => new DispatcherAgent(tasks)), .. plan.Whole.Agents.Select(Worker)];
     }
+
+    internal static AgentId[] WorkersOf(CrewPlan plan) =>
+        [.. Enumerable.Range(0, plan.Whole.Agents.Count).Select(AgentOf)];
 
     /// <summary>The id of the agent with an index in the plan.</summary>
     internal static AgentId AgentOf(int place) => new(place + 1);
@@ -99,21 +97,10 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts
 {
     private readonly CrewTasks _tasks = new(plan);
 
-    public IReadOnlyList<AgentId> Workers { get; } =
-        [.. Enumerable.Range(0, plan.Whole.Agents.Count).Select(CrewAgents.AgentOf)];
+    public IReadOnlyList<AgentId> Workers { get; } = CrewAgents.WorkersOf(plan);
 
-    public TaskId? Find(string taskName)
-    {
-        for (int task = 0; task < _tasks.Count; task++)
-        {
-            if (_tasks.NameOf(task) == taskName)
-            {
-                return new TaskId(task);
-            }
-        }
-
-        return null;
-    }
+    public TaskId? Find(string taskName) => Enumerable.Range(0, _tasks.Count)
+        .Where(task => _tasks.NameOf(task) == taskName).Select(task => (TaskId?)new TaskId(task)).FirstOrDefault();
 
     public string? NameOf(TaskId task) =>
         (uint)task.Number < (uint)_tasks.Count ? _tasks.NameOf(task.Number) : null;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Crews;
@@ -21,14 +20,13 @@ internal sealed class CrewForecast
 
     private CrewForecast(CrewState crew, SimTime now, IEnumerable<int> agents)
     {
-        (_crew, _now) = (crew, now);
+        (_crew, _now) = (crew, SimTime.Max(now, crew.Plan.Opening));
         foreach (int a in agents)
         {
             _agents[a] = new AgentForecast(crew.Tasks, a, now, crew.SpeedFactorOf(a), crew.PlaceOf(a));
         }
     }
 
-    /// <summary>The gaps in all queues.</summary>
     public IReadOnlyList<IdleGap> Gaps => _gaps;
 
     public AgentForecast this[int agent] => _agents[agent];
@@ -36,10 +34,7 @@ internal sealed class CrewForecast
     /// <summary>Updates the expected start and end of all held tasks.</summary>
     public static void UpdateExpectedTimes(CrewState crew, SimTime now) => Schedule(crew, now);
 
-    /// <summary>Schedules held tasks after running ones, and updates their expected times.</summary>
-    /// <param name="crew">The dispatcher's state; its tasks get the expected times.</param>
-    /// <param name="now">The current time, or the opening if that is later.</param>
-    /// <param name="counts">Selects the held tasks to include; all if null.</param>
+    /// <summary>Schedules all or some held tasks after running ones, and updates their expected times.</summary>
     public static CrewForecast Schedule(CrewState crew, SimTime now, Func<int, bool>? counts = null)
     {
         var forecast = new CrewForecast(crew, now, Enumerable.Range(0, crew.Agents));
@@ -55,14 +50,11 @@ internal sealed class CrewForecast
     /// Schedules the queues of some agents, in a time that does not grow with the crew. Inputs and coalition members in
     /// other queues are expected when they were last. The forecast has times only, no budgets.
     /// </summary>
-    /// <param name="crew">The dispatcher's state; the tasks in these queues get the expected times.</param>
-    /// <param name="now">The current time, or the opening if that is later.</param>
-    /// <param name="agents">The agents, in any order and any number of times.</param>
     public static CrewForecast ScheduleQueues(CrewState crew, SimTime now, IEnumerable<int> agents)
     {
         int[] covered = [.. agents.Distinct()];
         var forecast = new CrewForecast(crew, now, covered);
-        int[] tasks = [.. covered.SelectMany(agent => crew.PendingOf(agent, now)).Distinct().Order()];
+        int[] tasks = [.. covered.SelectMany(agent => crew.PendingOf(agent, forecast._now)).Distinct().Order()];
         Array.ForEach(tasks, forecast.AddBegun);
         return forecast.AppendHeld(tasks.Where(t => crew[t].Phase == TaskPhase.Held));
     }
@@ -74,8 +66,7 @@ internal sealed class CrewForecast
         SimTime start = team.Max(a => _agents.TryGetValue(a, out AgentForecast? queue)
             ? queue.Peek(task, parts, _crew.InputsAt(task, a)).Start
             : _crew[task].Start);
-        SimTime end = start + new SimDuration(team.Max(a => _crew.ExpectedMicros(a, task)));
-        (_crew[task].Start, _crew[task].End) = (start, end);
+        _crew.Expect(task, team, start);
         foreach (int agent in team.Where(_agents.ContainsKey))
         {
             AgentForecast queue = _agents[agent];
@@ -84,7 +75,7 @@ internal sealed class CrewForecast
                 _gaps.Add(new IdleGap(agent, queue.FreeFrom, queue.Place, queue.Last, task));
             }
 
-            queue.Add(task, parts, start, end);
+            queue.Add(task, parts, start, _crew[task].End);
         }
     }
 
@@ -131,31 +122,14 @@ internal sealed class CrewForecast
 /// Forecast of one agent's schedule: its running and held tasks, one after another, by the rules of
 /// <see cref="Timetable"/>. Bids are computed from it.
 /// </summary>
-internal sealed class AgentForecast
+internal sealed class AgentForecast(
+    CrewTasks tasks, int agent, SimTime now, double speedFactor, int place, SimTime placeFrom = default)
 {
-    private readonly CrewTasks _tasks;
-    private readonly int _agent;
-    private readonly double _speedFactor;
-    private readonly long[] _slots;
-    private readonly long _placeFrom;
-
-    /// <summary>Creates a forecast without tasks.</summary>
-    /// <param name="tasks">All tasks of the crew.</param>
-    /// <param name="agent">The agent's index in the plan.</param>
-    /// <param name="now">The current time, or the opening if that is later.</param>
-    /// <param name="speedFactor">Its speed as a multiple of the plan's.</param>
-    /// <param name="place">The task whose location it is at or travelling to; -1 for its initial location.</param>
-    /// <param name="placeFrom">The arrival time there.</param>
-    public AgentForecast(
-        CrewTasks tasks, int agent, SimTime now, double speedFactor, int place, SimTime placeFrom = default)
-    {
-        (_tasks, _agent, _speedFactor, Place, _placeFrom) = (tasks, agent, speedFactor, place, placeFrom.Micros);
-        _slots = new long[tasks.Plan.Whole.Agents[agent].Slots];
-        Array.Fill(_slots, now.Micros);
-    }
+    /// <summary>When each slot is free, in microseconds, ascending.</summary>
+    private readonly long[] _slots = SlotsOf(tasks.Plan, agent, now);
 
     /// <summary>The task at whose location the agent will be; -1 for its initial location.</summary>
-    public int Place { get; private set; }
+    public int Place { get; private set; } = place;
 
     /// <summary>The last task of the queue; -1 if it is empty.</summary>
     public int Last { get; private set; } = -1;
@@ -172,42 +146,44 @@ internal sealed class AgentForecast
     /// <summary>Number of finished, running and held tasks.</summary>
     private int Count { get; set; }
 
+    private AllocationAgent Self => tasks.Plan.Whole.Agents[agent];
+
+    private Vec3 Position => (Place < 0 ? null : tasks.Plan.Whole.Tasks[Place].Place) ?? Self.Place;
+
     /// <summary>The agent for an allocation problem that starts where this forecast ends.</summary>
-    public AllocationAgent ToAgent()
+    public AllocationAgent ToAgent() => Self with
     {
-        AllocationProblem whole = _tasks.Plan.Whole;
-        AllocationAgent agent = whole.Agents[_agent];
-        return agent with
-        {
-            FreeFrom = [.. _slots.Select(s => _tasks.OpenFrom(_agent, new SimTime(s)))],
-            Budget = agent.Budget - Spent,
-            MaxTasks = agent.MaxTasks == int.MaxValue ? int.MaxValue : Math.Max(0, agent.MaxTasks - Count),
-            Place = Place < 0 ? agent.Place : whole.Tasks[Place].Place ?? agent.Place,
-        };
-    }
+        FreeFrom = [.. _slots.Select(s => tasks.OpenFrom(agent, new SimTime(s)))],
+        Budget = Self.Budget - Spent,
+        MaxTasks = Self.MaxTasks == int.MaxValue ? int.MaxValue : Math.Max(0, Self.MaxTasks - Count),
+        Place = Position,
+    };
 
     /// <summary>Adds finished or running tasks and their budget use.</summary>
     public void AddDone(int count, double need) => (Count, Spent) = (Count + count, Spent + need);
 
     /// <summary>Reserves the slots of a running task until an instant.</summary>
-    public void Occupy(int task, SimTime until) => Occupy(_tasks[task].Slots, until.Micros);
+    public void Occupy(int task, SimTime until)
+    {
+        for (int s = 0; s < Math.Min(tasks[task].Slots, _slots.Length); s++)
+        {
+            _slots[s] = Math.Max(_slots[s], until.Micros);
+        }
 
-    /// <summary>The start and end of a task if it is appended to the queue.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="parts">The number of parts into which it is split.</param>
-    /// <param name="inputs">When its inputs arrive.</param>
+        Array.Sort(_slots);
+    }
+
+    /// <summary>The start and end of a task if it is appended to the queue, given when its inputs arrive.</summary>
     public (SimTime Start, SimTime End) Peek(int task, int parts, SimTime inputs)
     {
-        AllocationTask declared = _tasks[task];
-        long free = Math.Max(_slots[Math.Min(declared.Slots, _slots.Length) - 1], _placeFrom);
-        long there = free + _tasks.Plan.Whole.TravelMicros(_agent, Place, _tasks.WholeOf(task));
-        long ready = Math.Max(Math.Max(there, inputs.Micros), _tasks.EarliestOf(task).Micros);
-        long work = CrewTasks.AtSpeed(_tasks.DurationOf(_agent, task, parts), _speedFactor);
-        long start = _tasks.OpenFrom(_agent, new SimTime(ready), work).Micros;
+        long free = Math.Max(_slots[Math.Min(tasks[task].Slots, _slots.Length) - 1], placeFrom.Micros);
+        long there = free + tasks.Plan.Whole.TravelMicros(agent, Place, tasks.WholeOf(task));
+        long ready = Math.Max(Math.Max(there, inputs.Micros), tasks.EarliestOf(task).Micros);
+        long work = CrewTasks.AtSpeed(tasks.DurationOf(agent, task, parts), speedFactor);
+        long start = tasks.OpenFrom(agent, new SimTime(ready), work).Micros;
         return (new SimTime(start), new SimTime(start + work));
     }
 
-    /// <summary>Appends a task to the queue.</summary>
     public void Append(int task, int parts, SimTime inputs)
     {
         (SimTime start, SimTime end) = Peek(task, parts, inputs);
@@ -217,76 +193,58 @@ internal sealed class AgentForecast
     /// <summary>Appends a task with given start and end, as a coalition needs.</summary>
     public void Add(int task, int parts, SimTime start, SimTime end)
     {
-        Spent += _tasks.NeedOf(_agent, task, parts);
-        Load += _tasks[task].LoadOf(end - start);
+        Spent += tasks.NeedOf(agent, task, parts);
+        Load += tasks[task].LoadOf(end - start);
         Count++;
         Last = task;
-        Occupy(_tasks[task].Slots, end.Micros);
-        if (_tasks[task].Place is not null || _tasks.Plan.Whole.Travel is not null)
-        {
-            Place = _tasks.WholeOf(task);
-        }
+        Occupy(task, end);
+        Place = tasks.HasPlace(task) ? tasks.WholeOf(task) : Place;
     }
 
     /// <summary>Bids for a task appended to the queue: its marginal cost by the plan's objective.</summary>
     public BidDecision Bid(int task, int parts, SimTime inputs)
     {
-        AllocationProblem whole = _tasks.Plan.Whole;
-        AllocationAgent agent = whole.Agents[_agent];
-        AllocationTask declared = _tasks[task];
-        if (!whole.CanDo(_agent, _tasks.WholeOf(task)))
+        if (!tasks.CanDo(agent, task))
         {
-            return BidDecision.Refuse("cannot do it", CrewFacts.Why(_tasks.Plan, _agent, _tasks.WholeOf(task)));
+            return BidDecision.Refuse("cannot do it", CrewFacts.Why(tasks.Plan, agent, tasks.WholeOf(task)));
         }
 
-        if (Spent + _tasks.NeedOf(_agent, task, parts) > agent.Limit || Count >= agent.MaxTasks)
+        if (Spent + tasks.NeedOf(agent, task, parts) > Self.Limit || Count >= Self.MaxTasks)
         {
             return BidDecision.Refuse("full", new UnmetConstraint(Obstacle.Room, RoomLeft(task, parts)));
         }
 
         (SimTime start, SimTime end) = Peek(task, parts, inputs);
-        return start > declared.LatestStart || end > declared.Deadline
+        return tasks.IsTooLate(task, start, end)
             ? BidDecision.Refuse("too late", new UnmetConstraint(Obstacle.Time,
                 Invariant($"could do it from {start} to {end} only")))
             : BidDecision.Propose(CostOf(task, parts, start, end), new BidTerms
             {
-                Metres = WayTo(declared),
+                Metres = WayTo(tasks[task]),
                 Backlog = Load,
                 Start = start,
                 End = end,
             });
     }
 
-    private string RoomLeft(int task, int parts)
-    {
-        AllocationAgent agent = _tasks.Plan.Whole.Agents[_agent];
-        return Count >= agent.MaxTasks
-            ? Invariant($"has the {agent.MaxTasks} tasks that it may do")
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"has {Math.Max(0, agent.Budget - Spent):0.###} of its budget left where it takes "
-                + $"{_tasks.NeedOf(_agent, task, parts):0.###}");
-    }
+    private static long[] SlotsOf(CrewPlan plan, int agent, SimTime now) =>
+        Enumerable.Repeat(SimTime.Max(now, plan.Opening).Micros, plan.Whole.Agents[agent].Slots).ToArray();
+
+    private string RoomLeft(int task, int parts) => Count >= Self.MaxTasks
+        ? Invariant($"has the {Self.MaxTasks} tasks that it may do")
+        : Invariant($"has {Math.Max(0, Self.Budget - Spent):0.###} of its budget left where it takes ")
+            + Invariant($"{tasks.NeedOf(agent, task, parts):0.###}");
 
     /// <summary>Straight-line distance from the agent's future location, in metres; null without travel.</summary>
-    private double? WayTo(AllocationTask task)
-    {
-        AllocationAgent agent = _tasks.Plan.Whole.Agents[_agent];
-        if (task.Place is not Vec3 place || double.IsInfinity(agent.Speed))
-        {
-            return null;
-        }
-
-        Vec3 from = Place >= 0 ? _tasks.Plan.Whole.Tasks[Place].Place ?? agent.Place : agent.Place;
-        return (place - from).Length;
-    }
+    private double? WayTo(AllocationTask task) =>
+        task.Place is Vec3 goal && !double.IsInfinity(Self.Speed) ? (goal - Position).Length : null;
 
     private double CostOf(int task, int parts, SimTime start, SimTime end)
     {
-        AllocationObjective weights = _tasks.Plan.Whole.Objective;
-        AllocationTask declared = _tasks[task];
-        double cost = weights.Cost * _tasks.CostOf(_agent, task, parts);
-        cost += weights.Makespan * (end - _tasks.Plan.Opening).Seconds;
+        AllocationObjective weights = tasks.Plan.Whole.Objective;
+        AllocationTask declared = tasks[task];
+        double cost = weights.Cost * tasks.CostOf(agent, task, parts);
+        cost += weights.Makespan * (end - tasks.Plan.Opening).Seconds;
         cost += weights.Response * (end.Micros - declared.Release.Micros) / 1e6;
         cost += weights.Imbalance * (Load + declared.LoadOf(end - start)).Seconds;
         cost += declared.Due < SimTime.Never ? weights.Tardiness * Math.Max(0, (end - declared.Due).Micros) / 1e6 : 0;
@@ -294,16 +252,6 @@ internal sealed class AgentForecast
         cost -= weights.Worth > 0 ? weights.Worth * declared.Value / parts * Math.Exp(-declared.Decay * waited) : 0;
 
         // Equal costs are common if times do not matter or nothing is late yet; ties go to the earlier end.
-        return cost + (1e-9 * (end - _tasks.Plan.Opening).Seconds);
-    }
-
-    private void Occupy(int slots, long until)
-    {
-        for (int s = 0; s < Math.Min(slots, _slots.Length); s++)
-        {
-            _slots[s] = Math.Max(_slots[s], until);
-        }
-
-        Array.Sort(_slots);
+        return cost + (1e-9 * (end - tasks.Plan.Opening).Seconds);
     }
 }

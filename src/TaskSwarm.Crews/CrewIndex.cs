@@ -1,7 +1,7 @@
 namespace TaskSwarm.Crews;
 
-/// <summary>The tasks of a <see cref="CrewState"/> by phase and by agent. It holds nothing that the state does not say,
-/// so it is built anew after a restore.</summary>
+/// <summary>The tasks of a <see cref="CrewState"/> by phase and by agent, ascending. It is derived from the state,
+/// so it is rebuilt after a restore.</summary>
 internal sealed class CrewIndex(int agents)
 {
     private readonly SortedSet<int>[] _byPhase = [.. Enum.GetValues<TaskPhase>().Select(_ => new SortedSet<int>())];
@@ -9,18 +9,14 @@ internal sealed class CrewIndex(int agents)
     private readonly List<int>[] _done = ListsFor(agents);
     private readonly List<int>[] _ending = ListsFor(agents);
 
-    /// <summary>The tasks that are open, held or running, ascending.</summary>
     public SortedSet<int> In(TaskPhase phase) => _byPhase[(int)phase];
 
-    /// <summary>The tasks that an agent holds or works on, ascending.</summary>
     public IReadOnlyList<int> CurrentOf(int agent) => _current[agent];
 
-    /// <summary>The tasks that an agent has done, ascending.</summary>
     public IReadOnlyList<int> DoneBy(int agent) => _done[agent];
 
-    /// <summary>The tasks that an agent has reported done ahead of their end, ascending.</summary>
-    /// <param name="agent">The agent.</param>
-    /// <param name="hasEnded">Whether the end of a task has come; it stays so.</param>
+    /// <summary>The tasks that an agent has reported done ahead of their end, ascending. One that has ended is
+    /// forgotten.</summary>
     public IReadOnlyList<int> EndingOf(int agent, Predicate<int> hasEnded)
     {
         _ending[agent].RemoveAll(hasEnded);

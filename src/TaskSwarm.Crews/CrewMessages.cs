@@ -5,12 +5,8 @@ namespace TaskSwarm.Crews;
 /// </summary>
 internal readonly record struct QueuePosition(SimTime Start, SimTime End, int Rank) : IComparable<QueuePosition>
 {
-    public int CompareTo(QueuePosition other)
-    {
-        int byStart = Start.CompareTo(other.Start);
-        int byEnd = byStart != 0 ? byStart : End.CompareTo(other.End);
-        return byEnd != 0 ? byEnd : Rank.CompareTo(other.Rank);
-    }
+    public int CompareTo(QueuePosition other) =>
+        (Start.Micros, End.Micros, Rank).CompareTo((other.Start.Micros, other.End.Micros, other.Rank));
 }
 
 /// <summary>An input that a task fetches before it starts.</summary>
@@ -43,9 +39,7 @@ internal sealed record CrewTerms(
 /// <summary>Requests the output of a task as soon as it is available.</summary>
 internal sealed record Fetch(int Task) : IMessage;
 
-/// <summary>Starts the transfer of a task's output to the receiver.</summary>
-/// <param name="Task">The task that produced it.</param>
-/// <param name="Since">The start of the transfer.</param>
+/// <summary>Starts the transfer of a task's output to the receiver, at a given time.</summary>
 internal sealed record Output(int Task, SimTime Since) : IMessage;
 
 /// <summary>Reports to the producer of an output that a task that needs it has begun.</summary>
@@ -88,11 +82,8 @@ internal sealed record Join(int Task, int Attempt, CrewTerms Terms) : IMessage
     public int SizeBytes => 40 + Terms.SizeBytes;
 }
 
-/// <summary>Reports to a leader from when the sender is available; it stays reserved until it withdraws.</summary>
-/// <param name="Task">The coalition task.</param>
-/// <param name="Attempt">The number of the award.</param>
-/// <param name="At">The time; <see cref="SimTime.Never"/> if it is unknown or withdrawn.</param>
-/// <param name="Micros">The duration of the sender's part, in microseconds.</param>
+/// <summary>Reports to a leader from when the sender is available, and how long its part takes. It stays reserved until
+/// it withdraws by <see cref="SimTime.Never"/>.</summary>
 internal sealed record Present(int Task, int Attempt, SimTime At, long Micros) : IMessage;
 
 /// <summary>Fixes the common start and end; sent by the leader.</summary>

@@ -5,7 +5,7 @@ namespace TaskSwarm.Crews;
 /// <summary>
 /// The agents, tasks and allocation settings of a scenario, in the form that a crew's agents use. Immutable and shared.
 /// </summary>
-public sealed record CrewPlan
+public sealed partial record CrewPlan
 {
     /// <summary>
     /// All agents and tasks of the scenario, as one allocation problem. Agent i has id i + 1 in the run, since the
@@ -78,30 +78,6 @@ public sealed record CrewPlan
 
     /// <summary>Which tasks take longer than expected; null if none does.</summary>
     public StragglerModel? Stragglers { get; init; }
-
-    /// <summary>When work may begin; null for always.</summary>
-    public ShiftCalendar? Shifts { get; init; }
-
-    /// <summary>Spans of time in which single agents do not work, such as planned maintenance.</summary>
-    public IReadOnlyList<PlannedAbsence> Absences { get; init; } = [];
-
-    /// <summary>Room for finished outputs at each agent; null for no limit.</summary>
-    public OutputBuffer? Buffer { get; init; }
-
-    /// <summary>Maintenance that depends on how much an agent has worked; null for none.</summary>
-    public WearModel? Wear { get; init; }
-
-    /// <summary>For each agent how it degrades, or null; empty if none does.</summary>
-    public IReadOnlyList<ConditionModel?> Conditions { get; init; } = [];
-
-    /// <summary>Share of tasks that fail the check at their end, and are awarded and done again.</summary>
-    public double ReworkShare { get; init; }
-
-    /// <summary>Share of tasks that fail the check for good; tasks that need their outputs then fail too.</summary>
-    public double ScrapShare { get; init; }
-
-    /// <summary>Whether inputs are data, whose bytes are a metric; not so if they are parts to be carried.</summary>
-    public bool AreInputsData { get; init; } = true;
 
     /// <summary>The divisible tasks.</summary>
     public IReadOnlyList<DivisibleTask> Divisible { get; init; } = [];
@@ -212,62 +188,21 @@ public sealed record StragglerModel(
         ArgumentNullException.ThrowIfNull(problems);
         if (GreatestFactor < LeastFactor)
         {
-            problems.Add(nameof(Factor), "factors that fall", "the smaller factor first");
+            problems.Add(nameof(Factor), "decreasing factors", "the smaller factor first");
         }
     }
-}
 
-/// <summary>
-/// The section <c>buffers</c>: how many outputs can wait at an agent until the tasks that need them begin. With more,
-/// the agent begins nothing (blocking after service).
-/// </summary>
-[Section("the buffers")]
-public sealed record OutputBuffer(
-    [Field("how many finished parts can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
-    int Size,
-    [Field(
-        "after so long a waiting part is set aside, so that machines that wait for each other go on", Above = "0s",
-        Max = "3650d", Default = "1h")]
-    SimDuration Longest);
-
-/// <summary>The section <c>wear</c>: an agent that has worked for some time is maintained before it goes on.</summary>
-[Section("the wear")]
-public sealed record WearModel(
-    [Field("after how much work a machine is maintained", Above = "0s", Max = "3650d")] SimDuration After,
-    [Field("how long that takes", Above = "0s", Max = "365d")] SimDuration Takes);
-
-/// <summary>Assigns a bit to each skill that a scenario names, in the order of first use.</summary>
-public sealed class SkillCatalog(ScenarioReading scenario)
-{
-    private const int Most = 64;
-
-    private readonly List<string> names = [];
-
-    /// <summary>Names of the skills by bit number.</summary>
-    public IReadOnlyList<string> Names => names;
-
-    /// <summary>The bit mask of some skills; reports a problem if there are more skills than bits.</summary>
-    public ulong BitsOf(Located<IReadOnlyList<string>> skills)
+    /// <summary>Draws the multiple of a task's duration after it has been taken back some times.</summary>
+    internal double Draw(RandomStream stream, int repeat)
     {
-        var bits = 0UL;
-        foreach (var skill in skills.Value)
+        double factor = 1;
+        for (int draw = 0; draw <= repeat; draw++)
         {
-            var index = names.IndexOf(skill);
-            if (index < 0 && names.Count == Most)
-            {
-                scenario.Problem(skills.Problem($"a skill more, \"{skill}\"", $"at most {Most} different skills"));
-                return bits;
-            }
-
-            if (index < 0)
-            {
-                index = names.Count;
-                names.Add(skill);
-            }
-
-            bits |= 1UL << index;
+            bool straggles = stream.NextDouble() < Share;
+            double slower = stream.NextUniform(LeastFactor, GreatestFactor);
+            factor = straggles ? slower : 1;
         }
 
-        return bits;
+        return factor;
     }
 }

@@ -1,28 +1,19 @@
 namespace TaskSwarm.Crews;
 
-/// <summary>The open tasks at an instant, as a problem for a central strategy.</summary>
-/// <param name="Problem">The problem.</param>
-/// <param name="Agents">Plan indices of the problem's agents.</param>
-/// <param name="Tasks">The task numbers of the problem's tasks.</param>
+/// <summary>The open tasks at an instant as a problem for a central strategy, with the crew's numbers of the problem's
+/// agents and tasks.</summary>
 internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int> Agents, IReadOnlyList<int> Tasks)
 {
-    /// <summary>Creates the problem.</summary>
-    /// <param name="crew">The dispatcher's state.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="replan">Whether held tasks that have not started are placed again.</param>
+    /// <summary>The problem of all open tasks; to replan, also of held ones.</summary>
     public static CrewSnapshot Of(CrewState crew, SimTime now, bool replan)
     {
         CrewSnapshot snapshot = Of(crew, now, t => replan || crew[t].Phase == TaskPhase.Open, (_, _) => !replan);
-        CrewPlan plan = crew.Tasks.Plan;
-        return plan is { Shifts: { } shifts, Strategy.Family: StrategyFamily.Central }
-            ? snapshot with { Problem = InWorkingTime(snapshot.Problem, shifts, plan.Opening), HasBreaks = true }
+        return crew.Plan is { Shifts: { } shifts, Strategy.Family: StrategyFamily.Central }
+            ? snapshot with { Problem = InWorkingTime(snapshot.Problem, shifts, crew.Plan.Opening), HasBreaks = true }
             : snapshot;
     }
 
-    /// <summary>Creates the problem for some of the tasks; all others keep their placement.</summary>
-    /// <param name="crew">The dispatcher's state.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="isFree">Selects the open and held tasks that may be placed again.</param>
+    /// <summary>The problem of some open and held tasks; all others keep their placement.</summary>
     public static CrewSnapshot Of(CrewState crew, SimTime now, Func<int, bool> isFree) =>
         Of(crew, now, isFree, (tasks, t) => Array.BinarySearch(tasks, t) < 0);
 
@@ -78,11 +69,11 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
     private static CrewSnapshot Of(
         CrewState crew, SimTime now, Func<int, bool> isFree, Func<int[], int, bool> staysHeld)
     {
-        SimTime from = crew.Tasks.OpenFrom(SimTime.Max(now, crew.Tasks.Plan.Opening));
+        SimTime from = crew.Tasks.OpenFrom(SimTime.Max(now, crew.Plan.Opening));
         int[] tasks = TasksToPlace(crew, isFree);
         CrewForecast forecast = CrewForecast.Schedule(crew, from, t => staysHeld(tasks, t));
-        AllocationProblem whole = crew.Tasks.Plan.Whole;
-        int[] agents = [.. Enumerable.Range(0, crew.Agents).Where(crew.IsUp)];
+        AllocationProblem whole = crew.Plan.Whole;
+        int[] agents = [.. crew.Up];
         int[] agentAt = Inverse(agents, crew.Agents);
         int[] taskAt = Inverse(tasks, crew.Tasks.Count);
         var problem = new AllocationProblem
@@ -90,8 +81,8 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
             Now = from,
             Agents = [.. agents.Select(a => forecast[a].ToAgent())],
             Tasks = [.. tasks.Select(t => TaskOf(crew, t, agentAt, taskAt, from))],
-            Duration = TableOf(crew, agents, tasks, whole.Duration, (a, t) => double.IsFinite(
-                whole.Duration[a, crew.Tasks.WholeOf(t)]) ? crew.ExpectedMicros(a, t) : double.PositiveInfinity),
+            Duration = TableOf(crew, agents, tasks, whole.Duration, (a, t) =>
+                crew.Tasks.DurationOf(a, t, crew.PartCountOf(t), crew.SpeedFactorOf(a))),
             Cost = TableOf(crew, agents, tasks, whole.Cost, (a, t) => crew.Tasks.CostOf(a, t, crew.PartCountOf(t))),
             Need = TableOf(crew, agents, tasks, whole.Need, (a, t) => crew.Tasks.NeedOf(a, t, crew.PartCountOf(t))),
             Objective = whole.Objective,
@@ -118,11 +109,11 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
         return [.. Enumerable.Range(0, chosen.Length).Where(i => chosen[i])];
     }
 
-    private static int[] Inverse(int[] places, int count)
+    public static int[] Inverse(IReadOnlyList<int> places, int count)
     {
         int[] inverse = new int[count];
         Array.Fill(inverse, -1);
-        for (int i = 0; i < places.Length; i++)
+        for (int i = 0; i < places.Count; i++)
         {
             inverse[places[i]] = i;
         }
@@ -165,9 +156,9 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
         CrewState crew, int[] agents, int[] tasks, PairTable whole, Func<int, int, double> value)
     {
         bool same = agents.Length == crew.Agents && tasks.Length == crew.Tasks.Count
-            && crew.Tasks.Plan.Divisible.Count == 0
+            && crew.Plan.Divisible.Count == 0
             && agents.All(a => crew.SpeedFactorOf(a) == 1);
-        IReadOnlyList<int> types = crew.Tasks.Plan.AgentTypes;
+        IReadOnlyList<int> types = crew.Plan.AgentTypes;
 
         // An agent that is faster or slower than planned is a type of its own.
         int TypeOf(int agent) =>

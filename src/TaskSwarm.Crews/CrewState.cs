@@ -14,10 +14,8 @@ internal enum TaskPhase
     /// <summary>Awarded and, as far as is known, not started.</summary>
     Held,
 
-    /// <summary>In progress.</summary>
     Running,
 
-    /// <summary>Done.</summary>
     Done,
 
     /// <summary>Failed, expired or cancelled.</summary>
@@ -56,17 +54,13 @@ internal sealed class TaskProgress
     /// <summary>Other awards under which it was done too, with their leaders; they also used budget.</summary>
     public List<(int Attempt, int Agent)> Redundant { get; } = [];
 
+    public bool IsAwarded => Phase is TaskPhase.Held or TaskPhase.Running;
+
     /// <summary>Sets the queue position and the expected times that follow from it.</summary>
     public void Schedule(QueuePosition order) => (Order, Start, End) = (order, order.Start, order.End);
 
-    /// <summary>The agents that work under an award.</summary>
-    /// <param name="attempt">The number of the award.</param>
-    /// <param name="leader">Its holder.</param>
-    public IReadOnlyList<int> TeamOf(int attempt, int leader)
-    {
-        int team = Teams.FindIndex(t => t.Attempt == attempt);
-        return team >= 0 ? Teams[team].Team : [leader];
-    }
+    /// <summary>The agents that work under an award with a given holder.</summary>
+    public IReadOnlyList<int> TeamOf(int attempt, int leader) => Teams.Find(t => t.Attempt == attempt).Team ?? [leader];
 }
 
 /// <summary>The dispatcher's knowledge of all tasks and agents.</summary>
@@ -95,7 +89,11 @@ internal sealed class CrewState
 
     public CrewTasks Tasks { get; }
 
+    public CrewPlan Plan => Tasks.Plan;
+
     public int Agents => _up.Length;
+
+    public IEnumerable<int> Up => Enumerable.Range(0, Agents).Where(IsUp);
 
     private CrewIndex Index => _index ??= NewIndex();
 
@@ -151,7 +149,14 @@ internal sealed class CrewState
     /// <summary>The task whose location was the last known one of an agent; -1 for its initial location.</summary>
     public int PlaceOf(int agent) => _place[agent];
 
-    public void SetPlace(int agent, int task) => _place[agent] = task;
+    /// <summary>Records that the team of a task is at its location.</summary>
+    public void RecordPlace(int task)
+    {
+        foreach (int agent in Tasks.HasPlace(task) ? this[task].Team : [])
+        {
+            _place[agent] = Tasks.WholeOf(task);
+        }
+    }
 
     /// <summary>All tasks that are open, held or running, ascending; not to be read while tasks move.</summary>
     public IReadOnlyCollection<int> In(TaskPhase phase) => Index.In(phase);
@@ -167,14 +172,13 @@ internal sealed class CrewState
     public IEnumerable<int> PendingOf(int agent, SimTime now) =>
         CurrentOf(agent).Concat(Index.EndingOf(agent, task => _progress[task].End <= now));
 
-    /// <summary>Whether an agent has no tasks.</summary>
     public bool IsIdle(int agent) => _up[agent] && CurrentOf(agent).Count == 0;
 
     /// <summary>Whether a task fits into an agent's budget and task limit beside all that it has done or
     /// holds.</summary>
     public bool HasRoomFor(int agent, int task)
     {
-        AllocationAgent limits = Tasks.Plan.Whole.Agents[agent];
+        AllocationAgent limits = Plan.Whole.Agents[agent];
         double NeedOf(int one) => Tasks.NeedOf(agent, one, PartCountOf(one));
         return CurrentOf(agent).Count + Index.DoneBy(agent).Count < limits.MaxTasks
             && (double.IsPositiveInfinity(limits.Budget)
@@ -212,7 +216,6 @@ internal sealed class CrewState
         }
     }
 
-    /// <summary>The successors of a task.</summary>
     public IEnumerable<int> SuccessorsOf(int task) => Tasks.SuccessorsOf(Tasks.WholeOf(task)).SelectMany(PartsOf);
 
     /// <summary>The agent that produces or stores the output of a task.</summary>
@@ -247,12 +250,21 @@ internal sealed class CrewState
         {
             (int from, SimTime end) = SourceOf(maker);
             bool here = from == InputSource.Unknown || this[maker].Team.Contains(agent);
-            long way = here ? 0 : Tasks.Plan.Whole.TransferMicros(from, agent, bytes);
+            long way = here ? 0 : Plan.Whole.TransferMicros(from, agent, bytes);
             ready = SimTime.Max(ready, end + new SimDuration(way));
         }
 
         return ready;
     }
+
+    public long ExpectedMicros(int agent, int task) =>
+        CrewTasks.AtSpeed(Tasks.DurationOf(agent, task, PartCountOf(task)), _speedFactor[agent]);
+
+    /// <summary>Sets the start of a task, and its expected end by the slowest member.</summary>
+    public void Expect(int task, IReadOnlyList<int> team, SimTime start) =>
+        (this[task].Start, this[task].End) = (start, start + new SimDuration(team.Max(a => ExpectedMicros(a, task))));
+
+    public double CostOf(int task) => this[task].Team.Sum(a => Tasks.CostOf(a, task, PartCountOf(task)));
 
     private CrewIndex NewIndex()
     {
@@ -267,7 +279,4 @@ internal sealed class CrewState
 
     /// <summary>The number of parts of a task of the plan; 0 before it is known.</summary>
     private int KnownParts(int whole) => whole < _parts.Count ? _parts[whole] : 0;
-
-    public long ExpectedMicros(int agent, int task) =>
-        CrewTasks.AtSpeed(Tasks.DurationOf(agent, task, PartCountOf(task)), _speedFactor[agent]);
 }

@@ -87,6 +87,14 @@ internal sealed class CrewTasks
     /// <summary>Whether a task has a deadline or a latest start.</summary>
     public bool HasWindow(int task) => SimTime.Min(this[task].LatestStart, this[task].Deadline) < SimTime.Never;
 
+    public bool IsTooLate(int task, SimTime start, SimTime end) =>
+        start > this[task].LatestStart || end > this[task].Deadline;
+
+    /// <summary>Whether doing a task takes an agent to another location, or into another set-up.</summary>
+    public bool HasPlace(int task) => this[task].Place is not null || _whole.Travel is not null;
+
+    public bool CanDo(int agent, int task) => _whole.CanDo(agent, _wholeOf[task]);
+
     /// <summary>The number of a task of the plan.</summary>
     public int NumberOf(int whole) => _numberOf[whole];
 
@@ -94,13 +102,12 @@ internal sealed class CrewTasks
     public int PartNumberOf(int task) =>
         task == _numberOf[_wholeOf[task]] ? 0 : task - _firstPart[_wholeOf[task]] + 1;
 
-    /// <summary>Topological rank of a task.</summary>
+    /// <summary>The position of a task in the topological order.</summary>
     public int RankOf(int task) => _rank[_wholeOf[task]];
 
     /// <summary>The tasks of the plan, successors first.</summary>
     public IEnumerable<int> SuccessorsFirst => Enumerable.Range(0, _rank.Length).OrderByDescending(w => _rank[w]);
 
-    /// <summary>The successors of a task of the plan.</summary>
     public IEnumerable<int> SuccessorsOf(int whole) => _successors[whole];
 
     /// <summary>How a task of the plan may be split; null if it may not.</summary>
@@ -128,6 +135,12 @@ internal sealed class CrewTasks
             : (long)whole;
     }
 
+    /// <summary>The same at a multiple of the plan's speed; infinite if the agent cannot do the task.</summary>
+    public double DurationOf(int agent, int task, int parts, double speedFactor) =>
+        double.IsFinite(_whole.Duration[agent, _wholeOf[task]])
+            ? AtSpeed(DurationOf(agent, task, parts), speedFactor)
+            : double.PositiveInfinity;
+
     /// <summary>Duration on the fastest agent at full speed, in seconds; 0 if no agent can do the task.</summary>
     public double FastestSeconds(int task, int parts) =>
         Abilities.ExamplesFor(_wholeOf[task]).Select(a => DurationOf(a, task, parts)).DefaultIfEmpty(0).Min() / 1e6;
@@ -138,7 +151,6 @@ internal sealed class CrewTasks
     /// <summary>The cost of a task, or of one of its parts, on an agent.</summary>
     public double CostOf(int agent, int task, int parts) => _whole.Cost[agent, _wholeOf[task]] / parts;
 
-    /// <summary>The earliest start of a task.</summary>
     public SimTime EarliestOf(int task) => SimTime.Max(Plan.Opening, this[task].Release);
 
     /// <summary>The first time at or after another that is in a shift.</summary>

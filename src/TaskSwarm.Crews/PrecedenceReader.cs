@@ -53,52 +53,32 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
         return false;
     }
 
-    /// <summary>
-    /// Removes tasks without predecessors (Kahn 1962); what remains is on a cycle or behind one. Each cycle is reported
-    /// and removed, so that the next one is found.
-    /// </summary>
+    /// <summary>What cannot be sorted is on a cycle or behind one. Each cycle is reported and cut, so that the next one
+    /// is found.</summary>
     private bool HasCycle(List<IReadOnlyList<TaskInput>> inputs)
     {
         ILookup<int, int> successors = inputs.SelectMany((own, t) => own.Select(i => (i.Task, Successor: t)))
             .ToLookup(edge => edge.Task, edge => edge.Successor);
-        int[] predecessors = [.. inputs.Select(i => i.Count)];
-        bool[] removed = new bool[inputs.Count];
-        Remove(Enumerable.Range(0, inputs.Count).Where(t => predecessors[t] == 0), successors, predecessors, removed);
-        bool found = false;
-        for (int left = Array.IndexOf(removed, false); left >= 0; left = Array.IndexOf(removed, false))
+        HashSet<int> cut = [];
+        IEnumerable<int> Uncut(int task) => successors[task].Where(s => !cut.Contains(s));
+        for (int cycles = 0; cycles < Problems.Limit; cycles++)
         {
-            int[] cycle = CycleFrom(left, inputs, removed);
-            Report(cycle);
-            Remove(cycle, successors, predecessors, removed);
-            found = true;
-        }
-
-        return found;
-    }
-
-    private static void Remove(IEnumerable<int> tasks, ILookup<int, int> successors, int[] predecessors, bool[] removed)
-    {
-        var open = new Queue<int>(tasks);
-        foreach (int task in open)
-        {
-            removed[task] = true;
-        }
-
-        while (open.TryDequeue(out int task))
-        {
-            foreach (int successor in successors[task])
+            HashSet<int> sorted = [.. TopologicalOrder.Of(inputs.Count, Uncut)];
+            if (sorted.Count == inputs.Count)
             {
-                if (--predecessors[successor] == 0 && !removed[successor])
-                {
-                    removed[successor] = true;
-                    open.Enqueue(successor);
-                }
+                break;
             }
+
+            int[] cycle = CycleFrom(Enumerable.Range(0, inputs.Count).First(t => !sorted.Contains(t)), inputs, sorted);
+            Report(cycle);
+            cut.UnionWith(cycle);
         }
+
+        return cut.Count > 0;
     }
 
     /// <summary>The members of a cycle, each before its predecessor, starting with the first in the file.</summary>
-    private static int[] CycleFrom(int start, List<IReadOnlyList<TaskInput>> inputs, bool[] removed)
+    private static int[] CycleFrom(int start, List<IReadOnlyList<TaskInput>> inputs, HashSet<int> sorted)
     {
         var way = new List<int>();
         var places = new Dictionary<int, int>();
@@ -106,7 +86,7 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
         while (places.TryAdd(task, way.Count))
         {
             way.Add(task);
-            task = inputs[task].First(i => !removed[i.Task]).Task;
+            task = inputs[task].First(i => !sorted.Contains(i.Task)).Task;
         }
 
         int[] cycle = [.. way.Skip(places[task])];
@@ -116,12 +96,10 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
 
     private void Report(int[] cycle)
     {
-        string rest = cycle.Length > MostShown
-            ? Invariant($" after {cycle.Length - MostShown} others")
-            : "";
+        string rest = cycle.Length > MostShown ? Invariant($" after {cycle.Length - MostShown} others") : "";
         IEnumerable<string> shown = cycle.Take(MostShown).Select(t => $"\"{names[t].Value}\"");
         Refuse(
-            names[cycle[0]], $"a circle: {string.Join(" after ", shown)}{rest} after \"{names[cycle[0]].Value}\"",
-            "tasks that do not wait for themselves");
+            names[cycle[0]], $"a cycle: {string.Join(" after ", shown)}{rest} after \"{names[cycle[0]].Value}\"",
+            "tasks that do not depend on themselves");
     }
 }

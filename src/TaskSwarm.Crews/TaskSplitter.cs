@@ -21,7 +21,7 @@ internal sealed class TaskSplitter(CrewState crew)
             return 1;
         }
 
-        int idle = Places(whole, a => Math.Max(0, crew.Tasks.Plan.Whole.Agents[a].Slots - SlotsInUse(a)));
+        int idle = Places(whole, a => Math.Max(0, crew.Plan.Whole.Agents[a].Slots - SlotsInUse(a)));
         double grain = _grains.GetValueOrDefault(divisible.Family, 1);
         int parts = (int)Math.Clamp(
             Math.Round(Math.Max(1, idle) * grain), divisible.LeastParts, divisible.GreatestParts);
@@ -49,7 +49,7 @@ internal sealed class TaskSplitter(CrewState crew)
             work += (progress.End - start).Micros;
         }
 
-        int able = Places(whole, a => crew.Tasks.Plan.Whole.Agents[a].Slots);
+        int able = Places(whole, a => crew.Plan.Whole.Agents[a].Slots);
         double span = (double)(last - first).Micros * able * crew.Tasks[task].Slots;
         double idle = span > 0 ? Math.Clamp(1 - (BusyMicros(whole, first, last) / span), 0, 1) : 0;
         double overhead = work > 0
@@ -69,7 +69,7 @@ internal sealed class TaskSplitter(CrewState crew)
 
     /// <summary>The number of parts of a task that can run at once, given the slots of each agent.</summary>
     private int Places(int whole, Func<int, int> slotsOf) => crew.Tasks.Abilities.AbleFor(whole).Where(crew.IsUp)
-        .Sum(a => slotsOf(a) / crew.Tasks.Plan.Whole.Tasks[whole].Slots);
+        .Sum(a => slotsOf(a) / crew.Plan.Whole.Tasks[whole].Slots);
 
     private int SlotsInUse(int agent) => crew.CurrentOf(agent).Sum(task => crew.Tasks[task].Slots);
 
@@ -91,7 +91,7 @@ internal sealed class TaskSplitter(CrewState crew)
             SimTime end = progress.Phase == TaskPhase.Done ? progress.End : until;
             long micros = (SimTime.Min(end, until).Micros - SimTime.Max(progress.Start, from).Micros)
                 * crew.Tasks[task].Slots;
-            int able = progress.Team.Count(a => crew.Tasks.Plan.Whole.CanDo(a, whole));
+            int able = progress.Team.Count(a => crew.Plan.Whole.CanDo(a, whole));
             busy += Math.Max(0, micros) * able;
         }
 

@@ -21,25 +21,23 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
         _bids.Add((agent, own, cost - own));
     }
 
-    /// <summary>Composes the cheapest team.</summary>
-    /// <param name="cost">Its cost.</param>
-    /// <returns>Its members, ascending; null if the bids do not cover all skills.</returns>
+    /// <summary>The members of the cheapest team, ascending; null if the bids do not cover all skills.</summary>
     public IReadOnlyList<int>? Compose(out double cost)
     {
         ulong needed = problem.Tasks[task].Skills;
-        _bids.Sort(static (a, b) => a.Time != b.Time ? a.Time.CompareTo(b.Time) : a.Agent.CompareTo(b.Agent));
+        _bids.Sort(static (a, b) => (a.Time, a.Agent).CompareTo((b.Time, b.Agent)));
         Team? best = null;
         ulong brought = 0;
         for (int last = 0; last < _bids.Count; last++)
         {
-            brought |= problem.Agents[_bids[last].Agent].Skills & needed;
+            brought |= SkillsOf(last) & needed;
             if (brought != needed)
             {
                 continue;
             }
 
             Team team = BitOperations.PopCount(needed) <= MostExact ? Exact(last, needed) : Greedy(last, needed);
-            best = best is null || team.IsPreferredTo(best) ? team : best;
+            best = best is null || team.Preference.CompareTo(best.Preference) < 0 ? team : best;
             bool rises = last + 1 < _bids.Count && _bids[last + 1].Time > _bids[last].Time;
             if (rises && _bids.TrueForAll(static b => b.Cost == 0))
             {
@@ -57,7 +55,8 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
     {
         if (needed == 0)
         {
-            return Cheapest(last);
+            // Without required skills, one agent is a valid team.
+            return _bids.Take(last + 1).Select(Team.Nobody.And).MinBy(alone => alone.Rank)!;
         }
 
         int[] skills = [.. Enumerable.Range(0, 64).Where(s => (needed >> s & 1) != 0)];
@@ -68,7 +67,7 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
             int brings = 0;
             for (int s = 0; s < skills.Length; s++)
             {
-                brings |= (problem.Agents[_bids[b].Agent].Skills >> skills[s] & 1) != 0 ? 1 << s : 0;
+                brings |= (SkillsOf(b) >> skills[s] & 1) != 0 ? 1 << s : 0;
             }
 
             // From the largest set of skills down, so that no agent joins twice.
@@ -78,7 +77,7 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
                 {
                     Team with = without.And(_bids[b]);
                     int union = have | brings;
-                    least[union] = least[union] is not Team known || with.IsBetterThan(known) ? with : known;
+                    least[union] = least[union] is Team known && known.Rank.CompareTo(with.Rank) <= 0 ? known : with;
                 }
             }
         }
@@ -88,11 +87,6 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
 
     private Team Greedy(int last, ulong needed)
     {
-        if (needed == 0)
-        {
-            return Cheapest(last);
-        }
-
         var chosen = new List<int>();
         ulong missing = needed;
         while (missing != 0)
@@ -101,23 +95,18 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
             double least = double.PositiveInfinity;
             for (int b = 0; b <= last; b++)
             {
-                int brings = BitOperations.PopCount(problem.Agents[_bids[b].Agent].Skills & missing);
+                int brings = BitOperations.PopCount(SkillsOf(b) & missing);
                 double each = brings == 0 ? double.PositiveInfinity : (1 + _bids[b].Cost) / brings;
                 (best, least) = each < least ? (b, each) : (best, least);
             }
 
             chosen.Add(best);
-            missing &= ~problem.Agents[_bids[best].Agent].Skills;
+            missing &= ~SkillsOf(best);
         }
 
         for (int i = chosen.Count - 1; i >= 0; i--)
         {
-            ulong rest = 0;
-            for (int j = 0; j < chosen.Count; j++)
-            {
-                rest |= j == i ? 0 : problem.Agents[_bids[chosen[j]].Agent].Skills;
-            }
-
+            ulong rest = chosen.Where(b => b != chosen[i]).Aggregate(0UL, (all, b) => all | SkillsOf(b));
             if ((rest & needed) == needed)
             {
                 chosen.RemoveAt(i);
@@ -127,18 +116,7 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
         return chosen.Aggregate(Team.Nobody, (team, b) => team.And(_bids[b]));
     }
 
-    /// <summary>Without required skills, one agent is a valid team.</summary>
-    private Team Cheapest(int last)
-    {
-        Team best = Team.Nobody.And(_bids[0]);
-        for (int b = 1; b <= last; b++)
-        {
-            Team alone = Team.Nobody.And(_bids[b]);
-            best = alone.IsBetterThan(best) ? alone : best;
-        }
-
-        return best;
-    }
+    private ulong SkillsOf(int bid) => problem.Agents[_bids[bid].Agent].Skills;
 
     private sealed record Team(IReadOnlyList<int> Members, double Cost, double Latest, double Sum)
     {
@@ -146,25 +124,12 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
 
         public double Total => Cost + Latest;
 
+        public (double, int, double) Preference => (Total, Members.Count, Sum);
+
+        /// <summary>Orders teams with the same latest bid.</summary>
+        public (double, int, double) Rank => (Cost, Members.Count, Sum);
+
         public Team And((int Agent, double Cost, double Time) bid) => new(
             [.. Members, bid.Agent], Cost + bid.Cost, Math.Max(Latest, bid.Time), Sum + bid.Time);
-
-        public bool IsPreferredTo(Team other)
-        {
-            int size = Members.Count - other.Members.Count;
-            return Total != other.Total ? Total < other.Total : size != 0 ? size < 0 : Sum < other.Sum;
-        }
-
-        /// <summary>Compares teams with the same latest bid: by cost, then size, then sum of bids.</summary>
-        public bool IsBetterThan(Team other)
-        {
-            if (Cost != other.Cost)
-            {
-                return Cost < other.Cost;
-            }
-
-            int size = Members.Count - other.Members.Count;
-            return size != 0 ? size < 0 : Sum < other.Sum;
-        }
     }
 }

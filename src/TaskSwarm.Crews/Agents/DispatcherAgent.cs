@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Codec;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -7,40 +6,38 @@ namespace TaskSwarm.Crews.Agents;
 /// Announces tasks, carries out the decisions of the plan's strategy, and keeps the shared store. Knows the state of
 /// agents from their messages only.
 /// </summary>
-internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
+internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
 {
     private readonly AllocationInitiator _protocol;
     private readonly TaskSplitter _splitter;
-    private readonly SortedSet<int> _unknown = [];
+    private readonly TaskArrivals _arrivals;
+    private readonly CrewQueues _queues;
+    private readonly WorkerUpdates _updates;
+    private readonly StragglerWatch _stragglers;
     private readonly SimTime[] _heardAt;
-    private int _planned;
     private string _strategy;
-    private SimTime _awaited = SimTime.Never;
-    [Transient]
-    private TaskArrivals? _arrivals;
 
     public DispatcherAgent(CrewTasks tasks)
-        : base(
-            [.. Enumerable.Range(0, tasks.Plan.Whole.Agents.Count).Select(AgentOf)], tasks.Plan.ContractNet,
-            RuleOf(tasks.Plan))
+        : base(WorkersOf(tasks.Plan), tasks.Plan.ContractNet, RuleOf(tasks.Plan))
     {
         Crew = new CrewState(tasks);
-        _heardAt = new SimTime[Crew.Agents];
         _protocol = AllocationInitiator.For(Crew, ContractNet);
         _splitter = new TaskSplitter(Crew);
-        (_planned, _strategy) = (Plan.Whole.Tasks.Count, Plan.Strategy.Name);
-        _unknown.UnionWith(Enumerable.Range(0, _planned));
+        _arrivals = new TaskArrivals(Crew);
+        _queues = new CrewQueues(Crew);
+        _updates = new WorkerUpdates(Crew, ContractNet);
+        _stragglers = new StragglerWatch(Crew, ContractNet);
+        _heardAt = new SimTime[Crew.Agents];
+        _strategy = Plan.Strategy.Name;
     }
 
-    /// <summary>Also if a task becomes known earlier than its timer assumes.</summary>
-    public override bool IsOutdated => _planned != Plan.Whole.Tasks.Count || _strategy != Plan.Strategy.Name
-        || (_awaited < SimTime.Never && _unknown.Any(t => Tasks.KnownFrom(t) < _awaited && !WaitsForInputs(t)));
+    public override bool IsOutdated => _strategy != Plan.Strategy.Name || _arrivals.IsOutdated;
 
     protected override IAllocationProtocol Protocol => _protocol;
 
     private CrewState Crew { get; }
 
-    private CrewPlan Plan => Crew.Tasks.Plan;
+    private CrewPlan Plan => Crew.Plan;
 
     private CrewTasks Tasks => Crew.Tasks;
 
@@ -55,9 +52,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     {
         base.OnRestart(context, restored);
         AwaitTasks(context);
-        foreach (int task in Crew.In(TaskPhase.Running).ToArray())
+        foreach (int task in Crew.In(TaskPhase.Running))
         {
-            WatchFor(context, task);
+            _stragglers.Watch(context, task);
         }
 
         Settle(context);
@@ -66,139 +63,151 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
     /// <summary>Awards stay; the strategy gets all tasks that are open.</summary>
     public override void OnScenarioChanged(AgentContext context)
     {
-        (_planned, _strategy) = (Plan.Whole.Tasks.Count, Plan.Strategy.Name);
-        _arrivals = null;
-        _unknown.Clear();
-        _unknown.UnionWith(Enumerable.Range(0, _planned).Where(t => Crew.PartsOf(t).Count == 0));
+        _strategy = Plan.Strategy.Name;
+        _arrivals.OnScenarioChanged();
         AwaitTasks(context);
         Note(AllocationChange.NewTasks);
         Settle(context);
     }
 
-    protected override void OnHeard(AgentContext context, AgentId sender)
+    public bool CallsAtOnce(AgentContext context, TaskSpec spec) => false;
+
+    /// <summary>In a large crew the agents that have the task's inputs are called too: they save a transfer.</summary>
+    public DirectoryQuery QueryFor(AgentContext context, TaskSpec spec)
     {
-        if (PlaceOf(sender) is >= 0 and var place && place < _heardAt.Length)
+        if (!Plan.IsLarge)
         {
-            _heardAt[place] = context.Now;
+            return new DirectoryQuery();
+        }
+
+        int task = spec.Id.Number;
+        _queues.UpdateInputs(context.Now, task);
+        IReadOnlyList<InputSource> sources = Crew.TermsOf(task).Inputs;
+        return new DirectoryQuery
+        {
+            Skill = Tasks.Abilities.PoolOf(Tasks.WholeOf(task)),
+            From = sources.Select(source => source.Expected).Append(Tasks.EarliestOf(task)).Max(),
+            Favoured = sources.Where(source => source.Agent >= 0).OrderByDescending(source => source.Expected)
+                .Select(source => AgentOf(source.Agent)),
+        };
+    }
+
+    public IMessage? TermsOf(AgentContext context, TaskSpec spec, AgentId winner)
+    {
+        int task = spec.Id.Number;
+        if (winner == AgentId.None)
+        {
+            // A call states when inputs are expected, so the expected times are updated first.
+            Crew.Move(task, Crew[task].Phase, team: []);
+            _queues.UpdateInputs(context.Now, task);
+        }
+        else if (Crew[task].Phase == TaskPhase.Open)
+        {
+            _queues.Append(context.Now, task, [PlaceOf(winner)]);
+            Note(AllocationChange.Awarded);
+        }
+
+        return Crew.TermsOf(task);
+    }
+
+    /// <summary>Selects the cheapest team for a coalition task; null leaves other tasks to the award rule.</summary>
+    public AwardDecision? Decide(AgentContext context, TaskSpec spec, IReadOnlyList<Bid> bids)
+    {
+        int task = spec.Id.Number;
+        if (!Tasks[task].IsCoalition)
+        {
+            return null;
+        }
+
+        TeamBids offers = new(Plan.Whole, Tasks.WholeOf(task));
+        foreach (Bid bid in bids)
+        {
+            offers.Add(PlaceOf(bid.Bidder), bid.Cost);
+        }
+
+        if (offers.Compose(out double cost) is not { } team)
+        {
+            return AwardDecision.Nobody;
+        }
+
+        _queues.Append(context.Now, task, team);
+        Note(AllocationChange.Awarded);
+        return AwardDecision.Award(new Bid(AgentOf(team[0]), cost), [.. team.Skip(1).Select(AgentOf)]);
+    }
+
+    public void OnPutOff(AgentContext context, TaskSpec spec, Reason reason)
+    {
+        int task = spec.Id.Number;
+        Crew[task].PutOffAt = context.Now;
+        Note(AllocationChange.PutOff);
+
+        // The limit ends the awards to an agent that finds less time in its gap than the forecast does.
+        if (!Tasks[task].IsCoalition && Tasks.HasWindow(task)
+            && ContractNet.AttemptOf(spec.Id) <= Plan.ContractNet.MaxReannouncements)
+        {
+            // Behind the other decisions of this reaction, which may fill the gaps.
+            Enqueue(new Backfill(spec.Id));
         }
     }
 
-    protected override void OnOtherMessage(AgentContext context, AgentId sender, IMessage message)
+    /// <summary>Whether agents that are in repair, silent or busy could do a task later. Idle ones that do not take it
+    /// never will, once its inputs are there.</summary>
+    public bool MayStillBeDone(AgentContext context, TaskSpec spec)
     {
-        int place = PlaceOf(sender);
-        switch (message)
-        {
-            case Fetch fetch:
-                Serve(context, sender, fetch.Task);
-                break;
-            case WhereIs question:
-                (int agent, SimTime expected) = Crew.SourceOf(question.Task);
-                context.Send(sender, new SourceIs(question.Task, agent, expected));
-                break;
-            case WorkStarted started:
-                RecordStart(context, place, started);
-                break;
-            case SpeedChanged speed:
-                Crew.SetSpeedFactor(place, speed.Factor);
-                _forecast = null;
-                Note(AllocationChange.Outdated);
-                break;
-            case StillWaiting waiting:
-                AnswerWaiting(context, place, waiting);
-                break;
-            case PartDone part:
-                AnswerPart(context, place, part);
-                break;
-            default:
-                base.OnOtherMessage(context, sender, message);
-                break;
-        }
+        int task = spec.Id.Number;
+        int[] able =
+        [
+            .. Tasks.Abilities.AbleFor(Tasks.WholeOf(task))
+                .Where(a => !context.World.HasLeft(AgentOf(a)) && Crew.HasRoomFor(a, task)),
+        ];
+        ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
+        return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
+            && (!Array.TrueForAll(able, agent => Crew.IsIdle(agent) && !IsSilent(agent, task))
+                || (able.Length > 0 && Tasks[task].Inputs.Any(input => !Crew.IsDone(input.Task))));
     }
 
-    protected override void OnOtherTimer(AgentContext context, IMessage tag)
+    /// <summary>Awards a task that its holders have returned as planned, if its new holders are up.</summary>
+    public void OnReturned(AgentContext context, TaskSpec spec, bool wasHeld, Decision next)
     {
-        switch (tag)
+        if (!wasHeld || next is not PlannedAward award || !award.Team.All(Crew.IsUp))
         {
-            case KnownTag:
-                AwaitTasks(context);
-                break;
-            case LateTag late:
-                CheckLate(context, late);
-                break;
-            default:
-                base.OnOtherTimer(context, tag);
-                break;
-        }
-    }
-
-    /// <summary>Announces all tasks that become known at the same time, so that they are planned together.</summary>
-    private void AwaitTasks(AgentContext context)
-    {
-        _arrivals ??= new TaskArrivals(Tasks);
-        foreach (int task in _arrivals.TakeUntil(context.Now))
-        {
-            Reveal(context, task);
-        }
-
-        SimTime next = _arrivals.Next(_unknown.Contains);
-        _awaited = next;
-        if (next < SimTime.Never)
-        {
-            context.Schedule(next - context.Now, new KnownTag());
-        }
-    }
-
-    /// <summary>Announces a new task. A divisible one waits for its inputs, and is split only then.</summary>
-    private void Reveal(AgentContext context, int whole)
-    {
-        if (!_unknown.Contains(whole))
-        {
+            ContractNet.Reannounce(
+                context, spec.Id, wasHeld ? ReasonCode.HolderLost : "its holder does not know of it");
             return;
         }
 
-        // Only a fork adds tasks to inputs that have failed already.
-        int failed = Plan.Whole.Tasks[whole].Inputs.SelectMany(i => Crew.PartsOf(i.Task))
-            .FirstOrDefault(t => Crew[t].Phase == TaskPhase.Failed, -1);
-        if (failed >= 0)
+        Crew.Move(spec.Id.Number, TaskPhase.Open);
+        Enqueue(next);
+        if (TasksOf(award.Team, TaskPhase.Running).Any(t => _queues.Overtakes(t, spec.Id.Number, award.Order)))
         {
-            Doom(context, whole, new Reason(ReasonCode.InputNotDone, Tasks.NameOf(failed)));
-            return;
-        }
-
-        if (WaitsForInputs(whole))
-        {
-            return;
-        }
-
-        Announce(context, whole, _splitter.PartsFor(context, whole));
-        Note(AllocationChange.NewTasks);
-    }
-
-    private bool WaitsForInputs(int whole) => Tasks.DivisibleOf(whole) is not null
-        && !Plan.Whole.Tasks[whole].Inputs.All(i => Crew.IsDone(i.Task));
-
-    private void Announce(AgentContext context, int whole, int parts)
-    {
-        _unknown.Remove(whole);
-        Crew.Split(whole, parts);
-        foreach (int task in Crew.PartsOf(whole))
-        {
-            Crew.Move(task, TaskPhase.Open);
-            ContractNet.Announce(context, Tasks.SpecOf(task));
+            Note(AllocationChange.Outdated);
         }
     }
 
-    protected override void Settle(AgentContext context)
+    public TaskSpec Revise(AgentContext context, TaskSpec spec, AgentId lastHolder, Reason reason)
     {
-        base.Settle(context);
-        TellOrders(context);
-
-        // A forecast is only valid within one reaction; later its times are outdated.
-        _forecast = null;
-        if (_unknown.Count == 0 && ContractNet.OpenCount == 0)
+        int task = spec.Id.Number;
+        TaskProgress progress = Crew[task];
+        _updates.DisbandTeam(context, task);
+        Crew.Move(task, TaskPhase.Open, team: []);
+        (progress.Start, progress.End) = (SimTime.Never, SimTime.Never);
+        progress.Repeat += reason.Code == ReasonCode.Overrun ? 1 : 0;
+        if (reason.Code == ReasonCode.Scrapped)
         {
-            context.FinishRun("every task is closed");
+            Enqueue(new Decision.Abandon(spec.Id, reason));
         }
+
+        _queues.DiscardForecast();
+        Note(lastHolder == AgentId.None ? AllocationChange.Again : AllocationChange.Lost);
+        return spec;
+    }
+
+    /// <summary>The task may have been done under an earlier award.</summary>
+    public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
+    {
+        TaskProgress progress = Crew[spec.Id.Number];
+        Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
+        (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
     }
 
     /// <summary>Records work that was done twice, since it uses budget twice.</summary>
@@ -214,57 +223,121 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         }
     }
 
-    private void Serve(AgentContext context, AgentId consumer, int task)
+    public void OnFailureDetected(AgentContext context, AgentId failed)
     {
-        if (Crew[task].Phase == TaskPhase.Done)
+        int lost = PlaceOf(failed);
+        Crew.SetUp(lost, false);
+        _queues.DiscardForecast();
+        Note(AllocationChange.Lost);
+        foreach (int task in Crew.AllOf(lost))
         {
-            context.Send(consumer, new Output(task, SimTime.Max(Crew[task].End, context.Now)));
+            TaskProgress progress = Crew[task];
+            if (progress.IsAwarded && progress.Team[0] != lost)
+            {
+                Enqueue(new Decision.Reannounce(new TaskId(task), ReasonCode.TeamMemberLost));
+            }
+            else if (progress.Phase == TaskPhase.Done && progress.Team[0] == lost)
+            {
+                _updates.SendSource(context, task);
+            }
         }
     }
 
-    /// <summary>The award rule; unused by strategies that award directly, without calls for proposals.</summary>
-    private static IAwardRule RuleOf(CrewPlan plan) => plan.Strategy.Family == StrategyFamily.ContractNet
-        ? plan.Strategies.CreateAwardRule(plan.Strategy.Name, plan.Options)
-        : new LowestCost();
-
-    // ---- callbacks of the contract net ----------------------------------------------------------------------------
-
-    public TaskSpec Revise(AgentContext context, TaskSpec spec, AgentId lastHolder, Reason reason)
+    public void OnBack(AgentContext context, AgentId agent)
     {
-        int task = spec.Id.Number;
-        TaskProgress progress = Crew[task];
-        DisbandTeam(context, task);
-        Crew.Move(task, TaskPhase.Open, team: []);
-        (progress.Start, progress.End) = (SimTime.Never, SimTime.Never);
-        progress.Repeat += reason.Code == ReasonCode.Overrun ? 1 : 0;
-        if (reason.Code == ReasonCode.Scrapped)
-        {
-            Enqueue(new Decision.Abandon(spec.Id, reason));
-        }
-
-        _forecast = null;
-        Note(lastHolder == AgentId.None ? AllocationChange.Again : AllocationChange.Lost);
-        return spec;
+        Crew.SetUp(PlaceOf(agent), true);
+        Note(AllocationChange.Back);
     }
 
-    /// <summary>The task may have been done under an earlier award.</summary>
-    public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
+    protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec spec) =>
+        [.. Tasks.Abilities.AbleFor(Tasks.WholeOf(spec.Id.Number)).Where(Crew.IsUp).Select(AgentOf)];
+
+    protected override bool MayCall(AgentContext context, TaskSpec spec, AgentId agent) =>
+        Tasks.CanDo(PlaceOf(agent), spec.Id.Number);
+
+    protected override void OnHeard(AgentContext context, AgentId sender)
     {
-        TaskProgress progress = Crew[spec.Id.Number];
-        Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
-        (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
+        if (PlaceOf(sender) is >= 0 and int place && place < _heardAt.Length)
+        {
+            _heardAt[place] = context.Now;
+        }
+    }
+
+    protected override void OnOtherMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        if (message is WorkStarted started)
+        {
+            RecordStart(context, PlaceOf(sender), started);
+        }
+        else if (message is SpeedChanged speed)
+        {
+            Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor);
+            Note(AllocationChange.Outdated);
+        }
+        else if (_updates.AnswerTo(message, PlaceOf(sender), context.Now) is IMessage answer)
+        {
+            context.Send(sender, answer);
+        }
+        else
+        {
+            base.OnOtherMessage(context, sender, message);
+        }
+    }
+
+    protected override void OnOtherTimer(AgentContext context, IMessage tag)
+    {
+        switch (tag)
+        {
+            case KnownTag:
+                AwaitTasks(context);
+                break;
+            case LateTag late:
+                Note(_stragglers.OnLate(context, late));
+                break;
+            default:
+                base.OnOtherTimer(context, tag);
+                break;
+        }
+    }
+
+    protected override void CarryOut(AgentContext context, Decision decision)
+    {
+        int task = decision.Task.Number;
+        switch (decision)
+        {
+            case PlannedAward award:
+                Award(context, award);
+                break;
+            case Backfill when new Backfilling(Crew, _queues).Find(context.Now, task) is PlannedAward inGap:
+                Award(context, inGap);
+                Note(AllocationChange.Decided);
+                break;
+            case Decision.PutOff when Tasks.IsTooLate(task, context.Now, context.Now):
+                ContractNet.Abandon(context, decision.Task, ReasonCode.TooLate);
+                break;
+            default:
+                base.CarryOut(context, decision);
+                break;
+        }
+    }
+
+    protected override void OnAwarded(AgentContext context, TaskSpec spec, Bid winner)
+    {
+        _updates.FormTeam(context, spec.Id.Number);
+        _updates.SendSource(context, spec.Id.Number);
+        _queues.PushBack(spec.Id.Number);
     }
 
     protected override void OnClosed(AgentContext context, TaskSpec spec, TaskState final)
     {
         int task = spec.Id.Number;
-        TaskProgress progress = Crew[task];
-        _forecast = null;
+        IEnumerable<int> successors = Tasks.SuccessorsOf(Tasks.WholeOf(task));
+        _queues.DiscardForecast();
         if (final != TaskState.Done)
         {
-            DisbandTeam(context, task);
+            _updates.DisbandTeam(context, task);
             Crew.Move(task, TaskPhase.Failed);
-            foreach (int successor in Tasks.SuccessorsOf(Tasks.WholeOf(task)))
+            foreach (int successor in successors)
             {
                 Doom(context, successor, new Reason(ReasonCode.InputNotDone, spec.Name));
             }
@@ -274,39 +347,82 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         }
 
         Crew.Move(task, TaskPhase.Done);
-        RecordPlaces(task);
-        TellConsumers(context, task);
+        Crew.RecordPlace(task);
+        _updates.SendSource(context, task);
         _splitter.Learn(context, task);
         _protocol.OnDone(task);
-        RevealSuccessors(context, task);
-        Note(progress.Team.Any(Crew.IsIdle) ? AllocationChange.Idle : AllocationChange.None);
+        foreach (int whole in successors
+            .Where(s => Tasks.DivisibleOf(s) is not null && Tasks.KnownFrom(s) <= context.Now))
+        {
+            Reveal(context, whole);
+        }
+
+        Note(Crew[task].Team.Any(Crew.IsIdle) ? AllocationChange.Idle : AllocationChange.None);
         NoteProgress();
     }
 
-    public void OnFailureDetected(AgentContext context, AgentId failed)
+    protected override void Settle(AgentContext context)
     {
-        int lost = failed.Index - 1;
-        Crew.SetUp(lost, false);
-        _forecast = null;
-        Note(AllocationChange.Lost);
-        foreach (int task in Crew.AllOf(lost))
+        base.Settle(context);
+        _queues.SendOrders(context);
+
+        // A forecast is only valid within one reaction; later its times are outdated.
+        _queues.DiscardForecast();
+        if (_arrivals.Unknown.Count == 0 && ContractNet.OpenCount == 0)
         {
-            TaskProgress progress = Crew[task];
-            if (progress.Phase is TaskPhase.Held or TaskPhase.Running && progress.Team[0] != lost)
-            {
-                Enqueue(new Decision.Reannounce(new TaskId(task), ReasonCode.TeamMemberLost));
-            }
-            else if (progress.Phase == TaskPhase.Done && progress.Team[0] == lost)
-            {
-                TellConsumers(context, task);
-            }
+            context.FinishRun("every task is closed");
         }
     }
 
-    public void OnBack(AgentContext context, AgentId agent)
+    /// <summary>The award rule; unused by strategies that award directly, without calls for proposals.</summary>
+    private static IAwardRule RuleOf(CrewPlan plan) => plan.Strategy.Family == StrategyFamily.ContractNet
+        ? plan.Strategies.CreateAwardRule(plan.Strategy.Name, plan.Options)
+        : new LowestCost();
+
+    /// <summary>Announces all tasks that become known at the same time, so that they are planned together.</summary>
+    private void AwaitTasks(AgentContext context)
     {
-        Crew.SetUp(PlaceOf(agent), true);
-        Note(AllocationChange.Back);
+        foreach (int task in _arrivals.TakeUntil(context.Now))
+        {
+            Reveal(context, task);
+        }
+
+        if (_arrivals.AwaitNext() is SimTime next && next < SimTime.Never)
+        {
+            context.Schedule(next - context.Now, new KnownTag());
+        }
+    }
+
+    private void Reveal(AgentContext context, int whole)
+    {
+        if (!_arrivals.Unknown.Contains(whole))
+        {
+            return;
+        }
+
+        // Only a fork adds tasks to inputs that have failed already.
+        int failed = Plan.Whole.Tasks[whole].Inputs.SelectMany(i => Crew.PartsOf(i.Task))
+            .FirstOrDefault(t => Crew[t].Phase == TaskPhase.Failed, -1);
+        if (failed >= 0)
+        {
+            Doom(context, whole, new Reason(ReasonCode.InputNotDone, Tasks.NameOf(failed)));
+        }
+        else if (!_arrivals.WaitsForInputs(whole))
+        {
+            Announce(context, whole, _splitter.PartsFor(context, whole));
+            Note(AllocationChange.NewTasks);
+        }
+    }
+
+    private void Announce(AgentContext context, int whole, int parts)
+    {
+        _arrivals.Unknown.Remove(whole);
+        Crew.Split(whole, parts);
+        foreach (int task in Crew.PartsOf(whole))
+        {
+            Crew.Move(task, TaskPhase.Open);
+            ContractNet.Announce(context, Tasks.SpecOf(task));
+        }
     }
 
     /// <summary>Closes tasks that can never be done because an input failed.</summary>
@@ -323,148 +439,67 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost
         }
     }
 
-    private void RevealSuccessors(AgentContext context, int task)
+    /// <summary>
+    /// Assigns a task to agents. An open task is awarded at once. If other agents hold it, they are asked to return it,
+    /// and keep it if they have started. If the same agents hold it, only its queue position changes.
+    /// </summary>
+    private void Award(AgentContext context, PlannedAward award)
     {
-        foreach (int whole in Tasks.SuccessorsOf(Tasks.WholeOf(task)))
+        int task = award.Task.Number;
+        TaskProgress progress = Crew[task];
+        if (progress.Phase == TaskPhase.Open)
         {
-            if (Tasks.DivisibleOf(whole) is not null && Tasks.KnownFrom(whole) <= context.Now)
-            {
-                Reveal(context, whole);
-            }
+            _queues.Hold(task, award.Team, award.Order);
+            _queues.DiscardForecast();
+            double cost = Plan.Whole.Objective.Cost > 0 ? Crew.CostOf(task) : (award.Order.End - Plan.Opening).Seconds;
+            ContractNet.Award(context, award.Task, new Bid(AgentOf(award.Team[0]), cost));
         }
-    }
-
-    private void RecordPlaces(int task)
-    {
-        if (Tasks[task].Place is not null || Plan.Whole.Travel is not null)
+        else if (progress.Phase == TaskPhase.Held
+            && (!progress.Team.SequenceEqual(award.Team) || ContractNet.IsAskedBack(award.Task)))
         {
-            foreach (int agent in Crew[task].Team)
-            {
-                Crew.SetPlace(agent, Tasks.WholeOf(task));
-            }
+            ContractNet.AskBack(context, award.Task, ReasonCode.Replanned, award);
+        }
+        else if (progress.Phase == TaskPhase.Held)
+        {
+            _queues.Reorder(task, award.Order);
         }
     }
 
     private void RecordStart(AgentContext context, int place, WorkStarted started)
     {
-        TaskProgress progress = Crew[started.Task];
+        (int task, int attempt, SimTime start) = started;
+        TaskProgress progress = Crew[task];
         if (progress.Phase != TaskPhase.Held || progress.Team[0] != place
-            || ContractNet.AttemptOf(new TaskId(started.Task)) != started.Attempt)
+            || ContractNet.AttemptOf(new TaskId(task)) != attempt)
         {
             return;
         }
 
-        _forecast = null;
-        Crew.Move(started.Task, TaskPhase.Running);
-        progress.Start = started.Start;
+        Crew.Move(task, TaskPhase.Running);
+        Crew.Expect(task, progress.Team, start);
+        Crew.RecordPlace(task);
         NoteProgress();
-        progress.End = started.Start + new SimDuration(progress.Team.Max(a => Crew.ExpectedMicros(a, started.Task)));
-        RecordPlaces(started.Task);
-        WatchFor(context, started.Task);
-        foreach (int held in Tasks.HasWindows ? TasksOf(progress.Team, TaskPhase.Held) : [])
+        _stragglers.Watch(context, task);
+        if (Tasks.HasWindows
+            && TasksOf(progress.Team, TaskPhase.Held).Any(t => _queues.Overtakes(task, t, Crew[t].Order)))
         {
-            NoteOvertaking(started.Task, held, Crew[held].Team, Crew[held].Order);
+            Note(AllocationChange.Outdated);
         }
     }
 
     private void NoteProgress() => Note(Tasks.AreCalledLate ? AllocationChange.Again : AllocationChange.None);
 
-    // ---- stragglers -----------------------------------------------------------------------------------------------
+    private IEnumerable<int> TasksOf(IReadOnlyList<int> team, TaskPhase phase) =>
+        team.SelectMany(Crew.CurrentOf).Where(task => Crew[task].Phase == phase);
 
-    private void WatchFor(AgentContext context, int task)
-    {
-        TaskProgress progress = Crew[task];
-        int attempt = ContractNet.AttemptOf(new TaskId(task));
-        double expected = (progress.End - progress.Start).Micros;
-        if (Plan.Strategy.Replans)
-        {
-            SimTime at = progress.End + new SimDuration((long)(expected / 4) + 1);
-            Schedule(context, at, new LateTag(task, attempt, TakesBack: false));
-        }
+    /// <summary>Whether an agent has sent nothing since the last try for a task. It may have crashed: the retries can
+    /// end before the failure detector notices. Central strategies ask nobody.</summary>
+    private bool IsSilent(int agent, int task) => _protocol is not CentralPlanner
+        && Plan.ContractNet.Heartbeat.Micros > 0 && _heardAt[agent] < Crew[task].PutOffAt;
 
-        if (Plan.Stragglers is { TakeBackAfter: > 0 } model && progress.Team.Count == 1)
-        {
-            SimTime at = progress.Start + new SimDuration((long)(expected * model.TakeBackAfter) + 1);
-            Schedule(context, at, new LateTag(task, attempt, TakesBack: true));
-        }
-    }
-
-    private static void Schedule(AgentContext context, SimTime at, LateTag tag) =>
-        context.Schedule(new SimDuration(Math.Max(1, (at - context.Now).Micros)), tag);
-
-    private void CheckLate(AgentContext context, LateTag late)
-    {
-        TaskProgress progress = Crew[late.Task];
-        if (progress.Phase != TaskPhase.Running || ContractNet.AttemptOf(new TaskId(late.Task)) != late.Attempt)
-        {
-            return;
-        }
-
-        if (!late.TakesBack)
-        {
-            Note(AllocationChange.Outdated);
-            return;
-        }
-
-        if (Enumerable.Range(0, Crew.Agents).Any(
-            a => Crew.IsIdle(a) && Plan.Whole.CanDo(a, Tasks.WholeOf(late.Task))))
-        {
-            context.Emit(new StragglerTakenBack(new TaskId(late.Task), progress.Team[0]));
-            ContractNet.Reannounce(context, new TaskId(late.Task), ReasonCode.Overrun);
-        }
-        else
-        {
-            long pause = Math.Max(1, (progress.End - progress.Start).Micros / 4);
-            Schedule(context, context.Now + new SimDuration(pause), late);
-        }
-    }
-
-    // ---- coalitions -----------------------------------------------------------------------------------------------
-
-    private void DisbandTeam(AgentContext context, int task)
-    {
-        int attempt = ContractNet.AttemptOf(new TaskId(task));
-        foreach (int member in Crew[task].Team.Skip(1))
-        {
-            context.Send(AgentOf(member), new Disband(task, attempt));
-        }
-    }
-
-    /// <summary>
-    /// Answers an agent whose task is still waiting: a message with a new queue position or the end of the award may be
-    /// lost.
-    /// </summary>
-    private void AnswerWaiting(AgentContext context, int place, StillWaiting waiting)
-    {
-        TaskProgress progress = Crew[waiting.Task];
-        bool isHeld = progress.Phase is TaskPhase.Held or TaskPhase.Running && progress.Team.Contains(place)
-            && ContractNet.AttemptOf(new TaskId(waiting.Task)) == waiting.Attempt;
-        if (!isHeld)
-        {
-            // The holder of an award also learns this from its heartbeats.
-            context.Send(AgentOf(place), new Disband(waiting.Task, waiting.Attempt));
-        }
-        else if (progress.Order != waiting.Order)
-        {
-            context.Send(AgentOf(place), new QueueChanged([(waiting.Task, progress.Order)]));
-        }
-    }
-
-    /// <summary>Tells a coalition member whether its part counts, since its leader may have failed.</summary>
-    private void AnswerPart(AgentContext context, int place, PartDone part)
-    {
-        TaskProgress progress = Crew[part.Task];
-        if (progress.Phase == TaskPhase.Done && progress.DoneAttempt == part.Attempt && progress.Team.Contains(place))
-        {
-            context.Send(AgentOf(place), new TeamDone(part.Task, part.Attempt, progress.End));
-        }
-        else if (progress.Phase >= TaskPhase.Done)
-        {
-            context.Send(AgentOf(place), new PartWasted(part.Task, part.Attempt));
-        }
-    }
+    internal sealed record LateTag(int Task, int Attempt, bool TakesBack) : IMessage;
 
     private sealed record KnownTag : IMessage;
 
-    private sealed record LateTag(int Task, int Attempt, bool TakesBack) : IMessage;
+    private sealed record Backfill(TaskId Task) : Decision(Task);
 }

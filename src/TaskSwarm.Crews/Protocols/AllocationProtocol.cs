@@ -1,24 +1,19 @@
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>The dispatcher's side of an allocation protocol; each family of strategies has one.</summary>
-/// <param name="crew">The state of all tasks and agents, which the dispatcher keeps.</param>
-/// <param name="contractNet">The state of all calls and awards.</param>
 internal abstract class AllocationInitiator(CrewState crew, ContractNetInitiator contractNet) : IAllocationProtocol
 {
     public virtual bool IsReady(AgentContext context) => true;
 
     protected CrewState Crew => crew;
 
-    protected CrewPlan Plan => crew.Tasks.Plan;
+    protected CrewPlan Plan => crew.Plan;
 
     protected ContractNetInitiator ContractNet => contractNet;
 
-    /// <summary>The open tasks, without those that no agent could take at the last try.</summary>
-    protected IEnumerable<int> Waiting => crew.In(TaskPhase.Open).Where(t => !IsPutOff(t));
-
     /// <summary>Creates the initiator for the plan's strategy. New families are added here.</summary>
     public static AllocationInitiator For(CrewState crew, ContractNetInitiator contractNet) =>
-        crew.Tasks.Plan.Strategy.Family switch
+        crew.Plan.Strategy.Family switch
         {
             StrategyFamily.ContractNet => new SequentialContractNet(crew, contractNet),
             StrategyFamily.Auction => new AuctionInitiator(crew, contractNet),
@@ -36,7 +31,6 @@ internal abstract class AllocationInitiator(CrewState crew, ContractNetInitiator
     {
     }
 
-    /// <summary>Handles the completion of a task.</summary>
     public virtual void OnDone(int task)
     {
     }
@@ -46,6 +40,11 @@ internal abstract class AllocationInitiator(CrewState crew, ContractNetInitiator
     /// <summary>Postpones those of the tasks that are open, since no agent can take them now.</summary>
     protected IEnumerable<Decision> PutOff(IEnumerable<int> tasks, Reason reason) => tasks
         .Where(t => crew[t].Phase == TaskPhase.Open).Select(t => new Decision.PutOff(new TaskId(t), reason));
+
+    protected OfferedTask Offered(int task) => new(task, crew.TermsOf(task));
+
+    protected PlannedAward AwardOf(int task, int agent, SimTime start, SimTime end) =>
+        new(new TaskId(task), [agent], new QueuePosition(start, end, crew.Tasks.RankOf(task)));
 }
 
 /// <summary>An agent's side of the protocol; receives what no other part of the agent handles.</summary>
@@ -53,8 +52,12 @@ internal abstract class AllocationParticipant(WorkerAgent worker) : IStrategyPar
 {
     protected WorkerAgent Worker => worker;
 
+    protected CrewTasks Tasks => worker.Member.Tasks;
+
+    protected int Index => worker.Member.Index;
+
     /// <summary>The participant for the plan's strategy; null if it needs none.</summary>
-    public static AllocationParticipant? For(WorkerAgent worker) => worker.Tasks.Plan.Strategy.Family switch
+    public static AllocationParticipant? For(WorkerAgent worker) => worker.Member.Plan.Strategy.Family switch
     {
         StrategyFamily.ContractNet => new ReauctionParticipant(worker),
         StrategyFamily.Auction => new AuctionParticipant(worker),
@@ -67,27 +70,22 @@ internal abstract class AllocationParticipant(WorkerAgent worker) : IStrategyPar
     {
     }
 
-    /// <summary>Handles a message if it belongs to the protocol.</summary>
     public abstract void OnMessage(AgentContext context, AgentId sender, IMessage message);
 
-    /// <summary>Handles a timer if it belongs to the protocol.</summary>
     public virtual void OnTimer(AgentContext context, IMessage tag)
     {
     }
 }
 
-/// <summary>The planned award of a task.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Team">Agent indices, ascending; the first leads. Empty if no agent gets the task.</param>
-/// <param name="Order">Its position in their queues: planned start and end.</param>
+/// <summary>The planned award of a task. The team is ascending and its first agent leads; empty for none.</summary>
 internal sealed record PlannedAward(TaskId Task, IReadOnlyList<int> Team, QueuePosition Order) : Decision(Task);
 
-/// <summary>A task on offer, with the terms that bidders need.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Terms">Parts and inputs; the team is empty.</param>
+/// <summary>A task on offer, with the terms that bidders need: parts and inputs, but no team.</summary>
 internal sealed record OfferedTask(int Task, CrewTerms Terms)
 {
     public int SizeBytes => 8 + Terms.SizeBytes;
+
+    public AuctionOffer ToOffer() => new(new TaskId(Task), double.NaN, 1, null);
 }
 
 /// <summary>
@@ -103,12 +101,7 @@ internal sealed record BidderState(
     int Agent, AllocationAgent Self, int Place, SimTime From, double SpeedFactor,
     IReadOnlyList<(int Task, int Parts, SimTime Ready)> Tasks)
 {
-    /// <summary>Captures the current state of an agent.</summary>
-    /// <param name="worker">The agent.</param>
-    /// <param name="context">Its context.</param>
-    /// <param name="from">The earliest start of any task.</param>
-    /// <param name="offered">The tasks on offer.</param>
-    /// <param name="won">Tasks awarded to it; the awards may still be in transit.</param>
+    /// <summary>Captures the state of an agent, including tasks that it has won but may not hold yet.</summary>
     public static BidderState Of(
         WorkerAgent worker, AgentContext context, SimTime from, IReadOnlyList<OfferedTask> offered,
         IReadOnlyList<OfferedTask> won)
@@ -120,7 +113,7 @@ internal sealed record BidderState(
         }
 
         return new BidderState(
-            worker.Index, forecast.ToAgent(), forecast.Place, from, context.SpeedFactor,
+            worker.Member.Index, forecast.ToAgent(), forecast.Place, from, context.SpeedFactor,
             [.. offered.Select(o => (o.Task, o.Terms.Parts, worker.ExpectedAt(o.Terms)))]);
     }
 
@@ -142,7 +135,7 @@ internal sealed record BidderState(
                     Value = tasks[t.Task].Value / t.Parts,
                 }),
             ],
-            Duration = PairTable.PerTask([.. Tasks.Select(t => DurationOf(tasks, t.Task, t.Parts))]),
+            Duration = PairTable.PerTask([.. Tasks.Select(t => tasks.DurationOf(Agent, t.Task, t.Parts, SpeedFactor))]),
             Cost = PairTable.PerTask([.. Tasks.Select(t => tasks.CostOf(Agent, t.Task, t.Parts))]),
             Need = PairTable.PerTask([.. Tasks.Select(t => tasks.NeedOf(Agent, t.Task, t.Parts))]),
             Objective = whole.Objective,
@@ -154,8 +147,18 @@ internal sealed record BidderState(
     /// <summary>When all inputs of a task can arrive, in microseconds.</summary>
     public long ReadyAt(int at) => Tasks[at].Ready.Micros;
 
-    private double DurationOf(CrewTasks tasks, int task, int parts) =>
-        double.IsFinite(tasks.Plan.Whole.Duration[Agent, tasks.WholeOf(task)])
-            ? CrewTasks.AtSpeed(tasks.DurationOf(Agent, task, parts), SpeedFactor)
-            : double.PositiveInfinity;
+    /// <summary>Appends tasks to a schedule, each as early as possible, and leaves out those that do not fit.</summary>
+    public IEnumerable<(int At, SimTime Start, SimTime End)> Schedule(
+        AllocationProblem problem, AgentSchedule schedule, IEnumerable<TaskId> path)
+    {
+        foreach (int at in path.Select(task => task.Number))
+        {
+            long start = schedule.EarliestStart(at, ReadyAt(at));
+            if (start != Timetable.Impossible)
+            {
+                schedule.Add(at, start);
+                yield return (at, new SimTime(start), new SimTime(start + (long)problem.Duration[0, at]));
+            }
+        }
+    }
 }

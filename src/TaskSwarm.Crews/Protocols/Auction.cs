@@ -13,9 +13,7 @@ internal sealed record AuctionCall(
     int Round, SimTime From, SimTime ReplyBy, IReadOnlyList<OfferedTask> Tasks, IReadOnlyList<OfferedTask> Won)
     : IAuctionMessage, IStrategyPart
 {
-    public AuctionContent Tell() => new(
-        "auction", Round, IsCall: true, ReplyBy,
-        [.. Tasks.Select(t => new AuctionOffer(new TaskId(t.Task), double.NaN, 1, null))]);
+    public AuctionContent Tell() => new("auction", Round, IsCall: true, ReplyBy, [.. Tasks.Select(t => t.ToOffer())]);
 
     public int SizeBytes => 64 + Tasks.Sum(t => t.SizeBytes) + Won.Sum(t => t.SizeBytes);
 }
@@ -30,9 +28,7 @@ internal sealed record AuctionBid(
     public int SizeBytes => 16 + (20 * Tasks.Count);
 }
 
-/// <summary>An agent's bids, best first; empty if it wants no task.</summary>
-/// <param name="Round">The round that they answer.</param>
-/// <param name="Bids">The bids.</param>
+/// <summary>An agent's bids in a round, best first; empty if it wants no task.</summary>
 internal sealed record AuctionBids(int Round, IReadOnlyList<AuctionBid> Bids) : IAuctionMessage, IStrategyPart
 {
     public AuctionContent Tell() => new(
@@ -51,17 +47,18 @@ internal sealed record AuctionBids(int Round, IReadOnlyList<AuctionBid> Bids) : 
 /// have bid, or at the deadline. Bids stay valid while all their tasks are on offer, so only winners, and bidders that
 /// lost a task of their bids, are called again; new tasks are offered to all agents.
 /// </summary>
-internal sealed class AuctionInitiator : AllocationInitiator
+internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator contractNet)
+    : AllocationInitiator(crew, contractNet)
 {
-    private readonly IAuctionRule _rule;
+    private readonly IAuctionRule _rule = RuleOf(crew.Plan);
     private readonly SortedSet<int> _offered = [];
     private readonly Inquiry _round = new("auction");
     private readonly SortedDictionary<int, IReadOnlyList<AuctionBid>> _standing = [];
     private readonly SortedDictionary<int, IReadOnlyList<int>> _won = [];
     private int _asked;
 
-    public AuctionInitiator(CrewState crew, ContractNetInitiator contractNet)
-        : base(crew, contractNet) => _rule = Plan.Strategies.CreateAuctionRule(Plan.Strategy.Name, Plan.Options);
+    public static IAuctionRule RuleOf(CrewPlan plan) =>
+        plan.Strategies.CreateAuctionRule(plan.Strategy.Name, plan.Options);
 
     public override IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes)
     {
@@ -120,7 +117,7 @@ internal sealed class AuctionInitiator : AllocationInitiator
     /// <summary>Opens a round: calls all agents without valid bids.</summary>
     private IReadOnlyList<Decision> Ask(AgentContext context)
     {
-        int[] offered = [.. Waiting.Where(Crew.HasPlacedInputs)];
+        int[] offered = [.. Crew.In(TaskPhase.Open).Where(t => !IsPutOff(t) && Crew.HasPlacedInputs(t))];
         if (offered.Length == 0)
         {
             EndAuction();
@@ -144,8 +141,7 @@ internal sealed class AuctionInitiator : AllocationInitiator
         SimTime replyBy = context.Now + Plan.ContractNet.ReplyWithin;
         OfferedTask[] tasks = [.. offered.Select(Offered)];
         _round.Ask(
-            context,
-            Enumerable.Range(0, Crew.Agents).Where(a => Crew.IsUp(a) && !_standing.ContainsKey(a)).Select(AgentOf),
+            context, Crew.Up.Where(a => !_standing.ContainsKey(a)).Select(AgentOf),
             bidder => new AuctionCall(
                 _round.Number, from, replyBy, tasks,
                 [.. _won.GetValueOrDefault(PlaceOf(bidder), []).Select(Offered)]),
@@ -153,8 +149,6 @@ internal sealed class AuctionInitiator : AllocationInitiator
         _asked = _round.Awaited.Count;
         return DecideIfComplete(context);
     }
-
-    private OfferedTask Offered(int task) => new(task, Crew.TermsOf(task));
 
     private bool Stands(int place) => Crew.IsUp(place) && _standing[place].All(b => b.Tasks.All(_offered.Contains));
 
@@ -195,25 +189,14 @@ internal sealed class AuctionInitiator : AllocationInitiator
             b => b.Cost == winner.Cost && b.Tasks.SequenceEqual(winner.Tasks.Select(t => t.Number)));
         _won[place] = bid.Tasks;
         _standing.Remove(place);
-        return
-        [
-            .. bid.Tasks.Zip(bid.Times, (task, time) => new PlannedAward(
-                new TaskId(task), [place], new QueuePosition(time.Start, time.End, Crew.Tasks.RankOf(task)))),
-        ];
+        return [.. bid.Tasks.Zip(bid.Times, (task, time) => AwardOf(task, place, time.Start, time.End))];
     }
 }
 
 /// <summary>A stateless bidder: computes marginal costs from its own schedule (<see cref="PlacementBid"/>).</summary>
-internal sealed class AuctionParticipant : AllocationParticipant
+internal sealed class AuctionParticipant(WorkerAgent worker) : AllocationParticipant(worker)
 {
-    private readonly IAuctionRule _rule;
-
-    public AuctionParticipant(WorkerAgent worker)
-        : base(worker)
-    {
-        CrewPlan plan = worker.Tasks.Plan;
-        _rule = plan.Strategies.CreateAuctionRule(plan.Strategy.Name, plan.Options);
-    }
+    private readonly IAuctionRule _rule = AuctionInitiator.RuleOf(worker.Member.Plan);
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
@@ -226,34 +209,20 @@ internal sealed class AuctionParticipant : AllocationParticipant
     private AuctionBid[] BidsFor(AgentContext context, AuctionCall call)
     {
         BidderState state = BidderState.Of(Worker, context, call.From, call.Tasks, call.Won);
-        AllocationProblem problem = state.ToProblem(Worker.Tasks);
+        AllocationProblem problem = state.ToProblem(Tasks);
         bool travels = problem.HasTravel;
         var track = new AgentSchedule(problem, 0, travels);
         var trial = new AgentSchedule(problem, 0, travels);
         var book = new BundleBidder(problem, track, trial, state.ReadyAt);
         book.Renew(Enumerable.Range(0, call.Tasks.Count));
-        return
-        [
-            .. book.Best(context.Self, _rule.MaxBundle, _rule.BidsEach)
-                .Select(b => new AuctionBid(
-                    [.. b.Tasks.Select(t => call.Tasks[t.Number].Task)], b.Cost * context.BidFactor,
-                    Times(problem, track, trial, state, b.Tasks))),
-        ];
-    }
-
-    private static (SimTime Start, SimTime End)[] Times(
-        AllocationProblem problem, AgentSchedule track, AgentSchedule trial, BidderState state,
-        IReadOnlyList<TaskId> tasks)
-    {
-        trial.CopyFrom(track);
-        var times = new List<(SimTime Start, SimTime End)>();
-        foreach (TaskId task in tasks)
+        AuctionBid BidOf(BundleBid bundle)
         {
-            long start = trial.EarliestStart(task.Number, state.ReadyAt(task.Number));
-            trial.Add(task.Number, start);
-            times.Add((new SimTime(start), new SimTime(start + (long)problem.Duration[0, task.Number])));
+            trial.CopyFrom(track);
+            return new AuctionBid(
+                [.. bundle.Tasks.Select(t => call.Tasks[t.Number].Task)], bundle.Cost * context.BidFactor,
+                [.. state.Schedule(problem, trial, bundle.Tasks).Select(t => (t.Start, t.End))]);
         }
 
-        return [.. times];
+        return [.. book.Best(context.Self, _rule.MaxBundle, _rule.BidsEach).Select(BidOf)];
     }
 }

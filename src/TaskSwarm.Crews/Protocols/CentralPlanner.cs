@@ -18,7 +18,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         : base(crew, contractNet)
     {
         _allocator = Plan.Strategies.CreateAllocator(Plan.Strategy.Name, Plan.Options);
-        _feedback = _allocator is ILearningAllocator learning ? new PlanFeedback(Crew.Tasks, learning) : null;
+        _feedback = _allocator is ILearningAllocator learning ? new PlanFeedback(crew, learning) : null;
         _reasons = AllocationChange.NewTasks | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back
             | (Plan.Strategy.Replans ? AllocationChange.Outdated : AllocationChange.None)
             | (Plan.Strategy.WatchesIdle ? AllocationChange.Idle : AllocationChange.None);
@@ -38,7 +38,7 @@ internal sealed class CentralPlanner : AllocationInitiator
     public override IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag) =>
         tag is ThoughtTag thought ? Apply(thought.Awards) : [];
 
-    public override void OnDone(int task) => _feedback?.Done(Crew, task);
+    public override void OnDone(int task) => _feedback?.Done(task);
 
     private List<Decision> Think(AgentContext context)
     {
@@ -56,7 +56,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         if (_allocator.Objection(snapshot.Problem) is string objection)
         {
             throw new InvalidOperationException(
-                $"The strategy '{Plan.Strategy.Name}' cannot serve this scenario: {objection}");
+                $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {objection}");
         }
 
         Assignment answer = _allocator.Allocate(snapshot.Problem, context.Stream(StreamPurposes.Allocation));
@@ -90,7 +90,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         var decisions = new List<Decision>();
 
         // The next plan may have a place with an agent that has come back meanwhile.
-        bool isOutdated = Enumerable.Range(0, Crew.Agents).Where(Crew.IsUp).Except(_plannedFor).Any();
+        bool isOutdated = Crew.Up.Except(_plannedFor).Any();
         foreach (PlannedAward award in awards)
         {
             TaskPhase phase = Crew[award.Task.Number].Phase;
@@ -118,10 +118,8 @@ internal sealed class CentralPlanner : AllocationInitiator
 /// from the start of planning, so they include the planning time but no earlier backlog. A plan is evaluated when each
 /// task that it placed is done or has been placed by a later plan.
 /// </summary>
-internal sealed class PlanFeedback(CrewTasks tasks, ILearningAllocator learning)
+internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
 {
-    private const int Nobody = -1;
-
     private readonly SortedDictionary<int, OpenPlan> _plans = [];
     private readonly SortedDictionary<int, int> _planOf = [];
 
@@ -145,12 +143,11 @@ internal sealed class PlanFeedback(CrewTasks tasks, ILearningAllocator learning)
         }
     }
 
-    public void Done(CrewState crew, int task)
+    public void Done(int task)
     {
-        int plan = _planOf.GetValueOrDefault(task, Nobody);
-        if (plan != Nobody)
+        if (_planOf.TryGetValue(task, out int plan))
         {
-            _plans[plan].Add(tasks, crew, task);
+            _plans[plan].Add(crew, task);
             Leave(task);
         }
     }
@@ -170,7 +167,7 @@ internal sealed class PlanFeedback(CrewTasks tasks, ILearningAllocator learning)
         if (open.IsApplied && open.Waiting == 0)
         {
             _plans.Remove(plan);
-            learning.Learn(open.Choice, open.Cost(tasks.Plan.Whole.Objective));
+            learning.Learn(open.Choice, open.Cost(crew.Plan.Whole.Objective));
         }
     }
 
@@ -186,16 +183,15 @@ internal sealed class PlanFeedback(CrewTasks tasks, ILearningAllocator learning)
 
         public bool IsApplied { get; set; }
 
-        public void Add(CrewTasks tasks, CrewState crew, int task)
+        public void Add(CrewState crew, int task)
         {
-            AllocationObjective weights = tasks.Plan.Whole.Objective;
+            AllocationObjective weights = crew.Plan.Whole.Objective;
             TaskProgress progress = crew[task];
-            int parts = crew.PartCountOf(task);
             _last = SimTime.Max(_last, progress.End);
             _sum += weights.Response * Math.Max(0, (progress.End - asked).Seconds);
-            _sum += weights.Tardiness * Math.Max(0, (progress.End.Micros - tasks[task].Due.Micros) / 1e6);
-            _sum += weights.Cost * progress.Team.Sum(a => tasks.CostOf(a, task, parts));
-            _work += tasks.FastestSeconds(task, parts);
+            _sum += weights.Tardiness * Math.Max(0, (progress.End.Micros - crew.Tasks[task].Due.Micros) / 1e6);
+            _sum += weights.Cost * crew.CostOf(task);
+            _work += crew.Tasks.FastestSeconds(task, crew.PartCountOf(task));
         }
 
         /// <summary>Negative if no task of the plan was executed: there is nothing to learn.</summary>

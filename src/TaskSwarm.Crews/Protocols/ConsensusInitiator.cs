@@ -25,12 +25,11 @@ internal sealed record ConsensusCall(
     int Epoch, SimTime From, SimTime Begins, SimDuration RoundLength, int Diameter, int MostRounds,
     IReadOnlyList<int> Members, IReadOnlyList<OfferedTask> Tasks, ScoreScale Common) : IAuctionMessage, IStrategyPart
 {
-    public AuctionContent Tell() => new(
-        "consensus", Epoch, IsCall: true, SimTime.Never,
-        [.. Tasks.Select(t => new AuctionOffer(new TaskId(t.Task), double.NaN, 1, null))])
-    {
-        HighestWins = true,
-    };
+    public AuctionContent Tell() =>
+        new("consensus", Epoch, IsCall: true, SimTime.Never, [.. Tasks.Select(t => t.ToOffer())])
+        {
+            HighestWins = true,
+        };
 
     public int SizeBytes { get; } = 96 + (4 * Members.Count) + Tasks.Sum(t => t.SizeBytes + 4);
 
@@ -48,11 +47,7 @@ internal sealed record ConsensusUpdate(int Epoch, int Round, int LastChange, Con
     public int SizeBytes => 48 + (16 * News.Beliefs.Count) + (12 * News.Stamps.Count);
 }
 
-/// <summary>A task that an agent has won, as far as it knows.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Bid">Its bid; higher is better.</param>
-/// <param name="Start">The planned start.</param>
-/// <param name="End">The planned end.</param>
+/// <summary>A task that an agent believes it has won, with its planned times. A higher bid is better.</summary>
 internal readonly record struct ClaimedTask(int Task, double Bid, SimTime Start, SimTime End);
 
 /// <summary>An agent's claim to the tasks that it has won, sent to the dispatcher.</summary>
@@ -78,9 +73,7 @@ internal sealed record ConsensusClaim(
     public int SizeBytes => 48 + (28 * Tasks.Count);
 }
 
-/// <summary>Notifies the participants of a consensus that one of them has failed.</summary>
-/// <param name="Epoch">The number of the consensus.</param>
-/// <param name="Member">The index of the failed agent.</param>
+/// <summary>Notifies the participants of a consensus that the agent with an index has failed.</summary>
 internal sealed record MemberLost(int Epoch, int Member) : INegotiationMessage, IStrategyPart;
 
 /// <summary>
@@ -106,11 +99,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         {
             _lost.Add(member);
             _claims.Release(AgentOf(member));
-            var lost = new MemberLost(_call.Epoch, member);
-            foreach (int other in _call.Members.Where(Crew.IsUp))
-            {
-                context.Send(AgentOf(other), lost);
-            }
+            context.Broadcast([.. _call.Members.Where(Crew.IsUp).Select(AgentOf)], new MemberLost(_call.Epoch, member));
         }
 
         return CloseIfComplete(context);
@@ -163,7 +152,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         var call = new ConsensusCall(
             _claims.Number + 1, snapshot.Problem.Now, context.Now + round, round, diameter,
             (int)Math.Min(int.MaxValue / 2, (2 * bound) + (4 * diameter) + 100), snapshot.Agents,
-            [.. wave.Select(t => new OfferedTask(snapshot.Tasks[t], Crew.TermsOf(snapshot.Tasks[t])))],
+            [.. wave.Select(t => Offered(snapshot.Tasks[t]))],
             new ScoreScale([.. wave.Select(t => basis.Urgency[t])], basis.LeastCost, basis.CostCeiling, basis.Scale));
         _call = call;
         _lost.Clear();
@@ -222,8 +211,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
             Math.Min(call.Tasks.Count, bundles) * call.Diameter, conflicts, claims.Sum(c => c.RisingGains)));
         IEnumerable<Decision> awards = winners
             .Where(w => Crew[w.Key].Phase == TaskPhase.Open && Crew.IsUp(w.Value.Agent))
-            .Select(w => new PlannedAward(new TaskId(w.Key), [w.Value.Agent], new QueuePosition(
-                w.Value.Claim.Start, w.Value.Claim.End, Crew.Tasks.RankOf(w.Key))))
+            .Select(w => AwardOf(w.Key, w.Value.Agent, w.Value.Claim.Start, w.Value.Claim.End))
             .OrderBy(a => a.Order).ThenBy(a => a.Task.Number);
         IEnumerable<Decision> unclaimed = missing == 0 || winners.Count == 0
             ? PutOff(call.Tasks.Select(t => t.Task).Where(t => !winners.ContainsKey(t)), ReasonCode.NotClaimed)

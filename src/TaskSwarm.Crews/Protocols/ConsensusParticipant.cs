@@ -16,7 +16,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     private int _lastChange;
     private bool _claimed;
 
-    private CrewPlan Plan => Worker.Tasks.Plan;
+    private CrewPlan Plan => Tasks.Plan;
 
     public override void OnStart(AgentContext context)
     {
@@ -58,7 +58,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     {
         _call = call;
         _state = BidderState.Of(Worker, context, call.From, call.Tasks, []);
-        _bundle = Plan.Strategies.CreateConsensus(Plan.Strategy.Name, AgentOf(Worker.Index), BundleLimit(call));
+        _bundle = Plan.Strategies.CreateConsensus(Plan.Strategy.Name, AgentOf(Index), BundleLimit(call));
         for (int at = 0; at < call.Tasks.Count; at++)
         {
             _bundle.Offer(new TaskId(at));
@@ -91,7 +91,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         ScoreScale common = call.Common;
         var score = new PathScore(
             PathScoreBasis.Told(
-                _state!.ToProblem(Worker.Tasks), common.Urgency, common.LeastCost, common.CostCeiling, common.Scale),
+                _state!.ToProblem(Tasks), common.Urgency, common.LeastCost, common.CostCeiling, common.Scale),
             0, _state.ReadyAt);
         if (_bundle!.Build(score.Of))
         {
@@ -99,7 +99,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         }
 
         var update = new ConsensusUpdate(call.Epoch, round, _lastChange, _bundle.News(context.Now));
-        foreach (int neighbour in CommunicationGraph.NeighboursOf(Plan, call.Members, Worker.Index))
+        foreach (int neighbour in CommunicationGraph.NeighboursOf(Plan, call.Members, Index))
         {
             context.Send(AgentOf(neighbour), update);
         }
@@ -131,22 +131,14 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     private void Claim(AgentContext context, ConsensusCall call)
     {
         _claimed = true;
-        AllocationProblem problem = _state!.ToProblem(Worker.Tasks);
+        AllocationProblem problem = _state!.ToProblem(Tasks);
         var track = new AgentSchedule(problem, 0, problem.HasTravel);
-        var bids = _bundle!.Beliefs.ToDictionary(b => b.Task, b => b.Bid);
-        var tasks = new List<ClaimedTask>();
-        foreach (TaskId task in _bundle.Path)
-        {
-            long start = track.EarliestStart(task.Number, _state.ReadyAt(task.Number));
-            if (start != Timetable.Impossible)
-            {
-                track.Add(task.Number, start);
-                tasks.Add(new ClaimedTask(
-                    call.Tasks[task.Number].Task, bids[task], new SimTime(start),
-                    new SimTime(start + (long)problem.Duration[0, task.Number])));
-            }
-        }
-
+        var bids = _bundle!.Beliefs.ToDictionary(b => b.Task.Number, b => b.Bid);
+        ClaimedTask[] tasks =
+        [
+            .. _state.Schedule(problem, track, _bundle.Path)
+                .Select(t => new ClaimedTask(call.Tasks[t.At].Task, bids[t.At], t.Start, t.End)),
+        ];
         var claim = new ConsensusClaim(call.Epoch, _lastChange, BundleLimit(call), _bundle.RisingGains, tasks);
         context.Emit(new BundleClaimed(
             call.Epoch, claim.Rounds, claim.Limit, claim.RisingGains, [.. tasks.Select(t => t.Task)]));

@@ -13,17 +13,11 @@ internal sealed record CostCall(int Round, IReadOnlyList<(int Task, int Parts)> 
     public int SizeBytes => 48 + (8 * Tasks.Count);
 }
 
-/// <summary>The cost of one task on an agent.</summary>
-/// <param name="Micros">Its duration in microseconds; infinite if the agent cannot do it.</param>
-/// <param name="Cost">Its cost.</param>
-/// <param name="Need">The budget that it uses.</param>
+/// <summary>Duration, cost and budget use of a task on an agent; the duration is infinite if it is unable.</summary>
 internal readonly record struct TaskCost(double Micros, double Cost, double Need);
 
-/// <summary>An agent's reply with its costs.</summary>
-/// <param name="Round">The re-auction that it answers.</param>
-/// <param name="Costs">For each task in the order of the call.</param>
-internal sealed record CostAnswer(int Round, IReadOnlyList<TaskCost> Costs)
-    : INegotiationMessage, IStrategyPart
+/// <summary>An agent's reply with its costs, in the order of the call's tasks.</summary>
+internal sealed record CostAnswer(int Round, IReadOnlyList<TaskCost> Costs) : INegotiationMessage, IStrategyPart
 {
     public int SizeBytes => 48 + (24 * Costs.Count);
 }
@@ -44,10 +38,9 @@ internal sealed class Reauction(CrewState crew)
     private readonly List<int> _tasks = [];
     private readonly Inquiry<IReadOnlyList<TaskCost>> _costs = new("re-auction");
 
-    /// <summary>Whether a re-auction is in progress.</summary>
     public bool IsOpen { get; private set; }
 
-    private CrewPlan Plan => crew.Tasks.Plan;
+    private CrewPlan Plan => crew.Plan;
 
     /// <summary>Starts a re-auction by asking all agents for their costs, unless it cannot improve anything.</summary>
     public void Open(AgentContext context)
@@ -58,8 +51,8 @@ internal sealed class Reauction(CrewState crew)
             return;
         }
 
-        CrewForecast.UpdateExpectedTimes(crew, SimTime.Max(context.Now, Plan.Opening));
-        int[] agents = [.. Enumerable.Range(0, crew.Agents).Where(crew.IsUp)];
+        CrewForecast.UpdateExpectedTimes(crew, context.Now);
+        int[] agents = [.. crew.Up];
         int[] tasks =
             [.. crew.In(TaskPhase.Open).Concat(crew.In(TaskPhase.Held)).Where(t => IsFree(context, t)).Order()];
         if (agents.Length < 2 || tasks.Length == 0 || TriesFor(context) < (long)agents.Length * tasks.Length)
@@ -83,14 +76,12 @@ internal sealed class Reauction(CrewState crew)
         _costs.Abort();
     }
 
-    /// <summary>Handles a reply.</summary>
     /// <returns>The resulting awards if the re-auction is over, else null.</returns>
     public IReadOnlyList<PlannedAward>? OnMessage(AgentContext context, AgentId sender, IMessage message) =>
         message is CostAnswer answer && _costs.Take(sender, answer.Round, answer.Costs) && _costs.TryEnd()
             ? Think(context)
             : null;
 
-    /// <summary>Handles a timer.</summary>
     /// <returns>The resulting awards if the re-auction is over, else null.</returns>
     public IReadOnlyList<PlannedAward>? OnTimer(AgentContext context, IMessage tag) =>
         tag is ThoughtTag thought && IsOpen && thought.Round == _costs.Number ? Close(context, thought.Moves)
@@ -122,7 +113,7 @@ internal sealed class Reauction(CrewState crew)
     private PlannedAward[]? Think(AgentContext context)
     {
         int silent = _costs.Awaited.Count;
-        CrewForecast.UpdateExpectedTimes(crew, SimTime.Max(context.Now, Plan.Opening));
+        CrewForecast.UpdateExpectedTimes(crew, context.Now);
         CrewSnapshot snapshot = CrewSnapshot.Of(crew, context.Now, t => _tasks.BinarySearch(t) >= 0
             && IsFree(context, t) && crew[t].Team.All(a => _costs.Answers.ContainsKey(AgentOf(a))));
         AllocationProblem problem = AsAnswered(snapshot);
@@ -167,24 +158,19 @@ internal sealed class Reauction(CrewState crew)
     private AllocationProblem AsAnswered(CrewSnapshot snapshot)
     {
         int[] asked = [.. snapshot.Tasks.Select(_tasks.BinarySearch)];
-        var costs = new TaskCost[snapshot.Agents.Count][];
-        for (int a = 0; a < costs.Length; a++)
-        {
-            costs[a] = _costs.Answers.TryGetValue(
-                AgentOf(snapshot.Agents[a]), out IReadOnlyList<TaskCost>? answer)
-                ? [.. asked.Select(at => answer[at])]
-                : [.. asked.Select(_ => new TaskCost(double.PositiveInfinity, 0, 0))];
-        }
-
+        IReadOnlyList<TaskCost>?[] answers =
+            [.. snapshot.Agents.Select(a => _costs.Answers.GetValueOrDefault(AgentOf(a)))];
+        PairTable TableOf(Func<TaskCost, double> value) => PairTable.Of(
+            answers.Length, asked.Length, (a, t) => value(answers[a]?[asked[t]] ?? new(double.PositiveInfinity, 0, 0)));
         AllocationProblem stated = snapshot.Problem;
         return new AllocationProblem
         {
             Now = stated.Now,
             Agents = stated.Agents,
             Tasks = stated.Tasks,
-            Duration = PairTable.Of(costs.Length, asked.Length, (a, t) => costs[a][t].Micros),
-            Cost = PairTable.Of(costs.Length, asked.Length, (a, t) => costs[a][t].Cost),
-            Need = PairTable.Of(costs.Length, asked.Length, (a, t) => costs[a][t].Need),
+            Duration = TableOf(c => c.Micros),
+            Cost = TableOf(c => c.Cost),
+            Need = TableOf(c => c.Need),
             Objective = stated.Objective,
             Travel = stated.Travel,
         };
@@ -194,12 +180,7 @@ internal sealed class Reauction(CrewState crew)
     private double Present(AllocationProblem problem, CrewSnapshot snapshot)
     {
         var timetable = new Timetable(problem);
-        int[] placeOf = new int[crew.Agents];
-        for (int a = 0; a < snapshot.Agents.Count; a++)
-        {
-            placeOf[snapshot.Agents[a]] = a;
-        }
-
+        int[] placeOf = CrewSnapshot.Inverse(snapshot.Agents, crew.Agents);
         foreach (int t in Enumerable.Range(0, snapshot.Tasks.Count)
             .Where(t => crew[snapshot.Tasks[t]].Phase == TaskPhase.Held)
             .OrderBy(t => crew[snapshot.Tasks[t]].Order).ThenBy(t => t))
@@ -233,9 +214,7 @@ internal sealed class Reauction(CrewState crew)
         && move.Held.SequenceEqual(crew[move.Award.Task.Number].Team)
         && crew[move.Award.Task.Number].Phase == (move.Held.Count > 0 ? TaskPhase.Held : TaskPhase.Open);
 
-    /// <summary>A task that gets new holders, its first holder, or a new queue position.</summary>
-    /// <param name="Held">Its holders at the time of the decision; empty if there were none.</param>
-    /// <param name="Award">The new award.</param>
+    /// <summary>The new award of a task, and its holders at the time of the decision, if it had any.</summary>
     private sealed record Move(IReadOnlyList<int> Held, PlannedAward Award);
 
     private sealed record ThoughtTag(int Round, IReadOnlyList<Move> Moves) : IMessage, IStrategyPart;
@@ -256,16 +235,12 @@ internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParti
     // An agent with false bids reports false costs too; if times matter, also false durations.
     private TaskCost CostOf(AgentContext context, int task, int parts)
     {
-        CrewTasks tasks = Worker.Tasks;
-        double need = tasks.NeedOf(Worker.Index, task, parts);
-        if (!tasks.Plan.Whole.CanDo(Worker.Index, tasks.WholeOf(task)))
-        {
-            return new TaskCost(double.PositiveInfinity, 0, need);
-        }
-
-        double speedFactor = context.SpeedFactor / (tasks.Plan.Whole.Objective.IsTimed ? context.BidFactor : 1);
-        return new TaskCost(
-            CrewTasks.AtSpeed(tasks.DurationOf(Worker.Index, task, parts), speedFactor),
-            tasks.CostOf(Worker.Index, task, parts) * context.BidFactor, need);
+        double need = Tasks.NeedOf(Index, task, parts);
+        double speedFactor = context.SpeedFactor / (Tasks.Plan.Whole.Objective.IsTimed ? context.BidFactor : 1);
+        return Tasks.CanDo(Index, task)
+            ? new TaskCost(
+                Tasks.DurationOf(Index, task, parts, speedFactor), Tasks.CostOf(Index, task, parts) * context.BidFactor,
+                need)
+            : new TaskCost(double.PositiveInfinity, 0, need);
     }
 }

@@ -108,7 +108,7 @@ internal sealed class CalendarOptimum
         long work = (long)_whole.Duration[agent, task];
         long start = _tasks.OpenFrom(agent, new SimTime(Math.Max(ready, there)), work).Micros;
         long end = start + work;
-        if (start > declared.LatestStart.Micros || end > declared.Deadline.Micros)
+        if (_tasks.IsTooLate(task, new SimTime(start), new SimTime(end)))
         {
             return null;
         }

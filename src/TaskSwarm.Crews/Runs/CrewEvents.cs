@@ -68,12 +68,8 @@ public sealed record AgentUnblocked(SimTime Since) : DomainEvent;
 /// <param name="Until">When it arrives.</param>
 public sealed record TravelBegan(TaskId Task, SimTime Until) : DomainEvent;
 
-/// <summary>An input is transferred to the agent of this event.</summary>
-/// <param name="Item">The task that produced it.</param>
-/// <param name="From">Index of the agent that sends it; -1 for the store.</param>
-/// <param name="Bytes">Its size.</param>
-/// <param name="Since">The start of the transfer.</param>
-/// <param name="Micros">Its duration in microseconds.</param>
+/// <summary>The output of task <c>Item</c> is transferred to the agent of this event, from the agent with an index or
+/// from the store (-1).</summary>
 internal sealed record InputMoved(int Item, int From, double Bytes, SimTime Since, long Micros)
     : DomainEvent, ITransferEvent
 {
@@ -81,43 +77,31 @@ internal sealed record InputMoved(int Item, int From, double Bytes, SimTime Sinc
         "output", CrewAgents.AgentOf(From), null, Since, Since + new SimDuration(Micros), new TaskId(Item));
 }
 
-/// <summary>A central strategy has made a plan.</summary>
-/// <param name="Choice">The strategy, or the one that an adaptive strategy selected.</param>
-/// <param name="Tasks">Number of tasks in the problem.</param>
-/// <param name="Placed">Number of tasks placed.</param>
-/// <param name="Effort">Placements tried.</param>
-/// <param name="Thinking">Simulated planning time.</param>
+/// <summary>A central strategy, or the one that an adaptive strategy chose, has made a plan by trying <c>Effort</c>
+/// placements in some simulated time.</summary>
 internal sealed record PlanMade(string Choice, int Tasks, int Placed, long Effort, SimDuration Thinking)
     : DomainEvent, IExplainedEvent
 {
-    /// <inheritdoc/>
     public EventExplanation Explain() => new(ExplanationKind.Plan, null,
         Invariant($"plans with {Choice}: {Placed} of {Tasks} tasks have a place ({Thinking} of thinking)"));
 }
 
-/// <summary>A strategy has bounded how much better than its plan any other can be.</summary>
-/// <param name="Tasks">Number of tasks in the problem.</param>
-/// <param name="Objective">The plan's objective value; see <see cref="AllocationObjective"/>.</param>
-/// <param name="Bound">Lower bound of the objective; the value itself if the plan is optimal.</param>
+/// <summary>A strategy has proved a lower bound of the objective; the plan's own value if that is optimal.</summary>
 internal sealed record PlanBounded(int Tasks, double Objective, double Bound) : DomainEvent, IExplainedEvent
 {
     /// <summary>By how much the plan may exceed the optimum, percent of the plan.</summary>
     public double GapPercent => Objective == Bound ? 0 : 100 * (Objective - Bound) / Math.Abs(Objective);
 
-    /// <inheritdoc/>
     public EventExplanation Explain() => new(ExplanationKind.Plan, null, Objective == Bound
         ? Invariant($"proves that no plan of these {Tasks} tasks is better")
         : Invariant($"proves that no plan of these {Tasks} tasks is better by more than {GapPercent:0.##}%"));
 }
 
-/// <summary>A straggler was taken back, since another agent is idle.</summary>
-/// <param name="Task">The task or part.</param>
-/// <param name="Agent">Index of its agent.</param>
+/// <summary>A straggler was taken back from the agent with an index, since another agent is idle.</summary>
 internal sealed record StragglerTakenBack(TaskId Task, int Agent) : DomainEvent, IExplainedEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("takes a straggler back", Other: CrewAgents.AgentOf(Agent), Task: Task);
 
-    /// <inheritdoc/>
     public EventExplanation Explain() => new(
         ExplanationKind.Work, Task, "takes it back, since it takes too long and another is idle");
 }
@@ -143,27 +127,15 @@ public sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) :
 /// <param name="OverheadShare">Share of overhead in the work; if it is high, the split was too fine.</param>
 public sealed record SplitJudged(TaskId Task, int Parts, double IdleShare, double OverheadShare) : DomainEvent;
 
-/// <summary>A round of an auction was decided.</summary>
-/// <param name="Round">Its number.</param>
-/// <param name="Offered">Number of tasks on offer.</param>
-/// <param name="Asked">Number of agents called.</param>
-/// <param name="Silent">Number of agents that missed the deadline.</param>
-/// <param name="Bids">Number of bids, including valid ones of earlier rounds.</param>
-/// <param name="Awarded">Number of tasks awarded.</param>
+/// <summary>A round of an auction was decided. Silent agents missed the deadline; the bids include valid ones of
+/// earlier rounds.</summary>
 internal sealed record AuctionRoundDecided(int Round, int Offered, int Asked, int Silent, int Bids, int Awarded)
     : DomainEvent;
 
-/// <summary>Bids arrived after the end of their round, and are ignored.</summary>
-/// <param name="Round">The round that they answer.</param>
-/// <param name="Agent">Index of the bidder.</param>
+/// <summary>The bids of the agent with an index arrived after the end of their round, and are ignored.</summary>
 internal sealed record AuctionBidCameLate(int Round, int Agent) : DomainEvent;
 
-/// <summary>An agent has finished a consensus and claims its bundle.</summary>
-/// <param name="Epoch">The number of the consensus.</param>
-/// <param name="Rounds">The last round in which the beliefs of any agent changed, as far as this agent knows.</param>
-/// <param name="Limit">The maximum size of its bundle.</param>
-/// <param name="RisingGains">Number of bids that were capped because the marginal gain rose.</param>
-/// <param name="Items">The numbers of the claimed tasks or parts.</param>
+/// <summary>An agent has finished a consensus and claims tasks; see <see cref="ConsensusClaim"/>.</summary>
 internal sealed record BundleClaimed(int Epoch, int Rounds, int Limit, long RisingGains, IReadOnlyList<int> Items)
     : DomainEvent;
 
@@ -201,5 +173,4 @@ internal sealed record ReauctionDecided(
 }
 
 /// <summary>The result of a re-auction was discarded, since later events had made it invalid.</summary>
-/// <param name="Round">The number of the re-auction.</param>
 internal sealed record ReauctionOvertaken(int Round) : DomainEvent;

@@ -57,6 +57,26 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     public (int Task, int Part) PlaceOf(TaskId task) =>
         (_tasks.WholeOf(task.Number), _tasks.PartNumberOf(task.Number));
 
+    /// <summary>The end of each task of which all parts are done, by its index in the plan.</summary>
+    public Dictionary<int, SimTime> Ends() => _done.GroupBy(d => d.Task)
+        .Where(task => task.Count() >= _parts.GetValueOrDefault(task.Key, 1))
+        .ToDictionary(task => task.Key, task => task.Max(d => d.End));
+
+    /// <summary>Reports the gap to the best known result, if there is one and all tasks are done.</summary>
+    /// <param name="metrics">Receives the metrics.</param>
+    /// <param name="best">The best known result.</param>
+    /// <param name="reached">The run's result; by default its makespan in seconds.</param>
+    /// <param name="isHigherBetter">Whether results are profits.</param>
+    public void ReportGap(MetricSet metrics, double? best, double? reached = null, bool isHigherBetter = false)
+    {
+        if (best is double known && Ends().Count == Plan.Whole.Tasks.Count)
+        {
+            double own = reached ?? (Last() - Plan.Opening).Seconds;
+            metrics.Set("best.known", known);
+            metrics.Set("best.known.gap.percent", 100 * (isHigherBetter ? known - own : own - known) / known);
+        }
+    }
+
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
@@ -111,10 +131,8 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         double cost = 0, worth = 0;
         foreach (IGrouping<int, CrewExecution> task in _done.GroupBy(d => d.Task).OrderBy(g => g.Key))
         {
-            AllocationTask of = Plan.Whole.Tasks[task.Key];
-            SimTime start = new(task.Min(d => d.Start.Micros));
             cost += task.Sum(d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task])) / task.Count();
-            worth += of.Value * Math.Exp(-of.Decay * Math.Max(0, (start.Micros - of.Release.Micros) / 1e6));
+            worth += PlacementBid.Worth(Plan.Whole.Tasks[task.Key], task.Min(d => d.Start.Micros));
         }
 
         metrics.Set("crew.tardiness.seconds", TardyMicros(metrics.At) / 1e6);
@@ -163,10 +181,9 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     /// <summary>How late all tasks are; those of which a part is not done are late until now.</summary>
     private long TardyMicros(SimTime now)
     {
-        ILookup<int, CrewExecution> done = _done.ToLookup(d => d.Task);
-        return Plan.Whole.Tasks.Select((task, i) => done[i].Count() < _parts.GetValueOrDefault(i, 1)
-            ? Math.Max(0, (now - task.Due).Micros)
-            : done[i].Max(d => Math.Max(0, (d.End - task.Due).Micros))).Sum();
+        Dictionary<int, SimTime> ends = Ends();
+        return Plan.Whole.Tasks.Select((task, t) => Math.Max(0, (ends.GetValueOrDefault(t, now) - task.Due).Micros))
+            .Sum();
     }
 
     private void Add(WorkCommitted work)
@@ -184,7 +201,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         {
             if (_committed.TryGetValue((completed.Task.Number, attempt), out CrewExecution? done)
                 && (attempt == completed.Attempt
-                    || (done.Agents[0] == completed.By.Index - 1 && done.End == completed.CompletedAt)))
+                    || (done.Agents[0] == CrewAgents.PlaceOf(completed.By) && done.End == completed.CompletedAt)))
             {
                 return done;
             }

@@ -72,8 +72,7 @@ public sealed class OptimumReader : IRunMonitor
         {
             _violations.Add(new Violation(
                 "optimum", ExecutedObjective.LastOf(whole, done), AgentId.None, null,
-                FormattableString.Invariant(
-                    $"comes to {achieved}, better than the proven optimum {optimum.Objective}")));
+                Invariant($"achieves {achieved}, better than the proven optimum {optimum.Objective}")));
         }
 
         // The penalty for unplaced tasks would dominate the ratio, and a ratio to an optimum of zero means nothing.

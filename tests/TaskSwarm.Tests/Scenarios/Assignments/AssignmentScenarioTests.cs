@@ -122,7 +122,7 @@ public sealed class AssignmentScenarioTests
     [InlineData("tasks: [{ name: a, cost: [1, 2, 3] }]", "one value, or 2")]
     [InlineData("tasks: [{ name: a, only: [r9] }]", "the name of an agent")]
     [InlineData("tasks: [{ name: a, after: [b] }]", "the name of a task")]
-    [InlineData("tasks: [{ name: a, after: [b] }, { name: b, after: [a] }]", "tasks that do not wait for themselves")]
+    [InlineData("tasks: [{ name: a, after: [b] }, { name: b, after: [a] }]", "tasks that do not depend on themselves")]
     [InlineData("tasks: [{ name: a }, { name: a }]", "a name that no other task has")]
     public void What_does_not_fit_is_named(string tasks, string expected) =>
         Load("static", "agents: [{ name: r1 }, { name: r2 }]\n" + tasks).Problems.Single().Expected

@@ -39,19 +39,19 @@ public sealed class CrewMonitorTests
     [Fact]
     public void Work_before_its_inputs_is_caught_with_agent_time_and_task() =>
         Check(Done(0, 1, 0, 5), Done(1, 0, 4, 9)).ShouldBe(
-            ["precedence: #1 at 4s in b: begun before a was done at 5s"]);
+            ["precedence: #1 at 4s in b: started before a finished at 5s"]);
 
     [Fact]
     public void Work_whose_inputs_were_never_made_is_caught() => Check(Done(1, 0, 4, 9)).ShouldBe(
-        ["precedence: #1 at 4s in b: begun though a was never done"]);
+        ["precedence: #1 at 4s in b: started although a never finished"]);
 
     [Fact]
     public void Work_before_its_release_is_caught() => Check(Done(2, 1, 1, 6)).ShouldBe(
-        ["window: #2 at 1s in c: begun before its release at 2s"]);
+        ["window: #2 at 1s in c: started before its release at 2s"]);
 
     [Fact]
     public void More_slots_in_use_than_there_are_is_caught() =>
-        Check(Done(0, 0, 0, 5), Done(3, 0, 4.5, 9.5)).ShouldBe(["capacity: #1 at 4.5s in d: 2 slots in use, 1 there"]);
+        Check(Done(0, 0, 0, 5), Done(3, 0, 4.5, 9.5)).ShouldBe(["capacity: #1 at 4.5s in d: uses 2 of 1 slots"]);
 
     [Fact]
     public void Work_without_the_skill_is_caught() => Check(Done(2, 0, 3, 8)).ShouldBe(
@@ -63,7 +63,7 @@ public sealed class CrewMonitorTests
         Done(0, 0, 0, 5), Done(3, 0, 5, 10)).ShouldBe(
         [
             "capacity: #1 at 5s in d: uses 2 of a budget of 1.5",
-            "capacity: #1 at 5s in d: its task number 2, 1 at most",
+            "capacity: #1 at 5s in d: does 2 tasks; the limit is 1",
         ]);
 
     [Fact]
@@ -71,20 +71,20 @@ public sealed class CrewMonitorTests
         Of(Problem.Agents, [Problem.Tasks[0] with { LatestStart = At(3), Deadline = At(8) }]),
         Done(0, 0, 4, 9)).ShouldBe(
         [
-            "window: #1 at 4s in a: begun after its latest start at 3s",
-            "window: #1 at 9s in a: done after its deadline at 8s",
+            "window: #1 at 4s in a: started after its latest start at 3s",
+            "window: #1 at 9s in a: finished after its deadline at 8s",
         ]);
 
     [Fact]
     public void Work_that_took_less_than_it_can_is_caught() => Check(Done(0, 0, 0, 4)).ShouldBe(
-        ["window: #1 at 0s in a: done in 4s, sooner than it can be"]);
+        ["window: #1 at 0s in a: done in 4s, faster than possible"]);
 
     [Fact]
     public void A_team_without_a_needed_skill_is_caught()
     {
         AllocationTask lift = Problem.Tasks[2] with { IsCoalition = true, Skills = 3 };
         Check(Of(Problem.Agents, [lift]), Done(0, 1, 2, 7)).ShouldBe(
-            ["capacity: #2 at 2s in c: done though a skill was missing"]);
+            ["capacity: #2 at 2s in c: done without a required skill"]);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class CrewMonitorTests
         AllocationProblem problem = Of([Problem.Agents[0] with { Speed = 2 }], [there, back]);
         Check(problem, Done(0, 0, 5, 10), Done(1, 0, 15, 20)).ShouldBeEmpty();
         Check(problem, Done(0, 0, 5, 10), Done(1, 0, 14, 19)).ShouldBe(
-            ["travel: #1 at 14s in d: begun before it can be there at 15s"]);
+            ["travel: #1 at 14s in d: started before the agent could arrive at 15s"]);
     }
 
     [Property(MaxTest = 100)]
@@ -125,8 +125,8 @@ public sealed class CrewMonitorTests
 
     private static string[] Check(AllocationProblem problem, params CrewExecution[] done)
     {
-        var monitor = new CrewMonitor(null!, []);
-        monitor.Check(PlanOf(problem), done, done, new SortedDictionary<int, int>());
+        var monitor = new CrewMonitor(new CrewLog(PlanOf(problem), "crew"), []);
+        monitor.Check(done, done);
         return [.. monitor.Violations.Select(v => v.ToString())];
     }
 

@@ -86,7 +86,7 @@ public sealed class OptimumReaderTests
     {
         OptimumReader reader = Forged([], out _, Done(0, 0, 5), Done(1, 4, 9), Done(2, 9, 14));
         reader.Violations.Select(v => v.ToString()).ShouldBe(
-            ["optimum: at 74s: comes to 14, better than the proven optimum 15"]);
+            ["optimum: at 74s: achieves 14, better than the proven optimum 15"]);
     }
 
     [Fact]

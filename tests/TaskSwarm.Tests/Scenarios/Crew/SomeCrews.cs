@@ -196,7 +196,7 @@ internal static class SomeCrews
 
     /// <summary>Whether a field is one of the dispatcher's indexes, which are built at their first use.</summary>
     public static bool IsIndex(FieldInfo field) =>
-        ObjectLayout.IsTransient(field) && field.Name is "_index" or "_onMoved" or "_order" or "_arrivals";
+        ObjectLayout.IsTransient(field) && field.Name is "_index" or "_onMoved" or "_order";
 
     public static CrewLog LogOf(RunResult result) => result.Readers.OfType<CrewLog>().Single();
 

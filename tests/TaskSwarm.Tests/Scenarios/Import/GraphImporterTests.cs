@@ -91,7 +91,7 @@ public sealed class GraphImporterTests
             StringComparison.Ordinal);
 
         Load(Shipped.Importer("wfformat").Import(text, "some.json").Scenario!).Problems.ShouldHaveSingleItem()
-            .Found.ShouldBe("a circle: \"make\" after \"use\" after \"make\"");
+            .Found.ShouldBe("a cycle: \"make\" after \"use\" after \"make\"");
     }
 
     private static string Imported(string format, string text)

@@ -1,0 +1,69 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Crews.Agents;
+
+/// <summary>What the plan says about one worker and its jobs.</summary>
+[Immutable]
+internal sealed class CrewMember(CrewTasks tasks, int index)
+{
+    public CrewTasks Tasks => tasks;
+
+    public CrewPlan Plan => tasks.Plan;
+
+    public int Index => index;
+
+    public AllocationAgent Self => Plan.Whole.Agents[index];
+
+    /// <summary>Timeout for inputs and coalition members whose arrival time is unknown.</summary>
+    public SimDuration Patience => Plan.ContractNet.Lease + Plan.ContractNet.RetryAfter;
+
+    public bool Leads(Job job) => job.Leader == index;
+
+    public double NeedOf(Job job) => tasks.NeedOf(index, job.Task, job.Terms.Parts);
+
+    /// <summary>The planned duration of a job in microseconds, at a multiple of the plan's speed.</summary>
+    public long MicrosOf(Job job, double speedFactor = 1) =>
+        CrewTasks.AtSpeed(tasks.DurationOf(index, job.Task, job.Terms.Parts), speedFactor);
+
+    /// <summary>How many times longer than planned a job takes.</summary>
+    public double StragglerFactor(Job job) => Plan.Stragglers?.Draw(
+        new RandomStream(Plan.Seed, tasks.NameOf(job.Task), StreamPurposes.Stragglers), job.Terms.Repeat) ?? 1;
+}
+
+/// <summary>The timers that a worker's parts share, so that none is set twice.</summary>
+internal sealed class Alarms(SimDuration retryAfter)
+{
+    private SimTime _wakeAt = SimTime.Never;
+    private bool _retrying;
+
+    public void WakeAt(AgentContext context, SimTime at)
+    {
+        if (at < _wakeAt)
+        {
+            _wakeAt = at;
+            context.Schedule(at - context.Now, new WorkerAgent.WakeTag(at));
+        }
+    }
+
+    public void ArmRetry(AgentContext context)
+    {
+        if (!_retrying)
+        {
+            _retrying = true;
+            context.Schedule(retryAfter, new WorkerAgent.RetryTag());
+        }
+    }
+
+    /// <summary>Lets a job wait for inputs or members, which are asked for again at each retry.</summary>
+    public void Await(AgentContext context, Job job)
+    {
+        job.WaitingSince = SimTime.Min(job.WaitingSince, context.Now);
+        ArmRetry(context);
+    }
+
+    public void OnWake(SimTime at) => _wakeAt = at == _wakeAt ? SimTime.Never : _wakeAt;
+
+    public void OnRetry() => _retrying = false;
+
+    public void OnRestart() => (_wakeAt, _retrying) = (SimTime.Never, false);
+}

@@ -1,0 +1,169 @@
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Crews.Agents;
+
+/// <summary>The dispatcher's view of all queues: keeps each task behind its inputs, and forecasts times.</summary>
+internal sealed class CrewQueues(CrewState crew)
+{
+    private readonly SortedSet<int> _reordered = [];
+    [Transient]
+    private CrewForecast? _forecast;
+
+    public CrewForecast Forecast(SimTime now) => _forecast ??= CrewForecast.Schedule(crew, now);
+
+    public void DiscardForecast() => _forecast = null;
+
+    /// <summary>Updates when the inputs of a task are expected.</summary>
+    public void UpdateInputs(SimTime now, int task) => ForecastOf(
+        now,
+        crew.InputsOf(task).Select(input => crew[input.Task]).Where(maker => maker.Phase == TaskPhase.Held)
+            .SelectMany(maker => maker.Team));
+
+    public void Hold(int task, IReadOnlyList<int> team, QueuePosition order)
+    {
+        crew.Move(task, TaskPhase.Held, team);
+        crew[task].Schedule(BehindInputs(task, order));
+    }
+
+    /// <summary>Puts a task at the end of the winners' queues, as their bids assumed.</summary>
+    public void Append(SimTime now, int task, IReadOnlyList<int> team)
+    {
+        ForecastOf(now, team).Append(task, team);
+        Hold(task, team, new QueuePosition(crew[task].Start, crew[task].End, crew.Tasks.RankOf(task)));
+    }
+
+    public void Reorder(int task, QueuePosition order)
+    {
+        order = BehindInputs(task, order);
+        if (crew[task].Order != order)
+        {
+            crew[task].Schedule(order);
+            _reordered.Add(task);
+            PushBack(task);
+        }
+    }
+
+    /// <summary>Moves held successors of a task behind it in all queues; otherwise two agents could deadlock.</summary>
+    public void PushBack(int task)
+    {
+        var changed = new SortedSet<(int Rank, int Task)> { (crew.Tasks.RankOf(task), task) };
+        while (changed.Count > 0)
+        {
+            (int Rank, int Task) first = changed.Min;
+            changed.Remove(first);
+            foreach (int successor in crew.SuccessorsOf(first.Task))
+            {
+                TaskProgress next = crew[successor];
+                if (next.Phase == TaskPhase.Held && next.Order.CompareTo(crew[first.Task].Order) <= 0)
+                {
+                    next.Schedule(Behind(first.Task, successor, next.Order));
+                    _forecast = null;
+                    _reordered.Add(successor);
+                    changed.Add((crew.Tasks.RankOf(successor), successor));
+                }
+            }
+        }
+    }
+
+    /// <summary>The earliest queue position after all inputs that are still queued.</summary>
+    public QueuePosition BehindInputs(int task, QueuePosition order) => crew.InputsOf(task)
+        .Where(input => crew[input.Task].Phase == TaskPhase.Held)
+        .Aggregate(order, (at, input) => at.CompareTo(crew[input.Task].Order) <= 0 ? Behind(input.Task, task, at) : at);
+
+    /// <summary>
+    /// Whether a running task has overtaken one that must keep a window. A task that changes hands is awarded a round
+    /// trip later than the rest of its plan, and its new holder may have begun the next one by then.
+    /// </summary>
+    public bool Overtakes(int running, int task, QueuePosition order) =>
+        crew.Tasks.HasWindow(task) && order.CompareTo(crew[running].Order) < 0;
+
+    public void SendOrders(AgentContext context)
+    {
+        if (_reordered.Count == 0)
+        {
+            return;
+        }
+
+        foreach (IGrouping<int, int> agent in _reordered.Where(t => crew[t].Phase == TaskPhase.Held)
+            .SelectMany(t => crew[t].Team, (task, member) => (Task: task, Member: member))
+            .GroupBy(t => t.Member, t => t.Task).OrderBy(a => a.Key))
+        {
+            context.Send(CrewAgents.AgentOf(agent.Key), new QueueChanged([.. agent.Select(t => (t, crew[t].Order))]));
+        }
+
+        _reordered.Clear();
+    }
+
+    /// <summary>A forecast that covers some agents. The whole crew's takes time for every task that is held, so it is
+    /// made only where queues depend on each other and the crew is small.</summary>
+    private CrewForecast ForecastOf(SimTime now, IEnumerable<int> agents) =>
+        _forecast is null && (crew.Plan.IsLarge || crew.Tasks.AreIndependent)
+            ? CrewForecast.ScheduleQueues(crew, now, agents)
+            : Forecast(now);
+
+    private QueuePosition Behind(int maker, int task, QueuePosition order)
+    {
+        SimTime start = SimTime.Max(SimTime.Max(crew[maker].End, crew[maker].Order.End), order.Start);
+        return new QueuePosition(start, start + (order.End - order.Start), crew.Tasks.RankOf(task));
+    }
+}
+
+/// <summary>
+/// Conservative backfilling. Bids and plans append to queues, so a task that is released late blocks its agent for all
+/// the time before it. A task that would miss its window behind the queues is put into such a gap, if that is expected
+/// to delay no other task.
+/// </summary>
+internal sealed class Backfilling(CrewState crew, CrewQueues queues)
+{
+    private CrewTasks Tasks => crew.Tasks;
+
+    /// <summary>The award of an open task in the earliest gap into which it fits; null if there is none.</summary>
+    public PlannedAward? Find(SimTime now, int task)
+    {
+        if (crew[task].Phase != TaskPhase.Open || !crew.HasPlacedInputs(task))
+        {
+            return null;
+        }
+
+        CrewForecast forecast = queues.Forecast(now);
+        return forecast.Gaps
+            .Where(gap => crew.IsUp(gap.Agent) && Tasks.CanDo(gap.Agent, task))
+            .Select(gap => PlaceIn(gap, task, now + crew.Plan.ContractNet.ReplyWithin)).OfType<PlannedAward>()
+            .Where(award => IsTooLateBehind(forecast, award.Team[0], task) && crew.HasRoomFor(award.Team[0], task))
+            .MinBy(award => award.Order);
+    }
+
+    /// <summary>Otherwise the strategy could have placed the task, and has chosen not to.</summary>
+    private bool IsTooLateBehind(CrewForecast forecast, int agent, int task)
+    {
+        (SimTime start, SimTime end) = forecast[agent].Peek(task, crew.PartCountOf(task), crew.InputsAt(task, agent));
+        return Tasks.IsTooLate(task, start, end);
+    }
+
+    /// <summary>The award of a task in a gap, from an instant on; null if it does not fit.</summary>
+    private PlannedAward? PlaceIn(IdleGap gap, int task, SimTime from)
+    {
+        SimDuration Way(int origin, int goal) => new(crew.Plan.Whole.TravelMicros(gap.Agent, origin, goal));
+        (int whole, int next) = (Tasks.WholeOf(task), Tasks.WholeOf(gap.Next));
+
+        // An agent with nothing before the next task may have set out for it already.
+        SimTime there = SimTime.Max(gap.From, from) + (gap.Previous < 0 && Way(gap.Place, next).Micros > 0
+            ? Way(gap.Place, next) + Way(next, whole)
+            : Way(gap.Place, whole));
+        SimTime ready = SimTime.Max(there, SimTime.Max(crew.InputsAt(task, gap.Agent), Tasks.EarliestOf(task)));
+        var work = new SimDuration(crew.ExpectedMicros(gap.Agent, task));
+        SimTime start = Tasks.OpenFrom(gap.Agent, ready, work.Micros);
+        int place = Tasks.HasPlace(task) ? whole : gap.Place;
+        if (Tasks.IsTooLate(task, start, start + work) || start + work + Way(place, next) > crew[gap.Next].Start)
+        {
+            return null;
+        }
+
+        // Queues are sorted by planned times, which may differ from the expected ones.
+        SimTime planned = gap.Previous < 0 ? start : SimTime.Max(start, crew[gap.Previous].Order.End);
+        QueuePosition order = queues.BehindInputs(task, new QueuePosition(planned, planned + work, Tasks.RankOf(task)));
+        return order.CompareTo(crew[gap.Next].Order) < 0
+            ? new PlannedAward(new TaskId(task), [gap.Agent], order)
+            : null;
+    }
+}

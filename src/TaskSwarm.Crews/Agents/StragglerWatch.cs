@@ -1,0 +1,47 @@
+namespace TaskSwarm.Crews.Agents;
+
+/// <summary>Notices running tasks that take longer than expected, and takes them back for idle workers.</summary>
+internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contractNet)
+{
+    public void Watch(AgentContext context, int task)
+    {
+        TaskProgress progress = crew[task];
+        var late = new DispatcherAgent.LateTag(task, contractNet.AttemptOf(new TaskId(task)), TakesBack: false);
+        double expected = (progress.End - progress.Start).Micros;
+        if (crew.Plan.Strategy.Replans)
+        {
+            Schedule(context, progress.End + new SimDuration((long)(expected / 4) + 1), late);
+        }
+
+        if (crew.Plan.Stragglers is { TakeBackAfter: > 0 } model && progress.Team.Count == 1)
+        {
+            SimTime at = progress.Start + new SimDuration((long)(expected * model.TakeBackAfter) + 1);
+            Schedule(context, at, late with { TakesBack = true });
+        }
+    }
+
+    public AllocationChange OnLate(AgentContext context, DispatcherAgent.LateTag late)
+    {
+        (TaskProgress progress, TaskId id) = (crew[late.Task], new TaskId(late.Task));
+        bool isRunning = progress.Phase == TaskPhase.Running && contractNet.AttemptOf(id) == late.Attempt;
+        if (!isRunning || !late.TakesBack)
+        {
+            return isRunning ? AllocationChange.Outdated : AllocationChange.None;
+        }
+
+        if (crew.Up.Any(a => crew.IsIdle(a) && crew.Tasks.CanDo(a, late.Task)))
+        {
+            context.Emit(new StragglerTakenBack(id, progress.Team[0]));
+            contractNet.Reannounce(context, id, ReasonCode.Overrun);
+        }
+        else
+        {
+            Schedule(context, context.Now + new SimDuration((progress.End - progress.Start).Micros / 4), late);
+        }
+
+        return AllocationChange.None;
+    }
+
+    private static void Schedule(AgentContext context, SimTime at, DispatcherAgent.LateTag tag) =>
+        context.Schedule(new SimDuration(Math.Max(1, (at - context.Now).Micros)), tag);
+}

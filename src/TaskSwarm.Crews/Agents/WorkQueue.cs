@@ -1,0 +1,192 @@
+namespace TaskSwarm.Crews.Agents;
+
+/// <summary>A worker's queued and running jobs in the planned order, and the budget that its work has used.</summary>
+internal sealed class WorkQueue(CrewMember member)
+{
+    private readonly List<Job> _jobs = [];
+    private double _spent;
+    private int _doneCount;
+
+    public IReadOnlyList<Job> Jobs => _jobs;
+
+    /// <summary>The worker's committed parts in coalitions led by others, until they are acknowledged.</summary>
+    public SortedDictionary<(int Task, int Attempt), (int Leader, double Need)> Parts { get; } = [];
+
+    public Job Add(int task, int attempt, CrewTerms terms)
+    {
+        var job = new Job { Task = task, Attempt = attempt, Terms = terms };
+        _jobs.Add(job);
+        Sort();
+        return job;
+    }
+
+    public void Remove(Job? job) => _jobs.Remove(job!);
+
+    public void Revise(Job job, CrewTerms terms)
+    {
+        job.Terms = terms;
+        Sort();
+    }
+
+    public void Reorder(IEnumerable<(int Task, QueuePosition Order)> orders)
+    {
+        foreach ((int task, QueuePosition order) in orders)
+        {
+            if (_jobs.Find(j => j.Task == task && !j.Running) is Job job)
+            {
+                job.Terms = job.Terms with { Order = order };
+            }
+        }
+
+        Sort();
+    }
+
+    /// <summary>The job of a task that is not committed; there is at most one.</summary>
+    public Job? Find(int task) => _jobs.Find(j => j.Task == task && !j.Committed);
+
+    public Job? Find(int task, int attempt) => Find(task) is Job job && job.Attempt == attempt ? job : null;
+
+    public Job? FindRunning(int task, int version) =>
+        _jobs.Find(j => j.Task == task && j.Version == version && j.Running);
+
+    /// <summary>Jobs that have not started, those with a fixed start first.</summary>
+    public List<Job> Upcoming() => !_jobs.Exists(static j => j.IsStarting)
+        ? _jobs.FindAll(static j => !j.Running)
+        : [
+            .. _jobs.Where(j => j.IsStarting).OrderBy(j => j.Start).ThenBy(j => j.Task),
+            .. _jobs.Where(j => !j.HasStart),
+        ];
+
+    public int SlotsInUse(SimTime now)
+    {
+        int used = 0;
+        foreach (Job job in _jobs)
+        {
+            used += job.IsUnderWay(now) ? member.Tasks[job.Task].Slots : 0;
+        }
+
+        return used;
+    }
+
+    /// <summary>Keeps only committed jobs that have not ended, as after a crash.</summary>
+    /// <returns>The jobs that are lost.</returns>
+    public List<Job> LoseUncommitted(SimTime now)
+    {
+        List<Job> lost = _jobs.FindAll(j => !j.Committed);
+        _jobs.RemoveAll(j => !j.Committed || j.End <= now);
+        return lost;
+    }
+
+    public void RecordDone(double need) => (_spent, _doneCount) = (_spent + need, _doneCount + 1);
+
+    /// <summary>
+    /// Whether budget and task limit allow another task, besides finished and running ones. The dispatcher accounts for
+    /// queued tasks: it may have withdrawn one by a message still in transit.
+    /// </summary>
+    public bool HasRoomFor(int task, CrewTerms terms)
+    {
+        List<Job> begun = _jobs.FindAll(j => j.Task != task && !j.Committed && j.HasStart);
+        double spent = _spent + member.Tasks.NeedOf(member.Index, task, terms.Parts);
+        spent = Parts.Values.Aggregate(spent, (sum, part) => sum + part.Need);
+        spent = begun.Aggregate(spent, (sum, job) => sum + member.NeedOf(job));
+        return spent <= member.Self.Limit && _doneCount + Parts.Count + 1 + begun.Count <= member.Self.MaxTasks;
+    }
+
+    /// <summary>Forecasts when the worker becomes free, including all tasks that it holds.</summary>
+    public AgentForecast Forecast(SimTime now, double speedFactor, Journey journey, Supplies supplies)
+    {
+        var forecast = new AgentForecast(member.Tasks, member.Index, now, speedFactor, journey.Place, journey.FreeFrom);
+        forecast.AddDone(_doneCount + Parts.Count, _spent + Parts.Values.Sum(static p => p.Need));
+        foreach (Job job in _jobs.Where(j => j.Running))
+        {
+            SimTime expected = job.Start + new SimDuration((long)(member.MicrosOf(job) / speedFactor));
+            if (!job.Committed)
+            {
+                forecast.AddDone(1, member.NeedOf(job));
+            }
+
+            forecast.Occupy(job.Task, SimTime.Max(now, job.Committed || job.IsTeamwork ? job.End : expected));
+        }
+
+        foreach (Job job in _jobs.Where(j => !j.Running))
+        {
+            (SimTime start, SimTime end) = forecast.Peek(job.Task, job.Terms.Parts, supplies.ExpectedAt(job.Terms));
+            SimTime together = job.IsStarting ? job.Start : job.IsTeamwork ? job.Order.Start : start;
+            SimDuration wait = SimTime.Max(start, together) - start;
+            forecast.Add(job.Task, job.Terms.Parts, start + wait, end + wait);
+        }
+
+        return forecast;
+    }
+
+    private void Sort() => _jobs.Sort(static (a, b) =>
+        a.Order.CompareTo(b.Order) is int byOrder and not 0 ? byOrder : a.Task.CompareTo(b.Task));
+}
+
+/// <summary>A queued or running task of a worker.</summary>
+internal sealed class Job
+{
+    public required int Task { get; init; }
+
+    public required int Attempt { get; set; }
+
+    public required CrewTerms Terms { get; set; }
+
+    /// <summary>When the worker arrives at the task's location; <see cref="SimTime.Never"/> until it departs.</summary>
+    public SimTime There { get; set; } = SimTime.Never;
+
+    public bool Running { get; set; }
+
+    /// <summary>Whether the job is committed: it will end as planned.</summary>
+    public bool Committed { get; set; }
+
+    public SimTime Start { get; set; } = SimTime.Never;
+
+    public SimTime End { get; set; } = SimTime.Never;
+
+    /// <summary>Microseconds of work left at <see cref="Since"/>, at full speed.</summary>
+    public double Work { get; set; }
+
+    public SimTime Since { get; set; }
+
+    public double Speed { get; set; } = 1;
+
+    /// <summary>Changes when the end moves, so that outdated timers are ignored.</summary>
+    public int Version { get; set; }
+
+    /// <summary>Since when it has been waiting for inputs or members whose arrival time is unknown.</summary>
+    public SimTime WaitingSince { get; set; } = SimTime.Never;
+
+    /// <summary>For a leader: when each available member can start, and how long its part takes.</summary>
+    public SortedDictionary<int, (SimTime At, long Micros)> Present { get; } = [];
+
+    /// <summary>For a leader: when each other member last sent a message.</summary>
+    public SortedDictionary<int, SimTime> Heard { get; } = [];
+
+    /// <summary>For a leader: the members whose parts are committed.</summary>
+    public SortedSet<int> Parts { get; } = [];
+
+    /// <summary>The promised time of availability; <see cref="SimTime.Never"/> without a promise.</summary>
+    public SimTime Promise { get; set; } = SimTime.Never;
+
+    public TaskId Id => new(Task);
+
+    public QueuePosition Order => Terms.Order;
+
+    public bool IsTeamwork => Terms.Team.Count > 1;
+
+    public int Leader => Terms.Team[0];
+
+    public bool HasAllParts => Parts.Count == Terms.Team.Count - 1;
+
+    /// <summary>Whether it is running, or its coalition has fixed the start.</summary>
+    public bool HasStart => Start < SimTime.Never;
+
+    public bool IsStarting => HasStart && !Running;
+
+    /// <summary>A coalition job can be past its end while its success is not confirmed yet.</summary>
+    public bool IsUnderWay(SimTime now) => Running && End > now;
+
+    /// <summary>Whether it has yet to take the output of a task.</summary>
+    public bool Awaits(int task) => !Running && Terms.Inputs.Any(i => i.Task == task);
+}

@@ -1,0 +1,59 @@
+using static TaskSwarm.Crews.CrewAgents;
+
+namespace TaskSwarm.Crews.Agents;
+
+/// <summary>What the dispatcher sends to workers besides awards: sources of inputs, outputs from its store, and the
+/// state of coalitions.</summary>
+internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contractNet)
+{
+    /// <summary>Answers a worker that has missed a message, or whose producer or leader has failed.</summary>
+    /// <returns>Null if there is nothing to say, or if the message is no question.</returns>
+    public IMessage? AnswerTo(IMessage question, int worker, SimTime now) => question switch
+    {
+        Fetch fetch when crew[fetch.Task] is { Phase: TaskPhase.Done } done =>
+            new Output(fetch.Task, SimTime.Max(done.End, now)),
+        WhereIs input => SourceOf(input.Task),
+
+        // The holder of an award also learns this from its heartbeats.
+        StillWaiting job when !Holds(worker, job) => new Disband(job.Task, job.Attempt),
+        StillWaiting job when crew[job.Task].Order != job.Order => new QueueChanged([(job.Task, crew[job.Task].Order)]),
+        PartDone part when crew[part.Task] is { Phase: >= TaskPhase.Done } closed =>
+            closed.Phase == TaskPhase.Done && closed.DoneAttempt == part.Attempt && closed.Team.Contains(worker)
+                ? new TeamDone(part.Task, part.Attempt, closed.End)
+                : new PartWasted(part.Task, part.Attempt),
+        _ => null,
+    };
+
+    /// <summary>Tells the holders of a task's successors where its output comes from.</summary>
+    public void SendSource(AgentContext context, int task) => Send(
+        context,
+        crew.SuccessorsOf(task).Where(s => crew[s].Phase == TaskPhase.Held).SelectMany(s => crew[s].Team).Distinct()
+            .Order(),
+        SourceOf(task));
+
+    public void FormTeam(AgentContext context, int task)
+    {
+        if (crew[task].Team is { Count: > 1 } team)
+        {
+            crew[task].Teams.Add((AttemptOf(task), team));
+            Send(context, team.Skip(1), new Join(task, AttemptOf(task), crew.TermsOf(task)));
+        }
+    }
+
+    public void DisbandTeam(AgentContext context, int task) =>
+        Send(context, crew[task].Team.Skip(1), new Disband(task, AttemptOf(task)));
+
+    private static void Send(AgentContext context, IEnumerable<int> workers, IMessage message) =>
+        context.Broadcast([.. workers.Select(AgentOf)], message);
+
+    private int AttemptOf(int task) => contractNet.AttemptOf(new TaskId(task));
+
+    private bool Holds(int worker, StillWaiting job) =>
+        crew[job.Task].IsAwarded && crew[job.Task].Team.Contains(worker) && AttemptOf(job.Task) == job.Attempt;
+
+    private SourceIs SourceOf(int task)
+    {
+        (int agent, SimTime expected) = crew.SourceOf(task);
+        return new SourceIs(task, agent, expected);
+    }
+}

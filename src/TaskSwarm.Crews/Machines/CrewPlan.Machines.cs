@@ -1,0 +1,51 @@
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Crews;
+
+/// <content>The rules of machines, all off by default. <see cref="Upkeep"/> applies them, <see cref="CrewTasks"/> the
+/// calendar. Only manufacturing sets them, but they are public API, so they work for any kind.</content>
+public sealed partial record CrewPlan
+{
+    /// <summary>When work may begin; null for always.</summary>
+    public ShiftCalendar? Shifts { get; init; }
+
+    /// <summary>Spans of time in which single agents do not work, such as planned maintenance.</summary>
+    public IReadOnlyList<PlannedAbsence> Absences { get; init; } = [];
+
+    /// <summary>Room for finished outputs at each agent; null for no limit.</summary>
+    public OutputBuffer? Buffer { get; init; }
+
+    /// <summary>Maintenance that depends on how much an agent has worked; null for none.</summary>
+    public WearModel? Wear { get; init; }
+
+    /// <summary>For each agent how it degrades, or null; empty if none does.</summary>
+    public IReadOnlyList<ConditionModel?> Conditions { get; init; } = [];
+
+    /// <summary>Share of tasks that fail the check at their end, and are awarded and done again.</summary>
+    public double ReworkShare { get; init; }
+
+    /// <summary>Share of tasks that fail the check for good; tasks that need their outputs then fail too.</summary>
+    public double ScrapShare { get; init; }
+
+    /// <summary>Whether inputs are data, whose bytes are a metric; not so if they are parts to be carried.</summary>
+    public bool AreInputsData { get; init; } = true;
+}
+
+/// <summary>
+/// The section <c>buffers</c>: how many outputs can wait at an agent until the tasks that need them begin. With more,
+/// the agent begins nothing (blocking after service).
+/// </summary>
+[Section("the buffers")]
+public sealed record OutputBuffer(
+    [Field("how many finished parts can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
+    int Size,
+    [Field(
+        "after so long a waiting part is set aside, so that machines that wait for each other go on", Above = "0s",
+        Max = "3650d", Default = "1h")]
+    SimDuration Longest);
+
+/// <summary>The section <c>wear</c>: an agent that has worked for some time is maintained before it goes on.</summary>
+[Section("the wear")]
+public sealed record WearModel(
+    [Field("after how much work a machine is maintained", Above = "0s", Max = "3650d")] SimDuration After,
+    [Field("how long that takes", Above = "0s", Max = "365d")] SimDuration Takes);
