@@ -93,7 +93,7 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
             {
                 // Declared faults come last, so that those which a fork adds do not change the numbers of others.
                 Faults = [.. shop.Breakdowns, .. simulation.Faults],
-                Scene = () => simulation.Scene() with { Tasks = [], Groups = shop.Groups() },
+                Scene = () => simulation.Scene() with { Tasks = [], Groups = shop.Machines.Groups() },
             }
             : null;
     }

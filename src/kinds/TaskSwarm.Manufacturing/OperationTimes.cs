@@ -10,20 +10,16 @@ internal sealed class OperationTimes
     /// <summary>For each operation, the machines that each entry of its <c>on</c> names, ascending.</summary>
     private readonly int[][][] _machines;
 
-    /// <param name="operations">The operations, by task.</param>
-    /// <param name="speeds">The speed of each machine.</param>
-    /// <param name="find">The machines that a name or pattern stands for, ascending.</param>
-    public OperationTimes(
-        IReadOnlyList<OperationDeclaration> operations, double[] speeds, Func<Located<string>, IEnumerable<int>> find)
+    public OperationTimes(IReadOnlyList<OperationDeclaration> operations, MachinePark park)
     {
-        (_operations, _speeds) = (operations, speeds);
+        (_operations, _speeds) = (operations, park.Speeds);
         var found = new Dictionary<string, int[]>(StringComparer.Ordinal);
-        List<int>[] namedBy = [.. speeds.Select(_ => new List<int>())];
+        List<int>[] namedBy = [.. _speeds.Select(_ => new List<int>())];
         int[] MachinesOf(Located<string> pattern)
         {
             if (!found.TryGetValue(pattern.Value, out int[]? machines))
             {
-                found[pattern.Value] = machines = [.. find(pattern)];
+                found[pattern.Value] = machines = [.. park.Find([pattern])];
                 Array.ForEach(machines, machine => namedBy[machine].Add(found.Count));
             }
 
@@ -31,16 +27,11 @@ internal sealed class OperationTimes
         }
 
         _machines = [.. operations.Select(operation => operation.On.Select(MachinesOf).ToArray())];
-        var numbers = new Dictionary<(double, string), int>();
-        MachineTypes =
-        [
-            .. speeds.Select((speed, machine) => (speed, string.Join(',', namedBy[machine])))
-                .Select(type => numbers.TryAdd(type, numbers.Count) ? numbers.Count - 1 : numbers[type]),
-        ];
+        Types = CrewReading.TypesOf(_speeds.Zip(namedBy, (speed, patterns) => (speed, string.Join(',', patterns))));
     }
 
     /// <summary>A number for each machine, the same for those with one speed that the same patterns name.</summary>
-    public IReadOnlyList<int> MachineTypes { get; }
+    public IReadOnlyList<int> Types { get; }
 
     /// <summary>Microseconds by the first entry that names the machine; infinite if none does.</summary>
     public double Micros(int machine, int task)
@@ -57,4 +48,66 @@ internal sealed class OperationTimes
 
         return double.PositiveInfinity;
     }
+}
+
+/// <summary>The time that each machine needs to change over between two families of products.</summary>
+internal sealed class SetupTimes
+{
+    private const long MostEntries = 20_000_000;
+
+    // By machine, then by family before (0 for none) and after. Machines with the same entries share a table.
+    private readonly long[][] _micros;
+    private readonly int[] _familyOf;
+    private readonly int _families;
+
+    /// <summary>Builds the tables, given the family of each task.</summary>
+    public SetupTimes(ScenarioReading<ManufacturingSections> scenario, MachinePark park, string[] families)
+    {
+        IReadOnlyList<SetupDeclaration> setups = scenario.Sections.Setups;
+        int machines = park.Names.Length;
+        string[] names = setups.Count == 0 ? [] : [.. families.Distinct()];
+        (_micros, _families, _familyOf) = (new long[machines][], names.Length, CrewReading.TypesOf(families));
+        List<int>[] own = [.. Enumerable.Range(0, machines).Select(_ => new List<int>())];
+        for (int s = 0; s < setups.Count; s++)
+        {
+            foreach (int machine in setups[s].On is { } on ? park.Find(on) : Enumerable.Range(0, machines))
+            {
+                own[machine].Add(s);
+            }
+        }
+
+        ILookup<string, int> alike = Enumerable.Range(0, machines).ToLookup(m => string.Join(',', own[m]));
+        if (alike.Count * (names.Length + 1L) * names.Length > MostEntries)
+        {
+            scenario.Problem(
+                nameof(ManufacturingSections.Setups), Invariant($"set-ups between {names.Length} families"),
+                "fewer families, each with more jobs");
+            return;
+        }
+
+        foreach (IGrouping<string, int> group in alike)
+        {
+            long[] table = TableOf([.. own[group.First()].Select(s => setups[s])], names);
+            foreach (int machine in group)
+            {
+                _micros[machine] = table;
+            }
+        }
+    }
+
+    /// <summary>The set-up time between two tasks; -1 for none before or after.</summary>
+    public long Micros(int machine, int from, int to) => to < 0
+        ? 0
+        : _micros[machine][((from < 0 ? 0 : _familyOf[from] + 1) * _families) + _familyOf[to]];
+
+    private static long[] TableOf(IReadOnlyList<SetupDeclaration> setups, string[] names) =>
+    [
+        .. names.Prepend(null).SelectMany(
+            _ => names, (from, to) => setups.FirstOrDefault(s => IsFor(s, from, to))?.Takes.Micros ?? 0),
+    ];
+
+    /// <summary>Within a family, only an entry that names it twice asks for a set-up.</summary>
+    private static bool IsFor(SetupDeclaration setup, string? from, string to) => from == to
+        ? setup.From == from && setup.To == to
+        : (setup.From is null || setup.From == from) && (setup.To is null || setup.To == to);
 }

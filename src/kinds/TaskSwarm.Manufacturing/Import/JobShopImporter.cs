@@ -7,9 +7,6 @@ namespace TaskSwarm.Manufacturing.Import;
 internal sealed class ShopOperation : List<(int Machine, double Time)>;
 
 /// <summary>A job shop as in its file. Machines are numbered from 0 if one has that number, else from 1.</summary>
-/// <param name="Choice">Which instance of the file it is.</param>
-/// <param name="Machines">Number of machines.</param>
-/// <param name="Jobs">The operations of each job, in their order.</param>
 internal sealed record ShopInstance(InstanceChoice Choice, int Machines, IReadOnlyList<List<ShopOperation>> Jobs)
 {
     /// <summary>Maximum number of operations of a job, and of jobs.</summary>
@@ -17,9 +14,6 @@ internal sealed record ShopInstance(InstanceChoice Choice, int Machines, IReadOn
 
     /// <summary>Maximum number of machines.</summary>
     public const int MostMachines = 1000;
-
-    /// <summary>The size of an instance, for the list of those in a file.</summary>
-    public static string SizeOf(string jobs, string machines) => $"{jobs} jobs, {machines} machines";
 }
 
 /// <summary>

@@ -58,8 +58,8 @@ internal sealed class ShopJson(JsonInstance json)
         return convert(new ShopInstance(choice, stated ?? used.Max() + (used.Contains(0) ? 1 : 0), jobs));
     }
 
-    private static bool IsList(JsonElement of, string name) => of.ValueKind == JsonValueKind.Object
-        && of.TryGetProperty(name, out JsonElement list) && list.ValueKind == JsonValueKind.Array;
+    private static bool IsList(JsonElement of, string name) =>
+        JsonInstance.Find(of, name)?.ValueKind == JsonValueKind.Array;
 
     private List<List<ShopOperation>> Jobs(JsonElement root)
     {
@@ -127,7 +127,7 @@ internal sealed class ShopJson(JsonInstance json)
 
         return jobs.Sum(job => job.Count) == operations.Count
             ? jobs
-            : Refuse("precedences", "a circle", "jobs with a first and a last operation");
+            : Refuse("precedences", "a cycle", "jobs with a first and a last operation");
     }
 
     private List<List<ShopOperation>> OfMatrices(JsonElement of, string prefix)

@@ -15,12 +15,7 @@ namespace TaskSwarm.Manufacturing.Import;
 /// </summary>
 internal sealed class ShopText(InstanceText text, int jobs, int machines)
 {
-    /// <summary>Converts an instance of a file.</summary>
-    /// <param name="content">The text of the file.</param>
-    /// <param name="file">Its name.</param>
-    /// <param name="isFlexible">Whether it is in Brandimarte's format.</param>
-    /// <param name="wanted">The name or number of the instance; null for the only one.</param>
-    /// <param name="convert">Converts the instance if it has no errors.</param>
+    /// <summary>Converts the instance with a name or number, or the only one, unless it has errors.</summary>
     public static ImportResult Convert(
         string content, string file, bool isFlexible, string? wanted, Func<ShopInstance, ImportResult> convert)
     {
@@ -207,6 +202,6 @@ internal sealed class ShopText(InstanceText text, int jobs, int machines)
             && InstanceText.IsNumber(jobs) && InstanceText.IsNumber(machines);
 
         public ListedInstance Listed =>
-            new(Name, HasSize ? ShopInstance.SizeOf(Rows[0][0].Text, Rows[0][1].Text) : "no size");
+            new(Name, HasSize ? $"{Rows[0][0].Text} jobs, {Rows[0][1].Text} machines" : "no size");
     }
 }

@@ -29,18 +29,15 @@ internal enum MachineState
     Maintenance,
 }
 
-/// <summary>A span of time in which a machine did one thing.</summary>
-/// <param name="Machine">The machine.</param>
-/// <param name="State">What it did.</param>
-/// <param name="From">The beginning.</param>
-/// <param name="Until">The end.</param>
-/// <param name="Task">The operation; -1 for none.</param>
+/// <summary>A span of time in which a machine did one thing; the task is -1 if there is no operation.</summary>
 internal readonly record struct MachineSpan(int Machine, MachineState State, SimTime From, SimTime Until, int Task)
 {
+    public bool IsWork => State is MachineState.Busy or MachineState.Rework or MachineState.Lost;
+
     /// <summary>The states that end others, or keep them from beginning, come first.</summary>
     private int Rank => State switch
     {
-        MachineState.Busy or MachineState.Rework or MachineState.Lost => 0,
+        _ when IsWork => 0,
         MachineState.Down => 1,
         MachineState.Setup => 2,
         MachineState.Maintenance => 3,
@@ -86,7 +83,7 @@ internal readonly record struct MachineSpan(int Machine, MachineState State, Sim
 internal sealed class MachineHistory(CrewPlan plan)
 {
     // Limits the machines listed in the summary; the means include all.
-    private const int MostTold = 20;
+    private const int MostListed = 20;
 
     private readonly List<MachineSpan> _spans = [];
     private readonly SortedDictionary<int, (int Task, SimTime From)> _working = [];
@@ -175,7 +172,7 @@ internal sealed class MachineHistory(CrewPlan plan)
                 "setup" => plan.Whole.Travel is not null,
                 _ => true,
             };
-            for (int m = 0; m < machines && machines <= MostTold && isPossible; m++)
+            for (int m = 0; m < machines && machines <= MostListed && isPossible; m++)
             {
                 metrics.Set($"machine.{plan.Whole.Agents[m].Name}.{state}.share", shares[m][state]);
             }
@@ -195,12 +192,11 @@ internal sealed class MachineHistory(CrewPlan plan)
     public IEnumerable<SortedDictionary<string, double>> Shares(SimTime end)
     {
         ILookup<int, MachineSpan> spans = SpansUntil(end).ToLookup(s => s.Machine);
-        long OpenUntil(SimTime at) =>
-            (plan.Shifts?.LengthUntil(at, plan.Opening) ?? SimTime.Max(at, plan.Opening) - plan.Opening).Micros;
+        long open = Math.Max(1, OpenUntil(end).Micros);
         for (int m = 0; m < plan.Whole.Agents.Count; m++)
         {
             double Share(params MachineState[] states) => spans[m].Where(s => states.Contains(s.State))
-                .Sum(s => (double)(OpenUntil(s.Until) - OpenUntil(s.From))) / Math.Max(1, OpenUntil(end));
+                .Sum(s => (double)(OpenUntil(s.Until) - OpenUntil(s.From)).Micros) / open;
             var shares = new SortedDictionary<string, double>(StringComparer.Ordinal)
             {
                 ["busy"] = Share(MachineState.Busy, MachineState.Rework, MachineState.Lost),
@@ -213,17 +209,17 @@ internal sealed class MachineHistory(CrewPlan plan)
         }
     }
 
+    /// <summary>The time within shifts from the opening to an instant.</summary>
+    public SimDuration OpenUntil(SimTime at) =>
+        plan.Shifts?.LengthUntil(at, plan.Opening) ?? SimTime.Max(at, plan.Opening) - plan.Opening;
+
     private void Record(int machine, SimTime at, ConditionMeasured measured)
     {
-        if (!_measured.TryGetValue(machine, out List<(SimTime At, double Degradation)>? values))
-        {
-            _measured.Add(machine, values = []);
-        }
-
-        values.Add((at, measured.Degradation));
+        _measured.TryAdd(machine, []);
+        _measured[machine].Add((at, measured.Degradation));
         if (measured.IsMaintained)
         {
-            values.Add((at, 0));
+            _measured[machine].Add((at, 0));
         }
     }
 

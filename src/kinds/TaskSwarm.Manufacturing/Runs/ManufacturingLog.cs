@@ -9,7 +9,7 @@ namespace TaskSwarm.Manufacturing.Runs;
 /// Reads a run: the tardiness and flow time of jobs, what each machine did, the gap to the best known makespan, and the
 /// schedule in the format of the public checker for job shops.
 /// </summary>
-internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> jobs, double? best)
+internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs, double? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     private readonly MachineHistory _machines = new(crew.Plan);
@@ -29,10 +29,12 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
         crew.Report(metrics);
         var flow = new Distribution();
         (int late, long tardy, double weighted) = (0, 0, 0);
-        var ends = new SortedDictionary<int, SimTime>(crew.Done.ToDictionary(d => d.Task, d => d.End));
-        foreach (PlannedJob job in jobs)
+        Dictionary<int, SimTime> ends = crew.Ends();
+        int lastOperation = -1;
+        foreach (ShopJob job in jobs)
         {
-            bool isDone = ends.TryGetValue(job.First + job.Operations - 1, out SimTime end);
+            lastOperation += job.Operations;
+            bool isDone = ends.TryGetValue(lastOperation, out SimTime end);
             long over = Math.Max(0, ((isDone ? end : metrics.At) - job.Due).Micros);
             late += over > 0 || (!isDone && job.Due < SimTime.Never) ? 1 : 0;
             (tardy, weighted) = (tardy + over, weighted + (over / 1e6 * job.Routing.Weight));
@@ -55,12 +57,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
         }
 
         _machines.Report(metrics, End());
-        if (best is double known && ends.Count == crew.Plan.Whole.Tasks.Count)
-        {
-            double reached = (End() - crew.Plan.Opening).Seconds;
-            metrics.Set("best.known", known);
-            metrics.Set("best.known.gap.percent", 100 * (reached - known) / known);
-        }
+        crew.ReportGap(metrics, best);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
@@ -101,24 +98,20 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<PlannedJob> j
     private IEnumerable<GanttBar> Bars(SimTime end)
     {
         string[] products = [.. jobs.SelectMany(j => Enumerable.Repeat(j.Product, j.Operations))];
-        return _machines.SpansUntil(end).Where(s => s.Until > s.From).OrderBy(s => s.State).ThenBy(s => s.From)
+        return _machines.SpansUntil(end).OrderBy(s => s.State).ThenBy(s => s.From)
             .Select(s => new GanttBar(
                 s.Machine, s.From.Seconds, s.Until.Seconds,
                 s.State == MachineState.Busy ? products[s.Task] : NameOf(s.State),
-                s.State is MachineState.Busy or MachineState.Rework or MachineState.Lost
-                    ? crew.Plan.Whole.Tasks[s.Task].Name
-                    : ""));
+                s.IsWork ? crew.Plan.Whole.Tasks[s.Task].Name : ""));
     }
 
     /// <summary>A stacked bar for each machine: how long it was in each state.</summary>
     private List<GanttBar> Totals(SimTime end)
     {
         var bars = new List<GanttBar>();
-        double length = (crew.Plan.Shifts?.LengthUntil(end, crew.Plan.Opening) ?? end - crew.Plan.Opening).Seconds;
-        int machine = -1;
-        foreach (SortedDictionary<string, double> shares in _machines.Shares(end))
+        double length = _machines.OpenUntil(end).Seconds;
+        foreach ((int machine, SortedDictionary<string, double> shares) in _machines.Shares(end).Index())
         {
-            machine++;
             double from = 0;
             foreach (string state in new[] { "busy", "setup", "blocked", "starved", "down" })
             {

@@ -1,0 +1,129 @@
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+
+namespace TaskSwarm.Manufacturing;
+
+/// <summary>The machines of a shop, and all that keeps them from working: shifts, maintenance, full buffers, failed
+/// checks, wear and breakdowns.</summary>
+internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenario, SimTime opening)
+{
+    private const int MostBreakdowns = 10_000;
+
+    private readonly SortedDictionary<string, int[]> _found = new(StringComparer.Ordinal);
+
+    public string[] Names => field ??= [.. Declared.Machines.SelectMany(g => g.Names)];
+
+    public double[] Speeds => [.. Declared.Machines.SelectMany(g => Enumerable.Repeat(g.Speed, g.Count))];
+
+    private ManufacturingSections Declared => scenario.Sections;
+
+    /// <summary>Whether the number and the names of the machines are valid; reports them otherwise.</summary>
+    public bool Check() => scenario.Require(
+            Declared.Machines.Sum(g => (long)g.Count) < ScenarioLimits.Agents, nameof(ManufacturingSections.Machines),
+            "too many machines", $"fewer than {ScenarioLimits.Agents}")
+        && scenario.RequireUniqueNames(Declared.Machines.Select(g => (g.Name, g.Names)), CrewAgents.DispatcherName);
+
+    /// <summary>The machines by type, in the order of the file.</summary>
+    public IReadOnlyList<AgentGroup> Groups()
+    {
+        int machine = 0;
+        AgentId[] IdsOf(MachineGroup group) => [.. group.Names.Select(_ => new AgentId(++machine))];
+        return [.. Declared.Machines.Select(group => new AgentGroup(group.Name.Value, IdsOf(group)))];
+    }
+
+    public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns)
+    {
+        foreach (Located<string> pattern in patterns.Where(p => !_found.ContainsKey(p.Value)))
+        {
+            _found.Add(pattern.Value, [.. scenario.Find([pattern], Names)]);
+        }
+
+        return patterns.SelectMany(p => _found[p.Value]).Distinct();
+    }
+
+    /// <summary>A plan whose workers are these machines. No other code sets these rules.</summary>
+    public CrewPlan ApplyRules(CrewPlan plan) => plan with
+    {
+        Shifts = Declared.Shifts,
+        Absences =
+        [
+            .. Declared.Maintenance.SelectMany(m => Find(m.On).Select(machine => new PlannedAbsence(
+                machine, opening + m.At, opening + m.At + m.Takes))),
+        ],
+        Buffer = Declared.Buffers,
+        ReworkShare = Declared.Rework,
+        ScrapShare = Declared.Scrap,
+        Wear = Declared.Wear,
+        Conditions = Conditions(),
+    };
+
+    /// <summary>
+    /// Draws all breakdowns in the order of time, since a machine waits for the next free repair crew. A machine does
+    /// not break down again before it is repaired.
+    /// </summary>
+    public List<Fault> DrawBreakdowns()
+    {
+        var faults = new List<Fault>();
+        if (Declared.Breakdowns is not { } section)
+        {
+            return faults;
+        }
+
+        var next = new SortedSet<(SimTime At, int Machine)>();
+        var streams = new SortedDictionary<int, RandomStream>();
+        foreach (int machine in Find(section.On))
+        {
+            streams.Add(machine, new RandomStream(scenario.Seed, Names[machine], "breakdowns"));
+            next.Add((opening + Draw(streams[machine], section.Mtbf), machine));
+        }
+
+        var freeFrom = new SimTime[section.Crews];
+        while (next.Count > 0 && next.Min.At < scenario.End && faults.Count <= MostBreakdowns)
+        {
+            (SimTime at, int machine) = next.Min;
+            next.Remove((at, machine));
+            int crew = Array.IndexOf(freeFrom, freeFrom.Min());
+            freeFrom[crew] = SimTime.Max(at, freeFrom[crew]) + Draw(streams[machine], section.Mttr);
+            faults.Add(new Fault.Crash(new AgentId(machine + 1), at, "breakdown")
+            {
+                RepairAfter = freeFrom[crew] - at,
+            });
+            next.Add((freeFrom[crew] + Draw(streams[machine], section.Mtbf), machine));
+        }
+
+        scenario.Require(
+            faults.Count <= MostBreakdowns, nameof(ManufacturingSections.Breakdowns),
+            $"more than {MostBreakdowns} breakdowns", "a longer mean time between them");
+        return faults;
+    }
+
+    private static SimDuration Draw(RandomStream stream, SimDuration mean) =>
+        SimDuration.FromSeconds(stream.NextExponential(mean.Seconds)) + new SimDuration(1);
+
+    /// <summary>How each machine degrades; the first entry that names it counts.</summary>
+    private ConditionModel?[] Conditions()
+    {
+        var conditions = new ConditionModel?[Declared.Condition.Count == 0 ? 0 : Names.Length];
+        foreach (ConditionModel condition in Declared.Condition)
+        {
+            foreach (int machine in Find(condition.On))
+            {
+                conditions[machine] ??= condition;
+            }
+        }
+
+        return conditions;
+    }
+}
+
+/// <summary>
+/// The time to carry a part from one machine to another. Allocation problems and the events of stored runs have only
+/// transfers of some size at some rate, so a part has the size of its time at one unit per microsecond.
+/// </summary>
+internal readonly record struct TransportTime(SimDuration Takes)
+{
+    public AllocationAgent Connect(AllocationAgent machine) =>
+        Takes.Micros > 0 ? machine with { BytesPerSecond = 1e6 } : machine;
+
+    public TaskInput PartFrom(int operation) => new(operation, Takes.Micros);
+}
