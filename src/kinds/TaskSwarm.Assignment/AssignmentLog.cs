@@ -27,18 +27,9 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
             metrics.Set("assignment.profit", sum);
         }
 
-        if (best is { } known && log.Done.Count == plan.Whole.Tasks.Count)
-        {
-            var reached = plan.Whole.Objective switch
-            {
-                { Cost: > 0 } => sum,
-                { Worth: > 0 } => metrics.Find("crew.worth") ?? double.NaN,
-                _ => metrics.Find("crew.makespan.seconds") ?? double.NaN,
-            };
-            var isMore = plan.Whole.Objective.Worth > 0 || isProfit;
-            metrics.Set("best.known", known);
-            metrics.Set("best.known.gap.percent", 100 * (isMore ? known - reached : reached - known) / known);
-        }
+        AllocationObjective weights = plan.Whole.Objective;
+        double? reached = weights.Cost > 0 ? sum : weights.Worth > 0 ? metrics.Find("crew.worth") ?? double.NaN : null;
+        log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => log.Plot(agentNames);

@@ -25,7 +25,9 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     {
         var inputs = new PrecedenceReader(scenario, [.. tasks.Select(t => t.Name)]).Resolve(
             tasks.Select(t => t.After.DistinctBy(a => a.Value).Select(a => (a, 0.0))));
-        if (!HasUniqueNames() || inputs is null)
+        bool areUnique = scenario.RequireUniqueNames(
+            agents.Select(a => (a.Name, NumberedNames.Of(a.Name.Value, 1))), CrewAgents.DispatcherName);
+        if (!areUnique || inputs is null)
         {
             return null;
         }
@@ -145,17 +147,5 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 Invariant($"{values.Value.Count} values"),
                 Invariant($"one value, or {agents.Count}, one for each agent in their order")));
         }
-    }
-
-    private bool HasUniqueNames()
-    {
-        var seen = new HashSet<string>(StringComparer.Ordinal) { CrewAgents.DispatcherName };
-        var twice = agents.Select(a => a.Name).Where(name => !seen.Add(name.Value)).ToArray();
-        foreach (var name in twice)
-        {
-            scenario.Problem(name.Problem($"\"{name.Value}\" a second time", "a name that no other agent has"));
-        }
-
-        return twice.Length == 0;
     }
 }

@@ -17,14 +17,17 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
 
     public IReadOnlyList<PlannedJob> Jobs { get; private set; } = [];
 
-    /// <summary>The phases of job arrivals, with their start times.</summary>
-    public IReadOnlyList<(string Name, SimTime From)> Phases { get; private set; } = [];
+    /// <summary>The starts of the phases of job arrivals.</summary>
+    public IEnumerable<Moment> Phases => scenario.Sections.Jobs?.Starts()
+        .Select(start => new Moment((_opening + start.At).Seconds, start.Phase.Name.Value)) ?? [];
 
     /// <summary>The plan; null if problems were reported.</summary>
     public CrewPlan? Make()
     {
-        bool isSound = IsInTime() & _units.Fill() & AddTasks();
-        if (!isSound || !HasTasks())
+        bool isSound = scenario.RequireOpening(_opening) & _units.Fill() & AddTasks();
+        if (!isSound || !scenario.Require(
+            _tasks.Count > 0, nameof(WorkflowSections.Tasks), "no task, and no job that arrives",
+            "at least one of either"))
         {
             return null;
         }
@@ -58,20 +61,6 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     private AllocationObjective DefaultObjective() => Jobs.Count > 0
         ? new AllocationObjective { Response = 1 }
         : new AllocationObjective { Makespan = 1, Response = 1e-6 };
-
-    private bool Require(bool isMet, string section, string found, string expected)
-    {
-        if (!isMet)
-        {
-            scenario.Problem(section, found, expected);
-        }
-
-        return isMet;
-    }
-
-    private bool IsInTime() => Require(
-        _opening < scenario.End, nameof(WorkflowSections.Planning),
-        $"{_opening} of planning in a run of {scenario.End}", "less than the run's duration");
 
     /// <summary>Adds the declared tasks, then those of jobs, then the tasks that forks have added.</summary>
     private bool AddTasks()
@@ -108,12 +97,8 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
 
         IReadOnlyList<PlannedJob>? jobs = new JobPlans(scenario, section, _units).AddTo(_tasks, _opening);
         Jobs = jobs ?? [];
-        Phases = section.BeginningsFrom(_opening);
         return jobs is not null;
     }
-
-    private bool HasTasks() => Require(
-        _tasks.Count > 0, nameof(WorkflowSections.Tasks), "no task, and no job that arrives", "at least one of either");
 
     /// <summary>Reports tasks that no unit can execute as errors of the scenario.</summary>
     private bool CanAllBeDone(AllocationProblem whole, int[] examples)
@@ -193,10 +178,8 @@ internal sealed record PlannedTask(
     /// <summary>Seconds on a unit of speed 1.</summary>
     public double Work => Declared.Work * Scale;
 
-    /// <summary>Earliest start.</summary>
     public SimTime Release => SimTime.Max(Base + Declared.Release, Known);
 
-    /// <summary>Due date.</summary>
     public SimTime Due => Declared.Due is SimDuration due ? SimTime.Min(Base + due, JobDue) : JobDue;
 }
 
@@ -218,23 +201,9 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
             return false;
         }
 
-        bool isSound = true;
-        foreach (UnitGroup group in groups)
-        {
-            string? taken = group.Names.FirstOrDefault(n => n == CrewAgents.DispatcherName || _names.Contains(n));
-            if (taken is not null)
-            {
-                scenario.Problem(group.Name.Problem(
-                    $"two agents called \"{taken}\"",
-                    $"names that are unique; the dispatcher's is \"{CrewAgents.DispatcherName}\""));
-                isSound = false;
-            }
-
-            _names.UnionWith(group.Names);
-            _units.AddRange(group.Names.Select(name => (name, group)));
-        }
-
-        return isSound;
+        _units.AddRange(groups.SelectMany(group => group.Names, (group, name) => (name, group)));
+        _names.UnionWith(_units.Select(unit => unit.Name));
+        return scenario.RequireUniqueNames(groups.Select(g => (g.Name, g.Names)), CrewAgents.DispatcherName);
     }
 
     /// <summary>A number for each unit, which is the same for units that differ in nothing that matters to a task:
@@ -242,18 +211,9 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
     public int[] TypesFor(IEnumerable<WorkDeclaration> tasks)
     {
         var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
-        var numbers = new Dictionary<(double, double, long?, int, string, string?), int>();
-        return
-        [
-            .. _units.Select(unit =>
-            {
-                (string name, UnitGroup group) = unit;
-                var type = (group.Speed, group.Price, group.Storage, group.Cores, string.Join('|', group.Skills.Value),
-                    named.Contains(name) ? name : null);
-                numbers.TryAdd(type, numbers.Count);
-                return numbers[type];
-            }),
-        ];
+        return CrewReading.TypesOf(_units.Select(u => (
+            u.Group.Speed, u.Group.Price, u.Group.Storage, u.Group.Cores, string.Join('|', u.Group.Skills.Value),
+            named.Contains(u.Name) ? u.Name : null)));
     }
 
     /// <summary>Whether all units named by some tasks exist; reports the others.</summary>

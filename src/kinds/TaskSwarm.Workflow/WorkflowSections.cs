@@ -54,7 +54,6 @@ internal sealed record WorkDeclaration(
     /// <summary>Its name without a trailing number: tasks of one family share what is learnt about splitting.</summary>
     public string Family => Name.Value.TrimEnd("0123456789".ToCharArray()).TrimEnd('-', '_', '.');
 
-    /// <summary>Whether a unit may execute the task.</summary>
     public bool MayRunOn(string unit) =>
         Only is null || Only.Any(o => string.Equals(o.Value, unit, StringComparison.Ordinal));
 
@@ -85,7 +84,7 @@ internal sealed record DivisionDeclaration(
         if (Greatest < Least)
         {
             problems.Add(
-                nameof(Greatest), $"{Greatest} parts", $"at least the least number of parts, which is {Least}");
+                nameof(Greatest), $"{Greatest} parts", $"at least the minimum of {Least}");
         }
     }
 }
@@ -99,17 +98,15 @@ internal sealed record JobsSection(
     [Field("spans of time, one after another, with arrivals of their own", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<PhaseDeclaration> Phases)
 {
-    /// <summary>The names and start times of the phases.</summary>
-    public IReadOnlyList<(string Name, SimTime From)> BeginningsFrom(SimTime opening)
+    /// <summary>The phases, with their starts from the opening.</summary>
+    public IEnumerable<(PhaseDeclaration Phase, SimDuration At)> Starts()
     {
-        var beginnings = new List<(string, SimTime)>();
+        SimDuration at = SimDuration.Zero;
         foreach (PhaseDeclaration phase in Phases)
         {
-            beginnings.Add((phase.Name.Value, opening));
-            opening += phase.For;
+            yield return (phase, at);
+            at += phase.For;
         }
-
-        return beginnings;
     }
 }
 
@@ -136,12 +133,11 @@ internal abstract record ArrivalDeclaration(Located<string> Job, IReadOnlyList<d
     {
         if (Scale[1] < Scale[0])
         {
-            problems.Add(nameof(Scale), "factors that fall", "the smaller factor first");
+            problems.Add(nameof(Scale), "decreasing factors", "the smaller factor first");
         }
     }
 }
 
-/// <summary>Random arrivals.</summary>
 [Section("random arrivals")]
 internal sealed record RandomArrivals(
     [Name("which template")] Located<string> Job,

@@ -68,9 +68,7 @@ internal sealed class MrtaImporter : IScenarioImporter
 
     private static IReadOnlyList<JsonElement> OptionalList(
         JsonInstance json, JsonElement root, string name, int most) =>
-        root.TryGetProperty(name, out var list) && list.ValueKind != JsonValueKind.Null
-            ? json.List(root, name, most)
-            : [];
+        JsonInstance.Find(root, name) is null ? [] : json.List(root, name, most);
 
     /// <summary>The published instances repeat the distances of their places as a table; another table is refused.
     /// </summary>

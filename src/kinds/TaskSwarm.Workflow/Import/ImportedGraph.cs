@@ -32,13 +32,7 @@ internal static class GraphNames
     public static IReadOnlyList<string> For(IReadOnlyList<string> ids)
     {
         var taken = new SortedSet<string>(ids.Where(IsName), StringComparer.Ordinal);
-        var names = new List<string>();
-        for (int t = 0; t < ids.Count; t++)
-        {
-            names.Add(IsName(ids[t]) ? ids[t] : Shortened(ids[t], t + 1, taken));
-        }
-
-        return names;
+        return [.. ids.Select((id, t) => IsName(id) ? id : Shortened(id, t + 1, taken))];
     }
 
     private static bool IsName(string id) => id.Length <= 64 && id.Length > 0 && char.IsLetterOrDigit(id[0])
@@ -73,7 +67,7 @@ internal static class GraphText
         {
             Notes = [.. notes.Select(note => $"{file}: {note}")],
 
-            // It is the loader that finds circles.
+            // Cycles are found by the loader, which reports them at these rows.
             Rows = nodes.Index().ToDictionary(
                 n => Invariant($"tasks[{n.Index}]"), n => new SourcePlace(file, n.Item.Line, Math.Min(n.Item.Line, 1))),
         };

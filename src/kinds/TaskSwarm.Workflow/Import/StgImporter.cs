@@ -123,6 +123,5 @@ internal sealed class StgImporter : IScenarioImporter
         };
     }
 
-    private static ImportResult Failed(InstanceText lines) =>
-        new(null, lines.Errors);
+    private static ImportResult Failed(InstanceText lines) => new(null, lines.Errors);
 }

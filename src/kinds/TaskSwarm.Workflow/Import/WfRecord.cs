@@ -2,14 +2,7 @@ using System.Text.Json;
 
 namespace TaskSwarm.Workflow.Import;
 
-/// <summary>A task of a recorded workflow.</summary>
-/// <param name="Path">Its place in the JSON.</param>
-/// <param name="Id">What tells it from the others.</param>
-/// <param name="Seconds">Its run time.</param>
-/// <param name="Parents">The tasks that it names as its parents.</param>
-/// <param name="Children">The tasks that it names as its children.</param>
-/// <param name="Read">Its input files.</param>
-/// <param name="Written">Its output files.</param>
+/// <summary>A task of a recorded workflow, with its path in the JSON and the files that it reads and writes.</summary>
 internal sealed record WfTask(
     string Path, string Id, double Seconds, string[] Parents, string[] Children, SortedSet<string> Read,
     SortedSet<string> Written);
@@ -205,11 +198,9 @@ internal sealed class WfRecord(JsonInstance json)
         return numbers;
     }
 
-    private static JsonElement Field(JsonElement of, string name) =>
-        of.ValueKind == JsonValueKind.Object && of.TryGetProperty(name, out JsonElement value) ? value : default;
+    private static JsonElement Field(JsonElement of, string name) => JsonInstance.Find(of, name) ?? default;
 
-    private static bool Has(JsonElement of, string name) =>
-        Field(of, name).ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null);
+    private static bool Has(JsonElement of, string name) => JsonInstance.Find(of, name) is not null;
 
     private static string? Text(JsonElement of, string name) =>
         Field(of, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;

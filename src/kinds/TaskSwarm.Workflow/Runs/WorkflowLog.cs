@@ -20,17 +20,13 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
     private readonly IReadOnlyList<Moment> _declared;
     private readonly List<Moment> _moments = [];
 
-    /// <param name="crew">Reads the crew's events, which it gets from here.</param>
-    /// <param name="plans">The tasks and jobs of the plan.</param>
-    /// <param name="faults">The declared faults, for the plot.</param>
-    /// <param name="best">The best known makespan in seconds, if there is one.</param>
     public WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyList<Fault> faults, double? best)
     {
         (_crew, _tasks, _jobs, _best) = (crew, plans.Tasks, plans.Jobs, best);
         _splits = new SplitMetrics(crew);
         _declared =
         [
-            .. plans.Phases.Select(p => new Moment(p.From.Seconds, p.Name)),
+            .. plans.Phases,
             .. faults.OfType<Fault.SlowDown>().Select(f => new Moment(
                 f.At.Seconds, Invariant($"{NameOf(f.Agent)} x{f.Factor}"))),
         ];
@@ -52,14 +48,8 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
         _crew.Report(metrics);
         _splits.Report(metrics, _tasks);
         _lost.Report(metrics);
-        SortedDictionary<int, SimTime> ends = Ends();
-        JobMetrics.Report(metrics, _jobs, ends);
-        if (_best is double known && metrics.Find("crew.makespan.seconds") is double reached
-            && ends.Count == _tasks.Count)
-        {
-            metrics.Set("best.known", known);
-            metrics.Set("best.known.gap.percent", 100 * (reached - known) / known);
-        }
+        JobMetrics.Report(metrics, _jobs, _crew.Ends());
+        _crew.ReportGap(metrics, _best);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => WorkflowPicture.Of(
@@ -76,21 +66,12 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
 
     private string NameOf(AgentId agent) =>
         agent.Index == 0 ? CrewAgents.DispatcherName : _crew.Plan.Whole.Agents[agent.Index - 1].Name;
-
-    /// <summary>Completion time of each task whose parts are all done.</summary>
-    private SortedDictionary<int, SimTime> Ends() => new(_crew.Done.GroupBy(d => d.Task)
-        .Where(task => task.Count() == _crew.Parts.GetValueOrDefault(task.Key, 1))
-        .ToDictionary(task => task.Key, task => task.Max(d => d.End)));
 }
 
 /// <summary>Metrics of the jobs that arrived during the run: in total and per phase.</summary>
 internal static class JobMetrics
 {
-    /// <summary>Reports the metrics.</summary>
-    /// <param name="metrics">Receives the metrics.</param>
-    /// <param name="jobs">The jobs in the order of their arrival.</param>
-    /// <param name="ends">Completion times of tasks.</param>
-    public static void Report(MetricSet metrics, IReadOnlyList<PlannedJob> jobs, SortedDictionary<int, SimTime> ends)
+    public static void Report(MetricSet metrics, IReadOnlyList<PlannedJob> jobs, Dictionary<int, SimTime> ends)
     {
         if (jobs.Count == 0)
         {
@@ -100,7 +81,7 @@ internal static class JobMetrics
         (PlannedJob Job, SimTime End)[] ended =
         [
             .. jobs.Select(job => (job, Enumerable.Range(job.FirstTask, job.Tasks)
-                .Max(t => ends.TryGetValue(t, out SimTime end) ? end : SimTime.Never))),
+                .Max(t => ends.GetValueOrDefault(t, SimTime.Never)))),
         ];
         metrics.Set("jobs.total", jobs.Count);
         metrics.Set("jobs.done", ended.Count(j => j.End < SimTime.Never));
@@ -137,7 +118,7 @@ internal static class JobMetrics
 internal sealed class SplitMetrics(CrewLog crew)
 {
     // Limits the splits listed in the summary; the totals include all.
-    private const int MostTold = 12;
+    private const int MostListed = 12;
 
     private readonly List<TaskSplit> _splits = [];
     private readonly SortedDictionary<int, SplitJudged> _judged = [];
@@ -163,9 +144,14 @@ internal sealed class SplitMetrics(CrewLog crew)
         }
 
         metrics.Set("splits", _splits.Count);
-        metrics.Set("splits.made.finer", Steps(tasks, (before, after) => after > before));
-        metrics.Set("splits.made.coarser", Steps(tasks, (before, after) => after < before));
-        for (int s = 0; s < Math.Min(_splits.Count, MostTold); s++)
+        int[] steps =
+        [
+            .. _splits.GroupBy(split => tasks[IndexOf(split.Task)].Declared.Family, split => split.Grain)
+                .SelectMany(grains => grains.Zip(grains.Skip(1), (before, after) => after.CompareTo(before))),
+        ];
+        metrics.Set("splits.made.finer", steps.Count(step => step > 0));
+        metrics.Set("splits.made.coarser", steps.Count(step => step < 0));
+        for (int s = 0; s < Math.Min(_splits.Count, MostListed); s++)
         {
             TaskSplit split = _splits[s];
             string name = Invariant($"split.{s + 1:00}.{tasks[IndexOf(split.Task)].Name}");
@@ -180,21 +166,6 @@ internal sealed class SplitMetrics(CrewLog crew)
     }
 
     private int IndexOf(TaskId task) => crew.PlaceOf(task).Task;
-
-    /// <summary>How often the grain of a family changed in a given direction between consecutive splits.</summary>
-    private int Steps(IReadOnlyList<PlannedTask> tasks, Func<double, double, bool> isOne)
-    {
-        var last = new SortedDictionary<string, double>(StringComparer.Ordinal);
-        int steps = 0;
-        foreach (TaskSplit split in _splits)
-        {
-            string family = tasks[IndexOf(split.Task)].Declared.Family;
-            steps += last.TryGetValue(family, out double before) && isOne(before, split.Grain) ? 1 : 0;
-            last[family] = split.Grain;
-        }
-
-        return steps;
-    }
 }
 
 /// <summary>Work that was started but not completed: its unit failed, or it was withdrawn as too slow.</summary>
@@ -204,7 +175,6 @@ internal sealed class LostWork
     private readonly List<(TaskId Task, int Unit, SimTime Start, SimTime End)> _crashed = [];
     private readonly List<(TaskId Task, int Unit, SimTime Start, SimTime End)> _stopped = [];
 
-    /// <summary>All lost work.</summary>
     public IEnumerable<UnitWork> Of(CrewLog crew) => _crashed.Concat(_stopped).Select(w =>
     {
         (int task, int part) = crew.PlaceOf(w.Task);
@@ -221,12 +191,8 @@ internal sealed class LostWork
             case WorkCommitted committed:
                 _running.Remove((committed.Task, committed.Attempt));
                 break;
-            case WorkStopped stopped:
-                if (_running.Remove((stopped.Task, stopped.Attempt), out (int Unit, SimTime Start) work))
-                {
-                    _stopped.Add((stopped.Task, work.Unit, work.Start, record.Time));
-                }
-
+            case WorkStopped stop when _running.Remove((stop.Task, stop.Attempt), out (int Unit, SimTime Start) work):
+                _stopped.Add((stop.Task, work.Unit, work.Start, record.Time));
                 break;
             case AgentCrashed:
                 int lost = record.Agent.Index - 1;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 
 namespace TaskSwarm.Workflow.Runs;
 
@@ -20,15 +19,10 @@ internal static class WorkflowPicture
     {
         var use = new CoreUse(plan);
         bool byCore = use.Cores <= MostRows;
-        var bars = new List<GanttBar>();
-        foreach ((UnitWork work, IReadOnlyList<int> cores) in use.Assign(all))
-        {
-            foreach (int row in byCore ? cores : [work.Unit])
-            {
-                bars.Add(BarOf(work, tasks, row));
-            }
-        }
-
+        GanttBar[] bars =
+        [
+            .. use.Assign(all).SelectMany(w => byCore ? w.Cores : [w.Work.Unit], (w, row) => BarOf(w.Work, tasks, row)),
+        ];
         string[] rows = byCore
             ? [.. plan.Whole.Agents.SelectMany(RowsOf)]
             : [.. plan.Whole.Agents.Select(a => a.Name)];
@@ -53,13 +47,7 @@ internal static class WorkflowPicture
         : Enumerable.Range(1, unit.Slots).Select(core => Invariant($"{unit.Name}/{core}"));
 }
 
-/// <summary>Work on a unit, completed or lost.</summary>
-/// <param name="Task">Index of the task in the plan.</param>
-/// <param name="Part">Number of the part, from 1; 0 for a task that was not split.</param>
-/// <param name="Unit">The unit.</param>
-/// <param name="Start">Start time.</param>
-/// <param name="End">Time of completion or loss.</param>
-/// <param name="IsLost">Whether the work was lost.</param>
+/// <summary>Work on a unit, completed or lost. Task and part are as in <see cref="CrewExecution"/>.</summary>
 internal readonly record struct UnitWork(int Task, int Part, int Unit, SimTime Start, SimTime End, bool IsLost);
 
 /// <summary>
@@ -71,7 +59,6 @@ internal sealed class CoreUse
     private readonly AllocationProblem _whole;
     private readonly int[] _first;
 
-    /// <param name="plan">The scenario.</param>
     public CoreUse(CrewPlan plan)
     {
         _whole = plan.Whole;
@@ -124,15 +111,13 @@ internal static class CheckerPlan
             CultureInfo.InvariantCulture,
             $"  {{\"task\": {NameOf(tasks[w.Work.Task], w.Work.Part)}, \"processor\": {w.Cores[0]}, "
             + $"\"start\": {(w.Work.Start - plan.Opening).Seconds}, "
-            + $"\"unit\": {Quoted(plan.Whole.Agents[w.Work.Unit].Name)}}}")));
+            + $"\"unit\": {ImportText.Quoted(plan.Whole.Agents[w.Work.Unit].Name)}}}")));
         return text.Append("\n]}\n").ToString();
     }
 
     private static string NameOf(PlannedTask task, int part)
     {
         string name = task.Declared.Id ?? task.Name;
-        return Quoted(part == 0 ? name : Invariant($"{name}/{part}"));
+        return ImportText.Quoted(part == 0 ? name : Invariant($"{name}/{part}"));
     }
-
-    private static string Quoted(string text) => $"\"{JsonEncodedText.Encode(text)}\"";
 }
