@@ -59,6 +59,16 @@ internal sealed class TaskProgress
     /// <summary>Sets the queue position and the expected times that follow from it.</summary>
     public void Schedule(QueuePosition order) => (Order, Start, End) = (order, order.Start, order.End);
 
+    /// <summary>Records work that was done twice, since it uses budget twice.</summary>
+    public void RecordRedundant(int attempt, int leader)
+    {
+        bool counts = Phase == TaskPhase.Done && (attempt, leader) == (DoneAttempt, Team[0]);
+        if (!counts && !Redundant.Contains((attempt, leader)))
+        {
+            Redundant.Add((attempt, leader));
+        }
+    }
+
     /// <summary>The agents that work under an award with a given holder.</summary>
     public IReadOnlyList<int> TeamOf(int attempt, int leader) => Teams.Find(t => t.Attempt == attempt).Team ?? [leader];
 }

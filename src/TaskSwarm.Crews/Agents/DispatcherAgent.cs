@@ -210,18 +210,8 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
     }
 
-    /// <summary>Records work that was done twice, since it uses budget twice.</summary>
-    public void OnDoneAgain(AgentContext context, AgentId by, InformDone report)
-    {
-        TaskProgress progress = Crew[report.Conversation.Task.Number];
-        (int Attempt, int Agent) work = (report.Attempt, PlaceOf(by));
-        bool isKnown = progress.Redundant.Contains(work)
-            || (progress.Phase == TaskPhase.Done && work == (progress.DoneAttempt, progress.Team[0]));
-        if (!isKnown)
-        {
-            progress.Redundant.Add(work);
-        }
-    }
+    public void OnDoneAgain(AgentContext context, AgentId by, InformDone report) =>
+        Crew[report.Conversation.Task.Number].RecordRedundant(report.Attempt, PlaceOf(by));
 
     public void OnFailureDetected(AgentContext context, AgentId failed)
     {
