@@ -15,11 +15,8 @@ internal static class ChargingPlan
     /// </summary>
     private const long Reluctance = 1000;
 
-    /// <summary>Inserts chargers into each tour that needs them and can reach them.</summary>
-    /// <param name="vehicle">The vehicle.</param>
-    /// <param name="origin">Where it starts.</param>
-    /// <param name="used">What its range lacks there, millimetres.</param>
-    /// <param name="halts">Its stops.</param>
+    /// <summary>Inserts chargers into each tour that needs them and can reach them. At its origin the vehicle has used
+    /// some millimetres of its range.</summary>
     public static void AddChargers(VehicleSpec vehicle, Waypoint origin, long used, List<Halt> halts)
     {
         long length = 0;

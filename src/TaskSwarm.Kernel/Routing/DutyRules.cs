@@ -33,10 +33,10 @@ public sealed record DutyRules
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)(CostPerSecond ^ MaxDutyMicros) ^ MaxStops);
 
-    /// <summary>The breaks that a driver has had when he leaves the depot, one bit each: those on tour, and those for
-    /// which there was time in the depot. Before his first tour he needs none once its window has opened.</summary>
-    /// <param name="log">What he has done so far; null before his first tour.</param>
-    /// <param name="now">When he leaves, microseconds.</param>
+    /// <summary>The breaks that a driver has had on leaving the depot, one bit each: those on tour, and those for
+    /// which there was time in the depot. Before the first tour none is needed once its window has opened.</summary>
+    /// <param name="log">The shift so far; null before the first tour.</param>
+    /// <param name="now">The departure, microseconds.</param>
     public ulong RestedBy(DutyLog? log, long now)
     {
         ulong rested = log?.Rested ?? 0;

@@ -34,11 +34,8 @@ internal sealed class DutySchedule
     public (int Break, long At)? NextBreak =>
         _visits[0] is { Rest: > 0 } visit ? (visit.Break, visit.RestBegin) : null;
 
-    /// <summary>Adds a stop; the last one is where the last tour ends.</summary>
-    /// <param name="site">Its site.</param>
-    /// <param name="travel">Travel time from the stop before, microseconds.</param>
-    /// <param name="isReload">Whether a tour ends and another one begins here.</param>
-    /// <param name="stay">Time at the stop, microseconds; the site's service time if left out.</param>
+    /// <summary>Adds a stop with the travel time to it, and the time there unless that is the site's service time, both
+    /// in microseconds. The last stop is where the last tour ends.</summary>
     public void Add(ServiceSite site, long travel, bool isReload, long? stay = null)
     {
         if (_count == _visits.Length)
@@ -64,10 +61,7 @@ internal sealed class DutySchedule
     /// <summary>By how much the way to a stop may take longer; see <see cref="FindLatest"/>.</summary>
     public long SlackBefore(int index) => _visits[index].Latest - _visits[index].Arrival;
 
-    /// <summary>Computes the times.</summary>
-    /// <param name="vehicle">The vehicle.</param>
-    /// <param name="start">Where and when it starts.</param>
-    /// <param name="isTrial">Whether the times do not matter if the route is late.</param>
+    /// <summary>Computes the times; those of a trial only if it is not late.</summary>
     /// <returns>Whether all windows, the shift and the longest duty are respected.</returns>
     public bool Compute(VehicleSpec vehicle, in RouteStart start, bool isTrial = false)
     {
@@ -299,7 +293,7 @@ internal sealed class DutySchedule
         (visit.Break, visit.Rest, visit.RestWindow) = (number, rest.DurationMicros, rest.Window);
         if (index == 0 && !start.InDepot)
         {
-            // A driver who was delayed until the window is over still has his break.
+            // A driver who was delayed until the window is over still takes the break.
             visit.RestWindow = rest.Window with { Due = Math.Max(rest.Window.Due, start.Time) };
         }
     }
@@ -359,4 +353,34 @@ internal sealed class DutySchedule
         public long RestBegin;
         public TimeWindow RestWindow;
     }
+}
+
+/// <summary>The working time of a route; see the properties of <see cref="DutySchedule"/>.</summary>
+internal readonly record struct DutyTimes(long LeaveTime, long Worked, long Duty, (int Break, long At)? NextBreak)
+{
+    /// <summary>The part of <see cref="Worked"/> that is neither driving nor service, microseconds.</summary>
+    public long Waited { get; private init; }
+
+    /// <summary>The stops of the whole shift that count against <see cref="DutyRules.MaxStops"/>.</summary>
+    public int Stops { get; private init; }
+
+    /// <summary>The times of a route with a computed schedule, of which <paramref name="busy"/> microseconds are
+    /// driving and service.</summary>
+    public static DutyTimes Of(Route route, DutySchedule schedule, long busy)
+    {
+        int stops = route.Start.Duty?.Stops ?? 0;
+        foreach (ref readonly Stop stop in route.StopSpan)
+        {
+            bool isLoading = stop.Kind == StopKind.Pickup && stop.Place == route.Vehicle.Depot;
+            stops += isLoading || stop.Kind == StopKind.Reload ? 0 : 1;
+        }
+
+        return new DutyTimes(schedule.LeaveTime, schedule.Worked, schedule.Duty, schedule.NextBreak)
+        {
+            Waited = Math.Max(0, schedule.Worked - busy),
+            Stops = stops,
+        };
+    }
+
+    public bool AllowsStops(VehicleSpec vehicle, int more) => Stops + more <= (vehicle.Duty?.MaxStops ?? int.MaxValue);
 }

@@ -3,8 +3,8 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>
-/// How long and how far it is from here to there, leaving at a given time. The way back may differ, and a detour may be
-/// quicker than the direct way; but who leaves later never arrives earlier. Shared by all threads of a run.
+/// Travel times and lengths between places, by the time of departure. They need not be symmetric nor satisfy the
+/// triangle inequality, but a later departure never arrives earlier (FIFO). Shared by all threads of a run.
 /// </summary>
 public interface ITravelModel
 {

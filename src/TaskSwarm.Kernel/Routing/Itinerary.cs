@@ -32,9 +32,8 @@ internal sealed class Itinerary
 
     public void Add(in Halt halt) => _halts.Add(halt);
 
-    /// <summary>Adds the chargers that the range needs, and computes the times.</summary>
-    /// <param name="start">When and with how much range the vehicle starts.</param>
-    /// <param name="isTrial">Whether the times do not matter if the route is not feasible.</param>
+    /// <summary>Adds the chargers that the range needs, and computes the times; those of a trial only if it is
+    /// feasible.</summary>
     /// <returns>Whether all roads exist, and range, windows, shift and duty are respected.</returns>
     public bool Compute(in RouteStart start, bool isTrial)
     {

@@ -63,7 +63,7 @@ public sealed record VehicleSpec(
     /// <summary>Cost and limits of its working time; null if there are none.</summary>
     public DutyRules? Duty { get; init; }
 
-    /// <summary>What it has or its driver can, one bit for each skill that requests require.</summary>
+    /// <summary>The skills of the vehicle and its driver, one bit for each that requests require.</summary>
     public ulong Skills { get; init; }
 
     /// <summary>Its travel times and lengths; null for straight lines at its pace. Set-up times, charging, open ends
@@ -124,7 +124,7 @@ public sealed record VehicleSpec(
         ChargeMicros == 0 ? 0 : (long)((Int128)millimetres * ChargeMicros / Math.Max(1, RangeMillimetres));
 
     /// <summary>Time between two tours, microseconds: it is charged fully while it is loaded.</summary>
-    /// <param name="used">What its range lacks, millimetres.</param>
+    /// <param name="used">The range used since the last charge, millimetres.</param>
     public long TurnaroundAfter(long used) => Math.Max(TurnaroundMicros, ChargingFor(used));
 
     /// <summary>Whether it has all skills that a request requires.</summary>

@@ -1,12 +1,11 @@
-using TaskSwarm.Kernel.Codec;
-
 namespace TaskSwarm.Kernel.Routing;
 
-/// <content>
-/// Vehicles with an <see cref="ITravelModel"/>. Neither symmetry nor the triangle inequality holds there, so positions
-/// are only estimated in constant time, and the promising ones are driven stop by stop.
-/// </content>
-public sealed partial class Route
+/// <summary>
+/// The schedule and the insertion search of a route whose vehicle has an <see cref="ITravelModel"/>. Neither symmetry
+/// nor the triangle inequality holds there, so positions are only estimated in constant time, and the promising ones
+/// are driven stop by stop.
+/// </summary>
+internal sealed class RoadRoute(Route route)
 {
     /// <summary>Feasible positions that are compared at least where the estimates are no lower bounds.</summary>
     private const int FewestTrials = 4;
@@ -15,46 +14,53 @@ public sealed partial class Route
     /// and where the shortest detours fail, longer ones seldom fit.</summary>
     private const int MostChargedTrials = 12;
 
-    [Transient]
-    private readonly ITravelModel? _roads;
-    [Transient]
-    private Itinerary? _itinerary;
-    [Transient]
-    private List<(long Estimate, int Pickup, int Delivery)>? _positions;
-    [Transient]
+    private readonly Itinerary _itinerary = new();
+    private readonly List<(long Estimate, int Pickup, int Delivery)> _positions = [];
     private Hop[] _hops = [];
-    [Transient]
-    private long _roadCost;
 
-    /// <summary>The charger to which the vehicle drives before its next stop, and the range that it gains there in
-    /// millimetres; null if it drives on directly.</summary>
-    [Transient]
+    /// <summary>Millimetres from the start to the end, the ways to chargers included.</summary>
+    public long Length { get; private set; }
+
+    /// <summary>Cost of the length and of the time, without fixed costs.</summary>
+    public long Cost { get; private set; }
+
+    /// <summary>See <see cref="Route.NextCharge"/>.</summary>
     public (Stop Stop, long Gain)? NextCharge { get; private set; }
 
-    private void CopyRoadsFrom(Route other)
+    private VehicleSpec Vehicle => route.Vehicle;
+
+    private int Count => route.Count;
+
+    /// <summary>Takes the schedule of a route that has the same stops.</summary>
+    public void CopyFrom(RoadRoute other)
     {
         if (_hops.Length < other._hops.Length)
         {
             _hops = new Hop[other._hops.Length];
         }
 
-        Array.Copy(other._hops, _hops, other.Count + 2);
-        (_roadCost, NextCharge) = (other._roadCost, other.NextCharge);
+        Array.Copy(other._hops, _hops, Count + 2);
+        (Length, Cost, NextCharge) = (other.Length, other.Cost, other.NextCharge);
     }
 
-    /// <summary>Replaces the lengths, times and cost of straight lines by those of roads.</summary>
-    /// <returns>Whether all limits but the capacity are respected.</returns>
-    private bool ScheduleOnRoads(ITravelModel roads)
+    /// <summary>Drives the route, and writes the lengths and times into its legs.</summary>
+    /// <returns>Whether all roads exist, and range, windows, shift and duty are respected.</returns>
+    public bool Schedule(ServiceSite origin, ServiceSite end, RouteLeg[] legs, out DutyTimes duty)
     {
-        long busy = FindBounds(roads);
+        if (_hops.Length < Count + 2)
+        {
+            _hops = new Hop[legs.Length];
+        }
+
+        long busy = FindBounds(origin, end);
         Itinerary driven = ItineraryWith(default, -1, default, -1);
-        bool isFeasible = driven.Compute(Start, isTrial: false);
+        bool isFeasible = driven.Compute(route.Start, isTrial: false);
         DutySchedule times = driven.Schedule;
-        isFeasible &= TakeDuty(times, busy);
-        (Length, _roadCost) = (driven.Length, driven.Cost);
-        Cost = IsIdle ? 0 : _roadCost + (Start.Driven * Vehicle.CostPerMillimetre) + (_tours * Vehicle.FixedCost);
+        times.FindLatest(Vehicle.Shift.Due);
+        duty = DutyTimes.Of(route, times, busy);
+        (Length, Cost) = (driven.Length, driven.Cost);
         NextCharge = driven.Halts[0] is { Charge: { } gain } first
-            ? (new Stop(NoRequest, StopKind.Charge, first.Site), gain)
+            ? (new Stop(Tours.NoRequest, StopKind.Charge, first.Site), gain)
             : null;
         long way = 0;
         for (int h = 0, k = 1; h < driven.Halts.Length; h++)
@@ -62,34 +68,29 @@ public sealed partial class Route
             way += driven.Halts[h].Trip.Millimetres;
             if (driven.Halts[h].Charge is null)
             {
-                ref Leg leg = ref _legs[k];
+                ref RouteLeg leg = ref legs[k];
                 (leg.Length, leg.Service, leg.Latest) = (way, _hops[k].Stay, times.LatestOf(h));
                 leg.Leave = times.BeginOf(h) + leg.Service;
                 (way, k) = (0, k + 1);
             }
         }
 
-        _legs[Count + 1].Time = times.EndTime - _legs[Count].Leave;
+        legs[Count + 1].Time = times.EndTime - legs[Count].Leave;
         return isFeasible;
     }
 
     /// <summary>Computes the times without breaks and chargers, which an insertion can move.</summary>
     /// <returns>The time spent driving and serving, microseconds.</returns>
-    private long FindBounds(ITravelModel roads)
+    private long FindBounds(ServiceSite origin, ServiceSite end)
     {
-        if (_hops.Length < Count + 2)
-        {
-            _hops = new Hop[_legs.Length];
-        }
-
+        ITravelModel roads = Vehicle.Roads!;
         long busy = 0;
-        _hops[0] = new Hop { Site = _origin, At = roads.Locate(Start.Place), Leave = Start.Time };
+        _hops[0] = Located(origin) with { Leave = route.Start.Time };
         for (int k = 1; k <= Count + 1; k++)
         {
-            ServiceSite site = k <= Count ? _stops[k - 1].Site : _end;
-            _hops[k] = new Hop { Site = site, At = roads.Locate(site.Place) };
-            _hops[k] = IsIdle ? _hops[k] : DriveOn(_hops[k - 1], k);
-            busy += _hops[k].Trip.Micros + (IsReloadAt(k) ? 0 : _hops[k].Stay);
+            _hops[k] = Located(k <= Count ? route.StopSpan[k - 1].Site : end);
+            _hops[k] = route.IsIdle ? _hops[k] : DriveOn(_hops[k - 1], k);
+            busy += _hops[k].Trip.Micros + (route.IsReloadAt(k - 1) ? 0 : _hops[k].Stay);
         }
 
         long leave = Vehicle.Shift.Due;
@@ -105,8 +106,6 @@ public sealed partial class Route
         return busy;
     }
 
-    private bool IsReloadAt(int hop) => _tours > 1 && hop <= Count && _stops[hop - 1].Kind == StopKind.Reload;
-
     private Hop Drive(in Hop from, ServiceSite site, in Waypoint at)
     {
         Trip trip = Vehicle.Roads!.Between(Vehicle, from.At, at, from.Leave);
@@ -121,7 +120,8 @@ public sealed partial class Route
     private bool LeavesTime(in Hop reached, int hop) => reached.IsInTime
         && reached.Begin <= _hops[hop].Latest + Math.Max(0, _hops[hop].Stay - reached.Stay);
 
-    private bool HasTimeOnRoadsFor(Stop[] stops, int index)
+    /// <summary>Whether there is time for stops before the one at an index, without a way to the depot.</summary>
+    public bool HasTimeFor(Stop[] stops, int index)
     {
         Hop at = _hops[index];
         foreach (Stop stop in stops)
@@ -137,30 +137,30 @@ public sealed partial class Route
     }
 
     /// <summary>Searches the tour whose stops have indices from <paramref name="first"/> to below
-    /// <paramref name="last"/>.</summary>
-    private void InsertOnRoads(ref InsertionSearch search, int first, int last)
+    /// <paramref name="last"/>, given the free capacity after each stop.</summary>
+    public void Insert(ref InsertionSearch search, LoadVector[] room, int first, int last)
     {
         TransportRequest request = search.Request;
-        (_positions ??= []).Clear();
+        _positions.Clear();
         Hop pickup = default, delivery = Located(request.Delivery);
         if (request.IsCollected)
         {
-            for (int i = last; i >= first && search.Load.FitsIn(_room[i]); i--)
+            for (int i = last; i >= first && search.Load.FitsIn(room[i]); i--)
             {
                 Estimate(search, _hops[i], default, i, delivery, i);
             }
         }
-        else if (request.Pickup is null && LeavesDepotBefore(first))
+        else if (request.Pickup is null && route.LeavesDepotBefore(first))
         {
-            for (int i = first; i <= last && search.Load.FitsIn(_room[i]); i++)
+            for (int i = first; i <= last && search.Load.FitsIn(room[i]); i++)
             {
                 Estimate(search, _hops[i], default, i, delivery, i);
             }
         }
         else if (request.Pickup is not null || Vehicle.TurnaroundMicros == 0)
         {
-            pickup = Located(request.Pickup ?? _depot);
-            EstimatePairs(search, pickup, delivery, first, last);
+            pickup = Located(route.PickupOf(request).Site);
+            EstimatePairs(search, room, pickup, delivery, first, last);
         }
 
         TryPositions(ref search, pickup, delivery);
@@ -168,18 +168,19 @@ public sealed partial class Route
 
     private Hop Located(ServiceSite site) => new() { Site = site, At = Vehicle.Roads!.Locate(site.Place) };
 
-    private void EstimatePairs(in InsertionSearch search, in Hop pickup, in Hop delivery, int first, int last)
+    private void EstimatePairs(
+        in InsertionSearch search, LoadVector[] room, in Hop pickup, in Hop delivery, int first, int last)
     {
         for (int i = first; i <= last; i++)
         {
-            if (i > first && IsLoadedTogether(_stops[i - 1], pickup.Site))
+            if (i > first && InsertionSearch.IsLoadedTogether(route.StopSpan[i - 1], pickup.Site))
             {
                 continue;
             }
 
             Hop at = Drive(_hops[i], pickup.Site, pickup.At);
             Detour detour = default(Detour).With(at, default);
-            for (int k = i; at.IsInTime && search.Load.FitsIn(_room[k]); k++)
+            for (int k = i; at.IsInTime && search.Load.FitsIn(room[k]); k++)
             {
                 Estimate(search, at, detour, i, delivery, k);
                 at = DriveOn(at, k + 1);
@@ -205,9 +206,9 @@ public sealed partial class Route
         if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0))
         {
             long busy = detour.Driving + detour.Stay;
-            long worked = Math.Min(busy, Math.Max(0, busy - _waited));
-            _positions!.Add(
-                (CostOf(detour.Length) + (Vehicle.Duty?.CostOf(worked, detour.Driving) ?? 0), pickup, index));
+            long worked = Math.Min(busy, Math.Max(0, busy - route.Waited));
+            _positions.Add(
+                (route.CostOf(detour.Length) + (Vehicle.Duty?.CostOf(worked, detour.Driving) ?? 0), pickup, index));
         }
     }
 
@@ -215,7 +216,7 @@ public sealed partial class Route
     {
         int due = Vehicle.Roads!.DependsOnTime || Vehicle.ChargeMicros > 0 ? FewestTrials : 0;
         int left = Vehicle.ChargeMicros > 0 ? MostChargedTrials : int.MaxValue;
-        _positions!.Sort();
+        _positions.Sort();
         foreach ((long estimate, int first, int second) in _positions)
         {
             if ((estimate >= search.Cost && due <= 0) || left-- == 0)
@@ -224,10 +225,10 @@ public sealed partial class Route
             }
 
             Itinerary trial = ItineraryWith(pickup, pickup.Site is null ? -1 : first, delivery, second);
-            if (trial.Compute(Start, isTrial: true))
+            if (trial.Compute(route.Start, isTrial: true))
             {
                 due--;
-                long cost = CostOf(0) + trial.Cost - _roadCost;
+                long cost = route.CostOf(0) + trial.Cost - Cost;
                 if (cost < search.Cost)
                 {
                     (search.Cost, search.PickupBefore, search.DeliveryBefore) = (cost, first, second);
@@ -239,28 +240,28 @@ public sealed partial class Route
     /// <summary>The stops, with a pickup and a delivery before those at two indices; -1 for none.</summary>
     private Itinerary ItineraryWith(in Hop pickup, int pickupBefore, in Hop delivery, int deliveryBefore)
     {
-        Itinerary itinerary = _itinerary ??= new Itinerary();
-        itinerary.Begin(Vehicle, _hops[0].At);
+        _itinerary.Begin(Vehicle, _hops[0].At);
         for (int k = 0; k <= Count; k++)
         {
             if (k != pickupBefore && k != deliveryBefore)
             {
                 ref readonly Hop known = ref _hops[k + 1];
-                itinerary.Add(new Halt(known.Site, IsIdle ? _hops[0].At : known.At, known.Trip, IsReloadAt(k + 1)));
+                Waypoint place = route.IsIdle ? _hops[0].At : known.At;
+                _itinerary.Add(new Halt(known.Site, place, known.Trip, route.IsReloadAt(k)));
                 continue;
             }
 
             Hop at = _hops[k];
             at = k == pickupBefore ? Added(Drive(at, pickup.Site, pickup.At), isReload: false) : at;
             at = k == deliveryBefore ? Added(Drive(at, delivery.Site, delivery.At), isReload: false) : at;
-            _ = Added(DriveOn(at, k + 1), IsReloadAt(k + 1));
+            _ = Added(DriveOn(at, k + 1), route.IsReloadAt(k));
         }
 
-        return itinerary;
+        return _itinerary;
 
         Hop Added(in Hop hop, bool isReload)
         {
-            itinerary.Add(new Halt(hop.Site, hop.At, hop.Trip, isReload));
+            _itinerary.Add(new Halt(hop.Site, hop.At, hop.Trip, isReload));
             return hop;
         }
     }

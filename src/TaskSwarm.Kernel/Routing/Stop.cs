@@ -1,0 +1,85 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Routing;
+
+/// <summary>One stop of a route.</summary>
+/// <param name="Request">The request served.</param>
+/// <param name="Kind">Pickup, delivery, or drop-off of a load from the depot.</param>
+/// <param name="Site">Place, time window and service time.</param>
+public readonly record struct Stop(TransportRequest Request, StopKind Kind, ServiceSite Site)
+{
+    /// <summary>Position of the stop.</summary>
+    public Vec3 Place => Site.Place;
+
+    /// <summary>Time window for the start of service.</summary>
+    public TimeWindow Window => Site.Window;
+
+    /// <summary>Service time, microseconds.</summary>
+    public long ServiceMicros => Site.ServiceMicros;
+
+    /// <summary>Change of the load by the service: negative for a delivery.</summary>
+    public LoadVector Change => Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : -Request.Load;
+}
+
+/// <summary>The kind of service at a stop.</summary>
+public enum StopKind
+{
+    /// <summary>A load is picked up; its delivery comes later on the same route.</summary>
+    Pickup,
+
+    /// <summary>A load picked up on this tour is delivered.</summary>
+    Delivery,
+
+    /// <summary>A load taken aboard in the depot is delivered.</summary>
+    DropOff,
+
+    /// <summary>The vehicle is in its depot between two tours, where it gets its next loads and its range back. The
+    /// stop belongs to no request.</summary>
+    Reload,
+
+    /// <summary>The only stop of a request to which nothing is brought; see
+    /// <see cref="TransportRequest.IsCollected"/>.</summary>
+    Collection,
+
+    /// <summary>The vehicle charges on its way; see <see cref="Route.NextCharge"/>. No route lists such a
+    /// stop.</summary>
+    Charge,
+}
+
+/// <summary>The state from which a vehicle continues: the start of the part of its tour that can still be
+/// changed.</summary>
+/// <param name="Place">Position of the vehicle after its current commitment.</param>
+/// <param name="Time">Earliest departure, microseconds.</param>
+/// <param name="Load">Load at departure, without drop-offs of the route while still in the depot.</param>
+/// <param name="Driven">Distance driven on the tour until then, millimetres.</param>
+/// <param name="InDepot">Whether the tour has not begun: loads from the depot can still be put aboard.</param>
+public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load, long Driven, bool InDepot)
+{
+    /// <summary>The part of <see cref="Load"/> that stays aboard until the tour ends.</summary>
+    public LoadVector Collected { get; init; }
+
+    /// <summary>The range that it has gained at chargers on the tour until then, millimetres.</summary>
+    public long Charged { get; init; }
+
+    /// <summary>What the vehicle has done in its shift; null before it first leaves, or if its working time has no
+    /// rules.</summary>
+    public DutyLog? Duty { get; init; }
+}
+
+/// <summary>A route's start (index 0), stop (from 1) or end (last), with the leg that leads there.</summary>
+internal struct RouteLeg
+{
+    /// <summary>Index into the distances to a site.</summary>
+    public int At;
+
+    public long Length;
+    public long Time;
+    public long Ready;
+    public long Service;
+
+    /// <summary>Earliest departure.</summary>
+    public long Leave;
+
+    /// <summary>Latest start of service that keeps the rest feasible.</summary>
+    public long Latest;
+}
