@@ -10,8 +10,6 @@ namespace TaskSwarm.Logistics;
 /// </summary>
 public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 {
-    private const string DispatcherName = "dispatcher";
-
     private const string CentralStrategy = "large-neighbourhood-search";
 
     /// <summary>The largest fleet in which all are called by default.</summary>
@@ -116,7 +114,6 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// <inheritdoc/>
     Simulation? IScenarioKind<LogisticsSections>.Build(ScenarioReading<LogisticsSections> scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
         if (LogisticsInput.Read(scenario) is not { } found)
         {
             return null;
@@ -187,15 +184,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// </summary>
     private static Func<FleetDispatcher> DispatcherOf(ScenarioReading scenario, FleetPlan plan)
     {
-        if (plan.Router is not null)
+        if (plan.Router is not null || scenario.IsByAwardRule)
         {
-            var none = scenario.Strategies.CreateAwardRule("contract-net", scenario.Allocation.Options);
-            return () => new FleetDispatcher(plan, none);
-        }
-
-        if (scenario.IsByAwardRule)
-        {
-            var rule = scenario.AwardRule;
+            IAwardRule rule = plan.Router is null
+                ? scenario.AwardRule
+                : scenario.Strategies.CreateAwardRule("contract-net", scenario.Allocation.Options);
             return () => new FleetDispatcher(plan, rule);
         }
 
@@ -207,24 +200,12 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         return () => new FleetDispatcher(plan, scenario.NewBatchRule());
     }
 
-    private static List<AgentBlueprint> AgentsOf(FleetPlan plan, Func<FleetDispatcher> dispatcher)
-    {
-        var agents = new List<AgentBlueprint>
+    private static List<AgentBlueprint> AgentsOf(FleetPlan plan, Func<FleetDispatcher> dispatcher) =>
+    [
+        new(FleetDirectory.DispatcherName, dispatcher) { Body = Body.At(plan.Fleet[0].Depot) },
+        .. plan.Fleet.Select((vehicle, index) => new AgentBlueprint(vehicle.Name, () => new VehicleAgent(plan, index))
         {
-            new(DispatcherName, dispatcher)
-            {
-                Body = Body.At(plan.Fleet[0].Depot),
-            },
-        };
-        for (var v = 0; v < plan.Fleet.Count; v++)
-        {
-            var index = v;
-            agents.Add(new AgentBlueprint(plan.Fleet[v].Name, () => new VehicleAgent(plan, index))
-            {
-                Body = Body.At(plan.Fleet[v].Depot),
-            });
-        }
-
-        return agents;
-    }
+            Body = Body.At(vehicle.Depot),
+        }),
+    ];
 }

@@ -129,8 +129,6 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    // ---- calls ----------------------------------------------------------------------------------------------------
-
     protected override void OnReleased(AgentContext context, TaskSpec task) => waiting.Enqueue(task.Id.Number);
 
     /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
@@ -294,9 +292,8 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         if (isRefused && !withoutRoom.Add(task.Id.Number) && context.Now.Micros >= plan.PlanningEndMicros
             && plan.ServesLate && !MayBeServedAfterRepair(context, revised))
         {
-            var from = SimTime.Max(task.WindowEnd, context.Now);
-            var stretch = SimTime.Max(from, task.WindowEnd) - task.WindowStart;
-            var end = from + SimDuration.FromMillis(300_000 + (stretch.Micros / 4000));
+            SimTime from = SimTime.Max(task.WindowEnd, context.Now);
+            SimTime end = from + SimDuration.FromMillis(300_000 + ((from - task.WindowStart).Micros / 4000));
             revised = revised with { WindowEnd = end.Micros <= TimeWindow.Latest ? end : task.WindowEnd };
         }
 
@@ -323,8 +320,6 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         var turn = x >= 0 ? y / sum : 2 - (y / sum);
         return turn < 0 ? turn + 4 : turn;
     }
-
-    // ---- loads aboard ---------------------------------------------------------------------------------------------
 
     private bool IsNegotiating(AgentContext context) => session.IsOpen || fleet.IsCalling(context);
 

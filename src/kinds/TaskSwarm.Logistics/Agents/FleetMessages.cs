@@ -7,9 +7,6 @@ namespace TaskSwarm.Logistics.Agents;
 internal readonly record struct LoadAboard(int Request, int Attempt);
 
 /// <summary>A vehicle's position and loads, sent at pickups and deliveries and periodically.</summary>
-/// <param name="Position">Current position.</param>
-/// <param name="OnTour">Whether the vehicle has left its depot.</param>
-/// <param name="Aboard">The loads that are aboard.</param>
 internal sealed record VehicleStatus(Vec3 Position, bool OnTour, IReadOnlyList<LoadAboard> Aboard) : IMessage
 {
     public int SizeBytes => 64 + (8 * Aboard.Count);
@@ -19,8 +16,6 @@ internal sealed record VehicleStatus(Vec3 Position, bool OnTour, IReadOnlyList<L
 /// A repaired vehicle asks which of the loads aboard are still awarded to it; it does not move until it receives
 /// <see cref="ResumeTour"/>.
 /// </summary>
-/// <param name="Position">Current position.</param>
-/// <param name="Aboard">The loads that are aboard.</param>
 internal sealed record VehicleRepaired(Vec3 Position, IReadOnlyList<LoadAboard> Aboard) : IMessage
 {
     public int SizeBytes => 64 + (8 * Aboard.Count);
@@ -37,7 +32,6 @@ internal sealed record ResumeTour(IReadOnlyList<int> Fetched, IReadOnlyList<Load
 
 /// <summary>Tells a vehicle to drop a load that another vehicle has picked up or delivered after a presumed
 /// failure.</summary>
-/// <param name="Request">The number of its request.</param>
 internal sealed record LoadIsGone(int Request) : IMessage;
 
 /// <summary>The terms of a call for a request that no vehicle has room for in its tours: additional tours are
@@ -61,6 +55,8 @@ internal sealed record PlacesOfOthers : IMessage
 /// <summary>Maps vehicles to agents: the dispatcher is agent 0, the vehicles follow.</summary>
 internal static class FleetDirectory
 {
+    public const string DispatcherName = "dispatcher";
+
     public static AgentId Dispatcher => new(0);
 
     /// <summary>The agent of a vehicle; none for <see cref="AuctionState.Nobody"/>.</summary>

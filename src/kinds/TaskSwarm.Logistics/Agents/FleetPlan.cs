@@ -74,9 +74,8 @@ internal sealed record FleetPlan
     {
         var request = Requests[task.Id.Number];
         var due = Math.Max(request.Delivery.Window.Due, task.WindowEnd.Micros);
-        var isStretched = due > request.Delivery.Window.Due;
         var pickup = PickupOf(task, request);
-        if (isStretched)
+        if (due > request.Delivery.Window.Due)
         {
             var window = request.Delivery.Window with { Due = due };
             request = request with { Delivery = request.Delivery with { Window = window } };
@@ -102,42 +101,4 @@ internal sealed record FleetPlan
             ? request.Pickup
             : new ServiceSite(place, TimeWindow.Always, request.Pickup?.ServiceMicros ?? 0);
     }
-}
-
-/// <summary>Determines which vehicle can serve which request with an otherwise empty route.</summary>
-internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
-{
-    /// <summary>What the facts are about.</summary>
-    public FleetPlan Plan => plan;
-
-    public IReadOnlyList<AgentId> Workers { get; } =
-        [.. Enumerable.Range(0, plan.Fleet.Count).Select(FleetDirectory.Vehicle)];
-
-    public TaskId? Find(string taskName) =>
-        plan.Requests.FirstOrDefault(r => r.Name == taskName) is { } request ? new TaskId(request.Id) : null;
-
-    public string? NameOf(TaskId task) =>
-        (uint)task.Number < (uint)plan.Requests.Count ? plan.Requests[task.Number].Name : null;
-
-    public UnmetConstraint? WhyUnable(AgentId agent, TaskId task)
-    {
-        var vehicle = FleetDirectory.IndexOf(agent);
-        return vehicle < 0 || vehicle >= plan.Fleet.Count || (uint)task.Number >= (uint)plan.Requests.Count
-            ? null
-            : RouteShortfall.Of(new Route(plan.Fleet[vehicle]), plan.Requests[task.Number], plan.Skills);
-    }
-
-    public IEnumerable<TimeSpent> TimesOf(in EventRecord record) =>
-        VehicleOf(record.Agent) is { } vehicle ? VehicleTimes.Of(vehicle, record.Time, record.Event) : [];
-
-    public IEnumerable<TimeSpent> Absences(AgentId agent, SimTime from, SimTime until) =>
-        VehicleOf(agent) is { } vehicle
-            ? VehicleTimes.Absences(vehicle, new SimTime(plan.PlanningEndMicros), from, until)
-            : [];
-
-    public SimTime OpeningOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number) is { } request
-        ? new SimTime((request.Pickup ?? request.Delivery).Window.Ready)
-        : SimTime.Zero;
-
-    private VehicleSpec? VehicleOf(AgentId agent) => plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(agent));
 }

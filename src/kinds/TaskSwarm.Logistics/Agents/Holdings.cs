@@ -28,9 +28,8 @@ internal sealed class Holdings
     /// <summary>The holder of each stop, from the stop nearest to a place on.</summary>
     public IEnumerable<int> HoldersAround(Vec3 place) => stops.Nearest(place).Select(stop => holders[stop.Point / 2]);
 
-    /// <summary>Records who holds a request.</summary>
-    /// <param name="request">Its number.</param>
-    /// <param name="holder">A vehicle or <see cref="AuctionState.Nobody"/>; null if the request is closed.</param>
+    /// <summary>Records the holder of a request: a vehicle, <see cref="AuctionState.Nobody"/>, or null if the request
+    /// is closed.</summary>
     public void Set(int request, int? holder)
     {
         if (holders.Remove(request, out var former))

@@ -26,7 +26,6 @@ internal sealed class NearbyVehicles
     private readonly int[][] twins;
     private readonly PointTree depots;
 
-    /// <summary>The directory of the vehicles of a plan, by what the dispatcher knows of them.</summary>
     public NearbyVehicles(FleetPlan plan, FleetState fleet)
     {
         (this.plan, this.fleet) = (plan, fleet);

@@ -6,33 +6,23 @@ namespace TaskSwarm.Logistics.Reauction;
 /// The dispatcher's state in a re-auction: the requests, their holders, the cost of each vehicle's plan, and the valid
 /// bids. A bid is valid while the version of the bidder's plan is unchanged.
 /// </summary>
-internal sealed class AuctionState
+internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
 {
     /// <summary>Holder of an unassigned request.</summary>
     public const int Nobody = -1;
 
     private readonly SortedDictionary<int, Entry> entries = [];
-    private readonly long[] cost;
-    private readonly int[] version;
-    private readonly int[] held;
-    private readonly bool[] away;
-    private readonly bool[] absent;
-    private readonly int[] firstTwin;
+    private readonly long[] cost = new long[fleet.Count];
+    private readonly int[] version = new int[fleet.Count];
+    private readonly int[] held = new int[fleet.Count];
+    private readonly bool[] away = new bool[fleet.Count];
+    private readonly bool[] absent = new bool[fleet.Count];
+    private readonly int[] firstTwin = FirstTwins(fleet);
     [Transient]
-    private readonly HashSet<Vec3> depots;
+    private readonly HashSet<Vec3> depots = [.. fleet.Select(v => v.Depot)];
     [Transient]
-    private readonly bool[] hasIdleBidder;
-    private int[] members;
-
-    /// <summary>The initial state of a fleet, with empty plans.</summary>
-    public AuctionState(IReadOnlyList<VehicleSpec> fleet)
-    {
-        (cost, version, held) = (new long[fleet.Count], new int[fleet.Count], new int[fleet.Count]);
-        (away, absent) = (new bool[fleet.Count], new bool[fleet.Count]);
-        depots = [.. fleet.Select(v => v.Depot)];
-        (firstTwin, hasIdleBidder) = (FirstTwins(fleet), new bool[fleet.Count]);
-        members = [.. Enumerable.Range(0, fleet.Count)];
-    }
+    private readonly bool[] hasIdleBidder = new bool[fleet.Count];
+    private int[] members = [.. Enumerable.Range(0, fleet.Count)];
 
     /// <summary>The vehicles that take part and have not fallen silent, ascending.</summary>
     public IEnumerable<int> Present => members.Where(v => !absent[v]);
@@ -50,7 +40,6 @@ internal sealed class AuctionState
     public int[] OpenPriorities =>
         OpenCount == 0 ? [] : [.. Open.Select(id => entries[id].Request.Priority).OrderDescending()];
 
-    /// <summary>Number of unassigned requests.</summary>
     public int OpenCount { get; private set; }
 
     /// <summary>Sum of the costs of all plans.</summary>
@@ -110,7 +99,6 @@ internal sealed class AuctionState
         entry.Holder = vehicle;
     }
 
-    /// <summary>Sets the version and cost of a vehicle's plan.</summary>
     public void SetPlan(int vehicle, int planVersion, long planCost)
     {
         version[vehicle] = planVersion;
@@ -121,7 +109,7 @@ internal sealed class AuctionState
     /// <summary>Sets whether a vehicle is on tour or otherwise differs from identical vehicles.</summary>
     public void SetAway(int vehicle, bool isAway) => away[vehicle] = isAway;
 
-    /// <summary>Sets whether a vehicle is excluded: it has failed or does not answer.</summary>
+    /// <summary>Excludes a vehicle that has failed or does not answer.</summary>
     public void SetAbsent(int vehicle) => absent[vehicle] = true;
 
     public bool IsAbsent(int vehicle) => absent[vehicle];
@@ -138,17 +126,18 @@ internal sealed class AuctionState
         }
     }
 
-    public void SetQuote(int vehicle, InsertionQuote quote)
+    public void SetQuotes(int vehicle, IReadOnlyList<InsertionQuote> quotes)
     {
-        if (entries.TryGetValue(quote.Request, out var entry))
+        int seat = SeatOf(vehicle);
+        foreach (InsertionQuote quote in quotes)
         {
+            Entry entry = entries[quote.Request];
             if (entry.Version.Length == 0)
             {
                 (entry.Version, entry.Cost) = (new int[members.Length], new long[members.Length]);
                 Array.Fill(entry.Version, Entry.NoQuote);
             }
 
-            var seat = SeatOf(vehicle);
             (entry.Version[seat], entry.Cost[seat]) = (version[vehicle], quote.Cost);
         }
     }
@@ -162,7 +151,6 @@ internal sealed class AuctionState
         }
     }
 
-    /// <summary>The bids on a request.</summary>
     public Quotes QuotesOn(int request) => new(this, entries[request]);
 
     /// <summary>

@@ -59,7 +59,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     public bool MayMove(int vehicle, int request) =>
         reports.TryGetValue(vehicle, out var report) && report.IsOpen(request);
 
-    /// <summary>Plans all routes; <see cref="Tell"/> is due after the planning time.</summary>
+    /// <summary>Plans all routes; <see cref="SendRoutes"/> is due after the planning time.</summary>
     /// <param name="fleet">The strategy, and the roads of each vehicle, which its report does not carry.</param>
     /// <param name="open">The requests that can be given to any vehicle.</param>
     /// <param name="fromMicros">Earliest time at which vehicles can act on the plan.</param>
@@ -108,7 +108,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     }
 
     /// <summary>Sends the new routes to the vehicles after the planning time.</summary>
-    public void Tell()
+    public void SendRoutes()
     {
         if (phase != Phase.Thinking)
         {

@@ -24,10 +24,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     protected abstract RoundInitiator Rounds { get; }
 
-    /// <summary>Creates the session for the plan's strategy.</summary>
-    /// <param name="plan">The scenario.</param>
-    /// <param name="fleet">The state of vehicles and loads.</param>
-    /// <param name="waiting">The requests that have not been announced: a re-auction ends early for them.</param>
+    /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
+    /// announced.</summary>
     public static RouteSession For(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting) =>
         plan.Router is null ? new ReauctionSession(plan, fleet, waiting) : new CentralRouteSession(plan, fleet);
 
@@ -80,8 +78,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     }
 
     /// <summary>Sends the calls that are due; after the awards, on which they depend.</summary>
-    /// <param name="context">The dispatcher's context.</param>
-    /// <param name="isAwaited">Whether a session is to begin as soon as it can.</param>
+    /// <remarks>A session is awaited if it is to begin as soon as it can.</remarks>
     public void SendCalls(AgentContext context, bool isAwaited)
     {
         foreach (var (vehicle, call) in Rounds.Outbox)
@@ -137,7 +134,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     private bool isPlanning;
     private int plannedRoundsLeft = plan.Reauction.Rounds;
     private int roundsLeft;
-    private (int Rounds, int Improvements, int Swaps, long Cost) before;
+    private long costBefore;
 
     private enum Stage
     {
@@ -154,7 +151,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
 
     protected override bool TryBegin(AgentContext context)
     {
-        TellOfMissedRounds(context);
+        ReportMissedRounds(context);
         isPlanning = context.Now.Micros < Plan.PlanningEndMicros && plannedRoundsLeft > 0;
         roundsLeft = isPlanning ? plannedRoundsLeft : Plan.DayRounds;
         if (Plan.Reauction.Rounds == 0 || roundsLeft == 0)
@@ -190,7 +187,6 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
         int[] members = [.. Members()];
         state.Begin(members);
         holders.Clear();
-        auction.ForgetNeighbours();
         Array.ForEach(members, vehicle => state.SetAway(vehicle, Fleet.IsAway(vehicle)));
         foreach (var (request, holder) in Fleet.AssignableAmong(members))
         {
@@ -211,7 +207,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
         switch (stage)
         {
             case Stage.Polling:
-                before = (auction.Rounds, auction.Improvements, auction.Swaps, auction.State.TotalCost);
+                costBefore = auction.State.TotalCost;
                 stage = Stage.Auctioning;
                 auction.BeginPlanning(isPlanning ? roundsLeft : 0);
                 break;
@@ -235,9 +231,8 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
                 moves.AddRange(Dropped());
                 End();
                 context.Emit(new ReauctionEnded(
-                    auction.Rounds - before.Rounds, auction.Improvements - before.Improvements,
-                    auction.Swaps - before.Swaps, before.Cost, auction.State.TotalCost));
-                TellOfMissedRounds(context);
+                    auction.Rounds, auction.Improvements, auction.Swaps, costBefore, auction.State.TotalCost));
+                ReportMissedRounds(context);
                 break;
         }
     }
@@ -271,9 +266,9 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
             && !auction.State.IsAbsent(h.Value) && Fleet.IsHeldBy(h.Key, h.Value))
         .Select(h => new Decision.Reannounce(new TaskId(h.Key), ReasonCode.NotPlanned));
 
-    /// <summary>Says once how many of the planned rounds did not fit into the planning time: with the network's latency
-    /// a round takes longer.</summary>
-    private void TellOfMissedRounds(AgentContext context)
+    /// <summary>Reports once how many of the planned rounds did not fit into the planning time: with the network's
+    /// latency a round takes longer.</summary>
+    private void ReportMissedRounds(AgentContext context)
     {
         if (context.Now.Micros < Plan.PlanningEndMicros || plannedRoundsLeft == 0)
         {
@@ -318,7 +313,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             return [];
         }
 
-        planner.Tell();
+        planner.SendRoutes();
         return GoOn(context);
     }
 

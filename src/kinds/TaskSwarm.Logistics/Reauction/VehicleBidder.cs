@@ -4,7 +4,7 @@ namespace TaskSwarm.Logistics.Reauction;
 /// A vehicle's side of the negotiation: it owns its route, bids the marginal cost of the best insertion, and releases
 /// loads only conditionally. Pure: calls in, replies out; the agent sends and drives.
 /// </summary>
-internal sealed class VehicleBidder
+internal sealed class VehicleBidder(VehicleSpec vehicle)
 {
     private readonly SortedDictionary<int, long> unplanned = [];
     private int lastVersion;
@@ -13,14 +13,9 @@ internal sealed class VehicleBidder
     private RoundReply? lastAnswer;
     private RoundStep lastAt;
 
-    /// <summary>A bidder with an empty route in the depot.</summary>
-    /// <param name="vehicle">The owner of the route.</param>
-    public VehicleBidder(VehicleSpec vehicle) => Route = new Route(vehicle);
-
     /// <summary>The current route, conditional changes included.</summary>
-    public Route Route { get; }
+    public Route Route { get; } = new(vehicle);
 
-    /// <summary>Version of the current plan.</summary>
     public int Version => Route.Version;
 
     /// <summary>
@@ -39,8 +34,6 @@ internal sealed class VehicleBidder
     /// <summary>
     /// Answers a call. A repeated call gets the same answer again; a call older than the last one answered gets none.
     /// </summary>
-    /// <param name="call">The dispatcher's call.</param>
-    /// <param name="random">The vehicle's random stream, which selects the offered string of stops.</param>
     public RoundReply? Answer(RoundCall call, RandomStream random)
     {
         if (call.At.CompareTo(lastAt) <= 0)
@@ -82,7 +75,7 @@ internal sealed class VehicleBidder
         }
 
         Route.Insert(request, at);
-        Rename();
+        NextVersion();
         return true;
     }
 
@@ -110,10 +103,7 @@ internal sealed class VehicleBidder
     /// Finds awards that no stop of the route serves. A re-auction may take a load away before its award is cancelled;
     /// if the cancellation does not follow, as after a crash of the dispatcher, nobody would ever serve the request.
     /// </summary>
-    /// <param name="awarded">Numbers of the requests awarded to the vehicle.</param>
-    /// <param name="now">The current time, microseconds.</param>
-    /// <param name="patience">How long a cancellation may take, microseconds.</param>
-    /// <returns>Numbers of the requests that have been without a stop for longer.</returns>
+    /// <returns>The awarded requests that have had no stop for <paramref name="patience"/> microseconds.</returns>
     public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long patience)
     {
         var missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
@@ -130,11 +120,48 @@ internal sealed class VehicleBidder
         return [.. unplanned.Where(u => now - u.Value >= patience).Select(u => u.Key)];
     }
 
+    /// <summary>Invalidates the bids made so far; to be called after a change of the route.</summary>
+    public void NextVersion() => Route.Version = ++lastVersion;
+
+    public void StartFrom(RouteStart start)
+    {
+        Route.StartFrom(start);
+        NextVersion();
+    }
+
+    /// <summary>Removes the stops of a request, unless its load is aboard.</summary>
+    public void Drop(int request)
+    {
+        if (!Aboard.Contains(request) && Route.Remove(request))
+        {
+            NextVersion();
+        }
+    }
+
     /// <summary>
-    /// Assigns a new plan version; to be called after the agent has changed the route itself (it drove on, or dropped a
-    /// request).
+    /// Removes requests until no stop is late, starting with the last one before the first late stop, so that the
+    /// others stay feasible. Loads aboard and committed requests stay, and may be late.
     /// </summary>
-    public void Rename() => Route.Version = ++lastVersion;
+    public List<int> DropLate(Func<int, bool> isCommitted)
+    {
+        List<int> dropped = [];
+        while (Route.FirstLate() is >= 0 and int late)
+        {
+            int victim = Route.Stops.Take(late + 1).Select(s => s.Request.Id)
+                .LastOrDefault(id => id >= 0 && !Aboard.Contains(id) && !isCommitted(id), -1);
+            if (victim < 0)
+            {
+                Route.AllowLateness();
+                break;
+            }
+
+            Route.Remove(victim);
+            dropped.Add(victim);
+        }
+
+        NextVersion();
+        return dropped;
+    }
 
     private VehicleState State => new(Route.Vehicle, Route.Start, [.. Route.Stops], [.. Aboard.Order()]);
 
@@ -151,7 +178,7 @@ internal sealed class VehicleBidder
         var length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
         var offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
         var isRemoved = Route.TryRemoveAll(offered.Contains);
-        Rename();
+        NextVersion();
         return new LoadsOffered(offer.At, Version, Route.Cost, isRemoved ? offered : []);
     }
 
@@ -169,17 +196,7 @@ internal sealed class VehicleBidder
         var earliest = Math.Max(0, seed - length + 1);
         var last = Math.Min(seed, Route.Count - length);
         var from = earliest + random.NextInt(last - earliest + 1);
-        var offered = new List<int>(length);
-        for (var i = from; i < from + length; i++)
-        {
-            var request = Route.Stops[i].Request.Id;
-            if (!offered.Contains(request) && state.IsOpen(request))
-            {
-                offered.Add(request);
-            }
-        }
-
-        return offered;
+        return [.. Route.Stops.Skip(from).Take(length).Select(s => s.Request.Id).Distinct().Where(state.IsOpen)];
     }
 
     private AwardAnswered Take(AwardOnCondition award)
@@ -190,7 +207,7 @@ internal sealed class VehicleBidder
         {
             OpenFor(award.At.Round, award.Epoch);
             Route.Insert(award.Request, at);
-            Rename();
+            NextVersion();
         }
 
         return new AwardAnswered(award.At, Version, Route.Cost, at.IsFeasible, QuotesFor(award.Others));
@@ -253,7 +270,7 @@ internal sealed class VehicleBidder
             OpenFor(follow.At.Round, epoch: 0);
             Route.Reset(Route.Start, follow.Stops);
             isTaken = Route.IsFeasible || Aboard.Count > 0;
-            Rename();
+            NextVersion();
             if (!isTaken)
             {
                 AbandonRound();

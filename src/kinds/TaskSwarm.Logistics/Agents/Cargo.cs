@@ -1,0 +1,50 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>The loads aboard a vehicle and its awards, both by the numbers of their requests.</summary>
+internal sealed class Cargo(ContractNetParticipant participant)
+{
+    public SortedSet<int> Aboard { get; } = [];
+
+    /// <summary>The total load on the current leg.</summary>
+    public LoadVector Carried { get; set; }
+
+    public IEnumerable<int> Awarded => participant.Held.Select(held => held.Task.Id.Number);
+
+    public bool IsAwarded(int request) => participant.Find(new TaskId(request)) is not null;
+
+    public List<LoadAboard> Loads() =>
+        [.. Aboard.Select(id => new LoadAboard(id, participant.Find(new TaskId(id))?.Attempt ?? 0))];
+
+    /// <summary>The highest utilisation of a capacity over all dimensions, thousandths.</summary>
+    public int PermilleOf(LoadVector capacity)
+    {
+        long fullest = 0;
+        for (int d = 0; d < LoadVector.MaxDimensions; d++)
+        {
+            fullest = capacity[d] > 0 ? Math.Max(fullest, 1000 * Carried[d] / capacity[d]) : fullest;
+        }
+
+        return (int)Math.Min(fullest, 1000);
+    }
+
+    public void Start(AgentContext context, int request) => participant.Start(context, new TaskId(request));
+
+    /// <summary>Unloads a request, and completes its award unless that has been withdrawn.</summary>
+    public void Deliver(AgentContext context, int request)
+    {
+        Aboard.Remove(request);
+        if (IsAwarded(request))
+        {
+            participant.Complete(context, new TaskId(request));
+        }
+    }
+
+    /// <summary>Gives up the awards of those requests that have one.</summary>
+    public void Fail(AgentContext context, IEnumerable<int> requests, Reason reason)
+    {
+        foreach (int request in requests.Where(IsAwarded))
+        {
+            participant.Fail(context, new TaskId(request), reason);
+        }
+    }
+}

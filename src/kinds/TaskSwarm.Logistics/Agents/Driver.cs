@@ -1,0 +1,435 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>
+/// Follows a vehicle's route in simulated time: departs, drives, waits, serves, takes breaks and returns. It waits
+/// before departure rather than at the next stop, so that the route stays open longer, and gives up requests that it
+/// cannot serve in time.
+/// </summary>
+internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
+{
+    private readonly VehicleSpec _spec = plan.Fleet[index];
+    private readonly Odometer _odometer = new(plan.Fleet[index].Depot);
+    private Mode _mode;
+    private bool _skipsStop;
+    private bool _isAtEnd;
+    private long _arrived;
+    private long _began;
+    private int _wakeNumber;
+    private long? _wakeAt;
+    private long? _confirmBy;
+
+    private enum Mode
+    {
+        Idle,
+        Driving,
+        Waiting,
+        Serving,
+        Returning,
+    }
+
+    public RouteSteps Steps { get; } = new(plan.Fleet[index], bidder.Route);
+
+    /// <summary>The stop that the vehicle is driving to or standing at. It is no longer in the route.</summary>
+    public Stop? Current { get; private set; }
+
+    /// <summary><see cref="Current"/>, unless it is skipped.</summary>
+    public Stop? Goal => _skipsStop ? null : Current;
+
+    public bool IsIdle => _mode == Mode.Idle;
+
+    public bool IsReturning => _mode == Mode.Returning;
+
+    public bool IsInDepot => IsIdle && Route.Start.InDepot;
+
+    /// <summary>Whether the vehicle is in its depot, or where its last tour has ended.</summary>
+    public bool IsBack => IsInDepot || _isAtEnd;
+
+    private Route Route => bidder.Route;
+
+    private IEnumerable<Stop> StopsOfTour => Route.Stops.TakeWhile(s => s.Kind != StopKind.Reload);
+
+    public bool IsHeadingFor(int request) => _mode is Mode.Driving or Mode.Waiting && Current?.Request.Id == request;
+
+    public bool IsFetching(int request) =>
+        IsHeadingFor(request) && Current?.Kind is StopKind.Pickup or StopKind.Collection;
+
+    public bool IsServing(int request) => _mode == Mode.Serving && Current?.Request.Id == request;
+
+    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(time.Micros);
+
+    /// <summary>Takes the next action that is due; called after every event.</summary>
+    public void GoOn(AgentContext context)
+    {
+        long now = context.Now.Micros;
+        while (IsIdle && bidder.OpenRound == 0 && !IsResting(context))
+        {
+            if (Route.IsTourOver)
+            {
+                if (Route.Start.InDepot || (_isAtEnd && Route.Count == 0))
+                {
+                    return;
+                }
+
+                if (Route.NextCharge is null)
+                {
+                    DriveHome(context);
+                }
+                else
+                {
+                    Depart(context);
+                }
+
+                continue;
+            }
+
+            if (WaitsUntil(context, Steps.DepartureAt(now)))
+            {
+                return;
+            }
+
+            AdvanceTo(now);
+            if (!DropUnconfirmed(context))
+            {
+                return;
+            }
+
+            if (!Route.IsTourOver)
+            {
+                Depart(context);
+            }
+        }
+    }
+
+    public void Wake(AgentContext context, VehicleAgent.WakeTag wake)
+    {
+        if (wake.Number != _wakeNumber)
+        {
+            return;
+        }
+
+        _wakeAt = null;
+        switch (_mode)
+        {
+            case Mode.Driving:
+                Arrive(context);
+                break;
+            case Mode.Waiting:
+                BeginService(context);
+                break;
+            case Mode.Serving:
+                EndService(context);
+                break;
+            case Mode.Returning:
+                ArriveHome(context);
+                break;
+        }
+    }
+
+    /// <summary>Moves the start time of an idle vehicle's route to now.</summary>
+    public void AdvanceTo(long now)
+    {
+        if (IsIdle && bidder.OpenRound == 0 && Route.Start.Time < now)
+        {
+            bidder.StartFrom(Route.Start with { Time = now });
+        }
+    }
+
+    /// <summary>Drives on to the current stop without serving it, since its load has gone to another vehicle.</summary>
+    public void SkipStop()
+    {
+        _skipsStop = true;
+        Route.StartFrom(Steps.Skipping(Current!.Value, _mode == Mode.Waiting ? _arrived : _odometer.Arrival));
+        if (_mode == Mode.Waiting)
+        {
+            LeaveStop();
+        }
+    }
+
+    public void ChangeSpeed(AgentContext context)
+    {
+        AdvanceTo(context.Now.Micros);
+        long pace = (long)Math.Ceiling(_spec.PaceNanos / context.SpeedFactor);
+        (double before, double factor) = (Route.Vehicle.TimeFactor, _spec.TimeFactor / context.SpeedFactor);
+        Route.Retime(Route.Vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
+        bidder.NextVersion();
+        if (_odometer.IsMoving)
+        {
+            SplitLeg(context, _odometer.RestAt(context.Now.Micros, factor / before));
+        }
+
+        GiveUpWhatIsLate(context);
+    }
+
+    /// <summary>Forgets the timers, which a crash has lost, and completes a pickup in progress.</summary>
+    public void Interrupt(AgentContext context)
+    {
+        (_wakeAt, _confirmBy) = (null, null);
+        if (_mode == Mode.Serving && TakesLoadAt(Current!.Value))
+        {
+            EndService(context);
+        }
+    }
+
+    /// <summary>Stops where the vehicle was at an earlier time.</summary>
+    /// <returns>A start from there and now, without loads.</returns>
+    public RouteStart Halt(AgentContext context, long at)
+    {
+        if (_odometer.IsMoving)
+        {
+            context.Emit(_odometer.EndLeg(at, cargo.PermilleOf(_spec.Capacity)));
+        }
+
+        LeaveStop();
+        context.Publish(_odometer.BodyAt(at));
+        return new(_odometer.PositionAt(at), context.Now.Micros, LoadVector.Zero, _odometer.Driven, InDepot: false)
+        {
+            Charged = _odometer.Charged,
+        };
+    }
+
+    public void ReportPosition(AgentContext context)
+    {
+        context.Publish(_odometer.BodyAt(context.Now.Micros));
+        SendStatus(context);
+    }
+
+    public void SendStatus(AgentContext context) =>
+        context.Send(FleetDirectory.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
+
+    private static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
+
+    /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
+    /// it fires, the next action is determined again.</summary>
+    private bool WaitsUntil(AgentContext context, long at)
+    {
+        long delay = at - context.Now.Micros;
+        if (delay > 0 && !(IsIdle && _wakeAt <= at))
+        {
+            _wakeAt = at;
+            context.Schedule(new SimDuration(delay), new VehicleAgent.WakeTag(++_wakeNumber));
+        }
+
+        return delay > 0;
+    }
+
+    /// <summary>Whether the driver has a break on tour, or waits for one; begins it when it is due.</summary>
+    private bool IsResting(AgentContext context)
+    {
+        (RouteStart start, long now) = (Route.Start, context.Now.Micros);
+        if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || _isAtEnd || start.Duty is not { } log)
+        {
+            return false;
+        }
+
+        if (Route.NextBreak is { } next && next.At <= now && start.Time <= now)
+        {
+            bidder.StartFrom(start with
+            {
+                Time = now + breaks[next.Break].DurationMicros,
+                Duty = log with { Rested = log.Rested | (1UL << next.Break) },
+            });
+            context.Emit(new BreakBegan(next.Break, PositionAt(context.Now), new SimTime(Route.Start.Time)));
+        }
+
+        return WaitsUntil(context, Math.Max(Route.Start.Time, Route.NextBreak?.At ?? 0));
+    }
+
+    /// <summary>
+    /// Removes stops without an award before departure. An award from a re-auction may still be in transit, so the
+    /// vehicle waits for it once.
+    /// </summary>
+    /// <returns>False if the vehicle has to wait.</returns>
+    private bool DropUnconfirmed(AgentContext context)
+    {
+        int[] doubtful =
+        [
+            .. from stop in StopsOfTour
+               let id = stop.Request.Id
+               where id == Route.Stops[0].Request.Id || (stop.Kind == StopKind.DropOff && Route.Start.InDepot)
+               where !cargo.Aboard.Contains(id) && !cargo.IsAwarded(id)
+               select id,
+        ];
+        if (doubtful.Length > 0
+            && WaitsUntil(context, _confirmBy ??= context.Now.Micros + plan.ContractNet.ReplyWithin.Micros))
+        {
+            return false;
+        }
+
+        _confirmBy = null;
+        if (doubtful.Length == 0)
+        {
+            return true;
+        }
+
+        Route.RemoveAll(doubtful.Contains);
+        bidder.NextVersion();
+        return Route.Count == 0 || DropUnconfirmed(context); // The next stop may lack its award as well.
+    }
+
+    private void Depart(AgentContext context)
+    {
+        if (Route.Start.InDepot)
+        {
+            LeaveDepot(context);
+        }
+
+        Stop stop = Steps.NextStop;
+        cargo.Carried = Steps.NextLoad;
+        BeginLeg(context, Mode.Driving, Route.Start.Place, stop.Place);
+        RouteStart after = Steps.AfterServing(stop, _odometer.Leg, _odometer.Arrival);
+        if (stop.Kind == StopKind.Charge)
+        {
+            Route.StartFrom(after);
+        }
+        else
+        {
+            Route.TakeFirst(after);
+        }
+
+        (Current, _skipsStop) = (stop, false);
+        bidder.NextVersion();
+        GiveUpWhatIsLate(context);
+        if (_odometer.Arrival <= context.Now.Micros)
+        {
+            Arrive(context);
+        }
+    }
+
+    /// <summary>Loads all depot deliveries of the tour: from here on they cannot be reassigned.</summary>
+    private void LeaveDepot(AgentContext context)
+    {
+        context.Emit(new TourBegan());
+        _odometer.BeginTour();
+        foreach (Stop stop in StopsOfTour.Where(s => s.Kind == StopKind.DropOff))
+        {
+            cargo.Aboard.Add(stop.Request.Id);
+            cargo.Start(context, stop.Request.Id);
+        }
+    }
+
+    /// <summary>Loads aboard, or being picked up, are delivered late instead.</summary>
+    private void GiveUpWhatIsLate(AgentContext context) =>
+        cargo.Fail(context, bidder.DropLate(IsFetching), ReasonCode.WindowMissed);
+
+    private void BeginLeg(AgentContext context, Mode mode, Vec3 from, Vec3 to, Trip? rest = null)
+    {
+        (_mode, _isAtEnd) = (mode, false);
+        Trip trip = rest ?? Route.Vehicle.TripAt(from, to, context.Now.Micros);
+        var leg = new RoadLeg(index, from, to, trip.Millimetres, context.Now.Micros, trip.Micros);
+        _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
+        ReportPosition(context);
+        WaitsUntil(context, _odometer.Arrival);
+    }
+
+    private void EndLeg(AgentContext context)
+    {
+        context.Emit(_odometer.EndLeg(context.Now.Micros, cargo.PermilleOf(_spec.Capacity)));
+        context.Publish(_odometer.BodyAt(context.Now.Micros));
+    }
+
+    /// <summary>Ends the leg at the current position, and drives the rest at the new speed.</summary>
+    private void SplitLeg(AgentContext context, Trip rest)
+    {
+        rest = _spec.Roads is null ? rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) } : rest;
+        EndLeg(context);
+        BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
+        long used = _odometer.Driven + rest.Millimetres - _odometer.Charged;
+        long time = IsReturning
+            ? _odometer.Arrival + (Route.Start.InDepot ? _spec.TurnaroundAfter(used) : 0)
+            : RouteSteps.EndOfService(Current!.Value, _odometer.Arrival);
+        bidder.StartFrom(Route.Start with { Time = time });
+    }
+
+    private void Arrive(AgentContext context)
+    {
+        EndLeg(context);
+        (_mode, _arrived) = (Mode.Waiting, context.Now.Micros);
+        if (Goal is not { } stop || !WaitsUntil(context, stop.Site.BeginAt(_arrived)))
+        {
+            BeginService(context);
+        }
+    }
+
+    private void BeginService(AgentContext context)
+    {
+        if (Goal is not { } stop)
+        {
+            LeaveStop();
+            return;
+        }
+
+        (_mode, _began) = (Mode.Serving, context.Now.Micros);
+        if (stop.Kind is StopKind.Pickup or StopKind.Collection)
+        {
+            cargo.Start(context, stop.Request.Id);
+        }
+
+        if (TakesLoadAt(stop))
+        {
+            cargo.Aboard.Add(stop.Request.Id);
+            SendStatus(context);
+        }
+
+        if (!WaitsUntil(context, _began + stop.ServiceMicros))
+        {
+            EndService(context);
+        }
+    }
+
+    private void EndService(AgentContext context)
+    {
+        Stop stop = Current!.Value;
+        LeaveStop();
+        if (stop.Kind == StopKind.Charge)
+        {
+            context.Emit(new VehicleCharged(stop.Place, new SimTime(_began), Route.Start.Charged - _odometer.Charged));
+            _odometer.Charged = Route.Start.Charged;
+            return;
+        }
+
+        // A load that is fetched from a broken-down vehicle has no node and no window there.
+        TransportRequest asked = plan.Requests[stop.Request.Id];
+        ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
+        site = site?.Place == stop.Place ? site : null;
+        context.Emit(new StopServed(
+            asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began),
+            Math.Max(0, _began - site?.Window.Due ?? 0)));
+        if (!TakesLoadAt(stop))
+        {
+            cargo.Deliver(context, asked.Id);
+        }
+
+        cargo.Carried = Route.Start.Load;
+    }
+
+    private void LeaveStop() => (_mode, Current) = (Mode.Idle, null);
+
+    private void DriveHome(AgentContext context)
+    {
+        cargo.Carried = Route.Start.Load;
+        BeginLeg(context, Mode.Returning, Route.Start.Place, Steps.Home);
+        bidder.StartFrom(Steps.AtHome(_odometer.Leg, _odometer.Arrival, _odometer.Charged));
+        if (Route.Count > 0)
+        {
+            GiveUpWhatIsLate(context);
+        }
+
+        if (_odometer.Arrival <= context.Now.Micros)
+        {
+            ArriveHome(context);
+        }
+    }
+
+    private void ArriveHome(AgentContext context)
+    {
+        EndLeg(context);
+        context.Emit(new TourEnded(_odometer.Driven));
+        (_mode, _isAtEnd) = (Mode.Idle, !Route.Start.InDepot);
+        foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
+        {
+            cargo.Deliver(context, id);
+        }
+
+        SendStatus(context);
+    }
+}

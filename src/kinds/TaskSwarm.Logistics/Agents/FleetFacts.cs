@@ -1,0 +1,58 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>Facts for explanations: which vehicle could serve a request with an otherwise empty route, and how
+/// vehicles spend their time.</summary>
+internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
+{
+    public FleetPlan Plan => plan;
+
+    public IReadOnlyList<AgentId> Workers { get; } = plan.Vehicles;
+
+    public TaskId? Find(string taskName) =>
+        plan.Requests.FirstOrDefault(r => r.Name == taskName) is { } request ? new TaskId(request.Id) : null;
+
+    public string? NameOf(TaskId task) => RequestOf(task)?.Name;
+
+    public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) =>
+        VehicleOf(agent) is { } vehicle && RequestOf(task) is { } request
+            ? RouteShortfall.Of(new Route(vehicle), request, plan.Skills)
+            : null;
+
+    public IEnumerable<TimeSpent> TimesOf(in EventRecord record) => record.Event switch
+    {
+        LegDriven leg when VehicleOf(record.Agent) is { } vehicle => TimesOf(vehicle, leg, record.Time),
+        StopServed stop =>
+        [
+            new(TimeUse.Window, stop.Arrived, stop.Began, new TaskId(stop.Request)),
+            new(TimeUse.Work, stop.Began, record.Time, new TaskId(stop.Request)),
+        ],
+        BreakBegan rest => [new(TimeUse.Break, record.Time, rest.Until)],
+        VehicleCharged charge => [new(TimeUse.Charging, charge.Began, record.Time)],
+        _ => [],
+    };
+
+    /// <summary>When a vehicle is out of its shift. No shift begins before the planning ends.</summary>
+    public IEnumerable<TimeSpent> Absences(AgentId agent, SimTime from, SimTime until) =>
+        VehicleOf(agent)?.Shift is not { } shift ? [] :
+        [
+            new(TimeUse.Shift, SimTime.Max(from, new(plan.PlanningEndMicros)), SimTime.Min(until, new(shift.Ready))),
+            new(TimeUse.Shift, SimTime.Max(from, new(shift.Due)), until),
+        ];
+
+    public SimTime OpeningOf(TaskId task) => RequestOf(task) is { } request
+        ? new SimTime((request.Pickup ?? request.Delivery).Window.Ready)
+        : SimTime.Zero;
+
+    private static TimeSpent[] TimesOf(VehicleSpec vehicle, LegDriven leg, SimTime arrived)
+    {
+        long planned = vehicle.Roads is null
+            ? vehicle.TravelMicros(leg.Millimetres)
+            : vehicle.TripAt(leg.From, leg.To, leg.Departed.Micros).Micros;
+        SimTime free = SimTime.Min(arrived, leg.Departed + new SimDuration(planned));
+        return [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, arrived)];
+    }
+
+    private TransportRequest? RequestOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number);
+
+    private VehicleSpec? VehicleOf(AgentId agent) => plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(agent));
+}

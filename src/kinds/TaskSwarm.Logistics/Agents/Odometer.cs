@@ -1,0 +1,55 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>The position of a vehicle and the distance of its tour. On a leg it moves at constant speed.</summary>
+internal sealed class Odometer(Vec3 depot)
+{
+    private Vec3 _standing = depot;
+
+    /// <summary>The current leg, or the last one.</summary>
+    public RoadLeg Leg { get; private set; }
+
+    /// <summary>End of <see cref="Leg"/> under the actual traffic, microseconds.</summary>
+    public long Arrival { get; private set; }
+
+    public bool IsMoving { get; private set; }
+
+    /// <summary>Length of the finished legs of the tour, millimetres.</summary>
+    public long Driven { get; private set; }
+
+    /// <summary>Range gained at chargers on the tour, millimetres.</summary>
+    public long Charged { get; set; }
+
+    private long Duration => Arrival - Leg.DepartMicros;
+
+    public void BeginTour() => (Driven, Charged) = (0, 0);
+
+    public void BeginLeg(RoadLeg leg, long arrival) => (Leg, Arrival, IsMoving) = (leg, arrival, true);
+
+    /// <summary>Stops where the vehicle is at a time, which may be before the arrival.</summary>
+    public LegDriven EndLeg(long now, int loadPermille)
+    {
+        (_standing, IsMoving) = (PositionAt(now), false);
+        Driven += LengthAt(now);
+        return new LegDriven(Leg.From, _standing, new SimTime(Leg.DepartMicros), LengthAt(now), loadPermille);
+    }
+
+    /// <summary>The rest of the leg, with its share of the free-flow time multiplied by a factor.</summary>
+    public Trip RestAt(long now, double slowdown)
+    {
+        double share = (double)(Arrival - now) / Math.Max(1, Duration);
+        return new Trip(Leg.Millimetres - LengthAt(now), (long)(Leg.FreeMicros * share * slowdown));
+    }
+
+    public Vec3 PositionAt(long now) => !IsMoving ? _standing
+        : now >= Arrival ? Leg.To
+        : Leg.From + (ShareAt(now) * (Leg.To - Leg.From));
+
+    public Body BodyAt(long now) => IsMoving && Duration > 0
+        ? new Body(PositionAt(now), (Leg.To - Leg.From) * (1e6 / Duration))
+        : Body.At(PositionAt(now));
+
+    private long LengthAt(long now) =>
+        now >= Arrival || Duration == 0 ? Leg.Millimetres : (long)(Leg.Millimetres * ShareAt(now));
+
+    private double ShareAt(long now) => (double)(now - Leg.DepartMicros) / Duration;
+}

@@ -1,0 +1,105 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>
+/// Computes a vehicle's next step and the start of its route after it, without changing anything. A stop leaves the
+/// route when the vehicle departs for it, so the route starts where the vehicle will be, not where it is.
+/// </summary>
+internal sealed class RouteSteps(VehicleSpec spec, Route route)
+{
+    /// <summary>The next charger, or else the first stop with its set-up time as a part of the service.</summary>
+    public Stop NextStop => route.NextCharge?.Stop ?? WithSetup(route.Stops[0]);
+
+    /// <summary>The load on the way to the next stop.</summary>
+    public LoadVector NextLoad => Start.InDepot ? route.InitialLoad : Start.Load;
+
+    /// <summary>Where the current tour ends.</summary>
+    public Vec3 Home => EndsInDepot ? spec.Depot : spec.IsOpenEnded ? Start.Place : spec.LastPlace;
+
+    private RouteStart Start => route.Start;
+
+    private bool EndsInDepot => route.Count > 0 || spec.End is null;
+
+    /// <summary>
+    /// Departure to the first stop: as late as the start of its time window allows, but not before now. Loads from the
+    /// depot are put aboard when the vehicle leaves it, so that they can be reassigned until then.
+    /// </summary>
+    public long DepartureAt(long now)
+    {
+        long earliest = Math.Max(now, Start.Time);
+        if (Start.InDepot && spec.Duty is { LeavesLate: true })
+        {
+            return Math.Max(earliest, route.LeaveTime);
+        }
+
+        int first = 0;
+        while (Start.InDepot && first < route.Count - 1 && route.Stops[first] is var stop && IsLoading(stop)
+            && stop.Window == TimeWindow.Always)
+        {
+            first++;
+        }
+
+        ServiceSite site = route.Stops[first].Site;
+        long arrival = earliest + route.Vehicle.TripAt(Start.Place, site.Place, earliest).Micros;
+        long begin = site.BeginAt(arrival);
+
+        // A vehicle that may have to charge on its way has no time to wait.
+        bool mayCharge = route.NextCharge is not null || (first > 0 && spec.ChargeMicros > 0);
+        return mayCharge || begin == arrival ? earliest : route.Vehicle.LatestDeparture(Start.Place, site.Place, begin);
+    }
+
+    /// <summary>The start after the leg to <see cref="NextStop"/> and the service there.</summary>
+    public RouteStart AfterServing(Stop stop, RoadLeg leg, long arrival) => new(
+        stop.Place, EndOfService(stop, arrival), NextLoad + stop.Change, Start.Driven + leg.Millimetres, InDepot: false)
+    {
+        Collected = Start.Collected + CollectedAt(stop),
+        Charged = Start.Charged + (route.NextCharge?.Gain ?? 0),
+        Duty = DutyWith(stop, leg.DepartMicros),
+    };
+
+    /// <summary>The start if the vehicle reaches its current stop but does not serve it.</summary>
+    public RouteStart Skipping(Stop stop, long arrival) => Start with
+    {
+        Time = arrival,
+        Load = Start.Load - stop.Change,
+        Collected = Start.Collected - CollectedAt(stop),
+        Duty = DutyWithout(stop),
+    };
+
+    /// <summary>The start after the leg to <see cref="Home"/>. From an end outside its depot the vehicle goes on as on
+    /// tour, if it gets another request.</summary>
+    public RouteStart AtHome(RoadLeg leg, long arrival, long charged)
+    {
+        long length = Start.Driven + leg.Millimetres;
+        RouteStart next = EndsInDepot
+            ? new(leg.To, arrival + spec.TurnaroundAfter(length - charged), LoadVector.Zero, 0, InDepot: true)
+            : new(leg.To, arrival, LoadVector.Zero, length, InDepot: false) { Charged = charged };
+        return next with { Duty = Start.Duty is { } log ? log with { Back = arrival } : null };
+    }
+
+    /// <summary>The duty log without the stop that the vehicle was to serve next, if there is one.</summary>
+    public DutyLog? DutyWithout(Stop? missed) => Start.Duty is { } log && missed is { } stop && IsCounted(stop)
+        ? log with { Stops = log.Stops - 1 }
+        : Start.Duty;
+
+    public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;
+
+    private static LoadVector CollectedAt(Stop stop) =>
+        stop.Kind == StopKind.Collection ? stop.Request.Load : LoadVector.Zero;
+
+    private Stop WithSetup(Stop stop) => stop.Site.SetupMicros == 0
+        ? stop
+        : stop with { Site = stop.Site with { ServiceMicros = stop.Site.StayAfter(Start.Place), SetupMicros = 0 } };
+
+    private DutyLog? DutyWith(Stop stop, long departure) => spec.Duty is null ? null : new DutyLog(
+        Start.Duty?.Since ?? departure,
+        Start.InDepot ? departure : Start.Duty?.Left ?? departure,
+        (Start.Duty?.Stops ?? 0) + (IsCounted(stop) ? 1 : 0))
+    {
+        Rested = Start.InDepot ? spec.Duty.RestedBy(Start.Duty, departure) : Start.Duty?.Rested ?? 0,
+    };
+
+    /// <summary>Whether a stop counts against <see cref="DutyRules.MaxStops"/>.</summary>
+    private bool IsCounted(Stop stop) => stop.Kind != StopKind.Charge && !IsLoading(stop);
+
+    private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
+}
