@@ -147,38 +147,26 @@ internal sealed class LargeNeighbourhoodSearch : IRouter
 
 /// <summary>
 /// The cooling schedule of simulated annealing: the temperature falls by a constant factor per step, over a number of
-/// steps or of tried insertions, whichever ends first.
+/// steps or of tried insertions, whichever ends first. Temperatures are in units of cost.
 /// </summary>
-internal sealed class CoolingSchedule
+internal sealed class CoolingSchedule(double start, double end, long steps, long effortFrom, long effortTo)
 {
     private const int StepsBetweenLooks = 64;
 
-    private readonly double _start;
-    private readonly double _end;
-    private readonly long _steps;
-    private readonly long _effortFrom;
-    private readonly long _effortTo;
     private long _step;
     private double _temperature;
-
-    /// <summary>Creates a schedule between two temperatures, in units of cost.</summary>
-    public CoolingSchedule(double start, double end, long steps, long effortFrom, long effortTo)
-    {
-        (_start, _end, _steps) = (start, end, steps);
-        (_effortFrom, _effortTo) = (effortFrom, effortTo);
-    }
 
     /// <summary>Whether all steps are done.</summary>
     public bool IsOver(long effort)
     {
         if (_step % StepsBetweenLooks == 0)
         {
-            double bySteps = (double)_step / _steps;
-            double byEffort = (double)(effort - _effortFrom) / Math.Max(1, _effortTo - _effortFrom);
-            _temperature = _start * Math.Pow(_end / _start, Math.Clamp(Math.Max(bySteps, byEffort), 0, 1));
+            double bySteps = (double)_step / steps;
+            double byEffort = (double)(effort - effortFrom) / Math.Max(1, effortTo - effortFrom);
+            _temperature = start * Math.Pow(end / start, Math.Clamp(Math.Max(bySteps, byEffort), 0, 1));
         }
 
-        return _step >= _steps || effort >= _effortTo;
+        return _step >= steps || effort >= effortTo;
     }
 
     /// <summary>Advances one step.</summary>

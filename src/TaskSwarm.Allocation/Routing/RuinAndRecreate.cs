@@ -43,7 +43,7 @@ internal sealed partial class RuinAndRecreate
         Load(Save());
     }
 
-    /// <summary>Jobs without a route, in no particular order.</summary>
+    /// <summary>Requests without a route, in no particular order.</summary>
     public IReadOnlyList<int> Absent => _absent;
 
     /// <summary>Total cost of all routes.</summary>

@@ -146,15 +146,13 @@ internal sealed record SiteDeclaration(
         }
     }
 
-    /// <summary>Converts the site to simulated time.</summary>
-    /// <param name="days">The days of the run.</param>
-    /// <param name="otherwise">Node number in plans for a site without one.</param>
-    public ServiceSite ToSite(WorkingDays days, int otherwise)
+    /// <summary>Converts the site to simulated time, with a default for its node number in plans.</summary>
+    public ServiceSite ToSite(WorkingDays days, int node)
     {
         TimeWindow[] windows = [.. Enumerable.Range(0, Daily ? days.Count : 1).SelectMany(
             day => (Windows ?? (Window is null ? [] : [Window])).Select(w => days.On(day, w))).OrderBy(w => w.Ready)];
         var whole = windows.Length == 0 ? TimeWindow.Always : new TimeWindow(windows[0].Ready, windows[^1].Due);
-        return new ServiceSite(At, whole, Service.Micros, Node ?? otherwise)
+        return new ServiceSite(At, whole, Service.Micros, Node ?? node)
         {
             Windows = windows.Length > 1 ? windows : null,
             SetupMicros = Setup.Micros,

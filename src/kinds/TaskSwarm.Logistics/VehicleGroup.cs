@@ -67,11 +67,7 @@ internal sealed record VehicleGroup(
     /// <summary>Number of shifts of each vehicle; each is an agent.</summary>
     public int ShiftsOn(WorkingDays days) => Shift is null ? 1 : days.Count;
 
-    /// <summary>Creates the vehicles, without skills and roads.</summary>
-    /// <param name="depot">Position of their depot.</param>
-    /// <param name="capacity">Capacity of each vehicle.</param>
-    /// <param name="days">The days of the run.</param>
-    /// <param name="end">Where their last tour ends; null for their depot.</param>
+    /// <summary>Creates the vehicles, without skills and roads. Without an end they return to their depot.</summary>
     public IEnumerable<VehicleSpec> Make(Vec3 depot, LoadVector capacity, WorkingDays days, Vec3? end) =>
         from name in NumberedNames.Of(Name.Value, Count)
         from day in Enumerable.Range(0, ShiftsOn(days))

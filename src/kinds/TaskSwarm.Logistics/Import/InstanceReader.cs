@@ -31,9 +31,7 @@ internal static class InstanceReader
         : new InstanceReadResult(null, [error!]);
 }
 
-/// <summary>The instance, or all errors in the file.</summary>
-/// <param name="Instance">The instance; null if there are errors.</param>
-/// <param name="Errors">All errors, in the order of the file.</param>
+/// <summary>The instance, or null and all errors in the order of the file.</summary>
 internal sealed record InstanceReadResult(RoutingInstance? Instance, IReadOnlyList<Problem> Errors)
 {
     /// <summary>What was assumed or left out, one sentence each.</summary>
@@ -47,12 +45,8 @@ internal sealed record InstanceReadResult(RoutingInstance? Instance, IReadOnlyLi
         : new InstanceReadResult(null, lines.Errors);
 }
 
-/// <summary>A routing instance as in its file: unit-free, identical vehicles, one depot.</summary>
-/// <param name="Name">Name of the instance.</param>
-/// <param name="Family">The family, which defines the meaning of its nodes.</param>
-/// <param name="Vehicles">Number of vehicles.</param>
-/// <param name="Capacity">Capacity of each vehicle.</param>
-/// <param name="Nodes">All nodes, by number; the first is the depot.</param>
+/// <summary>A routing instance as in its file: unit-free, identical vehicles, nodes by number with the depot
+/// first.</summary>
 internal sealed record RoutingInstance(
     string Name, RoutingFamily Family, int Vehicles, double Capacity, IReadOnlyList<RoutingNode> Nodes)
 {
@@ -76,16 +70,10 @@ internal enum RoutingFamily
     DeliveryOnly,
 }
 
-/// <summary>One node of an instance, in the units of its file.</summary>
-/// <param name="Number">Number of the node; 0 is the depot.</param>
-/// <param name="X">East.</param>
-/// <param name="Y">North.</param>
-/// <param name="Demand">Load: positive at a pickup, negative at its delivery; non-negative at a customer.</param>
-/// <param name="Ready">Earliest start of service.</param>
-/// <param name="Due">Latest start of service; for the depot, latest return.</param>
-/// <param name="Service">Service time.</param>
-/// <param name="PickupPartner">For a delivery, the node of its pickup; else 0.</param>
-/// <param name="DeliveryPartner">For a pickup, the node of its delivery; else 0.</param>
+/// <summary>
+/// One node of an instance, in the units of its file. The demand is negative only at the delivery of a pair. Ready and
+/// due limit the start of service, and at the depot the shift. Partners are the other node of a pair, or 0.
+/// </summary>
 internal sealed record RoutingNode(
     int Number,
     double X,
@@ -102,6 +90,10 @@ internal sealed record RoutingNode(
 /// </summary>
 internal static class NodeColumns
 {
+    /// <summary>Reports a word that is not what its field expects.</summary>
+    public static void Reject(this InstanceText lines, InstanceToken word, string field, string expected) =>
+        lines.Add(word, field, InstanceText.Quoted(word.Text), expected);
+
     /// <summary>Whether a row has the expected number of columns; otherwise reports an error.</summary>
     public static bool Match(InstanceText lines, InstanceToken[] row, string field, int count, string names)
     {
@@ -138,11 +130,7 @@ internal static class NodeColumns
         var service = lines.Number(row[6], "service time", 0, max);
         if (ready is { } r && due is { } d && d < r)
         {
-            lines.Add(
-                row[5],
-                "due time",
-                InstanceText.Quoted(row[5].Text),
-                Invariant($"at least the ready time {r}"));
+            lines.Reject(row[5], "due time", Invariant($"at least the ready time {r}"));
         }
 
         return lines.Errors.Count > before

@@ -11,8 +11,6 @@ internal static class LiLimReader
     private const int HeaderRows = 1;
 
     /// <summary>Reads an instance from the text of its file. Reports all errors at once.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="file">The file's name, for messages.</param>
     public static InstanceReadResult Read(string text, string file)
     {
         var lines = InstanceText.Split(file, text);
@@ -23,7 +21,9 @@ internal static class LiLimReader
         }
 
         var header = ReadHeader(lines);
-        var nodes = ReadNodes(lines, header?.Capacity);
+        List<RoutingNode> nodes = NodeColumns.ReadNodes(
+            lines, HeaderRows, (3, "the depot and at least one pickup and delivery; is the file truncated?"),
+            (row, number) => ReadNode(lines, row, number, header?.Capacity ?? InstanceLimits.MaxNumber));
         if (lines.Errors.Count == 0)
         {
             CheckPartners(lines, nodes);
@@ -44,12 +44,6 @@ internal static class LiLimReader
         return lines.Whole(row[2], "speed", 0, 1) is null ? null : fleet;
     }
 
-    private static List<RoutingNode> ReadNodes(InstanceText lines, double? capacity) => NodeColumns.ReadNodes(
-        lines,
-        HeaderRows,
-        (3, "the depot and at least one pickup and delivery; is the file truncated?"),
-        (row, number) => ReadNode(lines, row, number, capacity ?? InstanceLimits.MaxNumber));
-
     private static RoutingNode? ReadNode(InstanceText lines, InstanceToken[] row, int number, double capacity)
     {
         const string names = "number, x, y, demand, ready, due, service, pickup, delivery; is the file truncated?";
@@ -68,14 +62,9 @@ internal static class LiLimReader
 
     private static void CheckPartners(InstanceText lines, List<RoutingNode> nodes)
     {
-        foreach (var node in nodes)
+        foreach (RoutingNode node in nodes.TakeWhile(_ => !lines.IsHopeless))
         {
-            var row = lines.Rows[node.Number + 1];
-            if (lines.IsHopeless)
-            {
-                return;
-            }
-
+            InstanceToken[] row = lines.Rows[node.Number + HeaderRows];
             if (node.Number == 0)
             {
                 CheckDepot(lines, row, node);
@@ -99,7 +88,7 @@ internal static class LiLimReader
     {
         if (depot.Demand != 0)
         {
-            lines.Add(row[3], "demand of the depot", InstanceText.Quoted(row[3].Text), "0");
+            lines.Reject(row[3], "demand of the depot", "0");
         }
 
         if (depot.PickupPartner != 0 || depot.DeliveryPartner != 0)
@@ -117,34 +106,19 @@ internal static class LiLimReader
         var field = isPickup ? "delivery partner" : "pickup partner";
         if (partner >= nodes.Count || partner == node.Number)
         {
-            lines.Add(
-                word,
-                field,
-                InstanceText.Quoted(word.Text),
-                Invariant($"another node from 1 to {nodes.Count - 1}; is the file truncated?"));
-            return;
+            lines.Reject(word, field, Invariant($"another node from 1 to {nodes.Count - 1}; is the file truncated?"));
         }
-
-        var other = nodes[partner];
-        if ((isPickup ? other.PickupPartner : other.DeliveryPartner) != node.Number)
+        else if ((isPickup ? nodes[partner].PickupPartner : nodes[partner].DeliveryPartner) != node.Number)
         {
-            lines.Add(
-                word,
-                field,
-                InstanceText.Quoted(word.Text),
-                Invariant($"a node that names node {node.Number} as its partner"));
-            return;
+            lines.Reject(word, field, Invariant($"a node that names node {node.Number} as its partner"));
         }
-
-        if (isPickup ? node.Demand <= 0 : node.Demand != -other.Demand)
+        else if (isPickup && node.Demand <= 0)
         {
-            lines.Add(
-                row[3],
-                isPickup ? "demand of a pickup" : "demand of a delivery",
-                InstanceText.Quoted(row[3].Text),
-                isPickup
-                    ? "a number above 0"
-                    : Invariant($"{-other.Demand}, as node {partner} picks up"));
+            lines.Reject(row[3], "demand of a pickup", "a number above 0");
+        }
+        else if (!isPickup && -nodes[partner].Demand is double picked && node.Demand != picked)
+        {
+            lines.Reject(row[3], "demand of a delivery", Invariant($"{picked}, as node {partner} picks up"));
         }
     }
 }

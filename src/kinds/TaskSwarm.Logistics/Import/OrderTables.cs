@@ -5,10 +5,10 @@ namespace TaskSwarm.Logistics.Import;
 /// <summary>The columns of orders and vehicles as shops and fleets export them, in English and German.</summary>
 internal static class OrderTables
 {
-    /// <summary>What the speed of vehicles is where a table has none.</summary>
+    /// <summary>The default speed of vehicles.</summary>
     public const string UsualSpeed = "40km/h";
 
-    /// <summary>The length of streets over the straight line where a table has none.</summary>
+    /// <summary>The default ratio of street length to the straight line.</summary>
     public const double UsualDetour = 1.3;
 
     private const string From = "from";
@@ -99,7 +99,7 @@ internal static class OrderTables
         ],
         ToVehicle);
 
-    /// <summary>What is said where speeds and streets are unknown.</summary>
+    /// <summary>The note for imports without speeds and streets.</summary>
     public static string AssumptionAt(string speed) => Invariant(
         $"vehicles drive {speed} on streets {UsualDetour} times as long as the straight line, where no file says more");
 

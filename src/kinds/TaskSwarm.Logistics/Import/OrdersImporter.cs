@@ -34,14 +34,10 @@ internal sealed class OrdersImporter : IScenarioImporter
         }
 
         IReadOnlyList<JsonObject> vehicles = TableImport.Read(other, OrderTables.Vehicles, problems, notes, rows);
-        if (problems.Count == 0 && orders.Count == 0)
+        if (problems.Count == 0 && (orders.Count == 0 || vehicles.Count == 0))
         {
-            problems.Add(new Problem(new SourcePlace(path, 0, 0), "", "no orders", "a row for each order"));
-        }
-
-        if (problems.Count == 0 && vehicles.Count == 0)
-        {
-            problems.Add(new Problem(new SourcePlace(other, 0, 0), "", "no vehicles", "a row for each vehicle"));
+            (string file, string item) = orders.Count == 0 ? (path, "order") : (other, "vehicle");
+            problems.Add(new Problem(new SourcePlace(file, 0, 0), "", $"no {item}s", $"a row for each {item}"));
         }
 
         return problems.Count > 0

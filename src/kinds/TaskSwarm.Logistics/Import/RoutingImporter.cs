@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>
@@ -36,23 +33,10 @@ internal sealed class RoutingImporter(
 
     private string Write(RoutingInstance instance, string file)
     {
-        var text = new StringBuilder();
-        WriteHead(text, instance, file);
-        WriteFleet(text, instance);
-        text.Append("requests:\n");
-        foreach (var (named, pickup, delivery) in instance.Requests)
-        {
-            WriteRequest(text, named, pickup, delivery);
-        }
-
-        return text.ToString();
-    }
-
-    private void WriteHead(StringBuilder text, RoutingInstance instance, string file)
-    {
-        var end = PlanningMinutes + (int)Math.Ceiling(instance.Depot.Due) + 60;
-        var rounds = 4000 + (20 * instance.Requests.Count());
-        text.Append(string.Create(CultureInfo.InvariantCulture, $$"""
+        RoutingNode depot = instance.Depot;
+        int end = PlanningMinutes + (int)Math.Ceiling(depot.Due) + 60;
+        int rounds = 4000 + (20 * instance.Requests.Count());
+        return Invariant($$"""
             # Imported from {{Path.GetFileName(file)}} ({{name}}: {{description}}).
             # 1 unit of length is 1 km, 1 unit of time is 1 min, all vehicles drive 60 km/h.
             taskswarm: 1
@@ -67,60 +51,35 @@ internal sealed class RoutingImporter(
             allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 10min }
             reauction: { rounds: {{rounds}}, dayRounds: 40, clusterSize: 10, swaps: true }
 
-
-            """).ReplaceLineEndings("\n"));
-    }
-
-    private static void WriteFleet(StringBuilder text, RoutingInstance instance)
-    {
-        var depot = instance.Depot;
-        var shift = $"[{Time(depot.Ready, up: true)}, {Time(depot.Due, up: false)}]";
-        text.Append(string.Create(CultureInfo.InvariantCulture, $$"""
             depots:
               depot: {{Place(depot)}}
             vehicles:
               - { name: truck, count: {{instance.Vehicles}}, depot: depot, speed: 60km/h, costPerKm: 1, fixedCost: 1000,
-                  capacity: { load: {{ImportText.Number(instance.Capacity)}} }, shift: {{shift}} }
+                  capacity: { load: {{ImportText.Number(instance.Capacity)}} }, shift: {{Window(depot)}} }
+            requests:
 
-            """).ReplaceLineEndings("\n"));
+            """).ReplaceLineEndings("\n") + string.Concat(instance.Requests.Select(Request));
     }
 
-    private static void WriteRequest(StringBuilder text, RoutingNode named, RoutingNode? pickup, RoutingNode delivery)
-    {
-        text.Append(
-            CultureInfo.InvariantCulture,
-            $"  - {{ name: request-{named.Number}, load: {{ load: {ImportText.Number(named.Demand)} }},\n");
-        if (pickup is not null)
-        {
-            text.Append("      pickup: ").Append(Site(pickup)).Append(",\n");
-        }
+    private static string Request((RoutingNode Named, RoutingNode? Pickup, RoutingNode Delivery) request) =>
+        Invariant($"  - {{ name: request-{request.Named.Number}, ")
+        + $"load: {{ load: {ImportText.Number(request.Named.Demand)} }},\n"
+        + (request.Pickup is { } pickup ? $"      pickup: {Site(pickup)},\n" : "")
+        + $"      delivery: {Site(request.Delivery)} }}\n";
 
-        text.Append("      delivery: ").Append(Site(delivery)).Append(" }\n");
-    }
+    private static string Site(RoutingNode node) => Invariant(
+        $"{{ at: {Place(node)}, window: {Window(node)}, service: {Time(node.Service, true)}, node: {node.Number} }}");
 
-    private static string Site(RoutingNode node)
-    {
-        var window = $"[{Time(node.Ready, up: true)}, {Time(node.Due, up: false)}]";
-        var service = Time(node.Service, up: true);
-        return Invariant($"{{ at: {Place(node)}, window: {window}, service: {service}, node: {node.Number} }}");
-    }
+    private static string Window(RoutingNode node) => $"[{Time(node.Ready, up: true)}, {Time(node.Due, up: false)}]";
 
     private static string Place(RoutingNode node) => $"[{ImportText.Number(node.X)}km, {ImportText.Number(node.Y)}km]";
 
     /// <summary>
     /// Minutes where they are exact to the microsecond; else whole microseconds, rounded so that feasibility is kept.
     /// </summary>
-    private static string Time(double minutes, bool up)
-    {
-        var micros = minutes * 60_000_000;
-        if (Math.Round(minutes * 1000) / 1000 == minutes)
-        {
-            return ImportText.Number(minutes) + "min";
-        }
-
-        var whole = (long)(up ? Math.Ceiling(micros) : Math.Floor(micros));
-        return whole.ToString(CultureInfo.InvariantCulture) + "us";
-    }
+    private static string Time(double minutes, bool up) => Math.Round(minutes * 1000) / 1000 == minutes
+        ? ImportText.Number(minutes) + "min"
+        : Invariant($"{InstanceConversion.Micros(minutes, up)}us");
 }
 
 /// <summary>
@@ -131,28 +90,22 @@ internal sealed class RoutingImporter(
 /// </summary>
 internal static class InstanceConversion
 {
-    /// <summary>Metres in one unit of length.</summary>
-    public const double MetresPerUnit = 1000;
-
-    /// <summary>Microseconds in one unit of time.</summary>
-    public const double MicrosPerUnit = 60_000_000;
+    private const double MetresPerUnit = 1000;
+    private const double MicrosPerUnit = 60_000_000;
 
     /// <summary>Nanoseconds per millimetre at 60 km/h.</summary>
-    public const long PaceNanos = 60_000;
+    private const long PaceNanos = 60_000;
 
     /// <summary>A unit of length costs 1, the default cost of a kilometre in scenarios.</summary>
     private const long CostPerMillimetre = 1000;
 
-    /// <summary>The vehicles of an instance, all identical.</summary>
-    /// <param name="instance">The instance.</param>
-    /// <param name="planningMicros">Planning time before time 0 of the instance.</param>
-    /// <param name="fixedCostUnits">Cost of using a vehicle, in units of length.</param>
+    /// <summary>The vehicles of an instance, all identical, and numbered even if there is only one. Time 0 of the
+    /// instance is the end of planning, and the fixed cost is in units of length.</summary>
     public static IReadOnlyList<VehicleSpec> Fleet(
-        RoutingInstance instance, long planningMicros, double fixedCostUnits)
-    {
-        var digits = instance.Vehicles.ToString(System.Globalization.CultureInfo.InvariantCulture).Length;
-        return [.. Enumerable.Range(1, instance.Vehicles).Select(v => new VehicleSpec(
-            "truck-" + v.ToString(System.Globalization.CultureInfo.InvariantCulture).PadLeft(digits, '0'),
+        RoutingInstance instance, long planningMicros, double fixedCostUnits) =>
+    [
+        .. NumberedNames.Of("truck", Math.Max(2, instance.Vehicles)).Select(name => new VehicleSpec(
+            name,
             PlaceOf(instance.Depot),
             new LoadVector(Thousandths(instance.Capacity)),
             PaceNanos,
@@ -160,8 +113,8 @@ internal static class InstanceConversion
             VehicleSpec.Unlimited,
             WindowOf(instance.Depot, planningMicros),
             CostPerMillimetre: CostPerMillimetre,
-            FixedCost: (long)(fixedCostUnits * MetresPerUnit * 1000) * CostPerMillimetre))];
-    }
+            FixedCost: (long)(fixedCostUnits * MetresPerUnit * 1000) * CostPerMillimetre)).Take(instance.Vehicles),
+    ];
 
     /// <summary>The requests of an instance, by the number of their pickup or customer.</summary>
     public static IReadOnlyList<TransportRequest> Requests(RoutingInstance instance, long planningMicros) =>
@@ -180,7 +133,7 @@ internal static class InstanceConversion
     private static TimeWindow WindowOf(RoutingNode node, long planningMicros) =>
         new(planningMicros + Micros(node.Ready, up: true), planningMicros + Micros(node.Due, up: false));
 
-    private static long Micros(double units, bool up) =>
+    public static long Micros(double units, bool up) =>
         (long)(up ? Math.Ceiling(units * MicrosPerUnit) : Math.Floor(units * MicrosPerUnit));
 
     private static long Thousandths(double amount) => (long)Math.Round(amount * LoadVector.Scale);

@@ -16,8 +16,6 @@ internal static partial class SolomonReader
     private const int Columns = 7;
 
     /// <summary>Reads an instance from the text of its file. Reports all errors at once.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="file">The file's name, for messages.</param>
     public static InstanceReadResult Read(string text, string file)
     {
         var lines = InstanceText.Split(file, text);
@@ -73,8 +71,7 @@ internal static partial class SolomonReader
     {
         if (!IsTitle(lines.Rows[row], expected))
         {
-            var word = lines.Rows[row][0];
-            lines.Add(word, "section", InstanceText.Quoted(word.Text), expected);
+            lines.Reject(lines.Rows[row][0], "section", expected);
         }
     }
 

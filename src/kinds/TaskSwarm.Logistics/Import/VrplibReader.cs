@@ -31,8 +31,6 @@ internal static partial class VrplibReader
     ];
 
     /// <summary>Reads an instance from the text of its file. Reports all errors at once.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="file">The file's name, for messages.</param>
     public static InstanceReadResult Read(string text, string file)
     {
         var lines = InstanceText.SplitAll(file, text);
@@ -58,7 +56,7 @@ internal static partial class VrplibReader
         List<InstanceToken[]> depots = Section(lines, Depots, 1);
         if (depots is [[{ Text: not "1" } depot], ..])
         {
-            lines.Add(depot, "depot", InstanceText.Quoted(depot.Text), "node 1 as the only depot");
+            lines.Reject(depot, "depot", "node 1 as the only depot");
         }
 
         if (lines.Errors.Count > 0)

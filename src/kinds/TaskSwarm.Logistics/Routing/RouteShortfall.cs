@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Logistics.Routing;
 
 /// <summary>
@@ -23,10 +21,7 @@ internal static class RouteShortfall
             unmet?.Obstacle == Obstacle.Skill ? "lacks a skill" : isFull ? "full" : "no time or range left", unmet);
     }
 
-    /// <summary>The violated constraint; null if the request fits.</summary>
-    /// <param name="route">The route.</param>
-    /// <param name="request">The request.</param>
-    /// <param name="skills">The names of the skills that requests require.</param>
+    /// <summary>The violated constraint; null if the request fits. Skills are named by their bits.</summary>
     public static UnmetConstraint? Of(Route route, TransportRequest request, IReadOnlyList<string> skills)
     {
         VehicleSpec vehicle = route.Vehicle;
@@ -45,8 +40,7 @@ internal static class RouteShortfall
             return null;
         }
 
-        if (vehicle.TurnaroundMicros > 0
-            && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
+        if (vehicle.TurnaroundMicros > 0 && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
         {
             return OnTour;
         }
@@ -55,10 +49,9 @@ internal static class RouteShortfall
         bool hasRange = vehicle.RangeMillimetres < VehicleSpec.Unlimited;
         if (hasRange && Relaxed(route, tireless) is var far && far.BestInsertion(request).IsFeasible)
         {
-            return new UnmetConstraint(Obstacle.Range, string.Create(
-                CultureInfo.InvariantCulture,
-                $"gets {vehicle.RangeMillimetres / 1e6:0.#} km where its tour would be "
-                + $"{LongestTour(far.With(request)!) / 1e6:0.#} km"));
+            (double range, double tour) = (vehicle.RangeMillimetres / 1e6, LongestTour(far.With(request)!) / 1e6);
+            return new UnmetConstraint(
+                Obstacle.Range, Invariant($"gets {range:0.#} km where its tour would be {tour:0.#} km"));
         }
 
         if (Fits(route, vehicle with { Capacity = Boundless }, request))

@@ -1,19 +1,14 @@
-using System.Numerics;
-
 namespace TaskSwarm.Logistics.Routing;
 
 /// <summary>The skills that requests require, each with its bit in <see cref="TransportRequest.Requires"/> and
 /// <see cref="VehicleSpec.Skills"/>.</summary>
-internal sealed class SkillTable
+internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
 {
     private const int Most = 64;
 
-    /// <summary>The table of a scenario.</summary>
-    public SkillTable(IEnumerable<RequestDeclaration> requests) =>
-        Names = [.. requests.SelectMany(r => r.Requires ?? []).Select(s => s.Value).Distinct(StringComparer.Ordinal)];
-
     /// <summary>The names of the skills; the index is the number of the bit.</summary>
-    public IReadOnlyList<string> Names { get; }
+    public IReadOnlyList<string> Names { get; } =
+        [.. requests.SelectMany(r => r.Requires ?? []).Select(s => s.Value).Distinct(StringComparer.Ordinal)];
 
     /// <summary>The bits of skills. One that no request requires has none.</summary>
     public ulong Of(IEnumerable<Located<string>>? skills) =>
@@ -21,16 +16,8 @@ internal sealed class SkillTable
             .Aggregate(0UL, (bits, n) => bits | (1UL << n.Index));
 
     /// <summary>The names of the skills that a request requires and a vehicle lacks.</summary>
-    public static string Missing(VehicleSpec vehicle, TransportRequest request, IReadOnlyList<string> names)
-    {
-        var lacking = new List<string>();
-        for (var bits = request.Requires & ~vehicle.Skills; bits != 0; bits &= bits - 1)
-        {
-            lacking.Add(names[BitOperations.TrailingZeroCount(bits)]);
-        }
-
-        return string.Join(" and ", lacking);
-    }
+    public static string Missing(VehicleSpec vehicle, TransportRequest request, IReadOnlyList<string> names) =>
+        string.Join(" and ", names.Where((_, bit) => (request.Requires & ~vehicle.Skills & (1UL << bit)) != 0));
 
     /// <summary>Reports misspelt skills. A request whose skills no vehicle has is not refused: it stays undone, as on a
     /// day on which the vehicle for it is missing.</summary>

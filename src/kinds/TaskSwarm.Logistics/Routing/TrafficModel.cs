@@ -18,7 +18,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     public long Arrival(in RoadLeg leg)
     {
         var free = leg.FreeMicros;
-        var concerned = Concerned(leg, free);
+        var concerned = Concerned(leg);
         if (concerned.Count == 0 || leg.Millimetres == 0)
         {
             return leg.DepartMicros + free;
@@ -45,22 +45,12 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         return Math.Max(leg.DepartMicros + free, (long)Math.Ceiling(time - 1e-3));
     }
 
-    private List<TrafficJam> Concerned(in RoadLeg leg, long free)
-    {
-        var found = new List<TrafficJam>();
-        foreach (var jam in jams)
-        {
-            // A jam that ends before or begins long after the leg is irrelevant; a rough bound is enough.
-            var latest = leg.DepartMicros + (100 * (double)free);
-            if (jam.UntilMicros > leg.DepartMicros && jam.FromMicros < latest
-                && (jam.Vehicles is null || jam.Vehicles.Contains(leg.Vehicle)))
-            {
-                found.Add(jam);
-            }
-        }
-
-        return found;
-    }
+    /// <summary>A jam that ends before or begins long after the leg is irrelevant; a rough bound is enough.</summary>
+    private List<TrafficJam> Concerned(RoadLeg leg) =>
+    [
+        .. jams.Where(jam => jam.UntilMicros > leg.DepartMicros && jam.Vehicles?.Contains(leg.Vehicle) != false
+            && jam.FromMicros < leg.DepartMicros + (100 * (double)leg.FreeMicros)),
+    ];
 
     private static double FactorAt(List<TrafficJam> jams, in RoadLeg leg, double time, double done)
     {
@@ -124,13 +114,8 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     private static double Later(double next, double cut, double done) => cut > done + Nudge && cut < next ? cut : next;
 }
 
-/// <summary>Reduced vehicle speeds for a period, on part or all of the map.</summary>
-/// <param name="FromMicros">Start, microseconds.</param>
-/// <param name="UntilMicros">End, microseconds.</param>
-/// <param name="Factor">Speed factor; above 0.</param>
-/// <param name="Centre">Centre of the affected circle; null for the whole map.</param>
-/// <param name="RadiusMetres">Radius of the circle.</param>
-/// <param name="Vehicles">Indices of the affected vehicles; null for all.</param>
+/// <summary>Speeds multiplied by a factor above 0 for a period: in a circle, or everywhere without a centre; of the
+/// vehicles with some indices, or of all if null.</summary>
 internal sealed record TrafficJam(
     long FromMicros,
     long UntilMicros,
@@ -139,12 +124,6 @@ internal sealed record TrafficJam(
     double RadiusMetres = 0,
     IReadOnlySet<int>? Vehicles = null);
 
-/// <summary>A vehicle's leg between two places, at departure.</summary>
-/// <param name="Vehicle">Index of the vehicle.</param>
-/// <param name="From">Start of the leg.</param>
-/// <param name="To">End of the leg.</param>
-/// <param name="Millimetres">Length of the leg.</param>
-/// <param name="DepartMicros">Departure, microseconds.</param>
-/// <param name="FreeMicros">Travel time without these jams, microseconds.</param>
+/// <summary>A vehicle's leg between two places, with its travel time on a free road.</summary>
 internal readonly record struct RoadLeg(
     int Vehicle, Vec3 From, Vec3 To, long Millimetres, long DepartMicros, long FreeMicros);

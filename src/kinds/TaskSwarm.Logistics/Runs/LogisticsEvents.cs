@@ -1,11 +1,7 @@
 namespace TaskSwarm.Logistics.Runs;
 
-/// <summary>A vehicle drove a leg without a stop.</summary>
-/// <param name="From">Start of the leg.</param>
-/// <param name="To">End of the leg.</param>
-/// <param name="Departed">Departure; the arrival is the event's time.</param>
-/// <param name="Millimetres">Length of the leg.</param>
-/// <param name="LoadPermille">Highest utilisation of the capacity over all dimensions, thousandths.</param>
+/// <summary>A vehicle drove a leg without a stop; the event's time is the arrival. Its load is the highest utilisation
+/// of the capacity over all dimensions.</summary>
 internal sealed record LegDriven(Vec3 From, Vec3 To, SimTime Departed, long Millimetres, int LoadPermille)
     : DomainEvent, IExplainedEvent, IMovementEvent
 {
@@ -45,16 +41,10 @@ internal sealed record StopServed(
     }
 }
 
-/// <summary>A driver begins a break on tour.</summary>
-/// <param name="Number">Which of the vehicle's breaks it is, from 0.</param>
-/// <param name="At">Position of the vehicle.</param>
-/// <param name="Until">End of the break.</param>
+/// <summary>A driver begins a break on tour; the breaks of a vehicle are numbered from 0.</summary>
 internal sealed record BreakBegan(int Number, Vec3 At, SimTime Until) : DomainEvent;
 
-/// <summary>A vehicle has charged on tour; the event's time is the end.</summary>
-/// <param name="At">Position of the charger.</param>
-/// <param name="Began">Arrival of the vehicle.</param>
-/// <param name="Millimetres">The range that it has gained.</param>
+/// <summary>A vehicle has gained range at a charger on tour; the event's time is the end.</summary>
 internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) : DomainEvent, IExplainedEvent
 {
     public WorkInterval? Work() => new(Began) { Activity = "charge" };
@@ -63,21 +53,16 @@ internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) 
 /// <summary>A vehicle left its depot.</summary>
 internal sealed record TourBegan : DomainEvent;
 
-/// <summary>A vehicle has returned to its depot.</summary>
-/// <param name="Millimetres">Length of the tour.</param>
+/// <summary>A vehicle has ended a tour of some length.</summary>
 internal sealed record TourEnded(long Millimetres) : DomainEvent;
 
-/// <summary>A vehicle that broke down on tour, with loads aboard, has been repaired.</summary>
-/// <param name="At">Position of the vehicle.</param>
-/// <param name="Aboard">Number of loads aboard.</param>
+/// <summary>A vehicle that broke down on tour, with so many loads aboard, has been repaired.</summary>
 internal sealed record BrokeDownOnTour(Vec3 At, int Aboard) : DomainEvent, IMovementEvent
 {
     Movement IMovementEvent.Movement => new(At, At);
 }
 
-/// <summary>A load is in a vehicle that broke down and is to be picked up there by another.</summary>
-/// <param name="Request">Number of the request.</param>
-/// <param name="At">The vehicle's last known position.</param>
+/// <summary>A load is to be picked up at the last known position of a vehicle that broke down.</summary>
 internal sealed record LoadStranded(int Request, Vec3 At) : DomainEvent, IExplainedEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("seeks another vehicle for a load", IsFault: true, Task: new TaskId(Request));
@@ -86,12 +71,8 @@ internal sealed record LoadStranded(int Request, Vec3 At) : DomainEvent, IExplai
         ExplanationKind.Failure, new TaskId(Request), "seeks another vehicle to fetch the load from the broken one");
 }
 
-/// <summary>A series of rounds of re-auction has ended.</summary>
-/// <param name="Rounds">Number of rounds.</param>
-/// <param name="Improvements">Number of rounds that improved the joint plan.</param>
-/// <param name="Swaps">Number of swaps among them.</param>
-/// <param name="CostBefore">Cost of the joint plan before.</param>
-/// <param name="CostAfter">Cost of the joint plan after.</param>
+/// <summary>A session of re-auction has ended. Improvements are the rounds that lowered the cost of the joint plan,
+/// swaps included.</summary>
 internal sealed record ReauctionEnded(int Rounds, int Improvements, int Swaps, long CostBefore, long CostAfter)
     : DomainEvent, INotableEvent
 {
@@ -100,8 +81,6 @@ internal sealed record ReauctionEnded(int Rounds, int Improvements, int Swaps, l
 }
 
 /// <summary>The day began before all planned rounds of re-auction were held.</summary>
-/// <param name="Rounds">Number of rounds that were held.</param>
-/// <param name="Planned">Number of rounds that the scenario asks for.</param>
 internal sealed record ReauctionCutShort(int Rounds, int Planned) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant(

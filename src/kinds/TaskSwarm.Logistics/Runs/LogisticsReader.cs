@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -10,7 +8,7 @@ namespace TaskSwarm.Logistics.Runs;
 /// Reads the legs and services of a run. Produces the kind's metrics, the plan in the format of the public checkers
 /// (one route per tour), and the plot with routes on the map and a Gantt chart of the vehicles.
 /// </summary>
-internal sealed class LogisticsReader
+internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource, IAdviceSource, IRouteSource
 {
     /// <summary>Calls and answers in a round of re-auction, on average.</summary>
@@ -20,10 +18,8 @@ internal sealed class LogisticsReader
     /// metrics for many instants.</summary>
     private const int MostVehicles = 500;
 
-    private readonly FleetPlan plan;
-    private readonly string name;
-    private readonly BestKnown? best;
-    private readonly VehicleLog[] logs;
+    /// <summary>Snapshots have no roads, and a restored log must be the same.</summary>
+    private readonly VehicleLog[] logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
     private readonly List<(double Seconds, int Vehicle)> failures = [];
     private readonly Distribution lateness = new();
     private long onTime;
@@ -43,29 +39,16 @@ internal sealed class LogisticsReader
     private long lateMicros;
     private double loadKilometres;
 
-    public LogisticsReader(FleetPlan plan, string name, BestKnown? best)
-    {
-        this.plan = plan;
-        this.name = name;
-        this.best = best;
-
-        // Snapshots have no roads, and a restored log must be the same.
-        logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
-    }
-
     /// <summary>Makes the reader for route sheets.</summary>
     [Transient]
     public required Func<RouteReader> NewRoutes { get; init; }
 
     public IReadOnlyList<string> Advice => missedRounds == 0 ? [] :
     [
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"The day began after {plan.Reauction.Rounds - missedRounds:N0} of {plan.Reauction.Rounds:N0} rounds of ")
-        + "re-auction, so the routes may be longer than necessary. The longer the network's latency, the longer a "
-        + string.Create(
-            CultureInfo.InvariantCulture,
-            $"round takes; \"planning: {Math.Ceiling(PlanningForAllRounds() / 60e6)}min\" would be enough for all."),
+        Invariant($"The day began after {plan.Reauction.Rounds - missedRounds:N0} of {plan.Reauction.Rounds:N0} ")
+        + "rounds of re-auction, so the routes may be longer than necessary. The longer the network's latency, the "
+        + Invariant($"longer a round takes; \"planning: {Math.Ceiling(PlanningForAllRounds() / 60e6)}min\" ")
+        + "would be enough for all.",
     ];
 
     public void OnEvent(in EventRecord record)
@@ -174,22 +157,15 @@ internal sealed class LogisticsReader
 
     public string PlanJson()
     {
-        var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"{{\"instance\": \"{name}\", \"routes\": [");
-        var separator = "";
-        foreach (var tour in logs.SelectMany(l => l.Tours).Where(t => t.Nodes.Count > 0))
-        {
-            text.Append(separator).Append("\n  [").AppendJoin(", ", tour.Nodes).Append(']');
-            separator = ",";
-        }
-
-        return text.Append("\n]}\n").ToString();
+        IEnumerable<string> routes = logs.SelectMany(l => l.Tours).Where(t => t.Nodes.Count > 0)
+            .Select(tour => $"\n  [{string.Join(", ", tour.Nodes)}]");
+        return $"{{\"instance\": \"{name}\", \"routes\": [{string.Join(',', routes)}\n]}}\n";
     }
 
     public IRouteReader NewRouteReader() => NewRoutes();
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        LogisticsPicture.Draw(name, plan, logs, failures);
+        new LogisticsPicture(plan.Fleet, logs, failures).Draw(name);
 
     public IEnumerable<GanttBar> Activities() => logs.SelectMany((log, vehicle) => log.Spans.Select(
         s => new GanttBar(FleetDirectory.Vehicle(vehicle).Index, s.From, s.To, s.What)));
@@ -300,7 +276,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
     }
 
-    /// <summary>Notes an activity on tour; since the one before, the vehicle has stood.</summary>
+    /// <summary>Records an activity on tour; since the one before, the vehicle has stood.</summary>
     public void Spend(SimTime from, SimTime until, string what)
     {
         if (from > busyUntil)
@@ -316,49 +292,35 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 }
 
 /// <summary>The plot of a run: routes on the map, and a Gantt chart of the vehicles.</summary>
-internal static class LogisticsPicture
+internal sealed class LogisticsPicture(
+    IReadOnlyList<VehicleSpec> fleet, VehicleLog[] logs, List<(double Seconds, int Vehicle)> failures)
 {
-    public static RunPlot Draw(
-        string name, FleetPlan plan, VehicleLog[] logs, List<(double Seconds, int Vehicle)> failures)
-    {
-        var used = Enumerable.Range(0, logs.Length).Where(v => logs[v].Tours.Count > 0).ToArray();
-        return new RunPlot(name, [MapOf(plan, logs, used, failures), GanttOf(plan, logs, used, failures)]);
-    }
+    private readonly int[] _used = [.. logs.Index().Where(log => log.Item.Tours.Count > 0).Select(log => log.Index)];
 
-    private static MapPanel MapOf(
-        FleetPlan plan, VehicleLog[] logs, int[] used, List<(double Seconds, int Vehicle)> failures)
-    {
-        var tracks = used.SelectMany(v => logs[v].Tours.Select(t => new Track(plan.Fleet[v].Name, t.Way, v))).ToArray();
-        var depots = plan.Fleet.Select(v => v.Depot).Distinct()
-            .Select(d => new Mark("depot", d, MarkKind.Depot));
-        var stops = used.SelectMany(v => logs[v].Stops.Select(s => new Mark(
-            "", s.At, s.Kind is StopKind.Pickup or StopKind.Collection ? MarkKind.Pickup : MarkKind.Delivery)));
-        var broken = failures.Select(f => new Mark(
-            plan.Fleet[f.Vehicle].Name + " broke down", PlaceAt(logs[f.Vehicle], plan, f), MarkKind.Failure));
-        return new MapPanel("Routes", tracks, [.. depots, .. stops, .. broken]);
-    }
+    public RunPlot Draw(string name) => new(name, [Map(), Gantt()]);
+
+    private MapPanel Map() => new(
+        "Routes",
+        [.. _used.SelectMany(v => logs[v].Tours.Select(t => new Track(fleet[v].Name, t.Way, v)))],
+        [
+            .. LogisticsScene.DepotsOf(fleet),
+            .. _used.SelectMany(v => logs[v].Stops).Select(s => new Mark(
+                "", s.At, s.Kind is StopKind.Pickup or StopKind.Collection ? MarkKind.Pickup : MarkKind.Delivery)),
+            .. failures.Select(f => new Mark(Breakdown(f.Vehicle), PlaceAt(f.Seconds, f.Vehicle), MarkKind.Failure)),
+        ]);
+
+    private GanttPanel Gantt() => new(
+        "Vehicles",
+        [.. _used.Select(v => fleet[v].Name)],
+        [.. _used.SelectMany((v, row) => logs[v].Spans.Select(s => new GanttBar(row, s.From, s.To, s.What)))],
+        [.. failures.Select(f => new Moment(f.Seconds, Breakdown(f.Vehicle)))]);
+
+    private string Breakdown(int vehicle) => fleet[vehicle].Name + " broke down";
 
     /// <summary>Position of a vehicle at its breakdown: the end of the last leg that began before.</summary>
-    private static Vec3 PlaceAt(VehicleLog log, FleetPlan plan, (double Seconds, int Vehicle) failure)
+    private Vec3 PlaceAt(double seconds, int vehicle)
     {
-        var before = log.Spans.Count(s => s.What == VehicleLog.Driving && s.From <= failure.Seconds);
-        var way = log.Tours.SelectMany(t => t.Way.Skip(1)).Take(before).ToArray();
-        return way.Length > 0 ? way[^1] : plan.Fleet[failure.Vehicle].Depot;
-    }
-
-    private static GanttPanel GanttOf(
-        FleetPlan plan, VehicleLog[] logs, int[] used, List<(double Seconds, int Vehicle)> failures)
-    {
-        var bars = new List<GanttBar>();
-        for (var row = 0; row < used.Length; row++)
-        {
-            bars.AddRange(logs[used[row]].Spans.Select(s => new GanttBar(row, s.From, s.To, s.What)));
-        }
-
-        return new GanttPanel(
-            "Vehicles",
-            [.. used.Select(v => plan.Fleet[v].Name)],
-            bars,
-            [.. failures.Select(f => new Moment(f.Seconds, plan.Fleet[f.Vehicle].Name + " broke down"))]);
+        int legs = logs[vehicle].Spans.Count(s => s.What == VehicleLog.Driving && s.From <= seconds);
+        return logs[vehicle].Tours.SelectMany(t => t.Way.Skip(1)).Take(legs).LastOrDefault(fleet[vehicle].Depot);
     }
 }

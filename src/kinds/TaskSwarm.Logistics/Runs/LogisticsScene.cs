@@ -10,7 +10,7 @@ internal static class LogisticsScene
         TaskEnds = ("pickup", "delivery"),
         Picture = background.Picture,
         Outlines = background.Lines,
-        Marks = [.. DepotsOf(plan, [.. sections.Depots ?? [], .. sections.Chargers ?? []])],
+        Marks = [.. MarksOf(plan, [.. sections.Depots ?? [], .. sections.Chargers ?? []])],
         Areas = [.. plan.Traffic.Jams.Select(jam => AreaOf(jam, plan))],
         Tasks =
         [
@@ -20,10 +20,11 @@ internal static class LogisticsScene
         ],
     };
 
-    private static IEnumerable<Mark> DepotsOf(FleetPlan plan, IReadOnlyList<KeyValuePair<string, Vec3>> depots) =>
-        depots.Count > 0
-            ? depots.Select(d => new Mark(d.Key, d.Value, MarkKind.Depot))
-            : plan.Fleet.Select(v => v.Depot).Distinct().Select(at => new Mark("depot", at, MarkKind.Depot));
+    public static IEnumerable<Mark> DepotsOf(IReadOnlyList<VehicleSpec> fleet) =>
+        fleet.Select(v => v.Depot).Distinct().Select(at => new Mark("depot", at, MarkKind.Depot));
+
+    private static IEnumerable<Mark> MarksOf(FleetPlan plan, IReadOnlyList<KeyValuePair<string, Vec3>> named) =>
+        named.Count > 0 ? named.Select(d => new Mark(d.Key, d.Value, MarkKind.Depot)) : DepotsOf(plan.Fleet);
 
     private static SceneArea AreaOf(TrafficJam jam, FleetPlan plan)
     {

@@ -3,10 +3,7 @@ using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Logistics.Runs;
 
-/// <summary>Notes the stops of each vehicle, for route sheets.</summary>
-/// <param name="plan">The scenario.</param>
-/// <param name="sections">What its file calls vehicles, stops and loads.</param>
-/// <param name="days">Its days.</param>
+/// <summary>Records the stops of each vehicle, for route sheets.</summary>
 internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, WorkingDays days) : IRouteReader
 {
     private const int Nobody = -1;
@@ -169,7 +166,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         if (sections.Instance is null)
         {
-            return [.. LogisticsInput.Dimensions(sections)];
+            return [.. DeclaredFleet.Dimensions(sections)];
         }
 
         var used = Enumerable.Range(0, LoadVector.MaxDimensions)
@@ -182,7 +179,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         [.. Enumerable.Range(0, count).Select(d => load[d] / (double)LoadVector.Scale)];
 }
 
-/// <summary>A stop as noted, without what the scenario says of it.</summary>
+/// <summary>A stop as recorded, without its data from the scenario.</summary>
 internal sealed record DiaryStop(
     RouteStopKind Kind, int Request, Vec3 Place, SimTime Arrived, SimTime Began, SimTime Served, SimDuration Late)
 {
@@ -234,7 +231,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
 
     public void Drive(LegDriven leg, SimTime ended)
     {
-        // The leg of a vehicle that breaks down is noted when it is repaired.
+        // The leg of a vehicle that breaks down is recorded when it is repaired.
         var until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         millimetres += leg.Millimetres;
         driving += until - leg.Departed;
@@ -245,7 +242,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     public void Serve(StopServed stop, SimTime ended, RouteStopKind kind) => Add(new DiaryStop(
         kind, stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros)));
 
-    /// <summary>Notes a break or charging where the vehicle is.</summary>
+    /// <summary>Records a break or charging where the vehicle is.</summary>
     public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)
     {
         tours[^1][^1] = tours[^1][^1] with { Left = tours[^1][^1].Left ?? from };

@@ -2,20 +2,20 @@ using System.Text.Json;
 
 namespace TaskSwarm.Logistics.Travel;
 
-/// <summary>What a file of travel times has.</summary>
+/// <summary>The content of a file of travel times.</summary>
 /// <param name="Profiles">Its matrices, all with the same rows.</param>
 internal sealed record MatrixFile(TravelMatrix[] Profiles)
 {
-    /// <summary>What each row is called; empty if the file does not say.</summary>
+    /// <summary>The name of each row; empty if the file has none.</summary>
     public string[] Names { get; init; } = [];
 
-    /// <summary>Where each row is; empty if the file does not say.</summary>
+    /// <summary>The coordinates of each row; empty if the file has none.</summary>
     public RoadPoint[] Points { get; init; } = [];
 
-    /// <summary>What 1 stands for in its travel times; null if it does not say.</summary>
+    /// <summary>The unit of its travel times in seconds; null if unknown.</summary>
     public double? Seconds { get; init; }
 
-    /// <summary>What 1 stands for in its distances; null if it does not say.</summary>
+    /// <summary>The unit of its distances in metres; null if unknown.</summary>
     public double? Metres { get; init; }
 
     public IEnumerable<float[][]> Matrices =>
@@ -45,14 +45,9 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
     }
 }
 
-/// <summary>The ways of one kind of vehicle, from the place of a row to that of a column, in the file's
-/// units.</summary>
-/// <param name="Profile">What the file calls the kind; empty if it has only one.</param>
-/// <param name="Durations">Travel times.</param>
-/// <param name="Distances">Lengths.</param>
+/// <summary>Travel times and lengths from the place of a row to that of a column, in the file's units. The profile is
+/// the kind of vehicle; empty if the file has only one.</summary>
 internal sealed record TravelMatrix(string Profile, float[][]? Durations, float[][]? Distances);
 
-/// <summary>The point of a road to which a router has moved a place.</summary>
-/// <param name="At">The point.</param>
-/// <param name="Moved">How far the place is from it, metres.</param>
+/// <summary>The point of a road to which a router has moved a place, and by how many metres.</summary>
 internal readonly record struct RoadPoint(GeoPoint At, double Moved);

@@ -32,7 +32,7 @@ internal sealed class MatrixPlaces
         added = [.. sections.Requests.Skip(first).SelectMany(Of)];
     }
 
-    /// <summary>The rows by place. Says which places have none, and reports a file that is for other places.</summary>
+    /// <summary>The rows by place. Notes places without one, and reports a file for other places.</summary>
     public Dictionary<Vec3, int> RowsIn(MatrixFile file, Located<string> name)
     {
         var rows = new Dictionary<Vec3, int>();

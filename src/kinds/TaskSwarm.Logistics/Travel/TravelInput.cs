@@ -65,13 +65,13 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
             scenario.Note($"{path.Value} has no distances: they are estimated from travel time and speed");
         }
 
-        DoubtUnits(rows, durations, Incredible, $"{path.Value}: the travel times", "timeUnit: 1min");
-        DoubtUnits(rows, distances, 10, $"{lengths.Value}: the distances", "lengthUnit: 1km");
+        CheckUnits(rows, durations, Incredible, $"{path.Value}: the travel times", "timeUnit: 1min");
+        CheckUnits(rows, distances, 10, $"{lengths.Value}: the distances", "lengthUnit: 1km");
         return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers);
     }
 
-    /// <summary>Says if the ways from the first place are much too short for the straight lines.</summary>
-    private void DoubtUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, double most, string what, string remedy)
+    /// <summary>Warns if the ways from the first place are much too short for the straight lines.</summary>
+    private void CheckUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, double most, string what, string remedy)
     {
         var places = rows.OrderBy(r => r.Value).Take(100).ToArray();
         if (places.Count(p => 10 * p.Key.DistanceTo(places[0].Key) > most * matrix?.Tenths(places[0].Value, p.Value))

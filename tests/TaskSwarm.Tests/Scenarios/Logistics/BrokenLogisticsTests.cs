@@ -50,8 +50,8 @@ public sealed class BrokenLogisticsTests
         },
         {
             "name: van, count: 2", "name: dispatcher",
-            "town.yaml:10:3: vehicles: found two agents called \"dispatcher\"; expected names that are unique; the "
-            + "dispatcher's is \"dispatcher\""
+            "town.yaml:10:13: vehicles[0].name: found two agents called \"dispatcher\"; expected unique names; "
+            + "\"dispatcher\" is reserved"
         },
         {
             "depots: { home: [0m, 0m] }", "instance: none.txt",

@@ -1,0 +1,196 @@
+using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
+
+namespace TaskSwarm.Logistics;
+
+/// <summary>Reads the sections <c>depots</c>, <c>vehicles</c> and <c>requests</c>.</summary>
+internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
+{
+    /// <summary>Stands for the name of a depot where every depot has the goods.</summary>
+    private const string AnyDepot = "any";
+
+    /// <summary>The capacity of a vehicle without a limit: sums of loads stay below it.</summary>
+    private const long Boundless = long.MaxValue / 8;
+
+    private readonly WorkingDays _days = new(scenario);
+    private readonly SkillTable _skills = new(scenario.Sections.Requests!);
+    private readonly List<string> _dimensions = Dimensions(scenario.Sections);
+    private readonly Dictionary<string, Vec3> _depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
+    private bool _isGood = true;
+
+    private LogisticsSections Sections => scenario.Sections;
+
+    /// <summary>The dimensions of the vehicles' capacities; those of the loads too if a vehicle can carry everything.
+    /// </summary>
+    public static List<string> Dimensions(LogisticsSections sections)
+    {
+        var capacities = sections.Vehicles!.SelectMany(g => g.Capacity?.Value ?? []);
+        var loads = sections.Vehicles!.Any(g => g.Capacity is null)
+            ? sections.Requests!.SelectMany(r => r.Load?.Value ?? [])
+            : [];
+        return [.. capacities.Concat(loads).Select(c => c.Key).Distinct(StringComparer.Ordinal)];
+    }
+
+    /// <summary>The vehicles and requests; null if problems were reported.</summary>
+    public LogisticsInput? Read()
+    {
+        bool isReadable = Require(
+                _dimensions.Count <= LoadVector.MaxDimensions, nameof(Sections.Vehicles),
+                $"{_dimensions.Count} dimensions of capacity", $"at most {LoadVector.MaxDimensions}")
+            && _skills.Check(scenario)
+            && Require(
+                _days.FitIntoRun, nameof(Sections.Days), $"{_days.Count} days in a shorter run",
+                $"a duration of {_days.Count}d");
+        if (!isReadable)
+        {
+            return null;
+        }
+
+        List<VehicleSpec> fleet = ReadFleet();
+        List<TransportRequest> requests = ReadRequests(
+            [.. fleet.Select(v => v.Depot).Distinct()], [.. fleet.Select(v => v.LastPlace).Distinct()]);
+        return _isGood ? new LogisticsInput(fleet, requests) { Skills = _skills.Names } : null;
+    }
+
+    private List<VehicleSpec> ReadFleet()
+    {
+        long total = Sections.Vehicles!.Sum(g => (long)g.Count * g.ShiftsOn(_days));
+        if (!Require(
+            total < ScenarioLimits.Agents, nameof(Sections.Vehicles), $"{total} vehicles",
+            $"fewer than {ScenarioLimits.Agents}"))
+        {
+            return [];
+        }
+
+        var travel = new TravelInput(scenario, _days);
+        List<(Located<string> Name, VehicleSpec[] Vehicles)> groups =
+            [.. Sections.Vehicles!.Select(group => (group.Name, VehiclesOf(group, travel)))];
+        _isGood &= scenario.RequireUniqueNames(
+            groups.Select(g => (g.Name, g.Vehicles.Select(v => v.Name))), FleetDirectory.DispatcherName);
+        return [.. groups.SelectMany(g => g.Vehicles)];
+    }
+
+    private VehicleSpec[] VehiclesOf(VehicleGroup group, TravelInput travel)
+    {
+        Located<VehiclePlace>? wanted = group.IsOpenEnded ? null : group.End;
+        Vec3? end = wanted is null ? null : PlaceOf(wanted.Value);
+        if (PlaceOf(group.Depot) is not { } depot || (wanted is not null && end is null))
+        {
+            return [];
+        }
+
+        LoadVector capacity = group.Capacity is { } limits
+            ? LoadOf(limits)
+            : new LoadVector(Boundless, Boundless, Boundless, Boundless);
+        (ITravelModel? roads, ulong skills) = (travel.For(group), _skills.Of(group.Skills));
+        return [.. group.Make(depot, capacity, _days, end).Select(v => v with { Roads = roads, Skills = skills })];
+    }
+
+    /// <summary>The requests, given the places where vehicles start and end.</summary>
+    private List<TransportRequest> ReadRequests(Vec3[] starts, Vec3[] ends)
+    {
+        List<TransportRequest> requests = [];
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        Vec3 first = Sections.Depots!.Select(d => d.Value)
+            .FirstOrDefault(starts.ToHashSet().Contains, Sections.Depots![0].Value);
+        foreach (RequestDeclaration declared in Sections.Requests!)
+        {
+            if (!names.Add(declared.Name.Value))
+            {
+                Report(declared.Name.Problem($"\"{declared.Name.Value}\" a second time", "a name of its own"));
+            }
+
+            LoadVector load = declared.Load is { } amounts ? LoadOf(amounts) : LoadVector.Zero;
+            bool isAny = declared.Depot?.Value == AnyDepot && !_depots.ContainsKey(AnyDepot);
+            Vec3 depot = !isAny && declared.Depot is { } named ? PlaceOf(named) ?? first : first;
+            requests.Add(RequestOf(declared, requests.Count, load, depot, isAny ? [] : starts, isAny ? [] : ends));
+        }
+
+        return requests;
+    }
+
+    /// <summary>A request, whose stops have the node numbers 1 and 2 in plans, 3 and 4, and so on. Its depot is the one
+    /// that it names, or else the first one where vehicles start.</summary>
+    private TransportRequest RequestOf(
+        RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends)
+    {
+        var (first, second) = ((2 * id) + 1, (2 * id) + 2);
+        var pickup = declared.Pickup?.ToSite(_days, first);
+        var delivery = declared.Delivery?.ToSite(_days, second);
+        var isOneStop = declared.IsVisit || (delivery is null
+            && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
+        return new TransportRequest(
+            id,
+            declared.Name.Value,
+            load,
+            isOneStop ? null : pickup ?? PickupIn(depot, starts, first),
+            isOneStop ? (pickup ?? delivery)! : delivery ?? new ServiceSite(depot, TimeWindow.Always, 0, second),
+            declared.Release is { } release ? _days.Start + release.Micros : 0)
+        {
+            IsCollected = isOneStop,
+            Priority = (int)declared.Priority,
+            Requires = _skills.Of(declared.Requires),
+        };
+    }
+
+    /// <summary>
+    /// The pickup of a load that lies in a depot. Null where all vehicles start there: they load it before they leave.
+    /// Otherwise it is fetched like any other, by vehicles from other depots too, because it exists only once.
+    /// </summary>
+    private static ServiceSite? PickupIn(Vec3 depot, Vec3[] starts, int node) =>
+        Array.TrueForAll(starts, start => start == depot) ? null : new ServiceSite(depot, TimeWindow.Always, 0, node);
+
+    private Vec3? PlaceOf(Located<VehiclePlace> place) =>
+        place.Value.Depot is { } name ? PlaceOf(new Located<string>(name, place.Place, place.Path)) : place.Value.At;
+
+    /// <summary>The place of a depot; null if there is none of that name, which is reported.</summary>
+    private Vec3? PlaceOf(Located<string> name)
+    {
+        if (_depots.TryGetValue(name.Value, out Vec3 place))
+        {
+            return place;
+        }
+
+        Report(name.Problem(
+            $"\"{name.Value}\", which is no depot", "the name of a depot",
+            Suggestion.DidYouMean(name.Value, Sections.Depots!.Select(d => d.Key))));
+        return null;
+    }
+
+    private LoadVector LoadOf(Located<Amounts> amounts)
+    {
+        Span<long> load = stackalloc long[LoadVector.MaxDimensions];
+        foreach (var (name, amount) in amounts.Value)
+        {
+            var dimension = _dimensions.IndexOf(name);
+            if (dimension < 0)
+            {
+                Report(amounts.Problem(
+                    $"\"{name}\", which no vehicle can carry",
+                    "a dimension of the vehicles' capacity",
+                    Suggestion.DidYouMean(name, _dimensions) ?? "dimensions are " + string.Join(", ", _dimensions)));
+                continue;
+            }
+
+            load[dimension] = (long)Math.Round(amount * LoadVector.Scale);
+        }
+
+        return LoadVector.Of(load);
+    }
+
+    private bool Require(bool isMet, string section, string found, string expected)
+    {
+        if (!isMet)
+        {
+            scenario.Problem(section, found, expected);
+        }
+
+        _isGood &= isMet;
+        return isMet;
+    }
+
+    private void Report(Problem problem)
+    {
+        scenario.Problem(problem);
+        _isGood = false;
+    }
+}
