@@ -241,13 +241,13 @@ internal sealed class RoadRoute(Route route)
     private Itinerary ItineraryWith(in Hop pickup, int pickupBefore, in Hop delivery, int deliveryBefore)
     {
         _itinerary.Begin(Vehicle, _hops[0].At);
-        for (int k = 0; k <= Count; k++)
+        (int count, bool isIdle) = (Count, route.IsIdle);
+        for (int k = 0; k <= count; k++)
         {
             if (k != pickupBefore && k != deliveryBefore)
             {
                 ref readonly Hop known = ref _hops[k + 1];
-                Waypoint place = route.IsIdle ? _hops[0].At : known.At;
-                _itinerary.Add(new Halt(known.Site, place, known.Trip, route.IsReloadAt(k)));
+                _itinerary.Add(new Halt(known.Site, isIdle ? _hops[0].At : known.At, known.Trip, route.IsReloadAt(k)));
                 continue;
             }
 
