@@ -36,7 +36,7 @@ internal static partial class DeadCode
             ];
             foreach (IMemberDefinition member in dead)
             {
-                yield return $"{type.FullName}: {member.Name}";
+                yield return $"{type.Name}.{member.Name}";
             }
         }
     }
@@ -45,7 +45,8 @@ internal static partial class DeadCode
     /// </summary>
     private static bool MustBeCalled(MethodDefinition method) =>
         !IsOffered(method.DeclaringType, method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly)
-        && (!method.IsVirtual || method.DeclaringType.IsInterface) && !Has(method.DeclaringType, "GeneratedCode")
+        && (!method.IsVirtual || (method.DeclaringType.IsInterface && !method.HasOverrides))
+        && !Has(method.DeclaringType, "GeneratedCode")
         && !method.IsConstructor && !method.IsRemoveOn && !method.Name.Contains('<', StringComparison.Ordinal)
         && !(Has(method, "CompilerGenerated") && (!method.IsGetter || IsRecord(method.DeclaringType)));
 

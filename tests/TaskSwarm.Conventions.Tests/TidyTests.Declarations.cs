@@ -7,8 +7,19 @@ namespace TaskSwarm.Conventions.Tests;
 /// <content>Declarations that are dead, scattered, or named like others.</content>
 public sealed partial class TidyTests
 {
+    /// <summary>What tests cannot learn in another way: the plans that they audit runs against, the descriptions that
+    /// they compare with the manual, and a port that the system has chosen.</summary>
+    private static readonly string[] ForTests =
+    [
+        "FleetFacts.get_Plan", "ServingFacts.get_Plan", "TrafficFacts.get_Plan", "TableSchema.get_Description",
+        "HealthEndpoint.get_Address",
+    ];
+
+    /// <summary>Events and messages keep their names, which digests and stored runs contain.</summary>
+    private static readonly string[] StoredTwins = ["RequestAnswered", "StepTimer"];
+
     [Fact]
-    public void Every_declaration_outside_the_public_API_is_used() => DeadCode.Find().ShouldBeEmpty();
+    public void Every_declaration_outside_the_public_API_is_used() => DeadCode.Find().Except(ForTests).ShouldBeEmpty();
 
     [Fact]
     public void A_class_in_more_than_two_files_says_why() => (
@@ -23,7 +34,7 @@ public sealed partial class TidyTests
     [Fact]
     public void No_two_types_have_one_name() => Source.Packaged.SelectMany(assembly => assembly.GetTypes())
         .Where(type => !type.IsNested && type.Namespace?.StartsWith("TaskSwarm", StringComparison.Ordinal) == true)
-        .GroupBy(type => type.Name).Where(twins => twins.Count() > 1)
+        .GroupBy(type => type.Name).Where(twins => twins.Count() > 1 && !StoredTwins.Contains(twins.Key))
         .Select(twins => string.Join(" and ", twins.Select(type => type.FullName)))
         .ShouldBeEmpty();
 

@@ -124,9 +124,6 @@ internal sealed class Popularity
     public int ContentOf(int cache, SimTime at, int rank) =>
         _contents[at.Micros / _everyMicros][_localRanks[cache][rank]];
 
-    /// <summary>The share of requests for a rank.</summary>
-    public double ShareOf(int rank) => (_cumulative[rank] - (rank == 0 ? 0 : _cumulative[rank - 1])) / _cumulative[^1];
-
     /// <summary>The content of a client's request, for a uniform random number from [0, 1).</summary>
     public int Draw(int cache, SimTime at, double uniform)
     {

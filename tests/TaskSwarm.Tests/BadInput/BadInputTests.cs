@@ -42,7 +42,7 @@ public class BadInputTests
     [MemberData(nameof(Instances))]
     public void A_broken_instance_gets_exactly_its_messages(string file)
     {
-        var result = InstanceReader.ReadFile(BrokenFiles.PathOf(file));
+        var result = Scenarios.Import.InstanceReaderTests.ReadFile(BrokenFiles.PathOf(file));
 
         result.Instance.ShouldBeNull();
         BrokenFiles.ShouldMatchExpected(file, result.Errors.Select(error => error.ToString()));

@@ -24,11 +24,6 @@ internal static class InstanceReader
         : InstanceText.Split("", text[..Math.Min(text.Length, HeadLength)]).Rows is [[var first, ..], ..] rows
             && InstanceText.IsNumber(first) && !rows.Take(2).Any(SolomonReader.IsNode) ? "li-lim"
         : "solomon";
-
-    /// <summary>Reads an instance from a file; a <c>.gz</c> file is decompressed.</summary>
-    public static InstanceReadResult ReadFile(string path) => InstanceFile.ReadText(path, out var error) is { } text
-        ? Read(text, path)
-        : new InstanceReadResult(null, [error!]);
 }
 
 /// <summary>The instance, or null and all errors in the order of the file.</summary>

@@ -100,10 +100,10 @@ public sealed class PopularityTests
             asked[popularity.Draw(0, SimTime.Zero, random.NextDouble())]++;
         }
 
-        (popularity.ShareOf(0) / popularity.ShareOf(9)).ShouldBe(Math.Pow(10, 0.8), 1e-9);
+        double sum = Enumerable.Range(1, 50).Sum(rank => Math.Pow(rank, -0.8));
         for (int rank = 0; rank < 50; rank++)
         {
-            (asked[rank] / 100_000.0).ShouldBe(popularity.ShareOf(rank), 0.005);
+            (asked[rank] / 100_000.0).ShouldBe(Math.Pow(rank + 1, -0.8) / sum, 0.005);
         }
     }
 

@@ -195,9 +195,9 @@ public sealed class InstanceReaderTests
         var path = Path.Combine(folder, "lc1.txt.gz");
         WritePacked(path, Encoding.UTF8.GetBytes(LiLim));
 
-        InstanceReader.ReadFile(path).Instance!.Name.ShouldBe("lc1");
+        ReadFile(path).Instance!.Name.ShouldBe("lc1");
         File.WriteAllBytes(path, [0x1F, 0x8B, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]);
-        InstanceReader.ReadFile(path).Errors.ShouldHaveSingleItem()
+        ReadFile(path).Errors.ShouldHaveSingleItem()
             .ToString().ShouldBe($"{path}: file: found damaged gzip data; expected a complete gzip file");
         Directory.Delete(folder, recursive: true);
     }
@@ -213,7 +213,7 @@ public sealed class InstanceReaderTests
         WritePacked(path, Encoding.UTF8.GetBytes(LiLim));
         File.WriteAllBytes(path, File.ReadAllBytes(path)[..kept]);
 
-        InstanceReader.ReadFile(path).Errors.ShouldHaveSingleItem()
+        ReadFile(path).Errors.ShouldHaveSingleItem()
             .ToString().ShouldBe($"{path}: file: found damaged gzip data; expected a complete gzip file");
         Directory.Delete(folder, recursive: true);
     }
@@ -225,15 +225,20 @@ public sealed class InstanceReaderTests
         var path = Path.Combine(folder, "bomb.gz");
         WritePacked(path, new byte[ScenarioLimits.FileBytes + 1]);
 
-        InstanceReader.ReadFile(path).Errors.ShouldHaveSingleItem()
+        ReadFile(path).Errors.ShouldHaveSingleItem()
             .ToString().ShouldBe($"{path}: file: found more; expected at most 8388608 bytes of text");
         Directory.Delete(folder, recursive: true);
     }
 
     [Fact]
     public void A_missing_file_is_an_error_and_no_exception() =>
-        InstanceReader.ReadFile("no/such/file.txt").Errors.ShouldHaveSingleItem()
+        ReadFile("no/such/file.txt").Errors.ShouldHaveSingleItem()
             .ToString().ShouldBe("no/such/file.txt: file: found no such file; expected the path of an instance file");
+
+    internal static InstanceReadResult ReadFile(string path) =>
+        InstanceFile.ReadText(path, out Problem? error) is { } text
+            ? InstanceReader.Read(text, path)
+            : new InstanceReadResult(null, [error!]);
 
     private static void WritePacked(string path, byte[] bytes)
     {
