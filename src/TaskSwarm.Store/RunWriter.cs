@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Text;
-using Akka.Actor;
+using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 using TaskSwarm.Store.Writing;
 
@@ -17,54 +17,28 @@ namespace TaskSwarm.Store;
 /// </remarks>
 public sealed class RunWriter : IAsyncDisposable
 {
-    /// <summary>Age at which a run gets its persistent actors. Starting them takes longer than a short run, which is
-    /// written without them when it ends.</summary>
-    private static readonly TimeSpan ShortRun = TimeSpan.FromMilliseconds(400);
-
-    private const int MostHeld = 2;
-
-    private readonly RunBackend _backend;
-    private readonly WriterLink _link;
-    private readonly object _gate = new();
-    private readonly List<AcceptEpoch> _held = [];
+    private readonly Database _database;
+    private readonly ClaimedRun _run;
+    private readonly CommitLoop _loop;
     private readonly HashSet<string> _layouts;
-    private Task<IActorRef>? _supervisor;
-    private Task _told = Task.CompletedTask;
+    private readonly Func<Task> _readBack;
     private long _last;
     private bool _finishing;
     private bool _hasPieces;
 
+    /// <param name="database">The database.</param>
     /// <param name="run">The run.</param>
-    /// <param name="backend">Writes the run.</param>
-    /// <param name="link">State shared with the supervisor.</param>
+    /// <param name="loop">Commits the run's epochs and snapshots.</param>
     /// <param name="layoutId">The layout that was stored with the run, or empty.</param>
-    /// <param name="hasPieces">Whether an earlier writer stored pieces of the run.</param>
-    internal RunWriter(RunRecord run, RunBackend backend, WriterLink link, string layoutId, bool hasPieces)
+    /// <param name="readBack">Verifies the run once it is sealed.</param>
+    internal RunWriter(Database database, ClaimedRun run, CommitLoop loop, string layoutId, Func<Task> readBack)
     {
-        _hasPieces = hasPieces;
-        _layouts = [layoutId];
-        Run = run;
-        _backend = backend;
-        _link = link;
-        LastEpoch = run.Epochs;
-        _last = run.Epochs;
-        _ = StartLaterAsync();
-    }
-
-    /// <summary>For tests that kill the supervisor or its journal.</summary>
-    internal Task<IActorRef> Supervisor
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return StartSupervisor();
-            }
-        }
+        (_database, _run, _loop, _readBack) = (database, run, loop, readBack);
+        (_last, _hasPieces, _layouts) = (run.Record.Epochs, run.HasPieces, [layoutId]);
     }
 
     /// <summary>The run as it was when this writer was made.</summary>
-    public RunRecord Run { get; }
+    public RunRecord Run => _run.Record;
 
     /// <summary>The run's id.</summary>
     public string RunId => Run.Id;
@@ -72,10 +46,12 @@ public sealed class RunWriter : IAsyncDisposable
     /// <summary>
     /// Number of the last committed epoch when this writer was created; 0 if none. The next epoch has the next number.
     /// </summary>
-    public long LastEpoch { get; }
+    public long LastEpoch => Run.Epochs;
 
     /// <summary>Number of the last committed epoch.</summary>
-    public long CommittedEpoch => _link.Committed;
+    public long CommittedEpoch => _loop.Committed;
+
+    private int PieceBytes => _database.Options.PieceBytes;
 
     /// <summary>
     /// Queues an epoch. Waits only while the queue is full (backpressure from a slow database), and while the pieces of
@@ -99,14 +75,13 @@ public sealed class RunWriter : IAsyncDisposable
             throw new ArgumentException($"Epoch {block.Number} does not follow epoch {_last}.", nameof(block));
         }
 
-        if (block.Payload.Length > _backend.PieceBytes)
+        if (block.Payload.Length > PieceBytes)
         {
             block = block with { Pieces = await WritePiecesAsync("an epoch", new(block.Payload), cancellation) };
         }
 
-        await _link.EnterAsync(cancellation);
+        await _loop.AddAsync(block, cancellation);
         _last = block.Number;
-        Tell(new AcceptEpoch(block));
     }
 
     /// <summary>
@@ -134,18 +109,18 @@ public sealed class RunWriter : IAsyncDisposable
                 nameof(block));
         }
 
-        if (block.Content.Length > _backend.PieceBytes)
+        if (block.Content.Length > PieceBytes)
         {
             await DeleteUnusedPiecesAsync(cancellation);
             PieceList pieces = await WritePiecesAsync("a snapshot", block.Content, cancellation);
             block = block with { Payload = default, Pieces = pieces };
         }
 
-        byte[]? sum = block.Epoch == _last
-            ? null
-            : await _backend.Store.SnapshotSumAsync(RunId, block.Epoch, cancellation);
-        await _link.EnterAsync(cancellation);
-        Tell(new AcceptSnapshot(block, sum));
+        byte[]? sum = block.Epoch == _last ? null : await _database.RetryAsync(
+            $"while a snapshot of run {RunId} was stored",
+            async s => await EpochChain.SnapshotSumAsync(s, await RunTable.RequireAsync(s, RunId), block.Epoch),
+            cancellation);
+        await _loop.AddAsync(block, sum, cancellation);
     }
 
     /// <summary>
@@ -163,7 +138,8 @@ public sealed class RunWriter : IAsyncDisposable
         RequireOpen();
         if (!_layouts.Contains(id))
         {
-            await _backend.Store.KeepLayoutAsync(id, content, cancellation);
+            await _database.RetryAsync(
+                "while a layout was stored", s => LayoutTable.AddAsync(s, id, content), cancellation);
             _layouts.Add(id);
         }
     }
@@ -186,13 +162,16 @@ public sealed class RunWriter : IAsyncDisposable
         }
 
         await DeleteUnusedPiecesAsync(cancellation);
-        if (ending.Ending.Length > _backend.PieceBytes)
+        if (ending.Ending.Length > PieceBytes)
         {
             ending = ending with { Pieces = await WritePiecesAsync("the ending", new(ending.Ending), cancellation) };
         }
 
-        await FinishAsync(ending).WaitAsync(cancellation);
-        await _backend.Store.ConfirmAsync(RunId).WaitAsync(cancellation);
+        _finishing = true;
+        _loop.Finish(ending);
+        await _loop.Ended.WaitAsync(cancellation);
+        _loop.ThrowIfFailed();
+        await _readBack().WaitAsync(cancellation);
     }
 
     /// <summary>
@@ -201,121 +180,57 @@ public sealed class RunWriter : IAsyncDisposable
     /// </summary>
     public async ValueTask DisposeAsync()
     {
-        try
+        if (!_finishing)
         {
-            await (_finishing ? _link.Finished : FinishAsync(null));
-        }
-        catch (StoreException)
-        {
-            // An earlier call has already reported the failure; the stored epochs are a valid prefix of the run.
+            _finishing = true;
+            _loop.Finish(null);
         }
 
-        if (_supervisor is not null)
-        {
-            PersistenceSystem.Stop(await _supervisor);
-        }
+        await _loop.Ended;
     }
 
+    /// <summary>Commits the pieces of a large value, one by one.</summary>
     private async Task<PieceList> WritePiecesAsync(
         string what, ReadOnlySequence<byte> value, CancellationToken cancellation)
     {
         _hasPieces = true;
         try
         {
-            return await _backend.Store.WritePiecesAsync(RunId, _backend.Owner, what, value, cancellation);
+            return await PieceList.WriteAsync(value, PieceBytes, (key, piece) => _database.RetryAsync(
+                $"while {what} of run {RunId} was stored",
+                async s => await PieceTable.AddAsync(s, RunId, _run.Owner.Token, key, piece)
+                    ? true
+                    : throw _database.TakenOver(RunId),
+                cancellation));
         }
         catch (StoreUnavailableException e)
         {
-            throw _link.GaveUp(e.Message, e.InnerException);
+            throw _loop.Resumable(e);
         }
     }
 
     /// <summary>Deletes the pieces of snapshots that were thinned out, and those that a dead writer left.</summary>
     private async Task DeleteUnusedPiecesAsync(CancellationToken cancellation)
     {
-        if (_hasPieces)
+        if (!_hasPieces)
         {
-            // The pieces of what is still queued would look unused.
-            await _link.DrainAsync(cancellation);
-            await _backend.Store.DeleteUnusedPiecesAsync(RunId, _backend.Owner, cancellation);
-        }
-    }
-
-    private async Task FinishAsync(RunEnding? ending)
-    {
-        bool isShort;
-        lock (_gate)
-        {
-            _finishing = true;
-            isShort = _supervisor is null;
+            return;
         }
 
-        DateTimeOffset endedAt = _backend.Now;
-        if (!isShort || ending is null || !await _backend.TryWriteWholeAsync([.. _held.Select(static e => e.Block)],
-            ending, endedAt))
+        // The pieces of what is still queued would look unused.
+        await _loop.DrainAsync(cancellation);
+        string during = $"while old snapshots of run {RunId} were deleted";
+        List<PieceKey> unused = await _database.RetryAsync(during, s => PieceTable.UnusedAsync(s, RunId), cancellation);
+        foreach (PieceKey key in unused)
         {
-            Tell(new FinishRun(ending, endedAt));
-            await _told;
+            await _database.RetryAsync(
+                during, s => PieceTable.DeleteAsync(s, RunId, _run.Owner.Token, key), cancellation);
         }
-
-        await _link.Finished;
-    }
-
-    private async Task StartLaterAsync()
-    {
-        await Task.Delay(ShortRun);
-        lock (_gate)
-        {
-            if (!_finishing)
-            {
-                StartSupervisor();
-            }
-        }
-    }
-
-    private Task<IActorRef> StartSupervisor()
-    {
-        if (_supervisor is null)
-        {
-            _supervisor = _backend.StartSupervisorAsync();
-            _held.ForEach(epoch => _told = TellAfterAsync(_told, epoch));
-        }
-
-        return _supervisor;
-    }
-
-    /// <summary>Sends a message once the supervisor has started, without waiting for that.</summary>
-    private void Tell(object message)
-    {
-        lock (_gate)
-        {
-            if (_supervisor is null && message is AcceptEpoch epoch && _held.Count < MostHeld)
-            {
-                _held.Add(epoch);
-                return;
-            }
-
-            Task<IActorRef> supervisor = StartSupervisor();
-            if (_told.IsCompletedSuccessfully && supervisor.IsCompletedSuccessfully)
-            {
-                supervisor.Result.Tell(message);
-            }
-            else
-            {
-                _told = TellAfterAsync(_told, message);
-            }
-        }
-    }
-
-    private async Task TellAfterAsync(Task before, object message)
-    {
-        await before;
-        (await _supervisor!).Tell(message);
     }
 
     private void RequireOpen()
     {
-        _link.ThrowIfFailed();
+        _loop.ThrowIfFailed();
         ObjectDisposedException.ThrowIf(_finishing, this);
     }
 

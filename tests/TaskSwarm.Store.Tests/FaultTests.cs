@@ -1,7 +1,7 @@
 using Akka.Actor;
+using Akka.Actor.Dsl;
 using Microsoft.Data.Sqlite;
 using Shouldly;
-using TaskSwarm.Store.Writing;
 using Xunit;
 
 namespace TaskSwarm.Store.Tests;
@@ -29,7 +29,7 @@ public sealed class FaultTests : IDisposable
         await writer.CompleteAsync(Some.Ending(4));
         (await Some.CountAsync(store, "locked")).ShouldBe(4);
         troubled.Words.First().ShouldContain("the file is locked by another program");
-        troubled.Words.Last().ShouldContain("takes run locked again");
+        troubled.Words.Last().ShouldContain("has recovered");
     }
 
     [Fact]
@@ -135,11 +135,11 @@ public sealed class FaultTests : IDisposable
         var troubled = new Trouble();
         await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("killed"));
-        IActorRef keeper = await writer.Supervisor;
+        ActorSystem actors = await store.Persistence.StartAsync();
         for (int round = 0; round < 10; round++)
         {
             await WriteAsync(writer, (round * 5) + 1, (round * 5) + 5);
-            new ActorSelection(keeper, "journal-*").Tell(Kill.Instance);
+            actors.ActorSelection("/user/*").Tell(Kill.Instance);
         }
 
         await writer.CompleteAsync(Some.Ending(50));
@@ -148,13 +148,34 @@ public sealed class FaultTests : IDisposable
         troubled.Words.ShouldContain(w => w.Contains("the journal stopped", StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData(typeof(InvalidOperationException))]
-    [InlineData(typeof(ActorKilledException))]
-    [InlineData(typeof(TimeoutException))]
-    public void A_journal_that_throws_is_stopped_and_never_restarted_in_doubt(Type failure) =>
-        ((OneForOneStrategy)JournalSupervisor.Supervision).Decider.Decide((Exception)Activator.CreateInstance(
-            failure, "as a test")!).ShouldBe(Directive.Stop);
+    [Fact]
+    public async Task An_actor_that_throws_is_stopped_and_never_restarted_in_doubt()
+    {
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address);
+        IActorRef actor = (await store.Persistence.StartAsync()).ActorOf(
+            dsl => dsl.ReceiveAny((_, _) => throw new InvalidOperationException("as a test")));
+
+        actor.Tell("anything");
+
+        (await actor.WatchAsync().WaitAsync(TimeSpan.FromSeconds(30))).ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task An_epoch_whose_commit_was_not_acknowledged_is_not_written_twice()
+    {
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address);
+        await using RunWriter writer = await store.CreateAsync(Some.Draft("once"));
+
+        // The insert of epoch 1 reports a failure, and keeps its changes.
+        _folder.Execute("""
+            CREATE TRIGGER unheard AFTER UPDATE OF created ON taskswarm_journal WHEN NEW.sequence_number = 1
+            BEGIN SELECT RAISE(FAIL, 'the answer is lost'); END
+            """);
+        await Some.WriteUpToAsync(writer, 1);
+        await writer.CompleteAsync(Some.Ending(1));
+
+        (await Some.CountAsync(store, "once")).ShouldBe(1);
+    }
 
     private static async Task WriteAsync(RunWriter writer, long from, long to)
     {

@@ -73,7 +73,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
 
         (await Some.CountAsync(store, "crash")).ShouldBe(40);
         await store.CheckAsync("crash");
-        troubled.Words.Last().ShouldContain("takes run crash again");
+        troubled.Words.Last().ShouldContain("has recovered");
     }
 
     [SkippableFact]

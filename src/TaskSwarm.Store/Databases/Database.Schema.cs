@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Globalization;
 
 namespace TaskSwarm.Store.Databases;
 
@@ -31,14 +30,14 @@ internal abstract partial class Database
     protected abstract IReadOnlyList<string> Migrations { get; }
 
     /// <summary>The schema version. Another program may have migrated the store since it was opened.</summary>
-    public async Task<long> VersionAsync(DbConnection connection, CancellationToken cancellation) =>
-        _version = _version == SchemaVersion ? _version : await ReadVersionAsync(connection, cancellation);
+    public async Task<long> VersionAsync(Session session) =>
+        _version = _version == SchemaVersion ? _version : await ReadVersionAsync(session);
 
     /// <summary>Migrates an older schema to this program's version, in one transaction. Called before the first write
     /// that needs it, so that a store which is only read stays usable for older programs.</summary>
     /// <exception cref="StoreException">The schema cannot be changed, or is newer by now; nothing was
     /// changed.</exception>
-    public async Task MigrateAsync(DbConnection connection, CancellationToken cancellation)
+    public async Task MigrateAsync(Session session)
     {
         if (_version == SchemaVersion)
         {
@@ -47,17 +46,16 @@ internal abstract partial class Database
 
         try
         {
-            await using DbTransaction transaction = await BeginSchemaChangeAsync(connection, cancellation);
+            await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
             // Another program may have migrated the store before this one got the lock.
-            await InspectAsync(connection, cancellation);
+            await InspectAsync(session);
             foreach (string step in Migrations.Skip((int)_version - 1))
             {
-                await connection.Command(step).RunAsync(cancellation);
+                await session.Sql(step).RunAsync();
             }
 
-            await connection.Command("UPDATE taskswarm_schema SET version = @version", ("version", SchemaVersion))
-                .RunAsync(cancellation);
-            await transaction.CommitAsync(cancellation);
+            await session.Sql($"UPDATE taskswarm_schema SET version = {SchemaVersion}").RunAsync();
+            await transaction.CommitAsync(session.Cancellation);
             _version = SchemaVersion;
         }
         catch (DbException e) when (Explain(e) is { Kind: DatabaseErrorKind.Permanent or DatabaseErrorKind.Refused })
@@ -69,21 +67,32 @@ internal abstract partial class Database
         }
     }
 
+    /// <summary>Creates the schema in one transaction, unless another process has just done so.</summary>
+    protected async Task CreateAsync(Session session, string schema)
+    {
+        await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
+        if (!await InspectAsync(session))
+        {
+            await session.Sql(schema).RunAsync();
+        }
+
+        await transaction.CommitAsync(session.Cancellation);
+    }
+
     /// <summary>Our tables in a schema version.</summary>
     protected static IEnumerable<string> TablesOf(long version) =>
         Tables.Where(t => t.Value <= version).Select(t => t.Key);
 
     /// <summary>Begins a transaction under the lock that all programs take to create or migrate the schema.</summary>
-    protected abstract Task<DbTransaction> BeginSchemaChangeAsync(
-        DbConnection connection, CancellationToken cancellation);
+    protected abstract ValueTask<DbTransaction> BeginSchemaChangeAsync(Session session);
 
     /// <summary>The existing tables, at least those with our names.</summary>
-    protected abstract Task<List<string>> TablesAsync(DbConnection connection, CancellationToken cancellation);
+    protected abstract Task<List<string>> TablesAsync(Session session);
 
     /// <summary>Whether all our tables exist; throws if other tables use their names.</summary>
-    protected async Task<bool> InspectAsync(DbConnection connection, CancellationToken cancellation)
+    protected async Task<bool> InspectAsync(Session session)
     {
-        List<string> tables = await TablesAsync(connection, cancellation);
+        List<string> tables = await TablesAsync(session);
         string[] ours = [.. tables.Where(t => Tables.ContainsKey(t))];
         string[] others = [.. tables.Where(t => !Tables.ContainsKey(t)).Order(StringComparer.Ordinal)];
         if (ours.Length == 0 && (others.Length == 0 || AllowsOthers))
@@ -98,7 +107,7 @@ internal abstract partial class Database
                 + "Nothing was changed; give another address.");
         }
 
-        _version = await ReadVersionAsync(connection, cancellation);
+        _version = await ReadVersionAsync(session);
         if (_version > SchemaVersion)
         {
             throw new StoreException($"{Address} was made by a newer version of TaskSwarm: its schema is version "
@@ -111,7 +120,7 @@ internal abstract partial class Database
         if (missing.Length > 0)
         {
             // Another program may have migrated the store after the tables were read, and before the version was.
-            missing = [.. expected.Except(await TablesAsync(connection, cancellation))];
+            missing = [.. expected.Except(await TablesAsync(session))];
         }
 
         return missing.Length == 0
@@ -120,13 +129,12 @@ internal abstract partial class Database
                 + "missing. Nothing was changed; restore a copy, or give another address.");
     }
 
-    private async Task<long> ReadVersionAsync(DbConnection connection, CancellationToken cancellation)
+    private async Task<long> ReadVersionAsync(Session session)
     {
         List<long> versions;
         try
         {
-            versions = await connection.Command("SELECT version FROM taskswarm_schema").RowsAsync(
-                static r => Convert.ToInt64(r.GetValue(0), CultureInfo.InvariantCulture), cancellation);
+            versions = await session.Sql("SELECT version FROM taskswarm_schema").RowsAsync(static r => r.Number(0));
         }
         catch (Exception e) when (e is FormatException or InvalidCastException
             || (e is DbException && Explain(e).Kind == DatabaseErrorKind.Permanent))

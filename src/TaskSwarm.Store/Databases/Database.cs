@@ -1,5 +1,5 @@
 using System.Data.Common;
-using System.Globalization;
+using System.Net.Sockets;
 using LinqToDB;
 
 namespace TaskSwarm.Store.Databases;
@@ -14,11 +14,6 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     /// <summary>Prefix of the triggers' error messages when they reject a row.</summary>
     public const string Refusal = "taskswarm:";
-
-    /// <summary>Delay before the first retry; doubled for each further one.</summary>
-    public static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
-
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
 
     public StoreAddress Address => address;
 
@@ -36,27 +31,45 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         ? new PostgresDatabase(address, options)
         : new SqliteDatabase(address, options);
 
-    public static TimeSpan PauseAfter(TimeSpan pause) => pause * 2 < LongestPause ? pause * 2 : LongestPause;
+    public static string WhileWriting(string run) => $"while run {run} was written";
 
     /// <summary>Finds or creates our tables; throws without changes if the database is not ours.</summary>
     public abstract Task PrepareAsync(CancellationToken cancellation);
 
-    public abstract Task<DbConnection> OpenAsync(CancellationToken cancellation);
-
-    /// <summary>Reads over a separate connection, in one consistent snapshot of the database.</summary>
-    public virtual async Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellation)
+    /// <summary>Runs a request over a connection of its own.</summary>
+    public async Task<T> UseAsync<T>(Func<Session, Task<T>> request, CancellationToken cancellation)
     {
         await using DbConnection connection = await OpenAsync(cancellation);
-        return await read(connection);
+        return await request(new Session(this, connection, cancellation));
     }
 
-    /// <summary>Sends a short request of a run's writer, and reports a database that hangs.</summary>
-    public Task<T> WriteAsync<T>(string run, Func<DbConnection, Task<T>> write, CancellationToken cancellation) =>
-        Watch.RunAsync($"while run {run} was written", async () =>
+    /// <summary>Reads in one consistent snapshot of the database.</summary>
+    public virtual Task<T> ReadAsync<T>(Func<Session, Task<T>> read, CancellationToken cancellation) =>
+        UseAsync(read, cancellation);
+
+    /// <summary>Runs a short request of a writer, and reports a database that hangs.</summary>
+    public Task<T> RequestAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation) =>
+        Watch.RunAsync(during, () => UseAsync(request, cancellation));
+
+    /// <summary>Repeats a short request of a writer according to the <see cref="RetryPolicy"/>.</summary>
+    /// <exception cref="StoreException">The request was given up.</exception>
+    public async Task<T> RetryAsync<T>(string during, Func<Session, Task<T>> request, CancellationToken cancellation)
+    {
+        var retries = new Retries(this, during);
+        while (true)
         {
-            await using DbConnection connection = await OpenAsync(cancellation);
-            return await write(connection);
-        });
+            try
+            {
+                T answer = await RequestAsync(during, request, cancellation);
+                retries.Succeed();
+                return answer;
+            }
+            catch (Exception e) when (DatabaseError.IsFailure(e))
+            {
+                await retries.PauseAsync(e, cancellation);
+            }
+        }
+    }
 
     /// <summary>
     /// Forces new connections, so that they see what other programs would see. False if the database is a server, whose
@@ -65,12 +78,13 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public virtual bool Reopen() => false;
 
     /// <summary>Makes this connection's next commits durable, and all earlier ones of any connection.</summary>
-    public abstract Task MakeDurableAsync(DbConnection connection, CancellationToken cancellation);
+    public virtual Task MakeDurableAsync(Session session) => Task.CompletedTask;
 
     public abstract DatabaseError Explain(Exception exception);
 
-    /// <summary>SQL expression for the first bytes of a binary column.</summary>
-    public abstract string FirstBytes(string column, int length);
+    /// <summary>Whether an exception reports damage, found by us or by the database.</summary>
+    public bool IsDamage(Exception e) =>
+        e is StoreCorruptException || (e is DbException && Explain(e).Kind == DatabaseErrorKind.Corrupt);
 
     /// <summary>Reclaims the space of deleted rows.</summary>
     public abstract Task ReclaimAsync(CancellationToken cancellation);
@@ -103,6 +117,8 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         $"Run {run} in {Address} was taken over by another writer; this one stops. "
         + "What it had committed is part of the run, and nothing after that.");
 
+    protected abstract Task<DbConnection> OpenAsync(CancellationToken cancellation);
+
     /// <summary>Throws if the store does not exist and the caller did not ask to create it.</summary>
     protected void RequireCreation()
     {
@@ -113,82 +129,15 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     }
 }
 
-/// <summary>Helpers for parameterised commands.</summary>
-internal static class CommandExtensions
-{
-    public static DbCommand Command(
-        this DbConnection connection, string sql, params ReadOnlySpan<(string Name, object? Value)> parameters)
-    {
-        DbCommand command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach ((string name, object? value) in parameters)
-        {
-            DbParameter parameter = command.CreateParameter();
-            parameter.ParameterName = name;
-            parameter.Value = value ?? DBNull.Value;
-            command.Parameters.Add(parameter);
-        }
-
-        return command;
-    }
-
-    public static DbCommand In(this DbCommand command, DbTransaction transaction)
-    {
-        command.Transaction = transaction;
-        return command;
-    }
-
-    /// <summary>Runs a command and disposes it.</summary>
-    public static async Task<int> RunAsync(this DbCommand command, CancellationToken cancellation)
-    {
-        await using (command)
-        {
-            return await command.ExecuteNonQueryAsync(cancellation);
-        }
-    }
-
-    /// <summary>A single number, or null; the command is disposed.</summary>
-    public static async Task<long?> NumberAsync(this DbCommand command, CancellationToken cancellation)
-    {
-        await using (command)
-        {
-            object? value = await command.ExecuteScalarAsync(cancellation);
-            return value is null or DBNull ? null : Convert.ToInt64(value, CultureInfo.InvariantCulture);
-        }
-    }
-
-    /// <summary>The texts in the first column; the command is disposed.</summary>
-    public static Task<List<string>> TextsAsync(this DbCommand command, CancellationToken cancellation) =>
-        command.RowsAsync(static r => r.GetString(0), cancellation);
-
-    /// <summary>All rows; the command is disposed.</summary>
-    public static async Task<List<T>> RowsAsync<T>(
-        this DbCommand command, Func<DbDataReader, T> read, CancellationToken cancellation)
-    {
-        var rows = new List<T>();
-        await using (command)
-        {
-            await using DbDataReader reader = await command.ExecuteReaderAsync(cancellation);
-            while (await reader.ReadAsync(cancellation))
-            {
-                rows.Add(read(reader));
-            }
-        }
-
-        return rows;
-    }
-
-    /// <summary>A binary column. The type is checked, since SQLite stores any type in any column.</summary>
-    /// <exception cref="InvalidDataException">The value is not binary.</exception>
-    public static byte[] Bytes(this DbDataReader reader, int column) => reader.GetValue(column) as byte[]
-        ?? throw new InvalidDataException($"there are no bytes in its {reader.GetName(column)}");
-}
-
 /// <summary>A classified database error.</summary>
 /// <param name="Kind">How to handle it.</param>
 /// <param name="Words">The cause, worded as the end of a sentence.</param>
 internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
 {
+    /// <summary>Whether an exception comes from the database or the way to it, and not from a bug.</summary>
+    public static bool IsFailure(Exception e) =>
+        e is DbException or InvalidDataException or TimeoutException or IOException or SocketException;
+
     /// <summary>The first exception of a type in a chain of inner exceptions.</summary>
     public static T? Find<T>(Exception exception)
         where T : Exception => exception switch

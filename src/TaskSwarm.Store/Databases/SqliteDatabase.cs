@@ -53,9 +53,6 @@ internal sealed class SqliteDatabase : Database
 
     protected override IReadOnlyList<string> Migrations => SqliteSchema.Migrations;
 
-    public override string FirstBytes(string column, int length) =>
-        string.Create(CultureInfo.InvariantCulture, $"substr({column}, 1, {length})");
-
     public override async Task PrepareAsync(CancellationToken cancellation)
     {
         SemaphoreSlim opening = SqliteFiles.OpeningOf(_path);
@@ -78,7 +75,7 @@ internal sealed class SqliteDatabase : Database
         }
     }
 
-    public override async Task<DbConnection> OpenAsync(CancellationToken cancellation)
+    protected override async Task<DbConnection> OpenAsync(CancellationToken cancellation)
     {
         var connection = new SqliteConnection(_obstacle is null ? _connectionString : ReadOnlyConnection());
         try
@@ -94,18 +91,17 @@ internal sealed class SqliteDatabase : Database
         }
     }
 
-    public override Task MakeDurableAsync(DbConnection connection, CancellationToken cancellation) =>
-        connection.Command("PRAGMA synchronous = FULL").RunAsync(cancellation);
+    public override Task MakeDurableAsync(Session session) => session.Sql("PRAGMA synchronous = FULL").RunAsync();
 
     /// <summary>
     /// A read-only file cannot be locked: if the file changes during a read, the result may mix two states, and the
     /// read is repeated.
     /// </summary>
-    public override async Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellation)
+    public override async Task<T> ReadAsync<T>(Func<Session, Task<T>> read, CancellationToken cancellation)
     {
         if (_obstacle is null)
         {
-            return await base.ReadAsync(read, cancellation);
+            return await UseAsync(read, cancellation);
         }
 
         for (int reading = 0; reading < MostReadings; reading++)
@@ -113,7 +109,7 @@ internal sealed class SqliteDatabase : Database
             (long, DateTime) before = Stamp();
             try
             {
-                T value = await base.ReadAsync(read, cancellation);
+                T value = await UseAsync(read, cancellation);
                 if (Stamp() == before)
                 {
                     return value;
@@ -144,14 +140,13 @@ internal sealed class SqliteDatabase : Database
             ? new(DatabaseErrorKind.Permanent, _obstacle)
         : SqliteErrors.Explain(exception);
 
-    public override async Task ReclaimAsync(CancellationToken cancellation)
+    public override Task ReclaimAsync(CancellationToken cancellation) => UseAsync(async session =>
     {
-        await using DbConnection connection = await OpenAsync(cancellation);
         // A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each, which
         // takes quadratic time.
-        await connection.Command("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL").RunAsync(cancellation);
-        await connection.Command("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync(cancellation);
-    }
+        await session.Sql("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL").RunAsync();
+        return await session.Sql("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync();
+    }, cancellation);
 
     public override Task<long> SizeAsync(CancellationToken cancellation) => Task.FromResult(
         new[] { _path, _path + "-wal" }.Where(File.Exists).Sum(p => new FileInfo(p).Length));
@@ -170,31 +165,24 @@ internal sealed class SqliteDatabase : Database
 
     private void SetUp(DbConnection connection)
     {
-        using DbCommand command = connection.Command(_setUp);
+        using DbCommand command = new Session(this, connection, default).Sql(_setUp).Command;
         command.ExecuteNonQuery();
     }
 
-    private Task SetUpAsync(DbConnection connection, CancellationToken cancellation) =>
-        connection.Command(_setUp).RunAsync(cancellation);
+    private Task<int> SetUpAsync(DbConnection connection, CancellationToken cancellation) =>
+        new Session(this, connection, cancellation).Sql(_setUp).RunAsync();
 
     private async Task LookAndOpenAsync(CancellationToken cancellation)
     {
-        SqliteFile look = LookAtFile();
-        if (look == SqliteFile.Foreign)
+        bool isStore = LookAtFile() switch
         {
-            throw new StoreException($"{Address} is not an SQLite database. Nothing was changed; give another path.");
-        }
-
-        if (look == SqliteFile.Unmarked)
-        {
-            look = await InspectUnmarkedAsync(cancellation) ? SqliteFile.Ours : SqliteFile.Absent;
-        }
-        else if (look == SqliteFile.Ours)
-        {
-            look = await InspectOursAsync(cancellation) ? SqliteFile.Ours : SqliteFile.Absent;
-        }
-
-        if (look == SqliteFile.Absent)
+            SqliteFile.Absent => false,
+            SqliteFile.Unmarked => await InspectUnmarkedAsync(cancellation),
+            SqliteFile.Ours => await InspectOursAsync(cancellation),
+            _ => throw new StoreException(
+                $"{Address} is not an SQLite database. Nothing was changed; give another path."),
+        };
+        if (!isStore)
         {
             RequireCreation();
             await CreateAsync(cancellation);
@@ -220,7 +208,7 @@ internal sealed class SqliteDatabase : Database
         {
             try
             {
-                return await base.ReadAsync(c => InspectAsync(c, cancellation), cancellation);
+                return await UseAsync(InspectAsync, cancellation);
             }
             catch (SqliteException e) when (e.SqliteErrorCode is raw.SQLITE_CANTOPEN or raw.SQLITE_READONLY)
             {
@@ -237,7 +225,7 @@ internal sealed class SqliteDatabase : Database
 
         return Options.CreateIfMissing
             ? throw new StoreException($"No run can be kept in {Address}: {_obstacle}. Give another address.")
-            : await ReadAsync(c => InspectAsync(c, cancellation), cancellation);
+            : await ReadAsync(InspectAsync, cancellation);
     }
 
     /// <summary>
@@ -292,18 +280,15 @@ internal sealed class SqliteDatabase : Database
         string once = new SqliteConnectionStringBuilder(_connectionString) { Mode = mode, Pooling = false }.ToString();
         await using var connection = new SqliteConnection(once);
         await connection.OpenAsync(cancellation);
-        return await InspectAsync(connection, cancellation);
+        return await InspectAsync(new Session(this, connection, cancellation));
     }
 
     /// <summary>SQLite takes its write lock at the beginning of a transaction.</summary>
-    protected override async Task<DbTransaction> BeginSchemaChangeAsync(
-        DbConnection connection, CancellationToken cancellation) =>
-        await connection.BeginTransactionAsync(cancellation);
+    protected override ValueTask<DbTransaction> BeginSchemaChangeAsync(Session session) => session.BeginAsync();
 
-    protected override Task<List<string>> TablesAsync(DbConnection connection, CancellationToken cancellation) =>
-        connection.Command(
-            "SELECT name FROM sqlite_master WHERE type IN ('table', 'view') AND substr(name, 1, 7) <> 'sqlite_'")
-            .TextsAsync(cancellation);
+    protected override Task<List<string>> TablesAsync(Session session) => session
+        .Sql("SELECT name FROM sqlite_master WHERE type IN ('table', 'view') AND substr(name, 1, 7) <> 'sqlite_'")
+        .TextsAsync();
 
     private async Task CreateAsync(CancellationToken cancellation)
     {
@@ -323,29 +308,17 @@ internal sealed class SqliteDatabase : Database
         await using var connection = new SqliteConnection(create);
         await connection.OpenAsync(cancellation);
         await SetUpAsync(connection, cancellation);
-        await connection.Command("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL").RunAsync(cancellation);
-        await using (DbTransaction transaction = await BeginSchemaChangeAsync(connection, cancellation))
-        {
-            // Another process may have created the tables meanwhile.
-            if (!await InspectAsync(connection, cancellation))
-            {
-                await connection.Command(SqliteSchema.Create).In(transaction).RunAsync(cancellation);
-            }
-
-            await transaction.CommitAsync(cancellation);
-        }
-
+        var session = new Session(this, connection, cancellation);
+        await session.Sql("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL").RunAsync();
+        await CreateAsync(session, SqliteSchema.Create);
         SqliteConnection.ClearPool(connection);
     }
 }
 
 internal static class SqliteErrors
 {
-    public static DatabaseError Explain(Exception exception)
-    {
-        SqliteException? cause = DatabaseError.Find<SqliteException>(exception);
-        return cause is null ? DatabaseError.General(exception) : Explain(cause);
-    }
+    public static DatabaseError Explain(Exception exception) =>
+        DatabaseError.Find<SqliteException>(exception) is { } cause ? Explain(cause) : DatabaseError.General(exception);
 
     private static DatabaseError Explain(SqliteException cause) => cause.SqliteErrorCode switch
     {

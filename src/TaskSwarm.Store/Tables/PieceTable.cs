@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.Data.Common;
 using System.Security.Cryptography;
 using TaskSwarm.Store.Databases;
 
@@ -23,86 +22,72 @@ internal static class PieceTable
     /// <summary>Adds a piece; a repetition changes nothing.</summary>
     /// <returns>False if the writer does not own the run.</returns>
     public static async Task<bool> AddAsync(
-        DbConnection connection, string run, byte[] owner, PieceKey key, byte[] content,
-        CancellationToken cancellation) => await connection.Command(
+        Session session, string run, byte[] owner, PieceKey key, byte[] content) => await session.Sql(
         """
         INSERT INTO taskswarm_pieces(run, id, number, content)
         SELECT r.id, @id, @number, @content FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner
         ON CONFLICT(run, id, number) DO UPDATE SET number = excluded.number
         """,
-        ("id", key.Id), ("number", key.Number), ("content", content), ("run", run), ("owner", owner))
-        .RunAsync(cancellation) == 1;
+        ("id", key.Id), ("number", key.Number), ("content", content), ("run", run), ("owner", owner)).RunAsync() == 1;
 
     /// <summary>Reads a value, and verifies it.</summary>
     /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
-    public static async Task<ReadOnlySequence<byte>> ReadAsync(
-        DbConnection connection, string run, PieceList list, CancellationToken cancellation)
+    public static async Task<ReadOnlySequence<byte>> ReadAsync(Session session, string run, PieceList list)
     {
         (Segment? first, Segment? last) = (null, null);
-        await VisitAsync(connection, run, list, piece =>
+        await VisitAsync(session, run, list, piece =>
         {
             last = new Segment(Packing.Unpack(piece), last);
             first ??= last;
-        }, cancellation);
+        });
         return last is null ? ReadOnlySequence<byte>.Empty : new(first!, 0, last, last.Memory.Length);
     }
 
     /// <summary>Verifies a value without holding it.</summary>
     /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
-    public static Task CheckAsync(
-        DbConnection connection, string run, PieceList list, CancellationToken cancellation) =>
-        VisitAsync(connection, run, list, static _ => { }, cancellation);
+    public static Task CheckAsync(Session session, string run, PieceList list) =>
+        VisitAsync(session, run, list, static _ => { });
 
     /// <summary>All pieces of a run.</summary>
-    public static Task<List<PieceKey>> AllAsync(DbConnection connection, string run, CancellationToken cancellation) =>
-        KeysAsync(connection, run, "", cancellation);
+    public static async Task<List<PieceKey>> AllAsync(Session session, string run) =>
+        await session.Database.VersionAsync(session) < FirstVersion ? [] : await KeysAsync(session, run, "");
 
     /// <summary>The pieces of a run to which no committed row refers.</summary>
-    public static Task<List<PieceKey>> UnusedAsync(
-        DbConnection connection, string run, CancellationToken cancellation) => KeysAsync(
-        connection, run,
+    public static Task<List<PieceKey>> UnusedAsync(Session session, string run) => KeysAsync(
+        session, run,
         $"""
         AND id NOT IN ({Ids("taskswarm_snapshots", "snapshot", "persistence_id")}
           UNION ALL {Ids("taskswarm_journal", "message", "persistence_id")}
           UNION ALL {Ids("taskswarm_blobs", "content", "run")})
-        """,
-        cancellation);
+        """);
 
-    /// <summary>Deletes a piece.</summary>
-    /// <param name="connection">An open connection.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="owner">The writer that must own the run, since the pieces of its successor look unused until they
-    /// are all written; null if the run is being deleted.</param>
-    /// <param name="key">The piece.</param>
-    /// <param name="cancellation">Cancels the deletion.</param>
-    public static Task<int> DeleteAsync(
-        DbConnection connection, string run, byte[]? owner, PieceKey key, CancellationToken cancellation) =>
-        connection.Command(
+    /// <summary>Deletes a piece, if the writer owns the run: the pieces of its successor look unused until they are all
+    /// written. Without a writer, the run is being deleted.</summary>
+    public static Task<int> DeleteAsync(Session session, string run, byte[]? owner, PieceKey key) =>
+        session.Sql(
             "DELETE FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number" + (owner is null
                 ? ""
                 : " AND EXISTS(SELECT 1 FROM taskswarm_runs r WHERE r.id = @run AND r.owner = @owner)"),
-            ("run", run), ("id", key.Id), ("number", key.Number), ("owner", owner ?? [])).RunAsync(cancellation);
+            ("run", run), ("id", key.Id), ("number", key.Number), ("owner", owner ?? [])).RunAsync();
 
     private static string Ids(string table, string column, string run) => $"""
         SELECT substr(t.{column}, length(t.{column}) - {PieceList.IdSize - 1}) FROM {table} t
         WHERE t.{run} = @run AND length(t.{column}) <= {LongestReference}
         """;
 
-    private static Task<List<PieceKey>> KeysAsync(
-        DbConnection connection, string run, string condition, CancellationToken cancellation) =>
-        connection.Command($"SELECT id, number FROM taskswarm_pieces WHERE run = @run {condition}", ("run", run))
-            .RowsAsync(static r => new PieceKey(r.Bytes(0), r.GetInt32(1)), cancellation);
+    private static Task<List<PieceKey>> KeysAsync(Session session, string run, string condition) =>
+        session.Sql($"SELECT id, number FROM taskswarm_pieces WHERE run = @run {condition}", ("run", run))
+            .RowsAsync(static r => new PieceKey(r.Bytes(0), r.GetInt32(1)));
 
-    private static async Task VisitAsync(
-        DbConnection connection, string run, PieceList list, Action<byte[]> visit, CancellationToken cancellation)
+    private static async Task VisitAsync(Session session, string run, PieceList list, Action<byte[]> visit)
     {
         var sum = new Checksum(PieceList.Purpose);
         for (int number = 0; number < list.Count; number++)
         {
-            byte[] piece = (await connection.Command(
+            byte[] piece = await session.Sql(
                 "SELECT content FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number",
-                ("run", run), ("id", list.Id), ("number", number)).RowsAsync(static r => r.Bytes(0), cancellation))
-                .SingleOrDefault() ?? throw new InvalidDataException($"piece {number + 1} of {list.Count} is missing");
+                ("run", run), ("id", list.Id), ("number", number)).RowAsync(static r => r.Bytes(0))
+                ?? throw new InvalidDataException($"piece {number + 1} of {list.Count} is missing");
             sum.Add(piece);
             visit(piece);
         }

@@ -5,21 +5,20 @@ using TaskSwarm.Store.Writing;
 namespace TaskSwarm.Store.Tables;
 
 /// <content>Updates of a run's row, each in one commit.</content>
-internal sealed partial class RunTable
+internal static partial class RunTable
 {
     /// <summary>Adds a run, its owner, and the draft's layout if the store lacks it.</summary>
     /// <returns>Its genesis, or null if the id is taken.</returns>
-    public async Task<byte[]?> AddAsync(
-        DbConnection connection, RunRecord record, RunDraft draft, byte[] parentSum, Owner owner,
-        CancellationToken cancellation)
+    public static async Task<byte[]?> AddAsync(
+        Session session, RunRecord record, RunDraft draft, byte[] parentSum, Owner owner)
     {
         var pieces = new List<(PieceKey Key, byte[] Content)>();
-        byte[] description = await PackAsync(record.Description, pieces);
+        byte[] description = await PackAsync(record.Description, session.Database.Options.PieceBytes, pieces);
         byte[] descriptionSum = BlobSum(description);
         byte[] genesis = RunRow.ComputeGenesis(record, parentSum, descriptionSum);
-        await using DbTransaction transaction = await connection.BeginTransactionAsync(cancellation);
+        await using DbTransaction transaction = await session.BeginAsync();
         // One statement for both, since a further one would cost a further round trip to the server.
-        long? layouts = await connection.Command(
+        long? layouts = await session.Sql(
             """
             INSERT INTO taskswarm_runs(id, scenario, kind, strategy, seed, scenario_hash, version, keep, parent,
               fork_epoch, parent_sum, started_at, genesis, state, epochs, bytes, owner, owner_machine, owner_process,
@@ -35,39 +34,37 @@ internal sealed partial class RunTable
             ("keep", (int)record.Keep), ("parent", record.Parent), ("fork", record.ForkEpoch), ("parentSum", parentSum),
             ("started", Micros(record.StartedAt)), ("genesis", genesis),
             ("state", (int)RunState.Running), ("bytes", (long)description.Length), ("owner", owner.Token),
-            ("machine", owner.Machine), ("process", owner.Process), ("lease", LeaseUntil()),
-            ("noSum", Array.Empty<byte>()), ("layout", draft.LayoutId)).In(transaction).NumberAsync(cancellation);
+            ("machine", owner.Machine), ("process", owner.Process), ("lease", LeaseUntil(session)),
+            ("noSum", Array.Empty<byte>()), ("layout", draft.LayoutId)).NumberAsync();
         if (layouts is null)
         {
             return null;
         }
 
-        await AddBlobAsync(transaction, record.Id, Description, descriptionSum, description, cancellation);
+        await AddBlobAsync(session, record.Id, Description, descriptionSum, description);
         foreach ((PieceKey key, byte[] content) in pieces)
         {
-            await PieceTable.AddAsync(connection, record.Id, owner.Token, key, content, cancellation);
+            await PieceTable.AddAsync(session, record.Id, owner.Token, key, content);
         }
 
         if (layouts == 0 && draft.LayoutId.Length > 0)
         {
-            ReadOnlyMemory<byte> layout = draft.Layout?.Invoke() ?? throw new ArgumentException(
-                $"The store lacks layout {draft.LayoutId}, so the draft must provide it.", nameof(draft));
-            await LayoutTable.AddAsync(connection, draft.LayoutId, layout, cancellation);
+            await LayoutTable.AddAsync(session, draft.LayoutId, draft.Layout ?? throw new ArgumentException(
+                $"The store lacks layout {draft.LayoutId}, so the draft must provide it.", nameof(draft)));
         }
 
-        await transaction.CommitAsync(cancellation);
+        await transaction.CommitAsync(session.Cancellation);
         return genesis;
     }
 
     /// <summary>Reopens a run for a new owner. False if another writer has taken it first.</summary>
-    public async Task<bool> TakeOverAsync(
-        DbConnection connection, RunRow row, byte[]? formerToken, Owner owner, CancellationToken cancellation)
+    public static async Task<bool> TakeOverAsync(Session session, string id, byte[]? formerToken, Owner owner)
     {
-        await using DbTransaction transaction = await connection.BeginTransactionAsync(cancellation);
-        long endingBytes = await connection.Command(
+        await using DbTransaction transaction = await session.BeginAsync();
+        long endingBytes = await session.Sql(
             "SELECT coalesce(sum(length(content)), 0) FROM taskswarm_blobs WHERE run = @id AND name = @name",
-            ("id", row.Record.Id), ("name", Ending)).In(transaction).NumberAsync(cancellation) ?? 0;
-        bool taken = await connection.Command(
+            ("id", id), ("name", Ending)).NumberAsync() ?? 0;
+        bool taken = await session.Sql(
             """
             UPDATE taskswarm_runs SET state = @state, owner = @owner, owner_machine = @machine,
               owner_process = @process, lease_until = @lease, ended_at = NULL, digest = '', events = 0, simulated = 0,
@@ -75,44 +72,40 @@ internal sealed partial class RunTable
             WHERE id = @id AND owner IS NOT DISTINCT FROM @former
             """,
             ("state", (int)RunState.Running), ("owner", owner.Token), ("machine", owner.Machine),
-            ("process", owner.Process), ("lease", LeaseUntil()), ("noSum", Array.Empty<byte>()),
-            ("endingBytes", endingBytes), ("id", row.Record.Id), ("former", formerToken))
-            .In(transaction).RunAsync(cancellation) == 1;
+            ("process", owner.Process), ("lease", LeaseUntil(session)), ("noSum", Array.Empty<byte>()),
+            ("endingBytes", endingBytes), ("id", id), ("former", formerToken)).RunAsync() == 1;
         if (taken)
         {
-            await connection.Command(
-                "DELETE FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", row.Record.Id), ("name", Ending))
-                .In(transaction).RunAsync(cancellation);
+            await session.Sql(
+                "DELETE FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", id), ("name", Ending))
+                .RunAsync();
         }
 
-        await transaction.CommitAsync(cancellation);
+        await transaction.CommitAsync(session.Cancellation);
         return taken;
     }
 
     /// <summary>Renews the lease. False if the writer no longer owns the run.</summary>
-    public async Task<bool> RenewAsync(
-        DbConnection connection, string id, byte[] token, CancellationToken cancellation) =>
-        await connection.Command(
+    public static async Task<bool> RenewAsync(Session session, string id, Owner owner) =>
+        await session.Sql(
             "UPDATE taskswarm_runs SET lease_until = @lease WHERE id = @id AND owner = @owner",
-            ("lease", LeaseUntil()), ("id", id), ("owner", token)).RunAsync(cancellation) == 1;
+            ("lease", LeaseUntil(session)), ("id", id), ("owner", owner.Token)).RunAsync() == 1;
 
     /// <summary>The owner of a run, and its last committed epoch. Null if there is no such run.</summary>
-    public static async Task<RunOwnership?> OwnershipAsync(
-        DbConnection connection, string id, CancellationToken cancellation) =>
-        (await connection.Command("SELECT owner, epochs FROM taskswarm_runs WHERE id = @id", ("id", id)).RowsAsync(
-            static r => new RunOwnership(Bytes(r, 0), r.GetInt64(1)), cancellation)).SingleOrDefault();
+    public static Task<RunOwnership?> OwnershipAsync(Session session, string id) =>
+        session.Sql("SELECT owner, epochs FROM taskswarm_runs WHERE id = @id", ("id", id))
+            .RowAsync(static r => new RunOwnership(r.BytesOrNull(0), r.GetInt64(1)));
 
     /// <summary>
     /// Stores the ending, seals the run and releases it, in one durable commit. False if the writer no longer owns the
     /// run.
     /// </summary>
     /// <remarks>Idempotent: after a failure with unknown outcome, a retry recognises its own seal.</remarks>
-    public async Task<bool> SealAsync(
-        DbConnection connection, string id, byte[] token, RunEnding ending, DateTimeOffset endedAt, byte[] headSum,
-        CancellationToken cancellation)
+    public static async Task<bool> SealAsync(
+        Session session, string id, Owner owner, RunEnding ending, DateTimeOffset endedAt, byte[] headSum)
     {
-        await database.MakeDurableAsync(connection, cancellation);
-        RunRow? row = await GetAsync(connection, id, cancellation);
+        await session.Database.MakeDurableAsync(session);
+        RunRow? row = await GetAsync(session, id);
         if (row is null)
         {
             return false;
@@ -140,8 +133,8 @@ internal sealed partial class RunTable
             return Checksum.Equal(row.Seal, seal);
         }
 
-        await using DbTransaction transaction = await connection.BeginTransactionAsync(cancellation);
-        int changed = await connection.Command(
+        await using DbTransaction transaction = await session.BeginAsync();
+        int changed = await session.Sql(
             """
             UPDATE taskswarm_runs SET state = @state, bytes = @bytes, owner = NULL, owner_machine = NULL,
               owner_process = NULL, lease_until = 0, ended_at = @ended, digest = @digest, events = @events,
@@ -150,19 +143,46 @@ internal sealed partial class RunTable
             """,
             ("state", (int)ending.State), ("bytes", bytes), ("ended", Micros(endedAt)), ("digest", ending.Digest),
             ("events", ending.Events), ("simulated", ending.SimulatedMicros), ("head", headSum), ("seal", seal),
-            ("id", id), ("owner", token), ("epochs", row.Record.Epochs)).In(transaction).RunAsync(cancellation);
+            ("id", id), ("owner", owner.Token), ("epochs", row.Record.Epochs)).RunAsync();
         if (changed == 1)
         {
-            await AddBlobAsync(transaction, id, Ending, endingSum, content, cancellation);
+            await AddBlobAsync(session, id, Ending, endingSum, content);
         }
 
-        await transaction.CommitAsync(cancellation);
+        await transaction.CommitAsync(session.Cancellation);
         return changed == 1;
     }
 
-    public static async Task DeleteAsync(DbConnection connection, string id, CancellationToken cancellation)
+    /// <exception cref="StoreException">A writer owns the run, or it has forks.</exception>
+    public static async Task DeleteAsync(Session session, string id)
     {
-        await using DbTransaction transaction = await connection.BeginTransactionAsync(cancellation);
+        try
+        {
+            (await RequireAsync(session, id)).RequireUnowned(session.Database.Address);
+        }
+        catch (StoreCorruptException)
+        {
+            // A damaged run can be deleted like any other.
+        }
+
+        List<string> forks = await session
+            .Sql("SELECT id FROM taskswarm_runs WHERE parent = @id ORDER BY id", ("id", id)).TextsAsync();
+        if (forks.Count > 0)
+        {
+            string names = string.Join(", ", forks.Take(5)) + (forks.Count > 5 ? $" and {forks.Count - 5} more" : "");
+            throw new StoreException(
+                $"Run {id} cannot be deleted: {names} {(forks.Count == 1 ? "forks" : "fork")} from it "
+                + "and would lose the past that they share. Delete what forks first.");
+        }
+
+        // Once begun, the deletion is completed.
+        session = session with { Cancellation = CancellationToken.None };
+        foreach (PieceKey piece in await PieceTable.AllAsync(session, id))
+        {
+            await PieceTable.DeleteAsync(session, id, null, piece);
+        }
+
+        await using DbTransaction transaction = await session.BeginAsync();
         string[] statements =
         [
             "DELETE FROM taskswarm_runs WHERE id = @id",
@@ -172,36 +192,35 @@ internal sealed partial class RunTable
         ];
         foreach (string statement in statements)
         {
-            await connection.Command(statement, ("id", id)).In(transaction).RunAsync(cancellation);
+            await session.Sql(statement, ("id", id)).RunAsync();
         }
 
-        await transaction.CommitAsync(cancellation);
+        await transaction.CommitAsync(session.Cancellation);
     }
-
-    /// <summary>Ids of a run's forks, in order.</summary>
-    public static Task<List<string>> ForksAsync(
-        DbConnection connection, string id, CancellationToken cancellation) => connection.Command(
-        "SELECT id FROM taskswarm_runs WHERE parent = @id ORDER BY id", ("id", id)).TextsAsync(cancellation);
 
     /// <summary>Packs a description. Its pieces have to wait for the run's row, which depends on their
     /// checksum.</summary>
-    private async Task<byte[]> PackAsync(ReadOnlyMemory<byte> description, List<(PieceKey, byte[])> pieces) =>
-        description.Length <= database.Options.PieceBytes
+    private static async Task<byte[]> PackAsync(
+        ReadOnlyMemory<byte> description, int pieceBytes, List<(PieceKey, byte[])> pieces) =>
+        description.Length <= pieceBytes
             ? Packing.Pack(description.Span, 0)
-            : (await PieceList.WriteAsync(new(description), database.Options.PieceBytes, (key, piece) =>
+            : (await PieceList.WriteAsync(new(description), pieceBytes, (key, piece) =>
             {
                 pieces.Add((key, piece));
                 return Task.CompletedTask;
             })).Pack(0);
 
-    private static Task<int> AddBlobAsync(
-        DbTransaction transaction, string id, string name, byte[] sum, byte[] content,
-        CancellationToken cancellation) => transaction.Connection!.Command(
-        "INSERT INTO taskswarm_blobs(run, name, sum, content) VALUES(@id, @name, @sum, @content)",
-        ("id", id), ("name", name), ("sum", sum), ("content", content)).In(transaction).RunAsync(cancellation);
+    private static Task<int> AddBlobAsync(Session session, string id, string name, byte[] sum, byte[] content) =>
+        session.Sql(
+            "INSERT INTO taskswarm_blobs(run, name, sum, content) VALUES(@id, @name, @sum, @content)",
+            ("id", id), ("name", name), ("sum", sum), ("content", content)).RunAsync();
 
-    private long LeaseUntil() => Micros(database.Options.Clock.GetUtcNow() + database.Options.Lease);
+    private static long LeaseUntil(Session session) =>
+        Micros(session.Database.Options.Clock.GetUtcNow() + session.Database.Options.Lease);
 }
 
 /// <summary>Which writer owns a run, if any, and the run's last committed epoch.</summary>
-internal sealed record RunOwnership(byte[]? Token, long Epochs);
+internal sealed record RunOwnership(byte[]? Token, long Epochs)
+{
+    public bool IsOf(Owner owner) => Token.AsSpan().SequenceEqual(owner.Token);
+}

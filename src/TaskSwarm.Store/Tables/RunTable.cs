@@ -1,18 +1,17 @@
 using System.Buffers;
 using System.Data.Common;
-using System.Globalization;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 
 /// <summary>Reads the table of runs, and verifies the checksums of every row.</summary>
-internal sealed partial class RunTable(Database database)
+internal static partial class RunTable
 {
     public const string Description = "description";
     public const string Ending = "ending";
 
-    private const string Columns = """
+    private const string AllColumns = """
         r.id, r.scenario, r.kind, r.strategy, r.seed, r.scenario_hash, r.version, r.keep, r.parent, r.fork_epoch,
         r.parent_sum, r.started_at, r.genesis, r.state, r.epochs, r.bytes, r.owner, r.owner_machine, r.owner_process,
         r.lease_until, r.ended_at, r.digest, r.events, r.simulated, r.head_sum, r.seal,
@@ -31,48 +30,67 @@ internal sealed partial class RunTable(Database database)
     public static DateTimeOffset Time(long micros) =>
         DateTimeOffset.UnixEpoch.AddTicks(checked(micros * TimeSpan.TicksPerMicrosecond));
 
-    public async Task<RunRow?> GetAsync(DbConnection connection, string id, CancellationToken cancellation) =>
-        (await connection.Command($"{await SelectAsync(connection, cancellation)} WHERE r.id = @id", ("id", id))
-            .RowsAsync(Read, cancellation)).SingleOrDefault();
+    public static async Task<RunRow?> GetAsync(Session session, string id) =>
+        await session.Sql($"{await SelectAsync(session)} WHERE r.id = @id", ("id", id)).RowAsync(r => Read(session, r));
+
+    /// <exception cref="RunNotFoundException">There is no such run.</exception>
+    public static async Task<RunRow> RequireAsync(Session session, string id) =>
+        await GetAsync(session, id) ?? throw RunIds.NotFound(id, await IdsAsync(session, ""), session.Database.Address);
+
+    /// <summary>The run that an id, a unique prefix or <see cref="RunStore.Last"/> stands for.</summary>
+    /// <exception cref="RunNotFoundException">No run matches, or more than one.</exception>
+    public static async Task<string> ResolveAsync(Session session, string text)
+    {
+        List<string> ids = text.Length > 0 ? await IdsAsync(session, text) : [];
+        if (ids.Count == 0 && text == RunStore.Last)
+        {
+            ids = await session.Sql("SELECT id FROM taskswarm_runs ORDER BY started_at DESC, id DESC LIMIT 1")
+                .TextsAsync();
+        }
+
+        return ids.Contains(text) ? text
+            : ids.Count == 1 ? ids[0]
+            : ids.Count > 1 ? throw RunIds.Ambiguous(text, ids, session.Database.Address)
+            : throw RunIds.NotFound(text, await IdsAsync(session, ""), session.Database.Address);
+    }
 
     /// <summary>All rows, unordered. Damaged rows are reported separately.</summary>
-    public async Task<RunListing> ListAsync(DbConnection connection, CancellationToken cancellation)
+    public static async Task<RunListing> ListAsync(Session session)
     {
         var damaged = new List<DamagedRun>();
-        string select = await SelectAsync(connection, cancellation);
-        List<RunRecord?> runs = await connection.Command(select).RowsAsync(reader =>
+        string select = await SelectAsync(session);
+        List<RunRecord?> runs = await session.Sql(select).RowsAsync(reader =>
         {
             try
             {
-                return Read(reader).Record;
+                return Read(session, reader).Record;
             }
             catch (StoreCorruptException e)
             {
                 damaged.Add(new DamagedRun(reader.GetString(0), e.Message));
                 return null;
             }
-        }, cancellation);
+        });
         return new RunListing([.. runs.OfType<RunRecord>()], damaged);
     }
 
     /// <summary>The same, with one query per run: a malformed page then affects only its own runs.</summary>
-    public async Task<RunListing> ListOneByOneAsync(DbConnection connection, CancellationToken cancellation)
+    public static async Task<RunListing> ListOneByOneAsync(Session session)
     {
         var runs = new List<RunRecord>();
         var damaged = new List<DamagedRun>();
-        foreach (string id in await IdsAsync(connection, "", cancellation))
+        foreach (string id in await IdsAsync(session, ""))
         {
             try
             {
-                if (await GetAsync(connection, id, cancellation) is RunRow row)
+                if (await GetAsync(session, id) is RunRow row)
                 {
                     runs.Add(row.Record);
                 }
             }
-            catch (Exception e) when (e is StoreCorruptException
-                || (e is DbException && database.Explain(e).Kind == DatabaseErrorKind.Corrupt))
+            catch (Exception e) when (session.Database.IsDamage(e))
             {
-                damaged.Add(new DamagedRun(id, database.Translate(e, $"at run {id}").Message));
+                damaged.Add(new DamagedRun(id, session.Database.Translate(e, $"at run {id}").Message));
             }
         }
 
@@ -80,23 +98,16 @@ internal sealed partial class RunTable(Database database)
     }
 
     /// <summary>Ids with a prefix, in order; all ids for an empty prefix.</summary>
-    public static Task<List<string>> IdsAsync(
-        DbConnection connection, string prefix, CancellationToken cancellation) => connection.Command(
+    private static Task<List<string>> IdsAsync(Session session, string prefix) => session.Sql(
         "SELECT id FROM taskswarm_runs WHERE substr(id, 1, @length) = @prefix ORDER BY id",
-        ("length", prefix.Length), ("prefix", prefix)).TextsAsync(cancellation);
-
-    /// <summary>The id of the run that was started last, if any.</summary>
-    public static Task<List<string>> LastIdAsync(DbConnection connection, CancellationToken cancellation) =>
-        connection.Command("SELECT id FROM taskswarm_runs ORDER BY started_at DESC, id DESC LIMIT 1")
-            .TextsAsync(cancellation);
+        ("length", prefix.Length), ("prefix", prefix)).TextsAsync();
 
     /// <summary>A run's blob, verified; empty if there is none.</summary>
-    public async Task<ReadOnlyMemory<byte>> BlobAsync(
-        DbConnection connection, string id, string name, CancellationToken cancellation)
+    public static async Task<ReadOnlyMemory<byte>> BlobAsync(Session session, string id, string name)
     {
-        List<(byte[] Sum, byte[]? Content)> rows = await connection.Command(
+        List<(byte[] Sum, byte[]? Content)> rows = await session.Sql(
             "SELECT sum, content FROM taskswarm_blobs WHERE run = @id AND name = @name", ("id", id), ("name", name))
-            .RowsAsync(static r => (r.Bytes(0), r.GetValue(1) as byte[]), cancellation);
+            .RowsAsync(static r => (r.Bytes(0), r.GetValue(1) as byte[]));
         if (rows is not [var (sum, content)])
         {
             return default;
@@ -104,57 +115,52 @@ internal sealed partial class RunTable(Database database)
 
         if (content is null || !Checksum.Equal(BlobSum(content), sum))
         {
-            throw Corrupt(id, $"its {name} differs from what was written");
+            throw session.Damaged(id, $"its {name} differs from what was written");
         }
 
         try
         {
             return PieceList.In(content) is PieceList pieces
-                ? (await PieceTable.ReadAsync(connection, id, pieces, cancellation)).ToArray()
+                ? (await PieceTable.ReadAsync(session, id, pieces)).ToArray()
                 : Packing.Unpack(content);
         }
         catch (InvalidDataException e)
         {
-            throw Corrupt(id, $"its {name} differs from what was written ({e.Message})");
+            throw session.Damaged(id, $"its {name} differs from what was written ({e.Message})");
         }
     }
 
-    public static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
+    private static byte[] BlobSum(byte[] content) => new Checksum("blob-1").Add(content).Finish();
 
-    public StoreCorruptException Corrupt(string run, string what) =>
-        new($"Run {run} in {database.Address} is damaged: {what}.");
-
-    private async Task<string> SelectAsync(DbConnection connection, CancellationToken cancellation)
+    private static async Task<string> SelectAsync(Session session)
     {
-        bool hasPieces = await database.VersionAsync(connection, cancellation) >= PieceTable.FirstVersion;
-        return $"SELECT {Columns}, {(hasPieces ? PieceBytes : "0")} FROM taskswarm_runs r";
+        bool hasPieces = await session.Database.VersionAsync(session) >= PieceTable.FirstVersion;
+        return $"SELECT {AllColumns}, {(hasPieces ? PieceBytes : "0")} FROM taskswarm_runs r";
     }
 
-    private RunRow Read(DbDataReader reader)
+    private static RunRow Read(Session session, DbDataReader reader)
     {
         string id = "?";
         try
         {
             id = reader.GetString(0);
-            RunRow row = Take(reader, id);
-            Check(row, Bytes(reader, 27), Bytes(reader, 28));
+            RunRow row = Take(reader, id, session.Database.Options.Clock.GetUtcNow());
+            Check(session, row, reader.BytesOrNull(27), reader.BytesOrNull(28));
             return row;
         }
-        catch (Exception e) when (e is FormatException or InvalidCastException or OverflowException
-            or ArgumentException or InvalidOperationException or InvalidDataException)
+        catch (Exception e) when (Columns.IsDamage(e) || e is InvalidOperationException)
         {
-            throw Corrupt(id, $"its row cannot be read ({e.Message.TrimEnd('.')})");
+            throw session.Damaged(id, $"its row cannot be read ({e.Message.TrimEnd('.')})");
         }
     }
 
-    private RunRow Take(DbDataReader reader, string id)
+    private static RunRow Take(DbDataReader reader, string id, DateTimeOffset now)
     {
         var stored = (RunState)reader.GetInt32(13);
         bool owned = !reader.IsDBNull(16);
         string machine = owned ? reader.GetString(17) : "";
         string process = owned ? reader.GetString(18) : "";
-        DateTimeOffset now = database.Options.Clock.GetUtcNow();
-        bool alive = owned && Owner.IsAlive(Bytes(reader, 16)!, machine, process, Time(reader.GetInt64(19)) - now);
+        bool alive = owned && Owner.IsAlive(reader.Bytes(16), machine, process, Time(reader.GetInt64(19)) - now);
         long bytes = reader.GetInt64(15);
         var record = new RunRecord
         {
@@ -171,24 +177,24 @@ internal sealed partial class RunTable(Database database)
             StartedAt = Time(reader.GetInt64(11)),
             State = stored == RunState.Running && !alive ? RunState.Interrupted : stored,
             Epochs = reader.GetInt64(14),
-            Bytes = bytes + Convert.ToInt64(reader.GetValue(26), CultureInfo.InvariantCulture)
-                + Convert.ToInt64(reader.GetValue(29), CultureInfo.InvariantCulture),
+            Bytes = bytes + reader.Number(26) + reader.Number(29),
             EndedAt = reader.IsDBNull(20) ? null : Time(reader.GetInt64(20)),
             Digest = reader.GetString(21),
             Events = reader.GetInt64(22),
             SimulatedMicros = reader.GetInt64(23),
         };
         return new RunRow(
-            record, Bytes(reader, 10) ?? [], Bytes(reader, 12) ?? [], Bytes(reader, 24) ?? [], Bytes(reader, 25), bytes,
-            stored, owned, alive, $"process {process.Split(':')[0]} on {machine.Split(' ')[0]}");
+            record, reader.BytesOrNull(10) ?? [], reader.BytesOrNull(12) ?? [], reader.BytesOrNull(24) ?? [],
+            reader.BytesOrNull(25), bytes, stored,
+            alive ? $"process {process.Split(':')[0]} on {machine.Split(' ')[0]}" : null);
     }
 
-    private void Check(RunRow row, byte[]? descriptionSum, byte[]? endingSum)
+    private static void Check(Session session, RunRow row, byte[]? descriptionSum, byte[]? endingSum)
     {
         RunRecord record = row.Record;
-        if (!Checksum.Equal(row.ComputeGenesis(descriptionSum ?? []), row.Genesis))
+        if (!Checksum.Equal(RunRow.ComputeGenesis(record, row.ParentSum, descriptionSum ?? []), row.Genesis))
         {
-            throw Corrupt(record.Id, "what was known at its start differs from what was written");
+            throw session.Damaged(record.Id, "what was known at its start differs from what was written");
         }
 
         // The columns of the ending are all null while the run is open, and all set once it is sealed.
@@ -198,12 +204,9 @@ internal sealed partial class RunTable(Database database)
             : row.Seal is not null && Checksum.Equal(row.ComputeSeal(endingSum ?? []), row.Seal);
         if (!sound)
         {
-            throw Corrupt(record.Id, "what was known at its end differs from what was written");
+            throw session.Damaged(record.Id, "what was known at its end differs from what was written");
         }
     }
-
-    private static byte[]? Bytes(DbDataReader reader, int column) =>
-        reader.IsDBNull(column) ? null : reader.Bytes(column);
 }
 
 /// <summary>A run's row with its checksums.</summary>
@@ -214,9 +217,8 @@ internal sealed partial class RunTable(Database database)
 /// <param name="Seal">Checksum of the run's final properties, or null while the run is open.</param>
 /// <param name="StoredBytes">Stored bytes without snapshots and pieces.</param>
 /// <param name="StoredState">The state column.</param>
-/// <param name="HasOwner">Whether a writer owns the run.</param>
-/// <param name="OwnerAlive">Whether that writer appears to be alive.</param>
-/// <param name="OwnerName">That writer's machine and process, for messages.</param>
+/// <param name="LiveOwner">The process and machine of its writer, for messages; null unless that appears to be alive.
+/// </param>
 internal sealed record RunRow(
     RunRecord Record,
     byte[] ParentSum,
@@ -225,12 +227,31 @@ internal sealed record RunRow(
     byte[]? Seal,
     long StoredBytes,
     RunState StoredState,
-    bool HasOwner,
-    bool OwnerAlive,
-    string OwnerName)
+    string? LiveOwner)
 {
-    /// <summary>Computes the expected value of <see cref="Genesis"/>.</summary>
-    public byte[] ComputeGenesis(byte[] descriptionSum) => ComputeGenesis(Record, ParentSum, descriptionSum);
+    public string Id => Record.Id;
+
+    public long ForkEpoch => Record.ForkEpoch;
+
+    /// <exception cref="RunOwnedException">A live writer owns the run.</exception>
+    public void RequireUnowned(StoreAddress address)
+    {
+        if (LiveOwner is not null)
+        {
+            throw new RunOwnedException(
+                $"Run {Id} in {address} is being written by {LiveOwner}. Wait until it ends, or stop it.");
+        }
+    }
+
+    /// <exception cref="StoreCorruptException">The run was sealed with another last epoch.</exception>
+    public void RequireEnd(ChainLink head, StoreAddress address)
+    {
+        if (Seal is not null && !Checksum.Equal(head.Sum, HeadSum))
+        {
+            throw new StoreCorruptException($"Run {Id} in {address} is damaged at epoch {Record.Epochs}: it is not the "
+                + "epoch that the run ended with.");
+        }
+    }
 
     public static byte[] ComputeGenesis(RunRecord record, byte[] parentSum, byte[] descriptionSum) =>
         new Checksum("run-1")

@@ -25,10 +25,10 @@ internal abstract class StoredRecord
 
     /// <summary>Wraps stored bytes, at least a record's header, without verifying the checksum.</summary>
     /// <exception cref="InvalidDataException">The bytes have another format.</exception>
-    protected StoredRecord(RecordFormat format, ReadOnlyMemory<byte> bytes)
+    protected StoredRecord(RecordFormat format, byte[] bytes)
     {
         (Format, Bytes) = (format, bytes);
-        if (bytes.Length < format.HeadSize || !bytes.Span.StartsWith(Encoding.ASCII.GetBytes(format.Mark)))
+        if (!format.Begins(bytes))
         {
             throw new InvalidDataException($"it is not {format.Name}");
         }
@@ -36,16 +36,16 @@ internal abstract class StoredRecord
 
     public RecordFormat Format { get; }
 
-    public ReadOnlyMemory<byte> Bytes { get; }
+    public byte[] Bytes { get; }
 
-    public byte[] Sum => Bytes.Slice(SumOffset, Checksum.Size).ToArray();
+    public byte[] Sum => Bytes.AsSpan(SumOffset, Checksum.Size).ToArray();
 
-    public string Digest => Encoding.UTF8.GetString(Bytes.Span.Slice(Format.HeadSize, DigestLength));
+    public string Digest => Encoding.UTF8.GetString(Bytes.AsSpan(Format.HeadSize, DigestLength));
 
-    private int DigestLength => BinaryPrimitives.ReadUInt16LittleEndian(Bytes.Span[(Format.HeadSize - 2)..]);
+    private int DigestLength => BinaryPrimitives.ReadUInt16LittleEndian(Bytes.AsSpan(Format.HeadSize - 2));
 
     protected long Number(int index) =>
-        BinaryPrimitives.ReadInt64LittleEndian(Bytes.Span[(NumbersOffset + (sizeof(long) * index))..]);
+        BinaryPrimitives.ReadInt64LittleEndian(Bytes.AsSpan(NumbersOffset + (sizeof(long) * index)));
 
     /// <summary>Serializes a record and binds it to an epoch's checksum.</summary>
     protected static byte[] Pack(
@@ -73,12 +73,12 @@ internal abstract class StoredRecord
     /// <exception cref="InvalidDataException">The record is damaged.</exception>
     protected (byte[] Payload, PieceList? Pieces) Unpack(byte[] epochSum)
     {
-        if (!Checksum.Equal(SumOf(Format, epochSum, Bytes.Span), Bytes.Span.Slice(SumOffset, Checksum.Size)))
+        if (!Checksum.Equal(SumOf(Format, epochSum, Bytes), Bytes.AsSpan(SumOffset, Checksum.Size)))
         {
             throw new InvalidDataException("the checksum differs");
         }
 
-        ReadOnlySpan<byte> packed = Bytes.Span[(Format.HeadSize + DigestLength)..];
+        ReadOnlySpan<byte> packed = Bytes.AsSpan(Format.HeadSize + DigestLength);
         return PieceList.In(packed) is PieceList pieces ? ([], pieces) : (Packing.Unpack(packed), null);
     }
 
@@ -96,35 +96,36 @@ internal sealed record RecordFormat(string Mark, string Manifest, string Name, i
 {
     /// <summary>Size of everything before the digest, in bytes.</summary>
     public int HeadSize => 36 + (sizeof(long) * Numbers) + 2;
+
+    /// <summary>Whether bytes begin with a header of this format.</summary>
+    public bool Begins(ReadOnlySpan<byte> bytes) =>
+        bytes.Length >= HeadSize && bytes.StartsWith(Encoding.ASCII.GetBytes(Mark));
 }
 
 /// <summary>An epoch, chained to the previous one by its checksum.</summary>
-internal sealed class EpochRecord(ReadOnlyMemory<byte> bytes) : StoredRecord(EpochFormat, bytes)
+internal sealed class EpochRecord(byte[] bytes) : StoredRecord(EpochFormat, bytes)
 {
     public static readonly RecordFormat EpochFormat = new("TSE1", "epoch-1", "an epoch", 6);
 
-    public long Epoch => Number(0);
-
     public long UntilMicros => Number(3);
 
-    public long TotalEvents => Number(5);
+    public ChainLink Link => new(Sum, Number(5));
 
-    public static EpochRecord Of(EpochBlock block, ReadOnlySpan<byte> owner, byte[] previous, long eventsBefore) =>
-        new(Pack(
-            EpochFormat, owner, previous, block.Digest, block.Payload.Span, block.Pieces,
-            block.Number, block.FirstWindow, block.LastWindow, block.UntilMicros, block.Events,
-            eventsBefore + block.Events));
+    public static EpochRecord Of(EpochBlock block, ReadOnlySpan<byte> owner, ChainLink before) => new(Pack(
+        EpochFormat, owner, before.Sum, block.Digest, block.Payload.Span, block.Pieces,
+        block.Number, block.FirstWindow, block.LastWindow, block.UntilMicros, block.Events,
+        before.Events + block.Events));
 
     /// <exception cref="InvalidDataException">The record is damaged.</exception>
     public EpochBlock Open(byte[] previous)
     {
         (byte[] payload, PieceList? pieces) = Unpack(previous);
-        return new EpochBlock(Epoch, Number(1), Number(2), UntilMicros, Number(4), Digest, payload) { Pieces = pieces };
+        return new(Number(0), Number(1), Number(2), UntilMicros, Number(4), Digest, payload) { Pieces = pieces };
     }
 }
 
 /// <summary>A snapshot, bound by its checksum to the epoch after which it was taken.</summary>
-internal sealed class SnapshotRecord(ReadOnlyMemory<byte> bytes) : StoredRecord(SnapshotFormat, bytes)
+internal sealed class SnapshotRecord(byte[] bytes) : StoredRecord(SnapshotFormat, bytes)
 {
     public static readonly RecordFormat SnapshotFormat = new("TSS1", "snapshot-1", "a snapshot", 3);
 

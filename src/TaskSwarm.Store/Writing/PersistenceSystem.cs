@@ -17,16 +17,24 @@ namespace TaskSwarm.Store.Writing;
 /// Separate from the run's actor system: it must outlive that system to seal the run, and its journal is bound to one
 /// database. It logs nothing; errors reach the user through <see cref="StoreOptions.OnTrouble"/> and exceptions.
 /// </remarks>
-internal sealed class PersistenceSystem : IAsyncDisposable
+internal sealed class PersistenceSystem(Database database)
 {
-    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
+    private readonly Lazy<Task<ActorSystem>> _system = new(() => Task.Run(() => Create(database)));
 
-    private readonly ActorSystem _system;
-    private int _writers;
+    /// <summary>The actor system; the first call starts it.</summary>
+    public Task<ActorSystem> StartAsync() => _system.Value;
 
-    public PersistenceSystem(Database database)
+    public async Task StopAsync()
     {
-        // The circuit breaker must never open: the supervisor decides when to retry.
+        if (_system.IsValueCreated)
+        {
+            await (await _system.Value).Terminate();
+        }
+    }
+
+    private static ActorSystem Create(Database database)
+    {
+        // The circuit breaker must never open: the commit loop decides when to retry.
         Config config = ConfigurationFactory.ParseString(string.Create(CultureInfo.InvariantCulture, $$"""
             akka {
               loggers = []
@@ -35,6 +43,7 @@ internal sealed class PersistenceSystem : IAsyncDisposable
               log-dead-letters = off
               coordinated-shutdown.run-by-clr-shutdown-hook = off
               actor {
+                guardian-supervisor-strategy = "Akka.Actor.StoppingSupervisorStrategy"
                 serializers.taskswarm-store = "{{Name(typeof(StoreSerializer))}}"
                 serialization-bindings {
                   "{{Name(typeof(StoredRecord))}}" = taskswarm-store
@@ -42,6 +51,7 @@ internal sealed class PersistenceSystem : IAsyncDisposable
               }
               persistence {
                 journal.plugin = "akka.persistence.journal.sql"
+                journal.auto-start-journals = ["akka.persistence.journal.sql"]
                 journal.sql {
                   class = "{{Name(typeof(StoreJournal))}}"
                   plugin-dispatcher = "akka.actor.default-dispatcher"
@@ -70,22 +80,15 @@ internal sealed class PersistenceSystem : IAsyncDisposable
               }
             }
             """));
-        _system = ActorSystem.Create("taskswarm-store", ActorSystemSetup.Create(
+        var system = ActorSystem.Create("taskswarm-store", ActorSystemSetup.Create(
             BootstrapSetup.Create().WithConfig(config),
             new DataOptionsSetup(database.DataOptions),
             new DatabaseSetup(database)));
+
+        // Starts the journal, so that the first epoch need not wait for it.
+        Persistence.Instance.Apply(system);
+        return system;
     }
-
-    /// <summary>Completes when the actor system has terminated.</summary>
-    public Task Ended => _system.WhenTerminated;
-
-    public IActorRef Start(Props supervisor) => _system.ActorOf(
-        supervisor, string.Create(CultureInfo.InvariantCulture, $"run-{Interlocked.Increment(ref _writers)}"));
-
-    /// <summary>Stops a supervisor after the messages already in its mailbox.</summary>
-    public static void Stop(IActorRef supervisor) => supervisor.Tell(PoisonPill.Instance);
-
-    public async ValueTask DisposeAsync() => await Task.WhenAny(_system.Terminate(), Task.Delay(StopLimit));
 
     private static string Name(Type type) => $"{type.FullName}, {type.Assembly.GetName().Name}";
 }
@@ -93,9 +96,7 @@ internal sealed class PersistenceSystem : IAsyncDisposable
 /// <summary>Passes the database to the journal, which Akka creates from configuration.</summary>
 internal sealed class DatabaseSetup(Database database) : Setup
 {
-    public static Database Of(ActorSystem system) => system.Settings.Setup.Get<DatabaseSetup>().Value.Database;
-
-    private Database Database => database;
+    public Database Database => database;
 }
 
 /// <summary>
@@ -103,31 +104,27 @@ internal sealed class DatabaseSetup(Database database) : Setup
 /// the plugin's own queries takes longer at startup than a small run. The rows have exactly the plugin's format, and
 /// the plugin can read them.
 /// </summary>
-internal sealed class StoreJournal : SqlWriteJournal
+internal sealed class StoreJournal(Config journalConfig) : SqlWriteJournal(journalConfig)
 {
-    private readonly Database _database;
-
-    public StoreJournal(Config journalConfig)
-        : base(journalConfig) => _database = DatabaseSetup.Of(Context.System);
+    private readonly Database _database = Context.System.Settings.Setup.Get<DatabaseSetup>().Value.Database;
 
     public override async Task<long> ReadHighestSequenceNrAsync(
         string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) =>
-        await _database.WriteAsync(persistenceId, connection => connection.Command(
-            "SELECT max(sequence_number) FROM taskswarm_journal WHERE persistence_id = @run", ("run", persistenceId))
-            .NumberAsync(cancellationToken), cancellationToken) ?? 0;
+        (await _database.RequestAsync(
+            Database.WhileWriting(persistenceId), s => JournalTable.ExtentAsync(s, persistenceId), cancellationToken))
+        .Highest;
 
     /// <summary>One statement, and so one commit, per event: each epoch is persisted alone.</summary>
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
-        foreach (AtomicWrite write in messages)
+        foreach (IPersistentRepresentation item in
+            messages.SelectMany(write => (IImmutableList<IPersistentRepresentation>)write.Payload))
         {
-            foreach (IPersistentRepresentation item in (IImmutableList<IPersistentRepresentation>)write.Payload)
-            {
-                await _database.WriteAsync(item.PersistenceId, connection => JournalTable.AddAsync(
-                    connection, item.PersistenceId, item.SequenceNr, (EpochRecord)item.Payload, cancellationToken),
-                    cancellationToken);
-            }
+            await _database.RequestAsync(
+                Database.WhileWriting(item.PersistenceId),
+                s => JournalTable.AddAsync(s, item.PersistenceId, item.SequenceNr, (EpochRecord)item.Payload),
+                cancellationToken);
         }
 
         // Akka interprets null as: no event was rejected.
@@ -144,7 +141,7 @@ internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWi
 
     public override string Manifest(object o) => ((StoredRecord)o).Format.Manifest;
 
-    public override byte[] ToBinary(object obj) => ((StoredRecord)obj).Bytes.ToArray();
+    public override byte[] ToBinary(object obj) => ((StoredRecord)obj).Bytes;
 
     public override object FromBinary(byte[] bytes, string manifest) =>
         manifest == EpochRecord.EpochFormat.Manifest ? new EpochRecord(bytes)

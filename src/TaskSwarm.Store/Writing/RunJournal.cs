@@ -1,56 +1,131 @@
 using Akka.Actor;
 using Akka.Persistence;
+using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 
+/// <summary>Writes the rows of one run through Akka.Persistence, one attempt at a time. Not thread-safe.</summary>
+/// <remarks>
+/// Starting the actor system takes longer than a short run. So a writer's first two epochs, which is all that such a
+/// run has, are inserted directly, by the statement that <see cref="StoreJournal"/> uses.
+/// </remarks>
+internal sealed class RunJournal(Database database, PersistenceSystem system, ClaimedRun run)
+{
+    /// <summary>Age at which a run starts the actor system, so that it is ready for the third epoch.</summary>
+    private static readonly TimeSpan ShortRun = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
+    private readonly TimeSpan _answerLimit =
+        TimeSpan.FromSeconds(Math.Clamp(database.Options.Patience.TotalSeconds, 45, 1e6));
+
+    private int _directInserts = 2;
+    private IActorRef? _actor;
+    private TaskCompletionSource<object> _stopped = new();
+
+    private string Id => run.Record.Id;
+
+    public async Task WarmUpAsync(CancellationToken stop)
+    {
+        if (run.Record.Keep != RunKeep.Summary)
+        {
+            await Task.Delay(ShortRun, stop);
+            await system.StartAsync();
+        }
+    }
+
+    public Task AppendAsync(long sequence, EpochRecord record, CancellationToken stop)
+    {
+        if (_directInserts == 0)
+        {
+            return AskAsync(new JournalActor.Append(sequence, record), stop);
+        }
+
+        _directInserts--;
+        return database.RequestAsync(run.During, s => JournalTable.AddAsync(s, Id, sequence, record), stop);
+    }
+
+    /// <summary>Saves a snapshot, and then deletes the surplus ones.</summary>
+    public async Task SaveAsync(long sequence, SnapshotRecord record, List<long> surplus, CancellationToken stop)
+    {
+        await AskAsync(new SaveSnapshot(new SnapshotMetadata(Id, sequence, DateTime.UtcNow), record), stop);
+        foreach (long old in surplus)
+        {
+            // Without a time, any matches. A surplus snapshot that cannot be deleted is harmless.
+            DateTime none = DateTime.SpecifyKind(DateTime.MinValue, DateTimeKind.Utc);
+            await AskAsync(new DeleteSnapshot(new SnapshotMetadata(Id, old, none)), stop);
+        }
+    }
+
+    public void Stop()
+    {
+        _actor?.Tell(PoisonPill.Instance);
+        _actor = null;
+    }
+
+    /// <summary>Sends a command. After a failure, the next one goes to a new actor, which reads the sequence number
+    /// from the database.</summary>
+    private async Task AskAsync(object command, CancellationToken stop)
+    {
+        if (_actor is null)
+        {
+            // The actor would not learn of a direct insert.
+            _directInserts = 0;
+            _stopped = new TaskCompletionSource<object>(TaskCreationOptions.RunContinuationsAsynchronously);
+            _actor = (await system.StartAsync()).ActorOf(JournalActor.Props(Id, _stopped));
+        }
+
+        object answer;
+        try
+        {
+            answer = await await Task.WhenAny(_actor.Ask(command, stop), _stopped.Task).WaitAsync(_answerLimit, stop);
+        }
+        catch (TimeoutException e)
+        {
+            // A single attempt has used up the whole patience.
+            throw database.Translate(e, run.During);
+        }
+
+        if ((answer as Exception ?? (answer as SaveSnapshotFailure)?.Cause) is Exception failure)
+        {
+            Stop();
+            throw failure;
+        }
+    }
+}
+
 /// <summary>
 /// The persistent actor of a run: one event per epoch, one commit per event. Its only state is its sequence number, so
-/// recovery reads no events.
+/// recovery reads no events. It stops at any failure, since the write may or may not have been committed.
 /// </summary>
-/// <remarks>
-/// Akka stops a persistent actor after a failed write, since the write may or may not have been committed. The
-/// supervisor then creates a new actor, which reads the actual sequence number.
-/// </remarks>
-internal sealed class RunJournal(string run) : UntypedPersistentActor
+/// <param name="run">The run's id.</param>
+/// <param name="stopped">Receives the exception that has stopped the actor.</param>
+internal sealed class JournalActor(string run, TaskCompletionSource<object> stopped) : UntypedPersistentActor
 {
-    private StoreSnapshot? _snapshot;
-    private int _dropped;
-
     public override string PersistenceId => run;
 
     public override Recovery Recovery => Recovery.None;
 
-    public static Props Props(string run) => Akka.Actor.Props.Create(() => new RunJournal(run));
+    public static Props Props(string run, TaskCompletionSource<object> stopped) =>
+        Akka.Actor.Props.Create(() => new JournalActor(run, stopped));
 
     protected override void OnRecover(object message)
     {
-        if (message is RecoveryCompleted)
-        {
-            Context.Parent.Tell(new JournalReady(LastSequenceNr));
-        }
     }
 
     protected override void OnCommand(object message)
     {
         switch (message)
         {
-            case StoreEpoch epoch:
-                Store(epoch);
+            case Append epoch when epoch.Sequence == LastSequenceNr + 1:
+                Persist(epoch.Record, _ => Sender.Tell(Akka.Done.Instance));
                 break;
-            case StoreSnapshot snapshot:
-                (_snapshot, _dropped) = (snapshot, 0);
+            case Append epoch:
+                Fail(new InvalidOperationException($"the journal is at {LastSequenceNr}, not before {epoch.Sequence}"));
+                break;
+            case ISnapshotRequest:
                 // Not by SaveSnapshot, which takes the last sequence number: a resumed run repeats earlier ones.
-                SnapshotStore.Tell(new SaveSnapshot(
-                    new SnapshotMetadata(run, snapshot.Sequence, Context.System.Scheduler.Now.UtcDateTime),
-                    snapshot.Record));
-                break;
-            case SaveSnapshotSuccess or DeleteSnapshotSuccess or DeleteSnapshotFailure when _snapshot is not null:
-                // A surplus snapshot that cannot be deleted is harmless.
-                DropNext(_snapshot);
-                break;
-            case SaveSnapshotFailure failure:
-                Context.Parent.Tell(new JournalFailed(failure.Cause));
+                SnapshotStore.Forward(message);
                 break;
             default:
                 Unhandled(message);
@@ -58,70 +133,16 @@ internal sealed class RunJournal(string run) : UntypedPersistentActor
         }
     }
 
-    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) =>
-        Context.Parent.Tell(new JournalFailed(cause));
+    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) => Fail(cause);
 
-    protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr) =>
-        Context.Parent.Tell(new JournalFailed(cause));
+    protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr) => Fail(cause);
 
-    protected override void OnRecoveryFailure(Exception reason, object? message = null) =>
-        Context.Parent.Tell(new JournalFailed(reason));
+    protected override void OnRecoveryFailure(Exception reason, object? message = null) => Fail(reason);
 
-    private void DropNext(StoreSnapshot snapshot)
-    {
-        if (_dropped < snapshot.Surplus.Count)
-        {
-            DeleteSnapshot(snapshot.Surplus[_dropped++]);
-            return;
-        }
+    protected override void PostStop() => Fail(new InvalidOperationException("the journal stopped"));
 
-        Context.Parent.Tell(new JournalDone(snapshot));
-        _snapshot = null;
-    }
+    private void Fail(Exception cause) => stopped.TrySetResult(cause);
 
-    private void Store(StoreEpoch epoch)
-    {
-        if (epoch.Sequence != LastSequenceNr + 1)
-        {
-            Context.Parent.Tell(new JournalFailed(new InvalidOperationException(
-                $"the journal of run {run} stands at {LastSequenceNr}, so {epoch.Sequence} is not next")));
-            return;
-        }
-
-        IActorRef parent = Context.Parent;
-        Persist(epoch.Record, _ => parent.Tell(new JournalDone(epoch)));
-    }
+    /// <summary>Persist an epoch, whose sequence number must be the next.</summary>
+    internal sealed record Append(long Sequence, EpochRecord Record);
 }
-
-/// <summary>To the supervisor: write an epoch.</summary>
-internal sealed record AcceptEpoch(EpochBlock Block);
-
-/// <summary>To the supervisor: write a snapshot.</summary>
-/// <param name="Block">The snapshot.</param>
-/// <param name="EpochSum">The checksum to which it is bound; null for that of the epoch that was accepted last.</param>
-internal sealed record AcceptSnapshot(SnapshotBlock Block, byte[]? EpochSum);
-
-/// <summary>To the supervisor: commit the queue, then seal the run; null for an interrupted run.</summary>
-/// <param name="Ending">The ending.</param>
-/// <param name="EndedAt">Equal for all attempts, so that a retry recognises the seal of an earlier one.</param>
-internal sealed record FinishRun(RunEnding? Ending, DateTimeOffset EndedAt);
-
-/// <summary>To the journal: execute a command for this sequence number.</summary>
-internal abstract record JournalCommand(long Sequence);
-
-/// <summary>To the journal: persist an epoch.</summary>
-internal sealed record StoreEpoch(long Sequence, EpochRecord Record) : JournalCommand(Sequence);
-
-/// <summary>To the journal: save a snapshot after the epoch with that sequence number, then delete the surplus
-/// ones.</summary>
-internal sealed record StoreSnapshot(long Sequence, SnapshotRecord Record, IReadOnlyList<long> Surplus)
-    : JournalCommand(Sequence);
-
-/// <summary>From the journal: recovery is complete; the last sequence number.</summary>
-internal sealed record JournalReady(long Sequence);
-
-/// <summary>From the journal: the command is committed.</summary>
-internal sealed record JournalDone(JournalCommand Command);
-
-/// <summary>From the journal: it has failed or is about to stop.</summary>
-internal sealed record JournalFailed(Exception Cause);

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
@@ -102,12 +101,9 @@ internal sealed class LargeStateWorkload(
     private async Task<RunRecord?> RunningAsync() =>
         (await store.ListAsync()).Runs.LastOrDefault(static run => run.State == RunState.Running);
 
-    private async Task<bool> HasSnapshotAsync()
-    {
-        await using DbConnection connection = await database.OpenAsync(default);
-        return await RunningAsync() is RunRecord run
-            && (await new SnapshotTable(database).PlacesAsync(connection, run.Id, default)).Count > 0;
-    }
+    private async Task<bool> HasSnapshotAsync() => await RunningAsync() is RunRecord run
+        && (await database.UseAsync(
+            async s => await SnapshotTable.PlacesAsync(s, await RunTable.RequireAsync(s, run.Id)), default)).Count > 0;
 
     private static string DigestOf(string json) => JsonNode.Parse(json)!["digest"]!.GetValue<string>();
 

@@ -1,0 +1,157 @@
+using System.Text;
+
+namespace TaskSwarm.Store.Databases;
+
+/// <summary>The tables of both databases, in PostgreSQL's types.</summary>
+/// <remarks>
+/// Each database adds triggers for fencing: an epoch is inserted only if its writer owns the run and its number is the
+/// next one. The same commit updates the number of epochs and bytes in the run's row. The triggers also replace
+/// Akka.Persistence's wall time by a constant, so that every byte of a row can be verified.
+/// </remarks>
+internal static class Schema
+{
+    public const string Layouts = """
+        CREATE TABLE taskswarm_layouts(
+          id text NOT NULL PRIMARY KEY, sum bytea NOT NULL, content bytea NOT NULL);
+        """;
+
+    public const string Pieces = """
+        CREATE TABLE taskswarm_pieces(
+          run text NOT NULL, id bytea NOT NULL, number integer NOT NULL, content bytea NOT NULL,
+          PRIMARY KEY(run, id, number));
+        """;
+
+    public static readonly string Tables = $"""
+        CREATE TABLE taskswarm_schema(version integer NOT NULL);
+        CREATE TABLE taskswarm_runs(
+          id text NOT NULL PRIMARY KEY,
+          scenario text NOT NULL, kind text NOT NULL, strategy text NOT NULL, seed bigint NOT NULL,
+          scenario_hash text NOT NULL, version text NOT NULL, keep integer NOT NULL,
+          parent text REFERENCES taskswarm_runs(id), fork_epoch bigint NOT NULL, parent_sum bytea NOT NULL,
+          started_at bigint NOT NULL, genesis bytea NOT NULL,
+          state integer NOT NULL, epochs bigint NOT NULL, bytes bigint NOT NULL,
+          owner bytea, owner_machine text, owner_process text, lease_until bigint NOT NULL,
+          ended_at bigint, digest text NOT NULL, events bigint NOT NULL, simulated bigint NOT NULL,
+          head_sum bytea NOT NULL, seal bytea);
+        CREATE INDEX taskswarm_runs_parent ON taskswarm_runs(parent) WHERE parent IS NOT NULL;
+        CREATE TABLE taskswarm_blobs(
+          run text NOT NULL, name text NOT NULL, sum bytea NOT NULL, content bytea NOT NULL,
+          PRIMARY KEY(run, name));
+        {Layouts}
+        {Pieces}
+        CREATE TABLE taskswarm_journal(
+          ordering bigserial PRIMARY KEY,
+          persistence_id text NOT NULL, sequence_number bigint NOT NULL, deleted boolean NOT NULL,
+          created bigint NOT NULL, tags text, identifier integer, manifest text NOT NULL, message bytea NOT NULL,
+          UNIQUE(persistence_id, sequence_number));
+        CREATE TABLE taskswarm_snapshots(
+          persistence_id text NOT NULL, sequence_number bigint NOT NULL, created bigint NOT NULL,
+          manifest text NOT NULL, serializer_id integer, snapshot bytea NOT NULL,
+          PRIMARY KEY(persistence_id, sequence_number));
+        INSERT INTO taskswarm_schema(version) VALUES({Database.SchemaVersion});
+        """;
+}
+
+internal static class SqliteSchema
+{
+    /// <summary>
+    /// SQLite application id in the file's header ("TSWM"): identifies our files before SQLite opens them.
+    /// </summary>
+    public const int ApplicationId = 0x5453574D;
+
+    /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
+    public static readonly string[] Migrations = [Translate(Schema.Layouts), Translate(Schema.Pieces)];
+
+    private static readonly string SnapshotFence = $"""
+        BEGIN
+          SELECT RAISE(ABORT, 'taskswarm: not the owner of the run, or no such epoch') WHERE NOT EXISTS(
+            SELECT 1 FROM taskswarm_runs WHERE id = NEW.persistence_id AND owner = substr(NEW.snapshot, 5, 16)
+              AND epochs - fork_epoch >= NEW.sequence_number);
+          UPDATE taskswarm_snapshots SET created = {Database.Created}
+            WHERE persistence_id = NEW.persistence_id AND sequence_number = NEW.sequence_number;
+        END;
+        """;
+
+    public static readonly string Create = $"""
+        PRAGMA application_id = {ApplicationId};
+        {Translate(Schema.Tables)}
+        CREATE TRIGGER taskswarm_journal_fence AFTER INSERT ON taskswarm_journal BEGIN
+          UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
+            WHERE id = NEW.persistence_id AND owner = substr(NEW.message, 5, 16)
+              AND epochs - fork_epoch = NEW.sequence_number - 1;
+          SELECT RAISE(ABORT, 'taskswarm: not the owner of the run, or not the next epoch') WHERE changes() = 0;
+          UPDATE taskswarm_journal SET created = {Database.Created} WHERE ordering = NEW.ordering;
+        END;
+        CREATE TRIGGER taskswarm_snapshots_fence AFTER INSERT ON taskswarm_snapshots {SnapshotFence}
+        CREATE TRIGGER taskswarm_snapshots_refence AFTER UPDATE ON taskswarm_snapshots {SnapshotFence}
+        """;
+
+    private static string Translate(string tables) => new StringBuilder(tables)
+        .Replace("seal bytea)", "seal bytea) WITHOUT ROWID")
+        .Replace(" bigserial PRIMARY KEY", " INTEGER PRIMARY KEY AUTOINCREMENT")
+        .Replace(" bigint", " INTEGER").Replace(" integer", " INTEGER").Replace(" boolean", " INTEGER")
+        .Replace(" text", " TEXT").Replace(" bytea", " BLOB").ToString();
+}
+
+internal static class PostgresSchema
+{
+    /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
+    public static readonly string[] Migrations =
+    [
+        Schema.Layouts + Grants("taskswarm_layouts"),
+        Schema.Pieces + Uncompressed("taskswarm_pieces", "content") + Grants("taskswarm_pieces"),
+    ];
+
+    /// <summary>The triggers lock the run's row, so a writer that takes the run over waits for a running commit.
+    /// </summary>
+    public static readonly string Create = $"""
+        {Schema.Tables}
+        {Uncompressed("taskswarm_pieces", "content")}
+        {Uncompressed("taskswarm_journal", "message")}
+        {Uncompressed("taskswarm_snapshots", "snapshot")}
+        CREATE FUNCTION taskswarm_journal_fence() RETURNS trigger LANGUAGE plpgsql AS $fence$
+        BEGIN
+          UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
+            WHERE id = NEW.persistence_id AND owner = substring(NEW.message from 5 for 16)
+              AND epochs - fork_epoch = NEW.sequence_number - 1;
+          IF NOT FOUND THEN
+            RAISE EXCEPTION 'taskswarm: not the owner of the run, or not the next epoch';
+          END IF;
+          NEW.created := {Database.Created};
+          RETURN NEW;
+        END $fence$;
+        CREATE TRIGGER taskswarm_journal_fence BEFORE INSERT ON taskswarm_journal
+          FOR EACH ROW EXECUTE FUNCTION taskswarm_journal_fence();
+        CREATE FUNCTION taskswarm_snapshots_fence() RETURNS trigger LANGUAGE plpgsql AS $fence$
+        BEGIN
+          PERFORM 1 FROM taskswarm_runs WHERE id = NEW.persistence_id
+            AND owner = substring(NEW.snapshot from 5 for 16) AND epochs - fork_epoch >= NEW.sequence_number FOR SHARE;
+          IF NOT FOUND THEN
+            RAISE EXCEPTION 'taskswarm: not the owner of the run, or no such epoch';
+          END IF;
+          NEW.created := {Database.Created};
+          RETURN NEW;
+        END $fence$;
+        CREATE TRIGGER taskswarm_snapshots_fence BEFORE INSERT OR UPDATE ON taskswarm_snapshots
+          FOR EACH ROW EXECUTE FUNCTION taskswarm_snapshots_fence();
+        """;
+
+    private static string Uncompressed(string table, string column) =>
+        $"ALTER TABLE {table} ALTER COLUMN {column} SET STORAGE EXTERNAL;";
+
+    /// <summary>A new table is accessible only to its owner, so all users of the old tables get the same rights on
+    /// it.</summary>
+    private static string Grants(string table) => $"""
+        DO $grants$
+        DECLARE former record;
+        BEGIN
+          FOR former IN SELECT a.grantee, a.privilege_type
+            FROM pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
+            WHERE c.oid = 'taskswarm_blobs'::regclass
+          LOOP
+            EXECUTE format('GRANT %s ON {table} TO %s', former.privilege_type,
+              CASE former.grantee WHEN 0 THEN 'PUBLIC' ELSE former.grantee::regrole::text END);
+          END LOOP;
+        END $grants$;
+        """;
+}

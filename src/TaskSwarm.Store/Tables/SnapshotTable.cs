@@ -1,0 +1,119 @@
+using System.Data.Common;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Writing;
+
+namespace TaskSwarm.Store.Tables;
+
+/// <summary>Reads the rows of the snapshot store, without starting an actor.</summary>
+internal static class SnapshotTable
+{
+    /// <summary>A run's own snapshots, newest first.</summary>
+    public static Task<List<SnapshotPlace>> PlacesAsync(Session session, RunRow row) => session.Sql(
+        $"""
+        SELECT sequence_number, substr(snapshot, 1, {SnapshotRecord.SnapshotFormat.HeadSize})
+        FROM taskswarm_snapshots WHERE persistence_id = @run ORDER BY sequence_number DESC
+        """,
+        ("run", row.Id)).RowsAsync(r => new SnapshotPlace(row, r.GetInt64(0), Until(r.GetValue(1) as byte[] ?? [])));
+
+    /// <summary>A run's snapshots, newest first, and then those that it shares with each of its parents.</summary>
+    public static async Task<List<SnapshotPlace>> AllPlacesAsync(Session session, string runId)
+    {
+        var places = new List<SnapshotPlace>();
+        foreach (Stretch stretch in Enumerable.Reverse(await EpochChain.StretchesAsync(session, runId)))
+        {
+            places.AddRange((await PlacesAsync(session, stretch.Row)).Where(p => p.Epoch <= stretch.To));
+        }
+
+        return places;
+    }
+
+    /// <summary>Verifies the snapshots within a stretch.</summary>
+    public static async Task CheckAsync(Session session, Stretch stretch)
+    {
+        foreach (SnapshotPlace place in await PlacesAsync(session, stretch.Row))
+        {
+            if (place.Epoch > stretch.Row.Record.Epochs)
+            {
+                throw Damaged(session, place, "there is no such epoch");
+            }
+
+            if (place.Epoch <= stretch.To)
+            {
+                await OpenAsync(session, place, withContent: false);
+            }
+        }
+    }
+
+    /// <summary>Reads a snapshot and verifies it against its epoch's checksum; null if thinning has deleted it since it
+    /// was listed. Without content its pieces are only verified.</summary>
+    /// <exception cref="StoreCorruptException">The snapshot is damaged.</exception>
+    public static async Task<SnapshotBlock?> OpenAsync(Session session, SnapshotPlace place, bool withContent = true)
+    {
+        byte[] sum = await EpochChain.SnapshotSumAsync(session, place.Run, place.Epoch);
+        SnapshotBlock? block = await RowAsync(session, place, sum);
+        if (block?.Pieces is not PieceList pieces)
+        {
+            return block;
+        }
+
+        try
+        {
+            if (!withContent)
+            {
+                await PieceTable.CheckAsync(session, place.Run.Id, pieces);
+                return block;
+            }
+
+            return block with { Content = await PieceTable.ReadAsync(session, place.Run.Id, pieces), Pieces = null };
+        }
+        catch (InvalidDataException e)
+        {
+            // The run's writer may have deleted the snapshot while its pieces were read.
+            SnapshotBlock? now = await RowAsync(session, place, sum);
+            return pieces.Id.AsSpan().SequenceEqual(now?.Pieces?.Id) ? throw Damaged(session, place, e.Message) : null;
+        }
+    }
+
+    private static Task<SnapshotBlock?> RowAsync(Session session, SnapshotPlace place, byte[] epochSum) => session.Sql(
+        """
+        SELECT serializer_id, manifest, created, snapshot FROM taskswarm_snapshots
+        WHERE persistence_id = @run AND sequence_number = @sequence
+        """,
+        ("run", place.Run.Id), ("sequence", place.Sequence)).RowAsync(r => Read(session, r, place, epochSum));
+
+    private static SnapshotBlock Read(Session session, DbDataReader reader, SnapshotPlace place, byte[] epochSum)
+    {
+        try
+        {
+            if (reader.GetInt32(0) != StoreSerializer.Id
+                || reader.GetString(1) != SnapshotRecord.SnapshotFormat.Manifest
+                || reader.GetInt64(2) != Database.Created)
+            {
+                throw new InvalidDataException("a column beside it differs from what was written");
+            }
+
+            SnapshotBlock block = new SnapshotRecord(reader.Bytes(3)).Open(epochSum);
+            return block.Epoch == place.Epoch ? block : throw new InvalidDataException("it is of another epoch");
+        }
+        catch (Exception e) when (Columns.IsDamage(e))
+        {
+            throw Damaged(session, place, e.Message);
+        }
+    }
+
+    private static StoreCorruptException Damaged(Session session, SnapshotPlace place, string what) => new(
+        $"The snapshot of run {place.Run.Id} in {session.Database.Address} after epoch {place.Epoch} is damaged: "
+        + $"{what.TrimEnd('.')}.");
+
+    private static long? Until(byte[] head) =>
+        SnapshotRecord.SnapshotFormat.Begins(head) ? new SnapshotRecord(head).UntilMicros : null;
+}
+
+/// <summary>The position of a stored snapshot.</summary>
+/// <param name="Run">The run that has saved it.</param>
+/// <param name="Sequence">Sequence number in that run's own journal.</param>
+/// <param name="UntilMicros">Simulated time, not verified; null if the header cannot be read.</param>
+internal sealed record SnapshotPlace(RunRow Run, long Sequence, long? UntilMicros)
+{
+    public long Epoch => Run.ForkEpoch + Sequence;
+}
