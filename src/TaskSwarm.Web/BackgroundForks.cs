@@ -58,7 +58,13 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
 
         string id = RunStore.NewId();
         var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task<ScenarioResult> run = LowPriority.Run(() => make(Request(id, file, command(id), begun.SetResult)));
+        var spec = new RunSpec(version) { Id = id, File = file, Reproduce = command(id) };
+        Task<ScenarioResult> run = LowPriority.Run(() => make(
+            new RunRequest(spec, new HostSettings(HostKind.Sequential, Workers: 1, Regions: 1))
+            {
+                Started = _ => begun.SetResult(),
+                Cancellation = _stop.Token,
+            }));
         _running[id] = run;
         _ = run.ContinueWith(ended => _running.TryRemove(id, out _) && ended.IsFaulted, TaskScheduler.Default);
         if (await Task.WhenAny(begun.Task, run) == run && (await run) is { Simulation: null } refused)
@@ -105,15 +111,4 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
             return false;
         }
     }
-
-    private RunRequest Request(string id, string file, string command, Action begun) => new()
-    {
-        Id = id,
-        File = file,
-        Host = new HostSettings(HostKind.Sequential, Workers: 1, Regions: 1),
-        Version = version,
-        Reproduce = command,
-        Started = _ => begun(),
-        Cancellation = _stop.Token,
-    };
 }

@@ -105,12 +105,8 @@ public sealed class WatchedStore : IAsyncLifetime
         {
             ScenarioResult loaded = Shipped.Loader.LoadFile(
                 Path.Combine(Repository.Root, "scenarios", scenario + ".yaml"), new ScenarioOverrides { Set = set });
-            var request = new RunRequest
-            {
-                Id = _made[key] = id = RunStore.NewId(),
-                Host = new HostSettings(HostKind.Sequential, 1, 1),
-                Version = "test",
-            };
+            var request = new RunRequest(new RunSpec("test"), new HostSettings(HostKind.Sequential, 1, 1));
+            _made[key] = id = request.Spec.Id;
             await Task.Run(() => Archive.RunAsync(loaded, request));
         }
 
@@ -130,10 +126,9 @@ public sealed class WatchedStore : IAsyncLifetime
         ScenarioResult loaded = Shipped.Loader.LoadFile(
             Path.Combine(Repository.Root, Scenario), ScenarioOverrides.None);
         var half = new SimTime(loaded.Simulation!.End.Micros / 2);
-        return Task.Run(() => Archive.RunAsync(loaded, new RunRequest
-        {
-            Id = id,
-            Host = new HostSettings(HostKind.Sequential, 1, 1)
+        return Task.Run(() => Archive.RunAsync(loaded, new RunRequest(
+            new RunSpec("test") { Id = id },
+            new HostSettings(HostKind.Sequential, 1, 1)
             {
                 Carrier = (run, _, cancellation) =>
                 {
@@ -150,8 +145,6 @@ public sealed class WatchedStore : IAsyncLifetime
 
                     return run.Finish(interrupted: false);
                 },
-            },
-            Version = "test",
-        }));
+            })));
     }
 }

@@ -103,10 +103,9 @@ public sealed class RecoveryTests : IDisposable
     private Task<RunStore> OpenAsync() => RunStore.OpenAsync(
         StoreAddress.Parse(Path.Combine(_folder, "runs.db")), new StoreOptions { PieceBytes = 5000 });
 
-    private RunRequest Request(int nodes, long windows) => new()
-    {
-        Version = "test",
-        Host = new HostSettings(HostKind.Actors, 1, 6)
+    private RunRequest Request(int nodes, long windows) => new(
+        new RunSpec("test"),
+        new HostSettings(HostKind.Actors, 1, 6)
         {
             Carrier = (run, _, _) =>
             {
@@ -116,6 +115,5 @@ public sealed class RecoveryTests : IDisposable
                     ? Alone(run, last)
                     : new LossyNodes(run, nodes, new System.Random(1), () => run.Recorder!.WantsState).Run(last);
             },
-        },
-    };
+        });
 }

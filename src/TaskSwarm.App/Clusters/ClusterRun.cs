@@ -17,34 +17,23 @@ namespace TaskSwarm.App.Clusters;
 /// <param name="store">The store option; null for the user's default store.</param>
 internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings, string? store)
 {
-    /// <summary>The synchronisation cost, once the run has ended; null if no node took part.</summary>
-    public ClusterCost? Cost { get; private set; }
-
-    /// <summary>The order for a new run, or for resuming a stored one.</summary>
-    /// <param name="id">Its id in the store.</param>
-    /// <param name="file">The scenario's file, for messages.</param>
-    /// <param name="scenario">The run's last scenario.</param>
-    /// <param name="keep">How much of the run is stored.</param>
-    /// <param name="reproduce">The command that repeats the run.</param>
-    public RunOrder Order(string id, string file, ScenarioSegment scenario, RunKeep keep, string reproduce) => new(
-        id, file, scenario.Document, scenario.Companions, Address(), (int)keep, settings.Nodes,
+    /// <summary>The order for a new run, or for resuming a stored one, given the run's last scenario.</summary>
+    public RunOrder Order(RunSpec spec, ScenarioSegment scenario) => new(
+        spec.Id, spec.File, scenario.Document, scenario.Companions, Address(), (int)spec.Keep, settings.Nodes,
         settings.Workers ?? (settings.JoinsCluster ? 0 : Math.Max(1, Environment.ProcessorCount / settings.Nodes)),
-        settings.Regions ?? 0, RunReport.Version, reproduce, settings.Restarts, settings.Role)
+        settings.Regions ?? 0, spec.Version, spec.Reproduce, settings.Restarts, settings.Role)
     {
         JoinTimeout = settings.JoinTimeout,
     };
 
     /// <summary>Submits a run and waits for its end.</summary>
-    /// <param name="order">The run.</param>
-    /// <param name="simulation">The simulation of its scenario.</param>
     /// <exception cref="ClusterException">The run could not be completed.</exception>
-    public RecordedRun Make(RunOrder order, Simulation simulation)
+    public RunReport Make(RunRequest request, RunOrder order, Simulation simulation)
     {
         long begun = Stopwatch.GetTimestamp();
         using Activity? span = RunSpan.Begin(simulation);
         ClusterRunOutcome outcome = ProgressDisplay.During(terminal, simulation, (interrupts, started) =>
             RunAsync(order, simulation, started, interrupts).GetAwaiter().GetResult());
-        Cost = outcome.Cost.Windows > 0 ? outcome.Cost : null;
         if (outcome.Reason is string reason)
         {
             span?.SetStatus(ActivityStatusCode.Error, reason);
@@ -58,8 +47,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
 
         RunResult result = StoredEnding.Read(simulation, outcome.Ending).Result;
         RunSpan.Finish(span, result);
-        return new RecordedRun(
-            order.Store is null ? null : order.RunId, result, Stopwatch.GetElapsedTime(begun), null);
+        var run = new RecordedRun(order.Store is null ? null : order.RunId, request.EndingOf(result, begun));
+        return RunReport.Of(run, request.Spec.Keep) with { Cluster = outcome.Cost.Windows > 0 ? outcome.Cost : null };
     }
 
     /// <summary>The store's address for the nodes, which have the same working directory.</summary>

@@ -40,9 +40,10 @@ internal static class Rehearsal
             Recorder = isStored ? new Packer() : null,
         };
         RunResult result = new RunService(Logger.None).Carry(run, host, static _ => { }, CancellationToken.None);
+        var ending = new StoredEnding(result, host, 0, "");
         if (isStored)
         {
-            new StoredEnding(result, host, 0, "").ToData("");
+            ending.ToData("");
         }
 
         var terminal = new Terminal
@@ -50,8 +51,7 @@ internal static class Rehearsal
             Out = TextWriter.Null,
             Error = new StatusWriter(TextWriter.Null, watched: false),
         };
-        terminal.DrawOut(console => RunSummary.Write(
-            console, RunReport.Of(new RecordedRun(null, result, TimeSpan.Zero, null), host, "")));
+        terminal.DrawOut(console => RunSummary.Write(console, RunReport.Of(new RecordedRun(null, ending), default)));
     }
 
     /// <summary>Packs windows as for a store, and discards them.</summary>

@@ -16,56 +16,42 @@ namespace TaskSwarm.App.Runs;
 /// <summary><c>resume</c>: continues an interrupted run.</summary>
 internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string> _run = StoreOption.Run();
-    private readonly HostOptions _host = new();
-    private readonly ClusterRunOptions _nodes = new();
-    private readonly Option<string?> _format = Options.Format("a summary");
-    private readonly Option<bool> _all = Options.AllMetrics();
-    private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
-    private readonly StoreOption _store = new(terminal, catalog);
+    private readonly ContinuationOptions _options = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
         "resume", "Go on with a run that was cut off, from the last epoch that was committed.", "resume k7f2",
         "resume k7f2 --nodes 3")
     {
-        _run, _format, _all, _view, _store, _host.All, _nodes.All,
-    }.Does(parsed =>
-    {
-        ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
-        return _store.Use(parsed, _run, (archive, run) => Resume(archive, run, parsed, nodes));
-    });
+        _options.Run, _options.All,
+    }.Does(parsed => _options.Use(parsed, Resume));
 
-    private int Resume(RunArchive archive, PersistedRun run, ParseResult parsed, ClusterRunSettings? nodes)
+    private int Resume(Continuation from)
     {
-        var output = new RunOutput(
-            terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_all), parsed.GetValue(_store));
+        PersistedRun run = from.Run;
         if (run.HasEnded)
         {
             terminal.Error.WriteLine($"Run {run.Record.Id} came to its end; there is nothing to go on with.");
-            return output.Show(run);
+            return _options.Output(from.Parsed).Show(run);
         }
 
         // If the user joins a cluster, that cluster may be executing the run; the command then shows its progress.
-        if (nodes is { JoinsCluster: false } && run.Record.State == RunState.Running)
+        if (from.Nodes is { JoinsCluster: false } && run.Record.State == RunState.Running)
         {
             throw new UsageException(
                 $"Run {run.Record.Id} is being made by another process. Wait until it ends, or stop it.");
         }
 
         run.Timeline.RequireFiles();
-        Simulation simulation = run.Timeline.Last;
-        HostSettings host = HostOptions.For(_host.Read(parsed), simulation);
-        string id = run.Record.Id;
-        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), run, id, () => nodes is null
-            ? output.Make(run, simulation, host, id, request => archive.ResumeAsync(run, request))
-            : output.MakeByNodes(nodes, run, run.Description.Scenarios[^1], simulation, host, id));
+        return _options.Execute(
+            from, run.Timeline.Last, run.Description.Scenarios[^1], fork: null,
+            request => from.Archive.ResumeAsync(run, request));
     }
 }
 
 /// <summary><c>fork</c>: creates a run that shares another run's past and continues with a changed scenario.</summary>
 internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string> _run = StoreOption.Run();
+    private readonly ContinuationOptions _options = new(terminal, catalog);
 
     private readonly Option<SimTime?> _at = Options.Instant(
         "--at", "From when the new run may differ, in simulated time.");
@@ -73,13 +59,6 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string[]> _set = Options.Set(
         "Change any value of the scenario from then on, such as 'faults[0].at=2h'. May be given several times; without "
         + "it the new run is the old one.");
-
-    private readonly HostOptions _host = new();
-    private readonly ClusterRunOptions _nodes = new();
-    private readonly Option<string?> _format = Options.Format("a summary");
-    private readonly Option<bool> _all = Options.AllMetrics();
-    private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
-    private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build()
     {
@@ -89,30 +68,81 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
             "fork k7f2 --at 20min --set 'faults[]={ at: 21min, crash: van-2, repair: 5min }'",
             "fork k7f2 --at 20min --set allocation.strategy=mip", "diff k7f2 NEW")
         {
-            _run, _at, _set, _format, _all, _view, _store, _host.All, _nodes.All,
-        }.Does(parsed =>
-        {
-            ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
-            return _store.Use(parsed, _run, (archive, run) => Fork(archive, run, parsed, nodes));
-        });
+            _options.Run, _at, _set, _options.All,
+        }.Does(parsed => _options.Use(parsed, Fork));
     }
 
-    private int Fork(RunArchive archive, PersistedRun parent, ParseResult parsed, ClusterRunSettings? nodes)
+    private int Fork(Continuation from)
     {
-        var output = new RunOutput(
-            terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_all), parsed.GetValue(_store));
-        SimTime at = parsed.GetValue(_at)!.Value;
-        var changes = new ScenarioOverrides { Set = parsed.GetValue(_set) ?? [] };
-        ScenarioResult changed = archive.ForkedScenario(parent, at, changes);
-        Simulation simulation = changed.Simulation ?? throw new UsageException(ScenarioCommands.Problems(changed));
-        HostSettings host = HostOptions.For(_host.Read(parsed), simulation);
-        string id = RunStore.NewId();
-        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), parent, id, () => nodes is null
-            ? output.Make(
-                parent, simulation, host, id,
-                async request => (await archive.ForkAsync(parent, at, changes, request)).Run!)
-            : output.MakeByNodes(
-                nodes, parent, new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set),
-                simulation, host, id, new ForkOrder(parent.Record.Id, at.Micros, changes.Set)));
+        SimTime at = from.Parsed.GetValue(_at)!.Value;
+        var changes = new ScenarioOverrides { Set = from.Parsed.GetValue(_set) ?? [] };
+        ScenarioResult changed = from.Archive.ForkedScenario(from.Run, at, changes);
+        return _options.Execute(
+            from, changed.Simulation ?? throw new UsageException(ScenarioCommands.Problems(changed)),
+            new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set),
+            new ForkOrder(from.Run.Record.Id, at.Micros, changes.Set),
+            async request => (await from.Archive.ForkAsync(from.Run, at, changes, request)).Run!);
     }
 }
+
+/// <summary>The options that <c>resume</c> and <c>fork</c> share.</summary>
+internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog catalog)
+{
+    private readonly HostOptions _host = new();
+    private readonly ClusterRunOptions _nodes = new();
+    private readonly Option<string?> _format = Options.Format("a summary");
+    private readonly Option<bool> _all = Options.AllMetrics();
+    private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
+    private readonly StoreOption _store = new(terminal, catalog);
+
+    public Argument<string> Run { get; } = StoreOption.Run();
+
+    public IReadOnlyList<Option> All => [_format, _all, _view, _store, .. _host.All, .. _nodes.All];
+
+    /// <summary>Opens the stored run for a command, and returns its exit code.</summary>
+    public int Use(ParseResult parsed, Func<Continuation, int> use)
+    {
+        ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
+        return _store.Use(parsed, Run, (archive, run) => use(new Continuation(parsed, archive, run, nodes)));
+    }
+
+    public RunOutput Output(ParseResult parsed) =>
+        new(terminal, parsed.GetValue(_format) == "json", parsed.GetValue(_all), parsed.GetValue(_store));
+
+    /// <summary>Continues the run or a fork of it, here or on nodes, and returns the exit code.</summary>
+    /// <param name="from">The stored run.</param>
+    /// <param name="simulation">The simulation with which it continues.</param>
+    /// <param name="scenario">The scenario of that simulation.</param>
+    /// <param name="fork">The fork; null to resume the run itself.</param>
+    /// <param name="make">Executes the run in this process.</param>
+    public int Execute(
+        Continuation from, Simulation simulation, ScenarioSegment scenario, ForkOrder? fork,
+        Func<RunRequest, Task<RecordedRun>> make)
+    {
+        (ParseResult parsed, RunArchive archive, PersistedRun run, ClusterRunSettings? nodes) = from;
+        string? store = parsed.GetValue(_store);
+        string id = fork is null ? run.Record.Id : RunStore.NewId();
+        var spec = new RunSpec(RunReport.Version)
+        {
+            Id = id,
+            File = run.Description.File,
+            Keep = run.Record.Keep,
+            Reproduce = ShellCommand.Verify(id, store),
+        };
+        var request = new RunRequest(spec, HostOptions.For(_host.Read(parsed), simulation));
+        RunOutput output = Output(parsed);
+        RunReport OnNodes(ClusterRun cluster)
+        {
+            bool isForked = fork is not null || run.Description.Scenarios.Count > 1;
+            RunOrder order = cluster.Order(spec, scenario) with { Fork = fork, IsForked = isForked };
+            return cluster.Make(request, order, simulation);
+        }
+
+        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), run, id, () => output.Show(
+            nodes is null ? output.Follow(request, simulation, make) : OnNodes(new(terminal, nodes, store))));
+    }
+}
+
+/// <summary>A command line with the stored run that it continues, and its nodes; null for this process.</summary>
+internal sealed record Continuation(
+    ParseResult Parsed, RunArchive Archive, PersistedRun Run, ClusterRunSettings? Nodes);

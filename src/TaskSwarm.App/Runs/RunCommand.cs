@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Globalization;
 using Serilog.Core;
 using Serilog.Events;
@@ -9,7 +8,6 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
@@ -190,6 +188,8 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 /// <summary>One run from the command line: validates the input, shows progress, and reports the result.</summary>
 internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, RunOptions options)
 {
+    private readonly RunOutput _output = new(terminal, options.Json, options.ShowsAll, options.Store);
+
     /// <summary>Executes the run.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="UsageException">The options cannot be fulfilled; nothing was started.</exception>
@@ -267,50 +267,31 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
 
         terminal.Error.WriteLines(loaded.Notes);
         RunStore? store = Opened(opening);
-        string id = RunStore.NewId();
         var service = new RunService(logging.GetAwaiter().GetResult());
+        RunArchive? archive = store is null ? null : new RunArchive(store, catalog.Loader, service);
+        var spec = new RunSpec(RunReport.Version)
+        {
+            File = options.File,
+            Keep = options.Keep,
+            Reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed),
+        };
+        var request = new RunRequest(spec, HostOptions.For(host, simulation));
+        int Execute() => Report(options.Nodes is ClusterRunSettings nodes
+            ? OnNodes(nodes, request, loaded)
+            : _output.Follow(
+                request, simulation,
+                followed => archive?.RunAsync(loaded, followed) ?? Task.FromResult(service.Run(simulation, followed)),
+                learning is null ? null : learning.Line));
         return options.IsWatched
-            ? RunPage.During(
-                terminal, catalog, new RunArchive(store!, catalog.Loader, service), options.Store, id,
-                () => Make(loaded, simulation, store, service, id, learning, host))
-            : Make(loaded, simulation, store, service, id, learning, host);
+            ? RunPage.During(terminal, catalog, archive!, options.Store, spec.Id, Execute)
+            : Execute();
     }
 
-    private int Make(
-        ScenarioResult loaded, Simulation simulation, RunStore? store, RunService service, string id,
-        LearningDisplay? learning, HostSettings chosen)
+    private RunReport OnNodes(ClusterRunSettings nodes, RunRequest request, ScenarioResult loaded)
     {
-        HostSettings host = HostOptions.For(chosen, simulation);
-        string reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed);
-        if (options.Nodes is ClusterRunSettings nodes)
-        {
-            var cluster = new ClusterRun(terminal, nodes, options.Store);
-            RunOrder order = cluster.Order(
-                id, options.File, new ScenarioSegment(0, loaded.Document, loaded.Companions, []),
-                options.Keep, reproduce);
-            return Report(RunReport.Of(cluster.Make(order, simulation), host, reproduce, cluster.Cost));
-        }
-
-        return Report(RunReport.Of(
-            ProgressDisplay.During(terminal, simulation, (interrupts, started) =>
-            {
-                long begun = Stopwatch.GetTimestamp();
-                return store is null
-                    ? new RecordedRun(
-                        null, service.Run(simulation, host, started, interrupts), Stopwatch.GetElapsedTime(begun), null)
-                    : new RunArchive(store, catalog.Loader, service).RunAsync(loaded, new RunRequest
-                    {
-                        Id = id,
-                        File = options.File,
-                        Host = host,
-                        Keep = options.Keep,
-                        Version = RunReport.Version,
-                        Reproduce = reproduce,
-                        Started = started,
-                        Cancellation = interrupts,
-                    }).GetAwaiter().GetResult();
-            }, learning is null ? null : learning.Line),
-            host, reproduce));
+        var cluster = new ClusterRun(terminal, nodes, options.Store);
+        var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
+        return cluster.Make(request, cluster.Order(request.Spec, scenario), loaded.Simulation!);
     }
 
     /// <summary>The store, if the run is to be stored. Throws if it cannot be used.</summary>
@@ -346,11 +327,9 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
             : "the node that had the plan is lost; make the run again");
-        var output = new RunOutput(terminal, options.Json, options.ShowsAll, options.Store)
-        {
-            Further = IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : [],
-        };
-        int code = output.Show(report with { HasEvents = options.Keep == RunKeep.Events }, options.Log.File);
+        int code = _output.Show(
+            report, options.Log.File,
+            IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : []);
         return code == ExitCode.Done && !isWritten ? ExitCode.Failed : code;
     }
 

@@ -91,7 +91,7 @@ internal static class RunJson
                 @event = failure.Event,
                 message = failure.Message,
                 seed = failure.Seed,
-                reproduce = report.Reproduce,
+                reproduce = report.Ending.Reproduce,
             };
         }
 

@@ -1,10 +1,8 @@
 using System.Globalization;
 using System.Reflection;
 using Spectre.Console;
-using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
@@ -14,13 +12,15 @@ namespace TaskSwarm.App.Runs;
 
 /// <summary>A finished run with the data for its report.</summary>
 /// <param name="Run">The run's own name.</param>
-/// <param name="Result">Its result.</param>
-/// <param name="Settings">The host settings.</param>
-/// <param name="WallSeconds">Duration in real time.</param>
-/// <param name="Reproduce">The command that repeats the run on the sequential host.</param>
-internal sealed record RunReport(
-    string Run, RunResult Result, HostSettings Settings, double WallSeconds, string Reproduce)
+/// <param name="Ending">Its result, and how it was executed.</param>
+internal sealed record RunReport(string Run, StoredEnding Ending)
 {
+    public RunResult Result => Ending.Result;
+
+    public HostSettings Settings => Ending.Settings;
+
+    public double WallSeconds => Ending.WallSeconds;
+
     /// <summary>Whether the run is in a store.</summary>
     public bool IsStored { get; init; }
 
@@ -62,82 +62,41 @@ internal sealed record RunReport(
 
     /// <summary>The report of a new run. A run without a store is named by its scenario, its seed, and its start
     /// time.</summary>
-    public static RunReport Of(RecordedRun run, HostSettings settings, string reproduce, ClusterCost? cost = null)
+    public static RunReport Of(RecordedRun run, RunKeep keep)
     {
         Simulation simulation = run.Result.Simulation;
-        DateTime started = DateTime.UtcNow - run.Wall;
+        DateTime started = DateTime.UtcNow - TimeSpan.FromSeconds(run.Ending.WallSeconds);
         string name = run.Id ?? string.Create(
             CultureInfo.InvariantCulture, $"{simulation.Name}-{simulation.Seed}-{started:yyyyMMdd'T'HHmmss'.'fff'Z'}");
-        return new RunReport(name, run.Result, settings, run.Wall.TotalSeconds, reproduce)
+        return new RunReport(name, run.Ending)
         {
             IsStored = run.Id is not null,
             Trouble = run.Trouble,
-            Cluster = cost,
+            HasEvents = keep == RunKeep.Events,
         };
     }
 }
 
-/// <summary>Reports runs as a summary or as JSON, and continues stored runs.</summary>
+/// <summary>Shows runs while they go on, and reports them as a summary or as JSON.</summary>
 /// <param name="terminal">The terminal.</param>
 /// <param name="json">Whether to print one JSON object instead of a summary.</param>
 /// <param name="all">Whether a summary has all metrics.</param>
 /// <param name="store">The store option; null for the user's default store.</param>
 internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
-    /// <summary>What to suggest beside the steps that every stored run allows.</summary>
-    public IReadOnlyList<NextStep> Further { get; init; } = [];
-
-    /// <summary>Resumes or forks a stored run, and reports it.</summary>
-    /// <param name="run">The run, or the parent of the fork.</param>
-    /// <param name="simulation">The run's last simulation.</param>
-    /// <param name="host">The host settings.</param>
-    /// <param name="id">The run's id, or that of the new fork.</param>
-    /// <param name="make">Executes the run.</param>
-    /// <returns>The exit code.</returns>
-    public int Make(
-        PersistedRun run, Simulation simulation, HostSettings host, string id,
-        Func<RunRequest, Task<RecordedRun>> make)
+    /// <summary>Executes a run in this process, with a progress display that stops it on Ctrl-C.</summary>
+    /// <param name="request">The run.</param>
+    /// <param name="simulation">Its last simulation.</param>
+    /// <param name="make">Executes it.</param>
+    /// <param name="line">The line of the display; null for the usual one.</param>
+    public RunReport Follow(
+        RunRequest request, Simulation simulation, Func<RunRequest, Task<RecordedRun>> make,
+        Func<TimeSpan, int, string>? line = null)
     {
-        string reproduce = ShellCommand.Verify(id, store);
-        RecordedRun made = ProgressDisplay.During(terminal, simulation, (interrupts, started) => make(new RunRequest
-        {
-            Id = id,
-            File = run.Description.File,
-            Host = host,
-            Keep = run.Record.Keep,
-            Version = RunReport.Version,
-            Reproduce = reproduce,
-            Started = started,
-            Notice = terminal.Error.WriteLine,
-            Cancellation = interrupts,
-        }).GetAwaiter().GetResult());
-        return Show(RunReport.Of(made, host, reproduce) with { HasEvents = run.Gap is null });
-    }
-
-    /// <summary>Resumes or forks a stored run on cluster nodes, and reports it.</summary>
-    /// <param name="nodes">The nodes.</param>
-    /// <param name="run">The run, or the parent of the fork.</param>
-    /// <param name="scenario">The scenario with which it continues.</param>
-    /// <param name="simulation">The simulation of that scenario.</param>
-    /// <param name="host">The host settings for the report.</param>
-    /// <param name="id">The run's id, or that of the new fork.</param>
-    /// <param name="fork">The fork; null to resume the run itself.</param>
-    /// <returns>The exit code.</returns>
-    public int MakeByNodes(
-        ClusterRunSettings nodes, PersistedRun run, ScenarioSegment scenario, Simulation simulation, HostSettings host,
-        string id, ForkOrder? fork = null)
-    {
-        string reproduce = ShellCommand.Verify(id, store);
-        var cluster = new ClusterRun(terminal, nodes, store);
-        RunOrder order = cluster.Order(id, run.Description.File, scenario, run.Record.Keep, reproduce) with
-        {
-            Fork = fork,
-            IsForked = fork is not null || run.Description.Scenarios.Count > 1,
-        };
-        return Show(RunReport.Of(cluster.Make(order, simulation), host, reproduce, cluster.Cost) with
-        {
-            HasEvents = run.Gap is null,
-        });
+        RecordedRun made = ProgressDisplay.During(terminal, simulation, (interrupts, started) => make(
+            request with { Started = started, Notice = terminal.Error.WriteLine, Cancellation = interrupts })
+            .GetAwaiter().GetResult(), line);
+        return RunReport.Of(made, request.Spec.Keep);
     }
 
     /// <summary>Shows the summary of a stored run, or how to resume it if it has none.</summary>
@@ -146,12 +105,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     {
         if (run.Ending is StoredEnding ending)
         {
-            return Show(new RunReport(
-                run.Record.Id, ending.Result, ending.Settings, ending.WallSeconds, ending.Reproduce)
-            {
-                IsStored = true,
-                HasEvents = run.Gap is null,
-            });
+            return Show(RunReport.Of(new RecordedRun(run.Record.Id, ending), run.Record.Keep));
         }
 
         terminal.Error.WriteLine($"Run {run.Record.Id} was cut off before its end, so it has no summary yet.");
@@ -162,8 +116,9 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     /// <summary>Reports a run, and how to reproduce its failure or to resume it.</summary>
     /// <param name="report">The run.</param>
     /// <param name="logFile">The log with the details of a failure; null if there is none.</param>
+    /// <param name="further">What to suggest beside the steps that every stored run allows.</param>
     /// <returns>The exit code.</returns>
-    public int Show(RunReport report, string? logFile = null)
+    public int Show(RunReport report, string? logFile = null, params IReadOnlyList<NextStep> further)
     {
         if (json)
         {
@@ -179,7 +134,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
             // An interrupted run has one next step, which follows below.
             NextSteps.Write(
-                terminal, report.ExitCode == ExitCode.Interrupted ? [] : [.. NextSteps.Of(report, store, Further)]);
+                terminal, report.ExitCode == ExitCode.Interrupted ? [] : [.. NextSteps.Of(report, store, further)]);
         }
 
         if (report.Result.Failure is RunFailure failure)
@@ -188,7 +143,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
             // Not wrapped, so that the command can be copied.
             terminal.Error.WriteLines(
-                ["See it again with:", "  " + ShellCommand.AsStarted(terminal, report.Reproduce)]);
+                ["See it again with:", "  " + ShellCommand.AsStarted(terminal, report.Ending.Reproduce)]);
         }
 
         if (report.Trouble is StoreException trouble)

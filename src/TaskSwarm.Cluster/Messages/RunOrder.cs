@@ -4,6 +4,7 @@ using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Messages;
 
@@ -13,7 +14,7 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="Document">The scenario as JSON, with all overrides applied.</param>
 /// <param name="Companions">The texts of the files that the scenario references.</param>
 /// <param name="Store">The address of the store; null for none.</param>
-/// <param name="Keep">How much of the run is stored; see <see cref="TaskSwarm.Store.RunKeep"/>.</param>
+/// <param name="Keep">How much of the run is stored; see <see cref="RunKeep"/>.</param>
 /// <param name="Nodes">Number of nodes required before the run starts.</param>
 /// <param name="Workers">Worker threads per node; 0 for one per processor.</param>
 /// <param name="Regions">Number of regions into which the agents are partitioned; 0 to choose it by the nodes.</param>
@@ -50,6 +51,9 @@ public sealed record RunOrder(
     /// <summary>Whether the run started with another scenario, so that the document does not define its initial
     /// state.</summary>
     public bool IsForked { get; init; }
+
+    /// <summary>The run as its coordinator executes it.</summary>
+    internal RunSpec Spec => new(Version) { Id = RunId, File = File, Keep = (RunKeep)Keep, Reproduce = Reproduce };
 
     /// <summary>Distinguishes a new request for an interrupted run from a repeated message.</summary>
     internal long Request { get; init; } = UniqueNumber();

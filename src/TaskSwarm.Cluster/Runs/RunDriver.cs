@@ -15,33 +15,23 @@ namespace TaskSwarm.Cluster.Runs;
 /// <summary>
 /// Executes one run despite node losses: starts it, or resumes it from the store, as often as necessary.
 /// </summary>
-internal sealed class RunDriver : IDisposable
+/// <param name="order">The run.</param>
+/// <param name="nodes">The nodes.</param>
+/// <param name="load">Creates the simulation for an order.</param>
+/// <param name="loader">Loads stored scenarios.</param>
+/// <param name="log">Receives the run's progress.</param>
+/// <param name="divide">Creates the division of the run among the nodes; its argument receives progress.</param>
+internal sealed class RunDriver(
+    RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
+    Func<Action<RunProgress>, DividedRun> divide) : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
-    private readonly RunOrder _order;
-    private readonly AvailableNodes _nodes;
-    private readonly Func<RunOrder, Simulation> _load;
-    private readonly ScenarioLoader _loader;
-    private readonly ILogger _log;
-    private readonly Func<Action<RunProgress>, DividedRun> _divide;
     private readonly CancellationTokenSource _stop = new();
     private Stage _stage = new(0, null);
     private RunProgress _progress = new();
     private ClusterCost _cost = ClusterCost.None;
     private bool _otherWriter;
-
-    /// <summary>Creates the driver of one run.</summary>
-    /// <param name="order">The run.</param>
-    /// <param name="nodes">The nodes.</param>
-    /// <param name="load">Creates the simulation for an order.</param>
-    /// <param name="loader">Loads stored scenarios.</param>
-    /// <param name="log">Receives the run's progress.</param>
-    /// <param name="divide">Creates the division of the run among the nodes; its argument receives progress.</param>
-    public RunDriver(
-        RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
-        Func<Action<RunProgress>, DividedRun> divide) =>
-        (_order, _nodes, _load, _loader, _log, _divide) = (order, nodes, load, loader, log, divide);
 
     public RunStatus Status
     {
@@ -49,7 +39,7 @@ internal sealed class RunDriver : IDisposable
         {
             RunProgress progress = Volatile.Read(ref _progress);
             Stage stage = Volatile.Read(ref _stage);
-            return new RunStatus(_order.RunId, new ClusterProgress(
+            return new RunStatus(order.RunId, new ClusterProgress(
                 progress.Now, progress.Events, progress.Windows, progress.Tasks, progress.TasksDone,
                 progress.Failures, stage.Divisions, stage.Divided?.Lines ?? [])
             {
@@ -59,14 +49,14 @@ internal sealed class RunDriver : IDisposable
     }
 
     /// <summary>Number of available nodes with the run's role.</summary>
-    private int Present => _nodes.With(_order.Role).Count;
+    private int Present => nodes.With(order.Role).Count;
 
     /// <summary>Whether the run was divided among nodes before: if so, it continues with the remaining nodes.</summary>
-    private bool HasBegun => _order.HasBegun || Volatile.Read(ref _stage).Divisions > 0;
+    private bool HasBegun => order.HasBegun || Volatile.Read(ref _stage).Divisions > 0;
 
-    private RunFailureKind FailureOnceLost => (_order with { HasBegun = HasBegun }).FailureOnceLost;
+    private RunFailureKind FailureOnceLost => (order with { HasBegun = HasBegun }).FailureOnceLost;
 
-    private int Wanted => HasBegun ? 1 : _order.Nodes;
+    private int Wanted => HasBegun ? 1 : order.Nodes;
 
     /// <summary>What the run waits for; null while the nodes prepare it.</summary>
     private string? WaitsFor
@@ -77,7 +67,7 @@ internal sealed class RunDriver : IDisposable
             return Volatile.Read(ref _otherWriter) ? "another process that is at work on it"
                 : present >= wanted ? null
                 : string.Create(
-                    CultureInfo.InvariantCulture, $"nodes{NodeWait.OfRole(_order)} ({present} of {wanted} so far)");
+                    CultureInfo.InvariantCulture, $"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)");
         }
     }
 
@@ -97,70 +87,69 @@ internal sealed class RunDriver : IDisposable
     {
         try
         {
-            if (_order is { HasBegun: true, Store: null, Restarts: false })
+            if (order is { HasBegun: true, Store: null, Restarts: false })
             {
                 throw Lost("the coordinator's node is gone", null);
             }
 
-            return _order.Store is null
-                ? Ended(Bare(_load(_order)))
-                : StoredAsync(_order.Load(_loader), _order.Store).GetAwaiter().GetResult();
+            return order.Store is null
+                ? Ended(Bare(load(order)))
+                : StoredAsync(order.Load(loader), order.Store).GetAwaiter().GetResult();
         }
         catch (StoreCorruptException e)
         {
-            return new RunFailed(_order.RunId, e.Message, RunFailureKind.Damaged);
+            return new RunFailed(order.RunId, e.Message, RunFailureKind.Damaged);
         }
         catch (Exception e) when (e is NodesMissingException or StoreUnavailableException)
         {
-            return new RunFailed(_order.RunId, e.Message, FailureOnceLost);
+            return new RunFailed(order.RunId, e.Message, FailureOnceLost);
         }
         catch (Exception e) when (e is StoreException or RunArchiveException)
         {
-            return new RunFailed(_order.RunId, e.Message, RunFailureKind.Invalid);
+            return new RunFailed(order.RunId, e.Message, RunFailureKind.Invalid);
         }
         catch (Exception e) when (e is RunLostException or ActorRuntimeException or InvalidOperationException)
         {
-            return new RunFailed(_order.RunId, e.Message, RunFailureKind.Failed);
+            return new RunFailed(order.RunId, e.Message, RunFailureKind.Failed);
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
             // The run was stopped, or this node is shutting down, between two divisions.
             return HasBegun
-                ? new RunFailed(_order.RunId, "The run was stopped while nodes came and went.", FailureOnceLost)
+                ? new RunFailed(order.RunId, "The run was stopped while nodes came and went.", FailureOnceLost)
                 : new RunFailed(
-                    _order.RunId, "The run was stopped before any node had begun it.", RunFailureKind.Stopped);
+                    order.RunId, "The run was stopped before any node had begun it.", RunFailureKind.Stopped);
         }
         catch (Exception e)
         {
             // Uncaught, it would end this process, and then that of each next coordinator with the same run.
-            _log.Error(e, "Run {Run} cannot be carried", _order.RunId);
-            return new RunFailed(_order.RunId, $"{e.GetType().Name}: {e.Message}", RunFailureKind.Failed);
+            log.Error(e, "Run {Run} cannot be carried", order.RunId);
+            return new RunFailed(order.RunId, $"{e.GetType().Name}: {e.Message}", RunFailureKind.Failed);
         }
     }
 
-    private RunEnded Ended(byte[] ending) => new(_order.RunId, ending, _cost);
+    private RunEnded Ended(byte[] ending) => new(order.RunId, ending, _cost);
 
     private byte[] Bare(Simulation simulation)
     {
-        HostSettings settings = SettingsFor(simulation);
+        RunRequest request = RequestFor(simulation);
         long begun = Stopwatch.GetTimestamp();
         while (true)
         {
             WaitForNodes();
             try
             {
-                RunResult result = Carry(new RunCore(simulation, settings.Regions), _stop.Token);
-                return new StoredEnding(
-                    result, settings, Stopwatch.GetElapsedTime(begun).TotalSeconds, _order.Reproduce).ToBytes();
+                RunResult result = Carry(new RunCore(simulation, request.Host.Regions), _stop.Token);
+                return request.EndingOf(result, begun).ToBytes();
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
-                if (!_order.Restarts)
+                if (!order.Restarts)
                 {
                     throw Lost(e.InnerException!.Message, e);
                 }
 
-                _log.Warning("{Reason}: the run begins anew", e.InnerException!.Message);
+                log.Warning("{Reason}: the run begins anew", e.InnerException!.Message);
                 Thread.CurrentThread.Join(Pause);
             }
         }
@@ -169,8 +158,8 @@ internal sealed class RunDriver : IDisposable
     private async Task<ClusterMessage> StoredAsync(ScenarioResult loaded, string address)
     {
         await using RunStore store = await RunStore.OpenAsync(
-            StoreAddress.Parse(address), new StoreOptions { OnTrouble = text => _log.Warning("{Trouble}", text) });
-        var archive = new RunArchive(store, _loader, new RunService(_log));
+            StoreAddress.Parse(address), new StoreOptions { OnTrouble = text => log.Warning("{Trouble}", text) });
+        var archive = new RunArchive(store, loader, new RunService(log));
         while (true)
         {
             WaitForNodes();
@@ -179,13 +168,13 @@ internal sealed class RunDriver : IDisposable
                 PersistedRun? there = await FindAsync(archive);
                 if (there?.HasEnded == true)
                 {
-                    return Ended(there.Ending!.ToData(RunLayouts.OfWindows(_loader.AssemblyOf(there.Record.Kind)).Id));
+                    return Ended(there.Ending!.ToData(RunLayouts.OfWindows(loader.AssemblyOf(there.Record.Kind)).Id));
                 }
 
                 RunRequest request = RequestFor(loaded.Simulation!);
                 RecordedRun made =
                     there is not null ? await archive.ResumeAsync(there, request)
-                    : _order.Fork is ForkOrder fork ? await ForkAsync(archive, fork, request)
+                    : order.Fork is ForkOrder fork ? await ForkAsync(archive, fork, request)
                     : await archive.RunAsync(loaded, request);
                 switch (made.Trouble)
                 {
@@ -193,22 +182,21 @@ internal sealed class RunDriver : IDisposable
                         throw owned;
                     case StoreException trouble:
                         return new RunFailed(
-                            _order.RunId, trouble.Message,
+                            order.RunId, trouble.Message,
                             trouble.LeavesRunResumable ? RunFailureKind.Resumable : RunFailureKind.Failed);
                     default:
-                        return Ended(new StoredEnding(
-                            made.Result, request.Host, made.Wall.TotalSeconds, _order.Reproduce).ToBytes());
+                        return Ended(made.Ending.ToBytes());
                 }
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
-                _log.Warning("{Reason}: the run goes on from its last epoch", e.InnerException!.Message);
+                log.Warning("{Reason}: the run goes on from its last epoch", e.InnerException!.Message);
             }
             catch (RunOwnedException e)
             {
                 // The former coordinator may be slow instead of dead: wait for its lease to expire. Or this one was
                 // slow and another has taken the run over: then the ending stored by the other applies.
-                _log.Information("{Reason}", e.Message);
+                log.Information("{Reason}", e.Message);
                 Volatile.Write(ref _otherWriter, true);
             }
 
@@ -228,8 +216,8 @@ internal sealed class RunDriver : IDisposable
     {
         try
         {
-            PersistedRun run = await archive.FindAsync(_order.RunId);
-            return run.Record.Id == _order.RunId ? run : null;
+            PersistedRun run = await archive.FindAsync(order.RunId);
+            return run.Record.Id == order.RunId ? run : null;
         }
         catch (RunNotFoundException)
         {
@@ -237,22 +225,17 @@ internal sealed class RunDriver : IDisposable
         }
     }
 
-    private RunRequest RequestFor(Simulation simulation) => new()
-    {
-        Id = _order.RunId,
-        File = _order.File,
-        Host = SettingsFor(simulation) with { Carrier = (run, _, stop) => Carry(run, stop) },
-        Keep = (RunKeep)_order.Keep,
-        Version = _order.Version,
-        Reproduce = _order.Reproduce,
-        Notice = text => _log.Warning("{Notice}", text),
-        Cancellation = _stop.Token,
-    };
+    private RunRequest RequestFor(Simulation simulation) =>
+        new(order.Spec, SettingsFor(simulation) with { Carrier = (run, _, stop) => Carry(run, stop) })
+        {
+            Notice = text => log.Warning("{Notice}", text),
+            Cancellation = _stop.Token,
+        };
 
     private RunResult Carry(RunCore run, CancellationToken stop)
     {
         Volatile.Write(ref _otherWriter, false);
-        using DividedRun divided = _divide(progress => Volatile.Write(ref _progress, progress));
+        using DividedRun divided = divide(progress => Volatile.Write(ref _progress, progress));
         int before = _stage.Divisions;
         Volatile.Write(ref _stage, new Stage(before, divided));
         try
@@ -268,13 +251,13 @@ internal sealed class RunDriver : IDisposable
 
     private HostSettings SettingsFor(Simulation simulation)
     {
-        int workers = _order.WorkersHere;
-        int nodes = Math.Max(1, Math.Max(_order.Nodes, Present));
+        int workers = order.WorkersHere;
+        int count = Math.Max(1, Math.Max(order.Nodes, Present));
 
         // Two for each worker, so that nodes that join can take some.
-        int regions = _order.Regions > 0 ? _order.Regions : nodes * 2 * workers;
+        int regions = order.Regions > 0 ? order.Regions : count * 2 * workers;
         return new HostSettings(
-            HostKind.Actors, workers * nodes, Math.Clamp(regions, 1, Math.Max(1, simulation.Agents.Count)));
+            HostKind.Actors, workers * count, Math.Clamp(regions, 1, Math.Max(1, simulation.Agents.Count)));
     }
 
     private static RunLostException Lost(string why, Exception? cause) => new(
@@ -286,7 +269,7 @@ internal sealed class RunDriver : IDisposable
     /// <exception cref="OperationCanceledException">The run was stopped meanwhile.</exception>
     private void WaitForNodes()
     {
-        var wait = new NodeWait(_order with { HasBegun = HasBegun });
+        var wait = new NodeWait(order with { HasBegun = HasBegun });
         for (int present = Present; present < Wanted; present = Present)
         {
             _stop.Token.ThrowIfCancellationRequested();

@@ -12,15 +12,14 @@ namespace TaskSwarm.Hosting.Runs;
 /// Groups windows into epochs. An epoch is closed when it is large enough for a commit, or when a crash would lose too
 /// much real time. The boundaries have no effect on the run.
 /// </summary>
-internal sealed class EpochPacker
+internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long lastNumber)
 {
-    private readonly WindowCodec _codec;
-    private readonly StorageSettings _settings;
-    private readonly bool _withEvents;
+    private readonly WindowCodec _codec = new();
     private readonly ConcurrentBag<StateWriter> _free = [];
     private StateWriter _windows = new();
     private readonly StateWriter _one = new();
-    private TimeSpan _patience;
+    private TimeSpan _patience = settings.FirstEpochTime;
+    private long _number = lastNumber;
     private long _opened = Stopwatch.GetTimestamp();
     private long _first;
     private long _last;
@@ -28,23 +27,8 @@ internal sealed class EpochPacker
     private ulong _chain;
     private SimTime _end;
 
-    public EpochPacker(StorageSettings settings, RunKeep keep, long lastNumber)
-    {
-        _codec = new WindowCodec();
-        _settings = settings;
-        _withEvents = keep == RunKeep.Events;
-        _patience = settings.FirstEpochTime;
-        Number = lastNumber;
-    }
-
-    /// <summary>The number of the last closed epoch.</summary>
-    public long Number { get; private set; }
-
     /// <summary>Whether the current epoch has no windows.</summary>
     public bool IsEmpty => _first == 0;
-
-    /// <summary>The bytes of the last added window.</summary>
-    public ReadOnlySpan<byte> LastWindow => _one.Written.Span;
 
     /// <summary>Adds a window.</summary>
     /// <returns>Whether the epoch should be closed now.</returns>
@@ -60,15 +44,14 @@ internal sealed class EpochPacker
         _end = commit.Window.End;
         _chain = commit.Chain;
         _events += commit.Events.Count;
-        if (_withEvents)
+        if (keep == RunKeep.Events)
         {
             _one.Clear();
             _codec.Write(_one, commit, world);
             _windows.Write(_one.Written.Span);
         }
 
-        return _windows.Length >= _settings.EpochBytes
-            || Stopwatch.GetElapsedTime(_opened) >= _patience;
+        return _windows.Length >= settings.EpochBytes || Stopwatch.GetElapsedTime(_opened) >= _patience;
     }
 
     /// <summary>Closes the epoch.</summary>
@@ -76,7 +59,7 @@ internal sealed class EpochPacker
     {
         StateWriter windows = _windows;
         var block = new EpochBlock(
-            ++Number, _first, _last, _end.Micros, _events, TextOf(_chain), windows.Written)
+            ++_number, _first, _last, _end.Micros, _events, TextOf(_chain), windows.Written)
         {
             OnPacked = () => _free.Add(windows),
         };
@@ -84,7 +67,7 @@ internal sealed class EpochPacker
         _windows.Clear();
         _first = 0;
         _events = 0;
-        _patience = _settings.EpochTime;
+        _patience = settings.EpochTime;
         return block;
     }
 

@@ -80,8 +80,10 @@ internal sealed class PersistedRun
         }
     }
 
+    public bool HasEvents => Record.Keep == RunKeep.Events;
+
     /// <summary>Which data were not stored, as a sentence for users; null if all were.</summary>
-    public string? Gap => Record.Keep == RunKeep.Events
+    public string? Gap => HasEvents
         ? null
         : $"Run {Record.Id} was kept without its events (--keep {RunArchive.Word(Record.Keep)}).";
 

@@ -35,45 +35,22 @@ internal class BackgroundRecorder : IRunRecorder
 /// Writes a run to a store while it is executed. When a run is resumed, windows that are already stored are compared
 /// instead of written; snapshots are saved at the ends of their epochs as well.
 /// </summary>
-internal sealed class StoreRecorder : BackgroundRecorder
+/// <param name="creating">The writer; the run starts without waiting for it.</param>
+/// <param name="kind">The assembly of the run's kind.</param>
+/// <param name="keep">How much is stored.</param>
+/// <param name="sampling">When positions are stored.</param>
+/// <param name="settings">How often to commit.</param>
+/// <param name="past">What is stored and will be repeated.</param>
+/// <param name="stop">Stops the run after its current window.</param>
+internal sealed class StoreRecorder(
+    Task<RunWriter> creating, Assembly kind, RunKeep keep, Sampling sampling, StorageSettings settings, RunPast past,
+    Action stop) : BackgroundRecorder
 {
-    private readonly Task<RunWriter> _writer;
-    private readonly RunKeep _keep;
-    private readonly Sampling _sampling;
-    private readonly StorageSettings _settings;
-    private readonly Action _stop;
-    private readonly Assembly _kind;
-    private readonly EpochPacker _packer;
-    private readonly Queue<KnownEpoch> _known;
-    private readonly SnapshotSchedule _snapshots;
-    private SimTime _lastEnd;
+    private readonly EpochPacker _packer = new(settings, keep, past.LastEpoch);
+    private readonly Queue<KnownEpoch> _known = new(past.Epochs);
+    private readonly SnapshotSchedule _snapshots = new(settings, past.IsResumed);
+    private SimTime _lastEnd = past.From;
     private long _lastWindow;
-
-    /// <summary>Creates a recorder that continues after the writer's last epoch.</summary>
-    /// <param name="writer">The writer; the run starts without waiting for it.</param>
-    /// <param name="kind">The assembly of the run's kind.</param>
-    /// <param name="keep">How much is stored.</param>
-    /// <param name="lastEpoch">The writer's last epoch; 0 for a new run.</param>
-    /// <param name="sampling">When positions are stored.</param>
-    /// <param name="settings">How often to commit.</param>
-    /// <param name="past">What is stored and will be repeated.</param>
-    /// <param name="from">The end of the previous window.</param>
-    /// <param name="stop">Stops the run after its current window.</param>
-    public StoreRecorder(
-        Task<RunWriter> writer, Assembly kind, RunKeep keep, long lastEpoch, Sampling sampling,
-        StorageSettings settings, RunPast past, SimTime from, Action stop)
-    {
-        _writer = writer;
-        _kind = kind;
-        _keep = keep;
-        _sampling = sampling;
-        _settings = settings;
-        _stop = stop;
-        _known = new Queue<KnownEpoch>(past.Epochs);
-        _snapshots = new SnapshotSchedule(settings, past.IsResumed);
-        _lastEnd = from;
-        _packer = new EpochPacker(settings, _keep, lastEpoch);
-    }
 
     /// <summary>Index of the run's current scenario; stored with snapshots.</summary>
     public int Part { get; set; }
@@ -92,11 +69,11 @@ internal sealed class StoreRecorder : BackgroundRecorder
     public override bool WantsState => IsKeeping && _snapshots.IsDue
         && (_known.Count == 0 || _known.Take(2).Any(epoch => epoch.LastWindow == _lastWindow + 2));
 
-    private bool IsKeeping => _keep != RunKeep.Summary && Failure is null && Mismatch is null;
+    private bool IsKeeping => keep != RunKeep.Summary && Failure is null && Mismatch is null;
 
     public override void OnWindow(RunCore run, in WindowCommit commit)
     {
-        bool sampled = _sampling.IsDue(_lastEnd, commit.Window.End);
+        bool sampled = sampling.IsDue(_lastEnd, commit.Window.End);
         _lastEnd = commit.Window.End;
         _lastWindow = commit.Window.Number;
         if (_known.TryPeek(out KnownEpoch stored))
@@ -105,11 +82,11 @@ internal sealed class StoreRecorder : BackgroundRecorder
             return;
         }
 
-        if (_keep != RunKeep.Events && Failure is null && commit.Events.Any(static e => e.Event is InputReceived))
+        if (keep != RunKeep.Events && Failure is null && commit.Events.Any(static e => e.Event is InputReceived))
         {
             Failure = new StoreException(
                 "A message came from outside the run, which can be repeated only with its events: --keep events.");
-            _stop();
+            stop();
         }
 
         if (!IsKeeping)
@@ -147,7 +124,7 @@ internal sealed class StoreRecorder : BackgroundRecorder
             Failure = new StoreException(
                 $"The events and messages of window {commit.Window.Number} take more than 2 GB, the most that can be "
                 + "stored of one window. Store the run without them: --keep snapshots.", e);
-            _stop();
+            stop();
             return false;
         }
     }
@@ -163,7 +140,7 @@ internal sealed class StoreRecorder : BackgroundRecorder
         if (commit.Window.Number != stored.LastWindow || EpochPacker.TextOf(commit.Chain) != stored.Digest)
         {
             Mismatch ??= stored.LastWindow;
-            _stop();
+            stop();
         }
         else if (IsKeeping && SnapshotIfDue(run, stored.Number, commit) is SnapshotBlock snapshot)
         {
@@ -182,7 +159,7 @@ internal sealed class StoreRecorder : BackgroundRecorder
         ReadOnlySequence<byte> state;
         try
         {
-            state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(_kind).Id, _settings.PieceBytes);
+            state = StoredState.Capture(run, Part, RunLayouts.OfSnapshots(kind).Id, settings.PieceBytes);
         }
         catch (OutOfMemoryException)
         {
@@ -206,7 +183,7 @@ internal sealed class StoreRecorder : BackgroundRecorder
     {
         try
         {
-            RunWriter writer = await _writer;
+            RunWriter writer = await creating;
             if (block is not null)
             {
                 await writer.WriteAsync(block);
@@ -220,13 +197,13 @@ internal sealed class StoreRecorder : BackgroundRecorder
         catch (StoreException e)
         {
             Failure = e;
-            _stop();
+            stop();
         }
     }
 
     private async Task SaveAsync(RunWriter writer, SnapshotBlock snapshot)
     {
-        StoredLayout layout = RunLayouts.OfSnapshots(_kind);
+        StoredLayout layout = RunLayouts.OfSnapshots(kind);
         await writer.KeepLayoutAsync(layout.Id, () => RunLayouts.Pack(layout));
         long begun = Stopwatch.GetTimestamp();
         await writer.SaveSnapshotAsync(snapshot);
@@ -242,10 +219,7 @@ internal sealed class StoreRecorder : BackgroundRecorder
 internal sealed class VerifyRecorder : BackgroundRecorder
 {
     private readonly IAsyncEnumerator<EpochBlock> _epochs;
-    private readonly FormerLayout? _former;
-    private readonly bool _withEvents;
-    private readonly bool _ended;
-    private readonly Sampling _sampling;
+    private readonly PersistedRun _run;
     private readonly Action _stop;
     private readonly WindowCodec _codec = new();
     private readonly StateWriter _made = new();
@@ -255,23 +229,12 @@ internal sealed class VerifyRecorder : BackgroundRecorder
 
     /// <summary>Creates a recorder for the windows of some epochs.</summary>
     /// <param name="epochs">The stored epochs, starting with that of the first window.</param>
-    /// <param name="former">How their windows are laid out; null if as by this version.</param>
-    /// <param name="keep">How much is stored.</param>
-    /// <param name="ended">Whether the stored run has ended: then no further windows may follow.</param>
-    /// <param name="sampling">When positions were stored.</param>
+    /// <param name="run">The stored run. If it has ended, no further windows may follow.</param>
     /// <param name="from">The end of the previous window.</param>
     /// <param name="stop">Stops the run after its current window.</param>
-    public VerifyRecorder(
-        IAsyncEnumerator<EpochBlock> epochs, FormerLayout? former, RunKeep keep, bool ended, Sampling sampling,
-        SimTime from, Action stop)
+    public VerifyRecorder(IAsyncEnumerator<EpochBlock> epochs, PersistedRun run, SimTime from, Action stop)
     {
-        _epochs = epochs;
-        _former = former;
-        _withEvents = keep == RunKeep.Events;
-        _ended = ended;
-        _sampling = sampling;
-        _lastEnd = from;
-        _stop = stop;
+        (_epochs, _run, _lastEnd, _stop) = (epochs, run, from, stop);
         Ready = NextEpochAsync();
     }
 
@@ -289,13 +252,13 @@ internal sealed class VerifyRecorder : BackgroundRecorder
     public Exception? Failure { get; private set; }
 
     /// <summary>The next stored window that was not repeated; null if there is none.</summary>
-    public long? NextStored => _epoch is null ? null : _withEvents && _windows is not null
+    public long? NextStored => _epoch is null ? null : _run.HasEvents && _windows is not null
         ? WindowCodec.ReadBounds(_windows.Current).Number
         : _epoch.FirstWindow;
 
     public override void OnWindow(RunCore run, in WindowCommit commit)
     {
-        bool sampled = _sampling.IsDue(_lastEnd, commit.Window.End);
+        bool sampled = _run.Description.Sampling.IsDue(_lastEnd, commit.Window.End);
         _lastEnd = commit.Window.End;
         if (Mismatch is not null || Failure is not null)
         {
@@ -304,7 +267,7 @@ internal sealed class VerifyRecorder : BackgroundRecorder
 
         if (_epoch is null)
         {
-            if (_ended)
+            if (_run.HasEnded)
             {
                 Found(new Mismatch(
                     commit.Window.Number, commit.Window.Start, null, "end of the run", "no more windows",
@@ -322,7 +285,7 @@ internal sealed class VerifyRecorder : BackgroundRecorder
     private void Compare(RunCore run, in WindowCommit commit, bool sampled)
     {
         bool last;
-        if (_withEvents)
+        if (_run.HasEvents)
         {
             _made.Clear();
             _codec.Write(_made, commit, sampled ? run.World : null);
@@ -330,9 +293,9 @@ internal sealed class VerifyRecorder : BackgroundRecorder
             if (!_made.Written.Span.SequenceEqual(stored.Span))
             {
                 if (Mismatch.Find(
-                    WindowCodec.Read(stored, _former), WindowCodec.Read(_made.Written),
+                    WindowCodec.Read(stored, _run.Former), WindowCodec.Read(_made.Written),
                     id => (uint)id.Index < (uint)run.Cells.Count ? run.Cells[id.Index].Name : id.ToString(),
-                    hasSameLayout: _former is null) is Mismatch found)
+                    hasSameLayout: _run.Former is null) is Mismatch found)
                 {
                     Found(found);
                     return;
@@ -379,12 +342,12 @@ internal sealed class VerifyRecorder : BackgroundRecorder
         try
         {
             _epoch = await _epochs.MoveNextAsync() ? _epochs.Current : null;
-            if (_epoch is not null && _withEvents)
+            if (_epoch is not null && _run.HasEvents)
             {
                 _windows = WindowCodec.Split(_epoch).GetEnumerator();
                 _windows.MoveNext();
             }
-            else if (_epoch is null && !_ended)
+            else if (_epoch is null && !_run.HasEnded)
             {
                 _stop();
             }

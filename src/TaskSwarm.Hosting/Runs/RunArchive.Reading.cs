@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -6,7 +5,7 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 
-/// <content>Reads runs, whichever version has stored them.</content>
+/// <content>Reads and verifies runs, whichever version has stored them.</content>
 internal sealed partial class RunArchive
 {
     /// <summary>A run, by its id or a unique prefix of it.</summary>
@@ -39,7 +38,7 @@ internal sealed partial class RunArchive
     /// <exception cref="StoreException">The stored data cannot be read.</exception>
     public IAsyncEnumerable<WindowRecord> WindowsAsync(
         PersistedRun run, SimTime from, SimTime to, CancellationToken cancellation = default) =>
-        run.Record.Keep != RunKeep.Events
+        !run.HasEvents
             ? throw new RunArchiveException($"{run.Gap} There is nothing to show of its windows.")
             : store.ReadEpochsAsync(run.Record.Id, 1, cancellation)
                 .Where(epoch => epoch.UntilMicros >= from.Micros)
@@ -67,6 +66,63 @@ internal sealed partial class RunArchive
             is StoredState snapshot ? run.Timeline.ResultAt(snapshot)
         : null;
 
+    /// <summary>Verifies the stored data of a run, repeats the run, and compares the results.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="from">Where to start: at the latest snapshot before this time; zero for the start of the
+    /// run.</param>
+    /// <param name="host">The host settings; may differ from the original run's.</param>
+    /// <param name="started">Called before the first window with the run's progress.</param>
+    /// <param name="cancellation">Stops the run between two windows.</param>
+    /// <exception cref="StoreException">The stored data are damaged or cannot be read.</exception>
+    /// <exception cref="RunArchiveException">The digests differ, perhaps only by the events' layout.</exception>
+    public async Task<Verification> VerifyAsync(
+        PersistedRun run, SimTime from, HostSettings host, Action<RunProgress> started, CancellationToken cancellation)
+    {
+        await store.CheckAsync(run.Record.Id, cancellation);
+        StoredState? snapshot = from == SimTime.Zero
+            ? null
+            : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
+        snapshot = snapshot?.SuitsAgents == true ? snapshot : null;
+        RunPast past = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, cancellation);
+        await past.LeaveStack();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        await using IAsyncEnumerator<EpochBlock> epochs = store
+            .ReadEpochsAsync(run.Record.Id, (snapshot?.Epoch ?? 0) + 1, CancellationToken.None)
+            .GetAsyncEnumerator(CancellationToken.None);
+        VerifyRecorder? recorder =
+            run.Record.Keep == RunKeep.Summary ? null : new VerifyRecorder(epochs, run, past.From, stop.Cancel);
+        await (recorder?.Ready ?? Task.CompletedTask);
+        RunCore core = run.Timeline.Open(
+            past, host.FirstRegions, _ => recorder ?? new BackgroundRecorder(), stop.Token);
+        RunResult result = service.Carry(core, host, started, stop.Token);
+        if (recorder?.Failure is Exception failure)
+        {
+            throw failure is StoreException
+                ? failure
+                : new RunArchiveException($"What is stored cannot be read: {failure.Message}", failure);
+        }
+
+        Mismatch? mismatch =
+            recorder?.Mismatch ?? (cancellation.IsCancellationRequested ? null : MismatchAtEnd(run, recorder, result));
+        if (mismatch is not null && !run.HasEvents && !MayAppend(run))
+        {
+            throw new RunArchiveException(
+                $"Run {run.Record.Id} cannot be verified: version {run.Record.Version} stored digests without events, "
+                + "and its events have other fields than this version's. Verify it with that version.");
+        }
+
+        return new Verification(mismatch, recorder?.Windows ?? result.Windows, past.From, core.Now, result);
+    }
+
+    private static Mismatch? MismatchAtEnd(PersistedRun run, VerifyRecorder? recorder, RunResult result) =>
+        recorder?.NextStored is long next
+            ? new Mismatch(next, result.SimulatedTime, null, "end of the run", $"window {next}", "no more windows")
+        : run.HasEnded && recorder?.HasEqualDigests != false && result.Digest != run.Record.Digest
+            ? new Mismatch(
+                result.Windows, result.SimulatedTime, null, "digest of the whole run", run.Record.Digest,
+                result.Digest)
+        : null;
+
     /// <summary>The latest snapshot up to a time that a run, or one from which it forked, holds.</summary>
     private async Task<StoredState?> StateBeforeAsync(
         PersistedRun run, string holder, long atOrBeforeMicros, bool skipCorrupt, CancellationToken cancellation) =>
@@ -74,10 +130,25 @@ internal sealed partial class RunArchive
             ? await StateAsync(run, block, cancellation)
             : null;
 
-    /// <summary>Leaves the stack on which a snapshot was read. The run would go on above its frames, which hold the
-    /// snapshot's bytes.</summary>
-    private static ConfiguredTaskAwaitable LeaveStackOf(StoredState? snapshot) => Task.CompletedTask.ConfigureAwait(
-        snapshot is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
+    /// <summary>The epochs and inputs that are stored after a snapshot.</summary>
+    private async Task<RunPast> PastAsync(
+        PersistedRun run, string holder, StoredState? snapshot, long lastEpoch, CancellationToken cancellation)
+    {
+        var past = new RunPast([], []) { Snapshot = snapshot };
+        long first = (snapshot?.Epoch ?? 0) + 1;
+        await foreach (EpochBlock epoch in store.ReadEpochsAsync(holder, first, cancellation))
+        {
+            if (epoch.Number > lastEpoch)
+            {
+                break;
+            }
+
+            past.Epochs.Add(new KnownEpoch(epoch.Number, epoch.LastWindow, epoch.Digest));
+            past.Inputs.AddRange(RunPast.InputsOf(run, epoch));
+        }
+
+        return past;
+    }
 
     /// <summary>Prepares a snapshot for reading.</summary>
     private async Task<StoredState> StateAsync(

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -17,7 +16,6 @@ internal sealed partial class RunArchive(
 {
     private readonly StorageSettings _settings = settings ?? new StorageSettings();
 
-    /// <summary>The store.</summary>
     public RunStore Store => store;
 
     /// <summary>The command line's word for how much of a run is stored.</summary>
@@ -32,15 +30,13 @@ internal sealed partial class RunArchive(
     /// <param name="loaded">The scenario, loaded without errors.</param>
     /// <param name="request">The options of the run.</param>
     /// <exception cref="StoreException">The store could not create the run.</exception>
-    public async Task<RecordedRun> RunAsync(ScenarioResult loaded, RunRequest request)
+    public Task<RecordedRun> RunAsync(ScenarioResult loaded, RunRequest request)
     {
         Simulation simulation = loaded.Simulation!;
-        RunDescription description = LaidOutNow(simulation.Kind, new RunDescription(
-            request.File, "", Sampling.Of(simulation).Period.Micros,
-            [new ScenarioSegment(0, loaded.Document, loaded.Companions, [])]));
-        return await MakeAsync(
-            CreateAsync(() => DraftOf(loaded, description, request)), request.Keep, 0, description,
-            RunTimeline.Of(simulation), null, RunPast.None, request);
+        var description = new RunDescription(
+            request.Spec.File, "", Sampling.Of(simulation).Period.Micros,
+            [new ScenarioSegment(0, loaded.Document, loaded.Companions, [])]);
+        return StartAsync(new NewRun(description, RunTimeline.Of(simulation), loaded.Hash), RunPast.None, request);
     }
 
     /// <summary>Resumes an interrupted run. If another version has begun it and this one decides otherwise, or stores
@@ -51,6 +47,7 @@ internal sealed partial class RunArchive(
     /// <exception cref="RunArchiveException">The stored run is not the one that the same version makes.</exception>
     public async Task<RecordedRun> ResumeAsync(PersistedRun run, RunRequest request)
     {
+        request = Continuing(run, request);
         if (!MayAppend(run))
         {
             return await RemakeAsync(run, request, "stores events otherwise than");
@@ -64,10 +61,10 @@ internal sealed partial class RunArchive(
                 : await LatestStateAsync(run, run.Record, long.MaxValue, request);
             RunPast known = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, request.Cancellation);
             return await MakeAsync(
-                Task.FromResult(writer), writer.Run.Keep, writer.LastEpoch, run.Description, run.Timeline, snapshot,
-                known with { IsResumed = true }, request);
+                Task.FromResult(writer), run.Timeline, run.Description,
+                known with { IsResumed = true, LastEpoch = writer.LastEpoch }, request);
         }
-        catch (RunDiffersException) when (run.Record.Version != request.Version)
+        catch (RunDiffersException) when (run.Record.Version != request.Spec.Version)
         {
             // The run is released first, so that it stays as it is.
         }
@@ -114,78 +111,72 @@ internal sealed partial class RunArchive(
             return (null, changed);
         }
 
+        request = Continuing(parent, request);
         var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
-        if (!MayAppend(parent))
+        var fork = new NewRun(description, RunTimeline.Of(description, loader), changed.Hash, parent.Record.Id);
+        if (MayAppend(parent) && await TryShareAsync(parent, at, fork, request) is RecordedRun made)
         {
-            return (await ForkFromStartAsync(parent, changed, description, request), changed);
+            return (made, changed);
         }
 
+        request.Notice($"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
+            + "cannot go on from: the fork is simulated from its start.");
+        return (await StartAsync(fork, await InputsAsync(parent, request.Cancellation), request), changed);
+    }
+
+    /// <summary>Executes a fork that shares its parent's epochs; null if this version produces other ones.</summary>
+    private async Task<RecordedRun?> TryShareAsync(PersistedRun parent, SimTime at, NewRun fork, RunRequest request)
+    {
         (RunRecord shared, long epoch) = await SharedAsync(parent.Record, at, request.Cancellation);
-        RunDraft draft = DraftOf(changed, description, request) with
-        {
-            Keep = parent.Record.Keep,
-            Parent = shared.Id,
-            ForkEpoch = epoch,
-        };
-        var timeline = RunTimeline.Of(description, loader);
         StoredState? snapshot = epoch == 0 ? null : await LatestStateAsync(parent, shared, at.Micros, request);
-        if (snapshot is not null && snapshot.Epoch > epoch)
-        {
-            snapshot = null;
-        }
-
-        RunPast known = await PastAsync(parent, shared.Id, snapshot, epoch, request.Cancellation);
-        Task<RunWriter> creating = CreateAsync(() => draft);
+        snapshot = snapshot?.Epoch > epoch ? null : snapshot;
+        RunPast past = await PastAsync(parent, shared.Id, snapshot, epoch, request.Cancellation);
+        Task<RunWriter> creating = CreateAsync(fork with { Parent = shared.Id, ForkEpoch = epoch }, request.Spec);
         try
         {
-            return (
-                await MakeAsync(creating, draft.Keep, epoch, description, timeline, snapshot, known, request),
-                changed);
+            return await MakeAsync(creating, fork.Timeline, fork.Description, past with { LastEpoch = epoch }, request);
         }
         catch (RunArchiveException e)
         {
             await DiscardAsync(creating);
-            if (e is not RunDiffersException || parent.Record.Version == request.Version)
+            if (e is not RunDiffersException || parent.Record.Version == request.Spec.Version)
             {
                 throw;
             }
+
+            return null;
         }
-
-        return (await ForkFromStartAsync(parent, changed, description, request), changed);
     }
 
-    /// <summary>Forks a run without sharing epochs, since this version makes other ones.</summary>
-    private async Task<RecordedRun> ForkFromStartAsync(
-        PersistedRun parent, ScenarioResult changed, RunDescription description, RunRequest request)
-    {
-        request.Notice($"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
-            + "cannot go on from: the fork is simulated from its start.");
-        RunDescription described = LaidOutNow(parent.Record.Kind, description);
-        return await MakeAsync(
-            CreateAsync(() => DraftOf(changed, described, request) with
-            {
-                Keep = parent.Record.Keep,
-                Parent = parent.Record.Id,
-            }),
-            parent.Record.Keep, 0, described, RunTimeline.Of(described, loader), null,
-            await InputsAsync(parent, request.Cancellation), request);
-    }
-
-    /// <summary>Makes a run of another version anew, and leaves the stored one as it is.</summary>
+    /// <summary>Repeats a run of another version as a new run, and leaves the stored one as it is.</summary>
     private async Task<RecordedRun> RemakeAsync(PersistedRun run, RunRequest request, string how)
     {
-        string id = RunStore.NewId();
-        request.Notice($"Version {request.Version} {how} version {run.Record.Version}, which began run "
-            + $"{run.Record.Id}: it is made anew from its start, as run {id}.");
-        RunDescription description = LaidOutNow(run.Record.Kind, run.Description);
-        return await MakeAsync(
-            CreateAsync(() => DraftOf(
-                run.Timeline.Last, run.Record.ScenarioHash, description,
-                request with { Id = id, Keep = run.Record.Keep })),
-            run.Record.Keep, 0, description, run.Timeline, null, await InputsAsync(run, request.Cancellation),
-            request with { Reproduce = request.Reproduce.Replace(run.Record.Id, id, StringComparison.Ordinal) });
+        (string old, string id) = (run.Record.Id, RunStore.NewId());
+        request.Notice($"Version {request.Spec.Version} {how} version {run.Record.Version}, which began run "
+            + $"{old}: it is made anew from its start, as run {id}.");
+        string reproduce = request.Spec.Reproduce.Replace(old, id, StringComparison.Ordinal);
+        return await StartAsync(
+            new NewRun(run.Description, run.Timeline, run.Record.ScenarioHash),
+            await InputsAsync(run, request.Cancellation),
+            request with { Spec = request.Spec with { Id = id, Reproduce = reproduce } });
     }
+
+    /// <summary>Executes a new run from its start, in this version's layout.</summary>
+    private Task<RecordedRun> StartAsync(NewRun run, RunPast inputs, RunRequest request)
+    {
+        RunDescription description = run.Description with
+        {
+            Layout = RunLayouts.OfWindows(loader.AssemblyOf(run.Timeline.Last.Kind)).Id,
+            Format = RunDescription.NamesLayout,
+        };
+        Task<RunWriter> creating = CreateAsync(run with { Description = description }, request.Spec);
+        return MakeAsync(creating, run.Timeline, description, inputs, request);
+    }
+
+    /// <summary>The inputs of a run that is repeated from its start.</summary>
+    private async Task<RunPast> InputsAsync(PersistedRun run, CancellationToken cancellation) =>
+        new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs);
 
     /// <summary>Whether windows of this version can follow those of a stored run.</summary>
     private bool MayAppend(PersistedRun run) =>
@@ -216,15 +207,6 @@ internal sealed partial class RunArchive(
             StateBeforeAsync(run, holder.Id, micros, skipCorrupt: true, request.Cancellation);
     }
 
-    private RunDescription LaidOutNow(string kind, RunDescription description) => description with
-    {
-        Layout = RunLayouts.OfWindows(loader.AssemblyOf(kind)).Id,
-        Format = RunDescription.NamesLayout,
-    };
-
-    private ReadOnlyMemory<byte> LayoutOfWindows(string kind) =>
-        RunLayouts.Pack(RunLayouts.OfWindows(loader.AssemblyOf(kind)));
-
     /// <summary>Deletes a newly created run that turned out to be impossible.</summary>
     private async Task DiscardAsync(Task<RunWriter> creating)
     {
@@ -241,144 +223,36 @@ internal sealed partial class RunArchive(
     private static ScenarioSegment[] PastOf(PersistedRun parent, SimTime at) =>
         [.. parent.Description.Scenarios.Where((s, i) => i == 0 || s.From < at)];
 
-    private RunDraft DraftOf(ScenarioResult loaded, RunDescription description, RunRequest request) =>
-        DraftOf(loaded.Simulation!, loaded.Hash, description, request);
-
-    private RunDraft DraftOf(
-        Simulation simulation, string scenarioHash, RunDescription description, RunRequest request) => new()
+    /// <summary>Creates the run in the store while the simulation starts: neither waits for the other.</summary>
+    private Task<RunWriter> CreateAsync(NewRun run, RunSpec spec) => Task.Run(() =>
+    {
+        Simulation simulation = run.Timeline.Last;
+        return store.CreateAsync(new RunDraft
         {
-            Id = request.Id,
+            Id = spec.Id,
             Scenario = simulation.Name,
             Kind = simulation.Kind,
             Strategy = simulation.Strategy,
             Seed = simulation.Seed,
-            ScenarioHash = scenarioHash,
-            Version = request.Version,
-            Keep = request.Keep,
-            Description = description.ToBytes(),
-            LayoutId = description.Format < RunDescription.NamesLayout ? "" : description.Layout,
-            Layout = () => LayoutOfWindows(simulation.Kind),
-        };
+            ScenarioHash = run.ScenarioHash,
+            Version = spec.Version,
+            Keep = spec.Keep,
+            Parent = run.Parent,
+            ForkEpoch = run.ForkEpoch,
+            Description = run.Description.ToBytes(),
+            LayoutId = run.Description.Format < RunDescription.NamesLayout ? "" : run.Description.Layout,
+            Layout = () => RunLayouts.Pack(RunLayouts.OfWindows(loader.AssemblyOf(simulation.Kind))),
+        });
+    });
 
-    /// <summary>Creates the run in the store while the simulation starts: neither waits for the other.</summary>
-    private Task<RunWriter> CreateAsync(Func<RunDraft> draft) =>
-        Task.Run(() => store.CreateAsync(draft(), CancellationToken.None));
+    private Task<RecordedRun> MakeAsync(
+        Task<RunWriter> creating, RunTimeline timeline, RunDescription description, RunPast past, RunRequest request) =>
+        new RunRecording(service, _settings, loader.AssemblyOf(timeline.Last.Kind), request)
+            .MakeAsync(creating, timeline, description.Sampling, past);
 
-    private async Task<RecordedRun> MakeAsync(
-        Task<RunWriter> creating, RunKeep keep, long lastEpoch, RunDescription description, RunTimeline timeline,
-        StoredState? snapshot, RunPast known, RunRequest request)
-    {
-        await LeaveStackOf(snapshot);
-        long begun = Stopwatch.GetTimestamp();
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
-        var recorder = new StoreRecorder(
-            creating, loader.AssemblyOf(timeline.Last.Kind), keep, lastEpoch, description.Sampling, _settings,
-            known, snapshot?.Until ?? SimTime.Zero, stop.Cancel)
-        {
-            Notice = request.Notice,
-        };
-        RunResult result;
-        try
-        {
-            RunCore run = timeline.Open(
-                snapshot, request.Host.FirstRegions,
-                part =>
-                {
-                    recorder.Part = part;
-                    return recorder;
-                },
-                known.Inputs, stop.Token);
-            result = service.Carry(run, request.Host, request.Started, stop.Token);
-        }
-        catch
-        {
-            await (await creating).DisposeAsync();
-            throw;
-        }
-
-        await recorder.FlushAsync();
-        RunWriter created;
-        try
-        {
-            created = await creating;
-        }
-        catch (StoreUnavailableException unavailable) when (result.Outcome != RunOutcome.Interrupted)
-        {
-            // The store was never available, but the result must not be lost.
-            return new RecordedRun(null, result, Stopwatch.GetElapsedTime(begun), unavailable);
-        }
-
-        await using RunWriter writer = created;
-        if (recorder.Mismatch is long window)
-        {
-            throw new RunDiffersException(
-                $"Run {writer.RunId} cannot go on: up to window {window} this program makes another run than the one "
-                + $"that is stored, which version {writer.Run.Version} wrote. 'replay {writer.RunId} --verify' names "
-                + "the first difference.");
-        }
-
-        if (recorder.Failure is StoreException trouble)
-        {
-            return new RecordedRun(writer.RunId, result, Stopwatch.GetElapsedTime(begun), trouble);
-        }
-
-        return await CompleteAsync(writer, result, request, Stopwatch.GetElapsedTime(begun));
-    }
-
-    private async Task<RecordedRun> CompleteAsync(
-        RunWriter writer, RunResult result, RunRequest request, TimeSpan wall)
-    {
-        var ending = new StoredEnding(result, request.Host, wall.TotalSeconds, request.Reproduce);
-        RunState state = result.Outcome switch
-        {
-            RunOutcome.Failed => RunState.Failed,
-            RunOutcome.Interrupted => RunState.Interrupted,
-            _ => Shortfall.IsFailure(result) ? RunState.Failed : RunState.Completed,
-        };
-        string kind = result.Simulation.Kind;
-        string layout = RunLayouts.OfWindows(loader.AssemblyOf(kind)).Id;
-        try
-        {
-            await writer.KeepLayoutAsync(layout, () => LayoutOfWindows(kind));
-            await writer.CompleteAsync(new RunEnding(
-                state, result.Digest, result.Events, result.SimulatedTime.Micros, ending.ToData(layout)));
-            return new RecordedRun(writer.RunId, result, wall, null);
-        }
-        catch (StoreException trouble)
-        {
-            return new RecordedRun(writer.RunId, result, wall, trouble);
-        }
-        catch (OverflowException e)
-        {
-            return new RecordedRun(writer.RunId, result, wall, new StoreException(
-                $"The result of run {writer.RunId} is larger than 2 GB, the most that can be stored. Its epochs and "
-                + "snapshots are stored.", e));
-        }
-    }
-
-    /// <summary>The inputs of a run that is made anew from its start.</summary>
-    private async Task<RunPast> InputsAsync(PersistedRun run, CancellationToken cancellation) =>
-        new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs);
-
-    /// <summary>The epochs and inputs that are stored after a snapshot.</summary>
-    private async Task<RunPast> PastAsync(
-        PersistedRun run, string holder, StoredState? snapshot, long lastEpoch, CancellationToken cancellation)
-    {
-        var past = new RunPast([], []);
-        long first = (snapshot?.Epoch ?? 0) + 1;
-        await foreach (EpochBlock epoch in store.ReadEpochsAsync(holder, first, cancellation))
-        {
-            if (epoch.Number > lastEpoch)
-            {
-                break;
-            }
-
-            past.Epochs.Add(new KnownEpoch(epoch.Number, epoch.LastWindow, epoch.Digest));
-            past.Inputs.AddRange(RunPast.InputsOf(run, epoch));
-        }
-
-        return past;
-    }
+    /// <summary>The request for a run that continues a stored one, and so keeps as much as that.</summary>
+    private static RunRequest Continuing(PersistedRun run, RunRequest request) =>
+        request with { Spec = request.Spec with { Keep = run.Record.Keep } };
 
     /// <summary>The last epoch that ends at or before a time, and the run that holds it: the run itself or the one from
     /// which it forked.</summary>
@@ -395,4 +269,9 @@ internal sealed partial class RunArchive(
 
         return (run, last);
     }
+
+    /// <summary>The scenarios of a run that is not stored yet, and for a fork where it leaves its parent.</summary>
+    private sealed record NewRun(
+        RunDescription Description, RunTimeline Timeline, string ScenarioHash, string? Parent = null,
+        long ForkEpoch = 0);
 }

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -99,7 +98,7 @@ internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRun
 {
     public RunFacts Facts { get; } = RunFacts.Of(run) with
     {
-        HasEvents = run.Record.Keep == RunKeep.Events,
+        HasEvents = run.HasEvents,
         Fork = ForkOf(run),
     };
 

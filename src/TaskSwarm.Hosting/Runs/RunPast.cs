@@ -1,6 +1,8 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -18,11 +20,22 @@ internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs
     /// <summary>Whether the run goes on after an interruption.</summary>
     public bool IsResumed { get; init; }
 
-    /// <summary>The messages from outside in an epoch.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="epoch">The epoch; it has no events if the run was stored without them.</param>
+    /// <summary>The snapshot from which the run is repeated; null for its start.</summary>
+    public StoredState? Snapshot { get; init; }
+
+    /// <summary>The number of the last stored epoch; 0 for none.</summary>
+    public long LastEpoch { get; init; }
+
+    public SimTime From => Snapshot?.Until ?? SimTime.Zero;
+
+    /// <summary>Leaves the stack on which the snapshot was read. The run would go on above its frames, which hold the
+    /// snapshot's bytes.</summary>
+    public ConfiguredTaskAwaitable LeaveStack() => Task.CompletedTask.ConfigureAwait(
+        Snapshot is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
+
+    /// <summary>The messages from outside in an epoch; none if the run was stored without events.</summary>
     public static IEnumerable<EventRecord> InputsOf(PersistedRun run, EpochBlock epoch) =>
-        run.Record.Keep != RunKeep.Events || epoch.Payload.Span.IndexOf(Mark) < 0
+        !run.HasEvents || epoch.Payload.Span.IndexOf(Mark) < 0
             ? [] // Most runs have no inputs; reading all events takes much longer than looking for the type's number.
             : WindowCodec.Split(epoch).SelectMany(window => run.Read(window, withMessages: false).Events)
                 .Where(e => e.Event is InputReceived);

@@ -1,30 +1,29 @@
+using System.Diagnostics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>The options of a run that will be stored.</summary>
-internal sealed record RunRequest
+/// <summary>What defines a run beside its scenario. It travels from the command to the store, and to the nodes.
+/// </summary>
+/// <param name="Version">The version of the program that starts the run.</param>
+internal sealed record RunSpec(string Version)
 {
-    /// <summary>The id of a new run; null to generate one.</summary>
-    public string? Id { get; init; }
+    public string Id { get; init; } = RunStore.NewId();
 
     /// <summary>The scenario's file, for messages.</summary>
     public string File { get; init; } = "";
 
-    /// <summary>The host settings.</summary>
-    public required HostSettings Host { get; init; }
-
-    /// <summary>How much of the run is stored.</summary>
     public RunKeep Keep { get; init; }
-
-    /// <summary>The program's version.</summary>
-    public required string Version { get; init; }
 
     /// <summary>The command that repeats the run.</summary>
     public string Reproduce { get; init; } = "";
+}
 
+/// <summary>A run to execute in this process, and who follows it.</summary>
+internal sealed record RunRequest(RunSpec Spec, HostSettings Host)
+{
     /// <summary>Called before the first window with the run's progress.</summary>
     public Action<RunProgress> Started { get; init; } = static _ => { };
 
@@ -33,15 +32,21 @@ internal sealed record RunRequest
 
     /// <summary>Stops the run between two windows.</summary>
     public CancellationToken Cancellation { get; init; }
+
+    /// <summary>The ending of this run, which began at a timestamp of <see cref="Stopwatch"/>.</summary>
+    public StoredEnding EndingOf(RunResult result, long begun) =>
+        new(result, Host, Stopwatch.GetElapsedTime(begun).TotalSeconds, Spec.Reproduce);
 }
 
-/// <summary>A finished run, with its id if it was stored.</summary>
+/// <summary>A finished run.</summary>
 /// <param name="Id">Its id in the store; null if it was not stored.</param>
-/// <param name="Result">Its result.</param>
-/// <param name="Wall">Duration in real time.</param>
+/// <param name="Ending">Its result, and how it was executed.</param>
 /// <param name="Trouble">The store's failure, which may have ended the run early; null if the run is stored
 /// completely.</param>
-internal sealed record RecordedRun(string? Id, RunResult Result, TimeSpan Wall, StoreException? Trouble);
+internal sealed record RecordedRun(string? Id, StoredEnding Ending, StoreException? Trouble = null)
+{
+    public RunResult Result => Ending.Result;
+}
 
 /// <summary>How often epochs and snapshots are stored. These settings have no effect on the run's result.</summary>
 internal sealed record StorageSettings

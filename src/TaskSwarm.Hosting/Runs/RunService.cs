@@ -13,15 +13,17 @@ namespace TaskSwarm.Hosting.Runs;
 /// <param name="log">Receives one entry at the start and one at the end of each run.</param>
 internal sealed class RunService(ILogger log)
 {
-    /// <summary>Executes a simulation from its start.</summary>
-    /// <param name="simulation">The simulation.</param>
-    /// <param name="settings">The host settings.</param>
-    /// <param name="started">Called once before the first window with the run's progress.</param>
-    /// <param name="cancellation">Stops the run between two windows.</param>
+    /// <summary>Executes a simulation from its start; see <see cref="Carry"/>.</summary>
     public RunResult Run(
-        Simulation simulation, HostSettings settings, Action<RunProgress> started, CancellationToken cancellation)
+        Simulation simulation, HostSettings settings, Action<RunProgress> started, CancellationToken cancellation) =>
+        Carry(new RunCore(simulation, settings.FirstRegions), settings, started, cancellation);
+
+    /// <summary>Executes a run without storing it.</summary>
+    public RecordedRun Run(Simulation simulation, RunRequest request)
     {
-        return Carry(new RunCore(simulation, settings.FirstRegions), settings, started, cancellation);
+        long begun = Stopwatch.GetTimestamp();
+        RunResult result = Run(simulation, request.Host, request.Started, request.Cancellation);
+        return new RecordedRun(null, request.EndingOf(result, begun));
     }
 
     /// <summary>Executes a new or restored run to its end.</summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -7,19 +6,12 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>A run's consecutive scenarios as simulations, for repeating a run with forks.</summary>
-internal sealed class RunTimeline
+internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simulation)> parts)
 {
-    private readonly IReadOnlyList<(SimTime From, Simulation Simulation)> _parts;
-
-    private RunTimeline(IReadOnlyList<(SimTime From, Simulation Simulation)> parts) => _parts = parts;
-
     /// <summary>The run's last simulation.</summary>
-    public Simulation Last => _parts[^1].Simulation;
+    public Simulation Last => parts[^1].Simulation;
 
     private Problem? Lack { get; init; }
-
-    /// <summary>Number of scenarios.</summary>
-    public int Count => _parts.Count;
 
     /// <summary>Creates the simulations of a stored run.</summary>
     /// <exception cref="RunArchiveException">A scenario cannot be loaded by this version.</exception>
@@ -47,34 +39,24 @@ internal sealed class RunTimeline
     public static RunTimeline Of(Simulation simulation) => new([(SimTime.Zero, simulation)]);
 
     /// <summary>Repeats the run up to the start of its last scenario, from its start or from a snapshot.</summary>
-    /// <param name="snapshot">The snapshot; null for the start of the run.</param>
+    /// <param name="past">The snapshot, and the messages from outside.</param>
     /// <param name="regions">Number of regions for the last scenario.</param>
     /// <param name="recorder">Creates the recorder for a scenario, given its index.</param>
-    /// <param name="inputs">The run's events of type <see cref="InputReceived"/>.</param>
     /// <param name="cancellation">Stops the run between two windows.</param>
     /// <returns>The run, ready for a host.</returns>
     /// <exception cref="RunArchiveException">A fork's change is not compatible with the run.</exception>
-    public RunCore Open(
-        StoredState? snapshot, int regions, Func<int, IRunRecorder> recorder, IReadOnlyList<EventRecord> inputs,
-        CancellationToken cancellation)
+    public RunCore Open(RunPast past, int regions, Func<int, IRunRecorder> recorder, CancellationToken cancellation)
     {
         RequireFiles();
-        int part = 0;
-        RunCore run;
-        if (snapshot is null)
-        {
-            run = new RunCore(_parts[0].Simulation, RegionsOf(0, regions));
-        }
-        else
-        {
-            (run, part) = Restore(snapshot, regions);
-        }
-
+        int part = past.Snapshot?.Part ?? 0;
+        RunCore run = past.Snapshot is StoredState snapshot
+            ? Reading(snapshot, reader => RunCore.Restore(parts[part].Simulation, RegionsOf(part, regions), reader))
+            : new RunCore(parts[0].Simulation, RegionsOf(0, regions));
         run.Recorder = recorder(part);
-        run.RepeatInputs(inputs);
-        while (part < _parts.Count - 1)
+        run.RepeatInputs(past.Inputs);
+        while (part < parts.Count - 1)
         {
-            SimTime from = _parts[part + 1].From;
+            SimTime from = parts[part + 1].From;
             while (run.NextEvent < from && run.TryOpenWindow(out Window window)
                 && !cancellation.IsCancellationRequested)
             {
@@ -95,16 +77,12 @@ internal sealed class RunTimeline
     }
 
     /// <summary>Only the last scenario is partitioned into regions; the others run sequentially.</summary>
-    private int RegionsOf(int part, int regions) => part == _parts.Count - 1 ? regions : 1;
+    private int RegionsOf(int part, int regions) => part == parts.Count - 1 ? regions : 1;
 
     /// <summary>A run's result at a snapshot.</summary>
     /// <exception cref="RunArchiveException">The snapshot belongs to another scenario.</exception>
     public RunResult ResultAt(StoredState snapshot) =>
-        Reading(snapshot, reader => RunCore.ResultAt(_parts[snapshot.Part].Simulation, reader));
-
-    private (RunCore Run, int Part) Restore(StoredState snapshot, int regions) => (
-        Reading(snapshot, reader => RunCore.Restore(
-            _parts[snapshot.Part].Simulation, RegionsOf(snapshot.Part, regions), reader)), snapshot.Part);
+        Reading(snapshot, reader => RunCore.ResultAt(parts[snapshot.Part].Simulation, reader));
 
     private static T Reading<T>(StoredState snapshot, Func<StateReader, T> read)
     {
@@ -122,14 +100,14 @@ internal sealed class RunTimeline
     {
         if (!run.CanCapture)
         {
-            throw new RunArchiveException(run.Cells.Count == _parts[0].Simulation.Agents.Count
+            throw new RunArchiveException(run.Cells.Count == parts[0].Simulation.Agents.Count
                 ? $"The run is over at {run.Now}: nothing can change at {from}."
                 : $"The run has spawned agents before {from}, and such runs cannot be forked.");
         }
 
         try
         {
-            return run.Branch(_parts[part].Simulation, regions, from);
+            return run.Branch(parts[part].Simulation, regions, from);
         }
         catch (InvalidOperationException e)
         {

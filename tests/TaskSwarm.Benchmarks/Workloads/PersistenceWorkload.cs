@@ -3,7 +3,6 @@ using System.Globalization;
 using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
@@ -92,9 +91,8 @@ internal static class PersistenceWorkload
             Kind = simulation.Kind,
         });
         var recorder = new StoreRecorder(
-            Task.FromResult(writer), typeof(PersistenceWorkload).Assembly, RunKeep.Events, 0, Sampling.Of(simulation),
-            new StorageSettings(), RunPast.None,
-            SimTime.Zero, () => { });
+            Task.FromResult(writer), typeof(PersistenceWorkload).Assembly, RunKeep.Events, Sampling.Of(simulation),
+            new StorageSettings(), RunPast.None, () => { });
         RunResult result = Run(simulation, recorder);
         await recorder.FlushAsync();
         if (recorder.Failure is not null)

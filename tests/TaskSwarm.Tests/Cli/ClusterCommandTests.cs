@@ -94,11 +94,8 @@ public sealed class ClusterCommandTests : IDisposable
 
         await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(Store), new StoreOptions());
         var archive = new RunArchive(store, loader, new RunService(Serilog.Core.Logger.None));
-        RecordedRun run = await archive.RunAsync(loaded, new RunRequest
-        {
-            Host = new HostSettings(HostKind.Sequential, 1, 1) { Carrier = (run, _, _) => Carry(run) },
-            Version = "1",
-        });
+        var host = new HostSettings(HostKind.Sequential, 1, 1) { Carrier = (run, _, _) => Carry(run) };
+        RecordedRun run = await archive.RunAsync(loaded, new RunRequest(new RunSpec("1"), host));
         return run.Id!;
     }
 

@@ -246,7 +246,7 @@ public sealed partial class InterfaceTests : CommandLineTest
         Simulation simulation = Drill.Loader.LoadText(
             "monday.yaml", DrillKind.Scenario, ScenarioOverrides.None with { Set = ["does=throw"] }).Simulation!;
         var host = new HostSettings(HostKind.Sequential, 1, 1);
-        return new RunReport("k7f2", SequentialHost.Run(simulation), host, 1, "taskswarm run")
+        return new RunReport("k7f2", new(SequentialHost.Run(simulation), host, 1, "taskswarm run"))
         {
             Trouble = new StoreException("the disk is full"),
             Cluster = new ClusterCost(3, 1, 10, 1000, 0.5),

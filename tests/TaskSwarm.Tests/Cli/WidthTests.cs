@@ -29,7 +29,7 @@ public class WidthTests
             "fleet.yaml", new LogisticsKind().Template, ScenarioOverrides.None).Simulation!;
         var settings = new HostSettings(HostKind.Sequential, 1, 1);
         RunResult result = new RunService(Serilog.Core.Logger.None).Run(simulation, settings, _ => { }, default);
-        var report = new RunReport("k7f2", result, settings, 1, "taskswarm run fleet.yaml");
+        var report = new RunReport("k7f2", new(result, settings, 1, "taskswarm run fleet.yaml"));
 
         foreach (int width in Widths)
         {

@@ -33,11 +33,8 @@ public sealed class OutsideTests : TestKit
         var archive = new RunArchive(store, catalog.Loader, new RunService(Logger.None));
         var agents = new RunActors();
         Task<RecordedRun> running = Task.Run(() => archive.RunAsync(
-            catalog.Loader.LoadText("market.yaml", MarketKind.Scenario, ScenarioOverrides.None), new RunRequest
-            {
-                Host = new HostSettings(HostKind.Actors, 1, 1) { Actors = agents, Pace = 20 },
-                Version = "test",
-            }));
+            catalog.Loader.LoadText("market.yaml", MarketKind.Scenario, ScenarioOverrides.None),
+            new RunRequest(new("test"), new HostSettings(HostKind.Actors, 1, 1) { Actors = agents, Pace = 20 })));
 
         await TakePartAsync(await agents.ActorOf("probe"));
 
@@ -59,12 +56,10 @@ public sealed class OutsideTests : TestKit
         var archive = new RunArchive(store, catalog.Loader, new RunService(Logger.None));
         var agents = new RunActors();
         Task<RecordedRun> running = Task.Run(() => archive.RunAsync(
-            catalog.Loader.LoadText("market.yaml", MarketKind.Scenario, ScenarioOverrides.None), new RunRequest
-            {
-                Host = new HostSettings(HostKind.Actors, 1, 1) { Actors = agents, Pace = 20 },
-                Keep = RunKeep.Snapshots,
-                Version = "test",
-            }));
+            catalog.Loader.LoadText("market.yaml", MarketKind.Scenario, ScenarioOverrides.None),
+            new RunRequest(
+                new RunSpec("test") { Keep = RunKeep.Snapshots },
+                new HostSettings(HostKind.Actors, 1, 1) { Actors = agents, Pace = 20 })));
 
         (await agents.ActorOf("probe")).Tell(new Hello(), TestActor);
 

@@ -69,12 +69,8 @@ public sealed class StoredRun : IAsyncLifetime
     private async Task<PersistedRun> MakeAsync(RunKeep keep)
     {
         ScenarioResult loaded = _loader.LoadFile(WorkingCopy.PathOf(Scenario), ScenarioOverrides.None);
-        RecordedRun made = await Archive.RunAsync(loaded, new RunRequest
-        {
-            Host = new HostSettings(HostKind.Sequential, 1, 1),
-            Keep = keep,
-            Version = "test",
-        });
+        RecordedRun made = await Archive.RunAsync(
+            loaded, new RunRequest(new RunSpec("test") { Keep = keep }, new HostSettings(HostKind.Sequential, 1, 1)));
         return await Archive.FindAsync(made.Id!);
     }
 }

@@ -1,0 +1,102 @@
+using System.Diagnostics;
+using System.Reflection;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
+
+namespace TaskSwarm.Hosting.Runs;
+
+/// <summary>Executes one run while it is written to a store, and then stores its ending.</summary>
+/// <param name="service">Executes the run.</param>
+/// <param name="settings">How often to commit.</param>
+/// <param name="kind">The assembly of the run's kind.</param>
+/// <param name="request">The run.</param>
+internal sealed class RunRecording(RunService service, StorageSettings settings, Assembly kind, RunRequest request)
+{
+    /// <summary>Starts the run without waiting for its writer, which is disposed at the end.</summary>
+    /// <exception cref="StoreException">The store could not create the run.</exception>
+    /// <exception cref="RunDiffersException">The run differs from its stored past.</exception>
+    public async Task<RecordedRun> MakeAsync(
+        Task<RunWriter> creating, RunTimeline timeline, Sampling sampling, RunPast past)
+    {
+        await past.LeaveStack();
+        long begun = Stopwatch.GetTimestamp();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(request.Cancellation);
+        var recorder = new StoreRecorder(creating, kind, request.Spec.Keep, sampling, settings, past, stop.Cancel)
+        {
+            Notice = request.Notice,
+        };
+        RunResult result;
+        try
+        {
+            RunCore run = timeline.Open(
+                past, request.Host.FirstRegions,
+                part =>
+                {
+                    recorder.Part = part;
+                    return recorder;
+                },
+                stop.Token);
+            result = service.Carry(run, request.Host, request.Started, stop.Token);
+        }
+        catch
+        {
+            await (await creating).DisposeAsync();
+            throw;
+        }
+
+        await recorder.FlushAsync();
+        RunWriter created;
+        try
+        {
+            created = await creating;
+        }
+        catch (StoreUnavailableException unavailable) when (result.Outcome != RunOutcome.Interrupted)
+        {
+            // The store was never available, but the result must not be lost.
+            return new RecordedRun(null, request.EndingOf(result, begun), unavailable);
+        }
+
+        await using RunWriter writer = created;
+        if (recorder.Mismatch is long window)
+        {
+            throw new RunDiffersException(
+                $"Run {writer.RunId} cannot go on: up to window {window} this program makes another run than the one "
+                + $"that is stored, which version {writer.Run.Version} wrote. 'replay {writer.RunId} --verify' names "
+                + "the first difference.");
+        }
+
+        StoredEnding ending = request.EndingOf(result, begun);
+        return new RecordedRun(writer.RunId, ending, recorder.Failure ?? await CompleteAsync(writer, ending));
+    }
+
+    /// <returns>The store's failure; null if the run is stored completely.</returns>
+    private async Task<StoreException?> CompleteAsync(RunWriter writer, StoredEnding ending)
+    {
+        RunResult result = ending.Result;
+        RunState state = result.Outcome switch
+        {
+            RunOutcome.Failed => RunState.Failed,
+            RunOutcome.Interrupted => RunState.Interrupted,
+            _ => Shortfall.IsFailure(result) ? RunState.Failed : RunState.Completed,
+        };
+        StoredLayout layout = RunLayouts.OfWindows(kind);
+        try
+        {
+            await writer.KeepLayoutAsync(layout.Id, () => RunLayouts.Pack(layout));
+            await writer.CompleteAsync(new RunEnding(
+                state, result.Digest, result.Events, result.SimulatedTime.Micros, ending.ToData(layout.Id)));
+            return null;
+        }
+        catch (StoreException trouble)
+        {
+            return trouble;
+        }
+        catch (OverflowException e)
+        {
+            return new StoreException(
+                $"The result of run {writer.RunId} is larger than 2 GB, the most that can be stored. Its epochs and "
+                + "snapshots are stored.", e);
+        }
+    }
+}
