@@ -27,8 +27,12 @@ public sealed class ClusterClient : IAsyncDisposable
 
     private bool Joined => _settings.SeedNodes.Count > 0;
 
+    private Akka.Cluster.Cluster Cluster => Akka.Cluster.Cluster.Get(_system);
+
+    private IEnumerable<Member> AllNodes => Cluster.State.Members.Where(static m => m.HasRole(ClusterNode.Role));
+
     /// <summary>The address at which other members reach this one: <c>HOST:PORT</c>.</summary>
-    public string Seed => ClusterMember.At(Akka.Cluster.Cluster.Get(_system).SelfAddress);
+    public string Seed => ClusterMember.At(Cluster.SelfAddress);
 
     /// <summary>Starts a member.</summary>
     /// <param name="settings">Cluster settings; without seed nodes the process starts a new cluster.</param>
@@ -88,7 +92,7 @@ public sealed class ClusterClient : IAsyncDisposable
         Task over = Task.WhenAny(task, _system.WhenTerminated);
         while (await Task.WhenAny(over, Task.Delay(AskTime)) != over)
         {
-            if (Joined && Akka.Cluster.Cluster.Get(_system).IsUp && NodesNow().Length == 0 && _nodes.Count > 0)
+            if (Joined && Cluster.IsUp && NodesNow().Length == 0 && _nodes.Count > 0)
             {
                 await _system.Terminate();
             }
@@ -96,13 +100,9 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>The nodes that are up and reachable: <c>HOST:PORT</c>, by their addresses.</summary>
-    public IReadOnlyDictionary<string, string> Nodes()
-    {
-        ClusterEvent.CurrentClusterState state = Akka.Cluster.Cluster.Get(_system).State;
-        return state.Members
-            .Where(m => m.HasRole(ClusterNode.Role) && m.Status == MemberStatus.Up && !state.Unreachable.Contains(m))
-            .ToDictionary(m => m.Address.ToString(), m => ClusterMember.At(m.Address));
-    }
+    public IReadOnlyDictionary<string, string> Nodes() => AllNodes
+        .Where(m => m.Status == MemberStatus.Up && !Cluster.State.Unreachable.Contains(m))
+        .ToDictionary(m => m.Address.ToString(), m => ClusterMember.At(m.Address));
 
     /// <summary>Whether this process has left the cluster or was cut off from it.</summary>
     public bool HasEnded => _system.WhenTerminated.IsCompleted;
@@ -116,8 +116,7 @@ public sealed class ClusterClient : IAsyncDisposable
     {
         var order = new MakeRun(RunOrder.UniqueNumber(), run);
         var made = new TaskCompletionSource<SingleRunAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Action<IActorRef> ask = self => MessageFragment.Send(
-            _system.ActorSelection(NodeActor.PathOf(node)), order, self);
+        Action<IActorRef> ask = self => NodeActor.Send(_system, node, order, self);
         Action<ClusterMessage> take = answer =>
         {
             if (answer is RunMade done && done.Number == order.Number)
@@ -142,7 +141,7 @@ public sealed class ClusterClient : IAsyncDisposable
         await AskAsync(
             self => MessageFragment.Send(_coordinator, new AskStatus(), self),
             answer => (status ??= answer as RunStatus) is not null, Timeout.InfiniteTimeSpan);
-        ClusterEvent.CurrentClusterState state = Akka.Cluster.Cluster.Get(_system).State;
+        ClusterEvent.CurrentClusterState state = Cluster.State;
         ClusterMember Describe(Member m) => new(
             ClusterMember.At(m.Address), string.Join(",", m.Roles.Order(StringComparer.Ordinal)),
             state.Unreachable.Contains(m) ? "unreachable" : m.Status.ToString().ToLowerInvariant());
@@ -176,8 +175,7 @@ public sealed class ClusterClient : IAsyncDisposable
                 {
                     foreach (string node in nodes.Where(n => !reports.ContainsKey(n)))
                     {
-                        MessageFragment.Send(
-                            _system.ActorSelection(NodeActor.PathOf(node)), new AskNode(), self);
+                        NodeActor.Send(_system, node, new AskNode(), self);
                     }
                 },
                 answer => answer is NodeReport report && reports.TryAdd(report.Node, report)
@@ -208,13 +206,9 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Asks all nodes to leave.</summary>
     public void DismissAll()
     {
-        foreach (Member member in Akka.Cluster.Cluster.Get(_system).State.Members)
+        foreach (Member node in AllNodes)
         {
-            if (member.HasRole(ClusterNode.Role))
-            {
-                MessageFragment.Send(
-                    _system.ActorSelection(NodeActor.PathOf(member.Address.ToString())), new LeaveCluster(), null);
-            }
+            NodeActor.Send(_system, node.Address.ToString(), new LeaveCluster(), null);
         }
     }
 
@@ -227,20 +221,12 @@ public sealed class ClusterClient : IAsyncDisposable
             : _system.Terminate());
     }
 
-    private static (ActorSystem System, IActorRef Coordinator) Join(ClusterSettings settings, bool isAgain)
-    {
-        ActorSystem system = ClusterSystem.Start(settings, isNode: false, static _ => { }, checksSeeds: !isAgain);
-        try
+    private static (ActorSystem System, IActorRef Coordinator) Join(ClusterSettings settings, bool isAgain) =>
+        ClusterSystem.Start(settings, isNode: false, static _ => { }, system =>
         {
             ClusterSystem.Join(system, settings);
             return (system, ClusterNode.ProxyOf(system));
-        }
-        catch (Exception e)
-        {
-            _ = system.Terminate();
-            throw ClusterSystem.Unusable(settings, e);
-        }
-    }
+        }, checksSeeds: !isAgain);
 
     private static ClusterRunOutcome OutcomeOf(ClusterMessage message, int divisionsBefore) => message is RunEnded how
         ? new ClusterRunOutcome(how.Ending, null, null)
@@ -249,9 +235,5 @@ public sealed class ClusterClient : IAsyncDisposable
         }
         : new ClusterRunOutcome(default, ((RunFailed)message).Reason, ((RunFailed)message).Kind);
 
-    private string[] NodesNow() =>
-    [
-        .. Akka.Cluster.Cluster.Get(_system).State.Members.Where(static m => m.HasRole(ClusterNode.Role))
-            .Select(static m => ClusterMember.At(m.Address)),
-    ];
+    private string[] NodesNow() => [.. AllNodes.Select(static m => ClusterMember.At(m.Address))];
 }

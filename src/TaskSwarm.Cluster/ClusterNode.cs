@@ -23,6 +23,7 @@ public sealed class ClusterNode : IAsyncDisposable
     internal const string CoordinatorName = "coordinator";
 
     private readonly ActorSystem _system;
+    private readonly Akka.Cluster.Cluster _cluster;
     private readonly IActorRef _node;
     private readonly NodeFate _fate;
     private readonly NodeMeter _meter;
@@ -30,20 +31,19 @@ public sealed class ClusterNode : IAsyncDisposable
 
     private ClusterNode(ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation)
     {
-        (_system, _node, _fate) = (system, node, fate);
+        (_system, _cluster, _node, _fate) = (system, Akka.Cluster.Cluster.Get(system), node, fate);
         _meter = new NodeMeter(system, observation);
-        Akka.Cluster.Cluster.Get(system).RegisterOnMemberUp(() => _up.TrySetResult());
+        _cluster.RegisterOnMemberUp(() => _up.TrySetResult());
     }
 
     /// <summary>The node's address: <c>akka.tcp://taskswarm@HOST:PORT</c>.</summary>
-    public string Address => Akka.Cluster.Cluster.Get(_system).SelfAddress.ToString();
+    public string Address => _cluster.SelfAddress.ToString();
 
     /// <summary>The address at which other members reach the node: <c>HOST:PORT</c>.</summary>
-    public string Seed => ClusterMember.At(Akka.Cluster.Cluster.Get(_system).SelfAddress);
+    public string Seed => ClusterMember.At(_cluster.SelfAddress);
 
     /// <summary>Whether the node's membership status is up.</summary>
-    public bool IsUp => !Ended.IsCompleted
-        && Akka.Cluster.Cluster.Get(_system).SelfMember.Status == Akka.Cluster.MemberStatus.Up;
+    public bool IsUp => !Ended.IsCompleted && _cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Up;
 
     /// <summary>Completes when the node's membership status becomes up.</summary>
     public Task Up => _up.Task;
@@ -72,21 +72,9 @@ public sealed class ClusterNode : IAsyncDisposable
     /// <summary>Starts a node with a custom source of runs and a custom delivery of reports.</summary>
     internal static ClusterNode Start(
         ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
-        Action<Action>? arrive = null)
-    {
-        ActorSystem system = ClusterSystem.Start(
-            settings, isNode: true, problem => log.Warning("{Problem:l}", problem));
-        try
-        {
-            return StartIn(system, settings, load, loader, log, arrive);
-        }
-        catch (Exception e)
-        {
-            // Otherwise it would go on to join the cluster, as a member that carries nothing.
-            _ = system.Terminate();
-            throw ClusterSystem.Unusable(settings, e);
-        }
-    }
+        Action<Action>? arrive = null) => ClusterSystem.Start(
+            settings, isNode: true, problem => log.Warning("{Problem:l}", problem),
+            system => StartIn(system, settings, load, loader, log, arrive));
 
     private static ClusterNode StartIn(
         ActorSystem system, ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader,
@@ -107,8 +95,7 @@ public sealed class ClusterNode : IAsyncDisposable
         current.Links = links;
         system.RegisterOnTermination(links.Dispose);
         IActorRef? node = null;
-        void Send(string to, ClusterMessage message) =>
-            MessageFragment.Send(system.ActorSelection(NodeActor.PathOf(to)), message, node);
+        void Send(string to, ClusterMessage message) => NodeActor.Send(system, to, message, node);
         Func<RunOrder, RunDriver> drive = order => new RunDriver(
             order, nodes, load, loader, log,
             started => new DividedRun(order, nodes, placement, current, Send, started));

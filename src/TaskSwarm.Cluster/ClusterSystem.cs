@@ -18,13 +18,16 @@ internal static class ClusterSystem
     private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan HandshakeTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>Starts the actor system; it is in no cluster until <see cref="Join"/>.</summary>
+    /// <summary>Starts the actor system and a member in it, which is in no cluster until <see cref="Join"/>.</summary>
     /// <param name="settings">Cluster settings.</param>
     /// <param name="isNode">Whether it carries regions.</param>
     /// <param name="warn">Receives refused connections, and names that are waited for.</param>
+    /// <param name="member">Starts the member.</param>
     /// <param name="checksSeeds">False if the seed nodes have worked before: their names may be gone a while.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
-    public static ActorSystem Start(ClusterSettings settings, bool isNode, Action<string> warn, bool checksSeeds = true)
+    public static T Start<T>(
+        ClusterSettings settings, bool isNode, Action<string> warn, Func<ActorSystem, T> member,
+        bool checksSeeds = true)
     {
         ActorSystem? system = null;
         try
@@ -45,10 +48,11 @@ internal static class ClusterSystem
             CheckSeedsAsync(checksSeeds ? seeds : [], credentials).GetAwaiter().GetResult();
             system = Create(setup, transport);
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
-            return system;
+            return member(system);
         }
         catch (Exception e) when (e is not ClusterSetupException)
         {
+            // Otherwise it would go on to join the cluster, as a member that does nothing.
             _ = system?.Terminate();
             throw Unusable(settings, e);
         }
@@ -85,7 +89,7 @@ internal static class ClusterSystem
 
     /// <summary>The error for an exception from the start of Akka or one of its modules, each of which parses its
     /// settings then and throws exceptions of its own types.</summary>
-    public static ClusterSetupException Unusable(ClusterSettings settings, Exception e)
+    private static ClusterSetupException Unusable(ClusterSettings settings, Exception e)
     {
         string complaint = Innermost(e).Message;
         string wrong = WrongSetting.Describe(settings.Configuration, ClusterConfiguration.Usual(), complaint)

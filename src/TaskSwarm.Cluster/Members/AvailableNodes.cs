@@ -6,27 +6,9 @@ internal sealed class AvailableNodes
     private readonly Lock _lock = new();
     private readonly SortedDictionary<string, IReadOnlySet<string>> _nodes = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _departing = new(StringComparer.Ordinal);
-    private Action? _changed;
 
     /// <summary>Raised after each change, on any thread.</summary>
-    public event Action? Changed
-    {
-        add
-        {
-            lock (_lock)
-            {
-                _changed += value;
-            }
-        }
-
-        remove
-        {
-            lock (_lock)
-            {
-                _changed -= value;
-            }
-        }
-    }
+    public event Action? Changed;
 
     /// <summary>The addresses of the nodes with a role, in order.</summary>
     /// <param name="role">The role; null: of all nodes.</param>
@@ -59,15 +41,14 @@ internal sealed class AvailableNodes
 
     private void Change(Func<bool> change)
     {
-        Action? tell = null;
         lock (_lock)
         {
-            if (change())
+            if (!change())
             {
-                tell = _changed;
+                return;
             }
         }
 
-        tell?.Invoke();
+        Changed?.Invoke();
     }
 }

@@ -42,10 +42,8 @@ internal sealed class ClientActor(
                 _isKnown = false;
                 break;
             case RunEnded how when how.RunId == _order.RunId:
-                ended.TrySetResult(how);
-                break;
-            case RunFailed how when how.RunId == _order.RunId:
-                ended.TrySetResult(how);
+            case RunFailed failed when failed.RunId == _order.RunId:
+                ended.TrySetResult(message);
                 break;
         }
     }

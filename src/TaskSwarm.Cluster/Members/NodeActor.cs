@@ -45,7 +45,11 @@ internal sealed class NodeActor : ClusterActor
     /// <summary>The run that a new coordinator must hear of; null for none.</summary>
     private RunOrder? Unfinished => _current.Part is { Me: > 0 } part ? part.Order : _handedOver;
 
-    public static string PathOf(string address) => address + "/user/node";
+    /// <summary>Sends a message to the node at an address.</summary>
+    public static void Send(ActorSystem system, string address, ClusterMessage message, IActorRef? from) =>
+        MessageFragment.Send(system.ActorSelection(PathOf(address)), message, from);
+
+    private static string PathOf(string address) => address + "/user/node";
 
     protected override void PreStart()
     {

@@ -50,7 +50,7 @@ internal sealed class NodeObservation : IDisposable
             }
         }
 
-        RunTelemetry.CountDivision();
+        RunInstruments.CountDivision();
         return span?.Id ?? order.Trace;
     }
 

@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Serialization;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Runs;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Cluster.Messages;
 
@@ -83,7 +84,7 @@ internal sealed class FragmentAssembler
         }
 
         _open.Remove(fragment.Id);
-        return ClusterMessage.Read(Joined(message.Pieces));
+        return ClusterMessage.Read(BytePieces.InOne(BytePieces.Join(message.Pieces)));
     }
 
     /// <summary>Drops the oldest incomplete message; incomplete messages are requested again as a whole.</summary>
@@ -98,19 +99,6 @@ internal sealed class FragmentAssembler
         {
             _order.Dequeue();
         }
-    }
-
-    private static byte[] Joined(ReadOnlyMemory<byte>[] pieces)
-    {
-        byte[] bytes = GC.AllocateUninitializedArray<byte>(pieces.Sum(static p => p.Length));
-        int at = 0;
-        foreach (ReadOnlyMemory<byte> piece in pieces)
-        {
-            piece.CopyTo(bytes.AsMemory(at));
-            at += piece.Length;
-        }
-
-        return bytes;
     }
 }
 

@@ -44,7 +44,8 @@ internal static class RunLog
         }
         catch (Exception e) when (e is InvalidDataException or FormatException or InvalidOperationException)
         {
-            throw new LogSetupException($"{settings.ConfigFile}: not a log configuration ({Innermost(e).Message})", e);
+            string cause = e.GetBaseException().Message;
+            throw new LogSetupException($"{settings.ConfigFile}: not a log configuration ({cause})", e);
         }
     }
 
@@ -79,8 +80,6 @@ internal static class RunLog
     {
         using FileStream probe = new(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
     }
-
-    private static Exception Innermost(Exception e) => e.InnerException is null ? e : Innermost(e.InnerException);
 }
 
 /// <summary>Log levels and files.</summary>

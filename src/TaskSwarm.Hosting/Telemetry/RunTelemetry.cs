@@ -30,9 +30,6 @@ internal sealed class RunTelemetry(
     /// <summary>Whether any metric or span has a listener.</summary>
     public static bool IsWanted => RunInstruments.AreRead || SwarmTelemetry.Source.HasListeners();
 
-    /// <summary>Counts a part of a run that a node has taken.</summary>
-    public static void CountDivision() => RunInstruments.CountDivision();
-
     public void OnOpen(in Window window) => _opened = Stopwatch.GetTimestamp();
 
     public void OnCommit(RunCore run, in WindowTally tally)
