@@ -52,7 +52,7 @@ public sealed class ClusterClient : IAsyncDisposable
         order = order with { Trace = order.Trace ?? Activity.Current?.Id };
         string asked = Joined
             ? $"no node is up at {string.Join(" or ", _settings.SeedNodes)}, or its TLS settings differ"
-            : "no node has joined this process";
+            : "no node has joined";
         var changes = new CoordinatorChanges();
         while (true)
         {
@@ -76,7 +76,7 @@ public sealed class ClusterClient : IAsyncDisposable
             if (_isDisposed || !Joined)
             {
                 return new ClusterRunOutcome(
-                    default, "This process was cut off from the nodes, and has left them.", order.FailureOnceLost);
+                    default, "Lost the connection to the nodes.", order.FailureOnceLost);
             }
 
             // The run continues on the other side of a partition, or on nodes that are restarted. Ask for it there.

@@ -194,7 +194,7 @@ internal static class ClusterConfiguration
             if (role is ClusterNode.Role or ClusterNode.ClientRole)
             {
                 throw new ClusterSetupException(
-                    $"role \"{role}\": is given by the program itself; expected another word, such as gpu");
+                    $"role \"{role}\": is reserved; expected another word, such as gpu");
             }
         }
 

@@ -155,8 +155,8 @@ internal static class ClusterSystem
                 cause.SocketErrorCode switch
                 {
                     SocketError.AddressAlreadyInUse =>
-                        $"port {port}: is taken by another process on {host}; expected one that is free",
-                    SocketError.AddressNotAvailable => $"host {host}: is no address of this machine",
+                        $"port {port}: is in use on {host}; expected a free port",
+                    SocketError.AddressNotAvailable => $"host {host}: is not an address of this machine",
                     SocketError.AccessDenied => $"port {port}: this user may not listen on it; try one above 1023",
                     _ => $"host {host}: cannot be listened on ({cause.Message})",
                 },

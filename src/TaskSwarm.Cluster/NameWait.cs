@@ -45,11 +45,11 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
         {
             return own.Length == 0
                 ? $"The name {host} does not resolve yet"
-                : $"The name {host} resolves to {own[0]}, which is no address of this machine";
+                : $"The name {host} resolves to {own[0]}, which is not an address of this machine";
         }
 
         return seeds.Count > 0 && seeds.All(seed => AddressesOf(seed).Length == 0)
-            ? $"No name of a seed node resolves yet ({string.Join(", ", seeds)})"
+            ? $"No seed node's name resolves yet ({string.Join(", ", seeds)})"
             : null;
     }
 

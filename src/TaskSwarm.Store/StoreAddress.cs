@@ -25,7 +25,7 @@ public sealed class StoreAddress
             string home = Home;
             data = Path.IsPathRooted(home) && Directory.Exists(home)
                 ? Path.Combine(home, ".local", "share")
-                : throw new StoreException($"Runs are kept in your home folder, and '{home}' does not exist: name a "
+                : throw new StoreException($"Runs are stored in your home folder, and '{home}' does not exist: name a "
                     + "store, or set XDG_DATA_HOME to a folder of your own.");
         }
 

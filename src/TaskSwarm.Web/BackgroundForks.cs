@@ -53,7 +53,7 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
         if (_running.Count >= Most)
         {
             throw new RequestException(
-                StatusCodes.Status429TooManyRequests, $"{Most} runs are still going on; wait until one has ended.");
+                StatusCodes.Status429TooManyRequests, $"{Most} runs are in progress; wait until one has ended.");
         }
 
         string id = RunStore.NewId();

@@ -85,7 +85,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
         {
             string method = HttpMethods.IsGet(context.Request.Method) ? "GET"
                 : HttpMethods.IsPost(context.Request.Method) ? "POST"
-                : throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Ask with GET or POST.");
+                : throw new RequestException(StatusCodes.Status405MethodNotAllowed, "Use GET or POST.");
             var request = new Request(context);
             (string route, request) = path.Split('/') switch
             {
@@ -97,7 +97,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
             };
             await (Answers.TryGetValue($"{method} /{route}", out var answer)
                 ? answer(this, request)
-                : throw new RequestException(StatusCodes.Status404NotFound, "There is nothing here."));
+                : throw new RequestException(StatusCodes.Status404NotFound, "Not found."));
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -121,9 +121,9 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
     {
         RequestException e => (e.Status, e.Messages),
         BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } =>
-            (StatusCodes.Status413PayloadTooLarge, [$"A request can have {PageServer.MaxBody} bytes."]),
+            (StatusCodes.Status413PayloadTooLarge, [$"A request is limited to {PageServer.MaxBody} bytes."]),
         BadHttpRequestException e => (e.StatusCode, [e.Message]),
-        JsonException e => (StatusCodes.Status400BadRequest, [$"The request is no valid JSON: {e.Message}"]),
+        JsonException e => (StatusCodes.Status400BadRequest, [$"The request is not valid JSON: {e.Message}"]),
         RunNotFoundException => (StatusCodes.Status404NotFound, [exception.Message]),
         RunArchiveException => (StatusCodes.Status400BadRequest, [exception.Message]),
         StoreUnavailableException => (StatusCodes.Status503ServiceUnavailable, [exception.Message]),

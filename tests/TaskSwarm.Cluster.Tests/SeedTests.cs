@@ -69,9 +69,9 @@ public sealed class SeedTests
         answers.Values.ShouldAllBe(left => left.Count == 0);
         told.ShouldBe([
             "The name me does not resolve yet; waiting for up to 600 s (--join-timeout)",
-            "The name me resolves to 192.0.2.1, which is no address of this machine; waiting for up to 600 s "
+            "The name me resolves to 192.0.2.1, which is not an address of this machine; waiting for up to 600 s "
             + "(--join-timeout)",
-            "No name of a seed node resolves yet (first, second); waiting for up to 600 s (--join-timeout)",
+            "No seed node's name resolves yet (first, second); waiting for up to 600 s (--join-timeout)",
         ]);
     }
 

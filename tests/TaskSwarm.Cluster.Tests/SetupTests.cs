@@ -40,7 +40,7 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
         int port = ((IPEndPoint)taken.LocalEndpoint).Port;
 
         Refusal(new() { Port = port, Configuration = isEncrypted ? certificates.Settings() : "" })
-            .ShouldBe($"port {port}: is taken by another process on 127.0.0.1; expected one that is free");
+            .ShouldBe($"port {port}: is in use on 127.0.0.1; expected a free port");
     }
 
     [Theory]

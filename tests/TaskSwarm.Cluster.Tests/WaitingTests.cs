@@ -34,8 +34,8 @@ public sealed class WaitingTests
         ClusterRunOutcome next = await client.RunAsync(
             Order with { RunId = "run-4" }, static _ => { }, static _ => { }, default).WaitAsync(Patience);
 
-        waits.ShouldBe(["nodes of the role gpu (0 of 2 so far)"]);
-        missing.Reason.ShouldNotBeNull().ShouldStartWith("The run needs 2 nodes of the role gpu and has 0; ");
+        waits.ShouldBe(["nodes with the role gpu (0 of 2 so far)"]);
+        missing.Reason.ShouldNotBeNull().ShouldStartWith("The run needs 2 nodes with the role gpu and has 0; ");
         missing.Failure.ShouldBe(RunFailureKind.Failed);
         next.Reason.ShouldBeNull();
     }

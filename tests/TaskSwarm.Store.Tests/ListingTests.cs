@@ -52,7 +52,7 @@ public sealed class ListingTests : IDisposable
         (await Should.ThrowAsync<RunNotFoundException>(() => store.FindAsync("appel"))).Message
             .ShouldContain("Did you mean apple or apply?");
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft("pear")))).Message
-            .ShouldContain("There is a run pear in ");
+            .ShouldContain("Run pear already exists in ");
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft("../x")))).Message
             .ShouldContain("cannot be the id of a run");
     }

@@ -193,7 +193,7 @@ public sealed class MigrationTests : IDisposable
         _folder.Execute("UPDATE taskswarm_schema SET version = 4");
         string[] before = Schema(_folder);
         (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message
-            .ShouldContain("made by a newer version of TaskSwarm");
+            .ShouldContain("created by a newer version of TaskSwarm");
         Schema(_folder).ShouldBe(before);
     }
 

@@ -49,7 +49,7 @@ public sealed class ReadOnlyTests : IDisposable
 
         Directory.GetFiles(_folder.Root).ShouldBe([_folder.File]);
         (await Should.ThrowAsync<StoreException>(() => RunStore.OpenAsync(Shown))).Message
-            .ShouldContain("No run can be kept in ");
+            .ShouldContain("No run can be stored in ");
     }
 
     [SkippableFact]
@@ -104,7 +104,7 @@ public sealed class ReadOnlyTests : IDisposable
         Show();
         (await Should.ThrowAsync<StoreException>(
             () => RunStore.OpenAsync(StoreAddress.Parse(Path.Combine(_view, "copy.db")), Reading))).Message
-            .ShouldContain("its last changes still lie in");
+            .ShouldContain("its last changes are still in");
     }
 
     [SkippableFact]

@@ -53,7 +53,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
         using TaskSwarmProcess run = TaskSwarmProcess.Start([.. Morning, "--nodes", "3", "--store", Store, "-v"]);
 
-        run.UntilSaid("is carried by 3 nodes");
+        run.UntilSaid("is running on 3 nodes");
         run.Children(3)[victim].KillAfter(TimeSpan.FromSeconds(1 + victim));
 
         TaskSwarmProcess.Ended ended = run.End();
@@ -72,7 +72,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
         using TaskSwarmProcess run = TaskSwarmProcess.Start("run", Couriers, "--nodes", "2", "--store", "none", "-v");
 
-        run.UntilSaid("is carried by 2 nodes");
+        run.UntilSaid("is running on 2 nodes");
         run.Children(2)[0].KillAfter(TimeSpan.FromSeconds(1));
 
         TaskSwarmProcess.Ended ended = run.End();
@@ -88,7 +88,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
         using TaskSwarmProcess run = TaskSwarmProcess.Start(
             [.. Morning, "--nodes", "2", "--store", "none", "--restart", "-v"]);
 
-        run.UntilSaid("is carried by 2 nodes");
+        run.UntilSaid("is running on 2 nodes");
         run.Children(2)[1].KillAfter(TimeSpan.FromSeconds(1));
 
         run.End().Digest.ShouldBe(Oracle.Value.Digest);
@@ -168,7 +168,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
         TaskSwarmProcess.Ended ended = run.End();
         first.KillAfter(TimeSpan.Zero);
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Error.ShouldContain("is lost; another makes its run");
+        ended.Error.ShouldContain("was lost; its run moves to another node");
         ended.Output.ShouldBe(InProcess.Run(sweep).Output);
     }
 
@@ -192,7 +192,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
 
         TaskSwarmProcess.Ended ended = run.End();
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Error.ShouldContain("is lost; another makes its run");
+        ended.Error.ShouldContain("was lost; its run moves to another node");
         ended.Output.ShouldBe(InProcess.Run(sweep).Output);
     }
 

@@ -44,7 +44,7 @@ public sealed class OwnKindTests : IDisposable
         string digest = Run([.. run, "--store", "none"]).Digest;
         using (TaskSwarmProcess process = Start([.. run, "--nodes", "2", "--store", Store, "-v"]))
         {
-            process.UntilSaid("is carried by 2 nodes");
+            process.UntilSaid("is running on 2 nodes");
             process.KillAfter(TimeSpan.FromSeconds(0.5));
         }
 

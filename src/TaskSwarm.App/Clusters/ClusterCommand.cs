@@ -10,16 +10,16 @@ namespace TaskSwarm.App.Clusters;
 /// <summary><c>cluster status</c>: the members of a cluster and its current run.</summary>
 internal sealed class ClusterCommand(Terminal terminal)
 {
-    private readonly ClusterOptions _cluster = new("Members of the cluster to ask.");
+    private readonly ClusterOptions _cluster = new("Cluster members to contact");
 
     public Command Build()
     {
         _cluster.SeedNodes.Required = true;
         return new DocumentedCommand(
-            "cluster", "Look at a cluster of nodes.", "cluster status --seed-nodes 10.0.0.1:4053")
+            "cluster", "Inspect a cluster", "cluster status --seed-nodes 10.0.0.1:4053")
         {
             new DocumentedCommand(
-                "status", "Tell who is in a cluster, which run it makes, who carries what, and how fast.")
+                "status", "Show the members of a cluster, its current run and its throughput")
             {
                 _cluster.SeedNodes, _cluster.Config,
             }.Does(parsed => Show(_cluster.AskAsync(parsed).GetAwaiter().GetResult())),
@@ -59,18 +59,18 @@ internal sealed class ClusterCommand(Terminal terminal)
 /// <summary><c>node status</c>: the status reported by each node.</summary>
 internal sealed class NodeStatusCommand(Terminal terminal)
 {
-    private readonly ClusterOptions _cluster = new("Members of the cluster to ask.");
+    private readonly ClusterOptions _cluster = new("Cluster members to contact");
 
     private readonly Option<string?> _node = Options.Text(
-        "--node", "HOST:PORT", "The node that is asked; all of the cluster if not given.");
+        "--node", "HOST:PORT", "Show only this node (default: all)");
 
-    private readonly Option<string?> _format = Options.Format("lines for people");
+    private readonly Option<string?> _format = Options.Format("one line per node");
 
     public Command Build()
     {
         _cluster.SeedNodes.Required = true;
         return new DocumentedCommand(
-            "status", "Tell how nodes stand: state, regions, window, lag, throughput, bytes on the wire.")
+            "status", "Show the state, regions, lag, throughput and traffic of nodes")
         {
             _cluster.SeedNodes, _node, _cluster.Config, _format,
         }.Does(parsed => Show(
@@ -84,7 +84,7 @@ internal sealed class NodeStatusCommand(Terminal terminal)
         if (only is not null && nodes.Length == 0)
         {
             string known = string.Join(", ", status.Nodes.Select(n => n.Member.Address));
-            terminal.Error.WriteLine($"--node {only}: no node of this cluster, which has {known}");
+            terminal.Error.WriteLine($"--node {only}: not a node of this cluster; its nodes are {known}");
             return ExitCode.Failed;
         }
 
@@ -155,7 +155,7 @@ internal static class NodeStatusText
 
     private static string Traffic(NodeStatus node) =>
         $"sent {Readable.Bytes(node.BytesSent)}, received {Readable.Bytes(node.BytesReceived)}, "
-        + $"{Readable.Of(node.FragmentsResent, "parcel")} again";
+        + $"{Readable.Of(node.FragmentsResent, "parcel")} resent";
 
     private static string Percent(double share) => (100 * share).ToString("0.#", CultureInfo.InvariantCulture) + "%";
 

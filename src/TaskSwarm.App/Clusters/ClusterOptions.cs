@@ -17,7 +17,7 @@ internal sealed class ClusterOptions(string seeds)
 
     /// <summary>A file with Akka configuration.</summary>
     public Option<string?> Config { get; } = Options.Text(
-        "--config", "FILE", "Akka settings (HOCON) that come before the program's own, such as config/cluster.conf.");
+        "--config", "FILE", "Akka settings (HOCON) that override the defaults, such as config/cluster.conf");
 
     /// <summary>The timeout for joining the cluster.</summary>
     public static Option<TimeSpan?> JoinTimeout(string description) =>
@@ -62,7 +62,7 @@ internal sealed class ClusterOptions(string seeds)
         catch (TimeoutException)
         {
             throw new ClusterException(
-                $"No cluster answers at {string.Join(", ", settings.SeedNodes)} within {Patience.TotalSeconds} s.");
+                $"No cluster answered at {string.Join(", ", settings.SeedNodes)} within {Patience.TotalSeconds} s.");
         }
     }
 
@@ -83,18 +83,17 @@ internal sealed class ClusterRunOptions
     public const int MostLocalNodes = 64;
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
-        "--nodes", MostLocalNodes, "Node processes that are started on this machine and carry the run together; with "
-        + "--seed-nodes: so many nodes are waited for. It changes the speed, never the result.");
+        "--nodes", MostLocalNodes,
+        "Run on N local node processes; with --seed-nodes, wait for N nodes; affects only speed");
 
     private readonly ClusterOptions _cluster = new(
-        $"Members of a running cluster, which carries the run; see '{CommandLine.Program} node'.");
+        $"Run on the cluster of these members; see '{CommandLine.Program} node'");
 
     private readonly Option<string?> _role = Options.Text(
-        "--node-role", "NAME", "With --seed-nodes: only nodes that were started with this role carry regions.");
+        "--node-role", "NAME", "With --seed-nodes: use only nodes with this role");
 
     private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "With nodes: how long to wait for the cluster to answer, and for each further node, before giving up; 1min if "
-        + "not given, 5min for nodes of this machine.");
+        "Time to wait for the cluster and for each further node (default: 1min; local nodes: 5min)");
 
     public IReadOnlyList<Option> All => [_nodes, _cluster.SeedNodes, _cluster.Config, _role, _joinTimeout];
 
@@ -110,7 +109,7 @@ internal sealed class ClusterRunOptions
         if (parsed.GetValue(_role) is string role && !joins)
         {
             throw new UsageException(
-                $"--node-role {role}: nodes that are started for a run have no roles; expected --seed-nodes HOST:PORT "
+                $"--node-role {role}: local nodes have no roles; expected --seed-nodes HOST:PORT "
                 + $"of a cluster with nodes that were started with --roles {role}");
         }
 
@@ -121,12 +120,12 @@ internal sealed class ClusterRunOptions
 
         if (host.IsPaced(parsed))
         {
-            throw new UsageException("--nodes: a run on several nodes is not held to the clock; expected no --pace");
+            throw new UsageException("--nodes: a run on several nodes cannot be paced; expected no --pace");
         }
 
         return host.Read(parsed).Host is not HostKind.Actors and var other
             ? throw new UsageException(
-                $"--nodes: nodes carry runs by actors; expected no --host {other.ToString().ToLowerInvariant()}")
+                $"--nodes: nodes run agents as actors; expected no --host {other.ToString().ToLowerInvariant()}")
             : new ClusterRunSettings(
                 cluster, nodes ?? 1,
                 parsed.GetValue(_joinTimeout) ?? (joins ? RunOrder.UsualJoinTimeout : LocalJoinTimeout))

@@ -90,13 +90,13 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                     }
                 },
                 time => terminal.Error.WriteLine(
-                    $"The cluster has not answered for {time.TotalSeconds} s; asking on."),
+                    $"The cluster has not answered for {time.TotalSeconds} s; still trying."),
                 interrupts).WaitAsync(nodes?.AllGone ?? default);
         }
         catch (OperationCanceledException)
         {
             return new ClusterRunOutcome(
-                default, nodes!.StartFailure ?? "All node processes have ended before the run did.",
+                default, nodes!.StartFailure ?? "All node processes exited before the run ended.",
                 nodes.HasBegun && order.Store is not null ? RunFailureKind.Resumable : RunFailureKind.Failed);
         }
         finally
@@ -133,7 +133,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                 _waitsFor = far.WaitsFor;
                 if (_waitsFor is not null)
                 {
-                    terminal.Error.WriteLine($"{run} waits for {_waitsFor}.");
+                    terminal.Error.WriteLine($"{run} is waiting for {_waitsFor}.");
                 }
             }
 
@@ -142,11 +142,11 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                 if (_divisions > 0)
                 {
                     terminal.Error.WriteLine(
-                        $"{run} goes on with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}.");
+                        $"{run} continues with {far.Nodes.Count} nodes from {Readable.Time(far.Now.Seconds)}.");
                 }
                 else if (settings.IsVerbose)
                 {
-                    terminal.Error.WriteLine($"{run} is carried by {far.Nodes.Count} nodes.");
+                    terminal.Error.WriteLine($"{run} is running on {far.Nodes.Count} nodes.");
                 }
 
                 _divisions = far.Divisions;

@@ -19,27 +19,26 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly Option<string?> _host = Options.Text(
-        "--host", "NAME", "The name or address by which other nodes reach this one; 127.0.0.1 if not given.");
+        "--host", "NAME", "Name or address at which other nodes reach this one (default: 127.0.0.1)");
 
     private readonly Option<int?> _port = Options.WholeNumber(
-        "--port", 65535, "The TCP port for other nodes; any that is free if not given.");
+        "--port", 65535, "TCP port for other nodes (default: any free port)");
 
     private readonly ClusterOptions _cluster = new(
-        "Members of the cluster to join, best the same list on all nodes; without them a cluster begins here.");
+        "Cluster members to join; use the same list on all nodes (default: start a new cluster)");
 
     private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "How long to wait for host names to resolve, and then for the seed nodes to answer; 1min if not given.");
+        "Time to wait for host names to resolve, and then for the seed nodes (default: 1min)");
 
     private readonly Option<string?> _roles = Options.Text(
-        "--roles", "a,b", "Roles of this node beside that of carrying regions.");
+        "--roles", "a,b", "Additional roles of this node, for --node-role");
 
     private readonly Option<int?> _health = Options.WholeNumber(
         "--health-port", 65535,
-        "Answers over HTTP whether the node is alive (/live) and takes part (/ready), and gives "
-        + "Prometheus its metrics (/metrics).");
+        "HTTP port for health probes (/live, /ready) and Prometheus (/metrics)");
 
     private readonly Option<string?> _healthHost = Options.Text(
-        "--health-host", "ADDRESS", "Where it does so: localhost if not given, * for all addresses.");
+        "--health-host", "ADDRESS", "Address for --health-port; * for all (default: localhost)");
 
     private readonly Option<Uri?> _otlp = TelemetryOptions.Otlp();
 
@@ -48,7 +47,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly LogOptions _log = new(hasDebug: false);
 
     public Command Build() => new DocumentedCommand(
-        "node", "Be a node of a cluster, which carries a part of each of its runs.",
+        "node", "Start a cluster node",
         "node --host 10.0.0.1 --port 4053 --seed-nodes 10.0.0.1:4053,10.0.0.2:4053 --config config/cluster.conf",
         "node --host 10.0.0.2 --port 4053 --seed-nodes 10.0.0.1:4053,10.0.0.2:4053 --config config/cluster.conf",
         "node status --seed-nodes 10.0.0.1:4053")
@@ -74,7 +73,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         }
         catch (Exception e) when (CommandLine.IsBug(e))
         {
-            log.Fatal(e, "The node cannot go on");
+            log.Fatal(e, "The node has failed");
             throw;
         }
     }
@@ -129,7 +128,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
             terminal.Error.WriteLine(
                 $"There is a second cluster, of {string.Join(" and ", node.OtherCluster)}; this node has left its own "
-                + "and joins that one.");
+                + "to join it.");
             await serving.MoveAsync();
         }
     }
@@ -144,7 +143,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             }
             : new ClusterException(
                 $"Node {node.Seed} was removed from its cluster{(node.Removal is string why ? ": " + why : "")}."
-                + (settings.EndsWithClients ? "" : " Start it again to have it join as a new member."));
+                + (settings.EndsWithClients ? "" : " Restart it to join as a new member."));
 
     /// <summary>Waits until the node has joined the cluster or is shutting down.</summary>
     /// <exception cref="ClusterException">The node could not join before the timeout.</exception>
@@ -156,14 +155,14 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             timeout -= Patience;
             terminal.Error.WriteLine(
-                $"No cluster at {seeds} has let this node in yet; asking for another {timeout.TotalSeconds} s.");
+                $"Not yet joined to a cluster at {seeds}; trying for another {timeout.TotalSeconds} s.");
         }
 
         if (!await IsDoneAsync(joined, timeout))
         {
             throw new ClusterException(
-                $"No cluster at {seeds} has let this node in: no member is up there, or its TLS settings differ. "
-                + "--join-timeout waits longer.");
+                $"Cannot join a cluster at {seeds}: no member is up there, or its TLS settings differ. "
+                + "Use --join-timeout to wait longer.");
         }
     }
 

@@ -36,7 +36,7 @@ internal sealed class FreeNodes(Terminal terminal, ClusterClient client, Scenari
             {
                 throw new ClusterException(settings.JoinsCluster
                     ? $"No node is up at {string.Join(" or ", settings.Cluster.SeedNodes)}, or its TLS settings differ."
-                    : "No node has joined this process.");
+                    : "No node has joined.");
             }
         }
     }
@@ -74,7 +74,7 @@ internal sealed class FreeNodes(Terminal terminal, ClusterClient client, Scenari
 
             if (!stop.IsCancellationRequested)
             {
-                terminal.Error.WriteLine($"Node {name} is lost; another makes its run.");
+                terminal.Error.WriteLine($"Node {name} was lost; its run moves to another node.");
             }
         }
 
@@ -92,7 +92,7 @@ internal sealed class FreeNodes(Terminal terminal, ClusterClient client, Scenari
                 {
                     if (!_isCutOff)
                     {
-                        terminal.Error.WriteLine("This process was cut off from the cluster.");
+                        terminal.Error.WriteLine("Lost the connection to the cluster.");
                     }
 
                     _isCutOff = true;

@@ -8,21 +8,17 @@ namespace TaskSwarm.App.Runs;
 internal sealed class HostOptions
 {
     private readonly Option<string?> _host = Options.Choice(
-        "--host", "What carries the run: an Akka actor for each agent (default), threads without actors, or one plain "
-        + "loop.",
+        "--host", "Run agents as Akka actors, on plain threads, or in one loop (default: actors)",
         "actors", "threads", "sequential");
 
     private readonly Option<int?> _workers = Options.WholeNumber(
-        "--workers", HostSettings.MaxWorkers, "Threads for agents; as many as processors if not given. "
-        + "It changes the speed, never the result.");
+        "--workers", HostSettings.MaxWorkers, "Worker threads; affects only speed (default: one per processor)");
 
     private readonly Option<int?> _regions = Options.WholeNumber(
-        "--regions", HostSettings.MaxRegions, "Parts into which agents are cut; the host chooses if not given. "
-        + "It changes the speed, never the result.");
+        "--regions", HostSettings.MaxRegions, "Partitions of the agents; affects only speed (default: automatic)");
 
     private readonly Option<double?> _pace = Options.NumberAboveZero(
-        "--pace", MaxPace, "Simulate at most X seconds in a second, so that people and programs outside the run can "
-        + "take part; as fast as possible if not given.");
+        "--pace", MaxPace, "Simulate at most X seconds per second, for outside participants (default: no limit)");
 
     private const double MaxPace = 1e9;
 
@@ -47,7 +43,7 @@ internal sealed class HostOptions
         };
         if (host == HostKind.Sequential && IsPaced(parsed))
         {
-            throw new UsageException("--pace: the sequential host knows no clock; expected no --host sequential");
+            throw new UsageException("--pace: the sequential host cannot be paced; expected no --host sequential");
         }
 
         int workers = host == HostKind.Sequential ? 1 : parsed.GetValue(_workers) ?? Environment.ProcessorCount;

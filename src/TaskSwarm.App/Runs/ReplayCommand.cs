@@ -19,22 +19,22 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Argument<string> _run = StoreOption.Run();
 
     private readonly Option<double?> _speed = Options.Of<double?>(
-        "--speed", "X", "Simulated seconds a second; as fast as possible if not given.",
+        "--speed", "X", "Simulated seconds per second (default: no limit)",
         text => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double speed)
             && speed > 0 && double.IsFinite(speed) ? speed : null,
-        "simulated seconds a second, such as 0.5 or 60");
+        "simulated seconds per second, such as 0.5 or 60");
 
     private readonly Option<SimTime?> _from = Options.Instant(
-        "--from", "From when, in simulated time. With --verify: from the last snapshot before it.");
+        "--from", "Start at this simulated time; with --verify, at the last snapshot before it");
 
-    private readonly Option<SimTime?> _to = Options.Instant("--to", "Up to when, in simulated time.");
+    private readonly Option<SimTime?> _to = Options.Instant("--to", "Stop at this simulated time");
 
     private readonly Option<bool> _verify = new("--verify")
     {
-        Description = "Make the run again and compare it with what is stored; exit code 3 if it differs.",
+        Description = "Simulate the run again and compare; exit code 3 if it differs",
     };
 
-    private readonly Option<bool> _summary = new("--summary") { Description = "Show the summary only, no events." };
+    private readonly Option<bool> _summary = new("--summary") { Description = "Show only the summary" };
 
     private readonly HostOptions _host = new();
     private readonly Option<string?> _format = Options.Format("events and summary");
@@ -42,7 +42,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "replay", "Show a persisted run again without simulating, or verify it.",
+        "replay", "Show the events of a stored run, or verify it",
         "replay k7f2 --from 20min --to 25min --speed 10", "replay k7f2 --verify")
     {
         _run, _speed, _from, _to, _summary, _all, _verify, _format, _store, _host.All,
@@ -83,7 +83,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         run.Ending is StoredEnding ending
             ?
             [
-                run.Gap!, "The same run with all its events:",
+                run.Gap!, "To repeat the run with all events:",
                 "  " + ShellCommand.AsStarted(terminal, ending.Reproduce),
             ]
             : [run.Gap!]);
@@ -136,7 +136,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 CultureInfo.InvariantCulture,
                 $"{TimeOf(at.SimulatedTime, run.Simulation.Calendar)}  "
                 + $"snapshot: {tasks.Done} of {Readable.Of(tasks.Count, "task")} "
-                + $"done, {tasks.CountOf(TaskState.Started)} begun, {tasks.CountOf(TaskState.Awarded)} awarded, "
+                + $"done, {tasks.CountOf(TaskState.Started)} started, {tasks.CountOf(TaskState.Awarded)} awarded, "
                 + $"{tasks.CountOf(TaskState.Announced)} open; {Readable.Of(at.Events, "event")}"));
         }
     }
@@ -177,9 +177,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             ?
             [
                 run.Record.Version == RunReport.Version
-                    ? $"Run {id} is not the run that this program makes. The first difference:"
-                    : $"Run {id} was stored by version {run.Record.Version}; version {RunReport.Version} decides "
-                        + "otherwise. The first difference:",
+                    ? $"Run {id} differs from its repetition. First difference:"
+                    : $"Run {id} was stored by version {run.Record.Version}; version {RunReport.Version} simulates "
+                        + "it differently. First difference:",
                 $"  window  {mismatch.Window}",
                 $"  at      {mismatch.At}",
                 .. mismatch.Agent is null ? Array.Empty<string>() : [$"  agent   {mismatch.Agent}"],
@@ -187,10 +187,10 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 $"  stored  {mismatch.Stored}",
                 $"  made    {mismatch.Made}",
             ]
-            : interrupted ? [$"Run {id}: ended early; {span} are the ones that are stored."]
+            : interrupted ? [$"Run {id}: verification interrupted; {span} match the stored run."]
             :
             [
-                $"Run {id} is genuine: {span}, made again, are the ones that are stored.",
+                $"Run {id} is genuine: {span} match the stored run.",
                 .. run.HasEnded ? [$"  digest  {run.Record.Digest}"] : Array.Empty<string>(),
             ];
     }

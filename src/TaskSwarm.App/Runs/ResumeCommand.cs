@@ -19,7 +19,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly ContinuationOptions _options = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "resume", "Go on with a run that was cut off, from the last epoch that was committed.", "resume k7f2",
+        "resume", "Resume an interrupted run", "resume k7f2",
         "resume k7f2 --nodes 3")
     {
         _options.Run, _options.All,
@@ -30,7 +30,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
         PersistedRun run = from.Run;
         if (run.HasEnded)
         {
-            terminal.Error.WriteLine($"Run {run.Record.Id} came to its end; there is nothing to go on with.");
+            terminal.Error.WriteLine($"Run {run.Record.Id} has ended; there is nothing to resume.");
             return _options.Output(from.Parsed).Show(run);
         }
 
@@ -38,7 +38,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
         if (from.Nodes is { JoinsCluster: false } && run.Record.State == RunState.Running)
         {
             throw new UsageException(
-                $"Run {run.Record.Id} is being made by another process. Wait until it ends, or stop it.");
+                $"Run {run.Record.Id} is running in another process. Wait until it ends, or stop it.");
         }
 
         run.Timeline.RequireFiles();
@@ -54,17 +54,16 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly ContinuationOptions _options = new(terminal, catalog);
 
     private readonly Option<SimTime?> _at = Options.Instant(
-        "--at", "From when the new run may differ, in simulated time.");
+        "--at", "Simulated time at which to fork");
 
     private readonly Option<string[]> _set = Options.Set(
-        "Change any value of the scenario from then on, such as 'faults[0].at=2h'. May be given several times; without "
-        + "it the new run is the old one.");
+        "Override a scenario value from then on, such as 'faults[0].at=2h' (repeatable)");
 
     public Command Build()
     {
         _at.Required = true;
         return new DocumentedCommand(
-            "fork", "Make a new run that shares a run's past and differs from an instant on.",
+            "fork", "Fork a stored run at a given time, with changes to its scenario",
             "fork k7f2 --at 20min --set 'faults[]={ at: 21min, crash: van-2, repair: 5min }'",
             "fork k7f2 --at 20min --set allocation.strategy=mip", "diff k7f2 NEW")
         {

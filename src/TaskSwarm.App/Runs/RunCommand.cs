@@ -23,27 +23,27 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _file = new("FILE")
     {
-        Description = "The scenario; or a table of orders, with --vehicles.",
+        Description = "Scenario file, or a table of orders with --vehicles",
     };
 
     private readonly Option<string?> _vehicles = Options.Text(
-        "--vehicles", "VEHICLES.csv", "The vehicles for a table of orders: their names, shifts and capacities.");
+        "--vehicles", "VEHICLES.csv", "Vehicles for a table of orders: names, shifts and capacities");
 
     private readonly Option<string?> _matrix = Options.Text(
-        "--matrix", "FILE", "Travel times of vehicles on roads: JSON of OSRM or VROOM, or CSV.");
+        "--matrix", "FILE", "Travel time matrix: OSRM or VROOM JSON, or CSV");
 
     private readonly Option<string?> _seed = Options.Text(
-        "--seed", "N", "Seed of every random stream, instead of the scenario's.");
+        "--seed", "N", "Random seed (default: the scenario's)");
 
     private readonly Option<string?> _strategy = Options.Text(
         "--strategy", "S",
-        $"How tasks find agents, instead of the scenario's strategy (see '{CommandLine.Program} kinds').");
+        $"Allocation strategy; see '{CommandLine.Program} kinds' (default: the scenario's)");
 
     private readonly Option<string?> _duration = Options.Text(
-        "--duration", "T", "Simulated time at which the run ends, such as 90s or 2h, instead of the scenario's.");
+        "--duration", "T", "Simulated duration, such as 90s or 2h (default: the scenario's)");
 
     private readonly Option<string[]> _set = Options.Set(
-        "Change any value of the scenario, such as network.loss=1%. May be given several times.");
+        "Override a scenario value, such as network.loss=1% (repeatable)");
 
     private readonly HostOptions _host = new();
 
@@ -52,15 +52,15 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<bool> _all = Options.AllMetrics();
 
     private readonly Option<string?> _plot = Options.Text(
-        "--plot", "FILE.png|svg|csv", "Draw the run into a file, or write its curves as a table.");
+        "--plot", "FILE.png|svg|csv", "Plot the run, or write its curves as CSV");
 
     private readonly Option<string?> _plan = Options.Text(
-        "--plan", "FILE.json", "Write the plan that was carried out, for the checkers of public benchmarks.");
+        "--plan", "FILE.json", "Write the executed plan, for benchmark checkers");
 
     private readonly StoreOption _store = new(terminal, catalog, mayBeNone: true);
 
     private readonly Option<string?> _keep = Options.Choice(
-        "--keep", "What the store keeps of the run: all events (default), snapshots and digests, or the summary alone.",
+        "--keep", "Store all events, snapshots and digests, or only the summary (default: events)",
         "events", "snapshots", "summary");
 
     private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
@@ -71,7 +71,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<bool> _restart = new("--restart")
     {
-        Description = "With nodes and without a store: begin anew when a node is lost.",
+        Description = "With nodes and --store none: restart the run when a node is lost",
     };
 
     private readonly Option<Uri?> _otlp = TelemetryOptions.Otlp();
@@ -79,7 +79,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly LogOptions _log = new(hasDebug: true);
 
     public Command Build() => new DocumentedCommand(
-        "run", "Run a scenario and tell what happened.", "run v-formation",
+        "run", "Run a scenario", "run v-formation",
         "run city-couriers --seed 7 --plot couriers.png",
         "run orders.csv --vehicles vehicles.csv",
         "run scenario.yaml --set network.loss=1% --set 'faults[0].at=20s'",
@@ -92,7 +92,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
     public Command BuildTraining() => new DocumentedCommand(
-        "train", "Let the agents of a scenario learn what to do, and write their policy as an ONNX file.",
+        "train", "Train the agents of a scenario and save their policy as ONNX",
         "train two-players --episodes 60000 --out policy.onnx",
         "run two-players --policy policy.onnx",
         "train signals.yaml --out 'signals/{agent}.onnx' --plot curve.png")
@@ -254,7 +254,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         if (options.Plan is not null && !simulation.CreateReaders().OfType<IPlanSource>().Any())
         {
             throw new UsageException(
-                $"--plan: scenarios of kind {simulation.Kind} have no plan that a checker reads");
+                $"--plan: scenarios of kind {simulation.Kind} have no plan to write");
         }
 
         LearningDisplay? learning = null;
@@ -303,7 +303,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         }
         catch (StoreException e)
         {
-            throw new UsageException(e.Message, "Without a store: --store none.");
+            throw new UsageException(e.Message, "To run without a store, use --store none.");
         }
     }
 
@@ -326,7 +326,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
-            : "the node that had the plan is lost; make the run again");
+            : "the node that had the plan was lost; repeat the run");
         int code = _output.Show(
             report, options.Log.File,
             IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : []);

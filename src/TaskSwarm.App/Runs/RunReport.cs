@@ -108,7 +108,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             return Show(RunReport.Of(new RecordedRun(run.Record.Id, ending), run.Record.Keep));
         }
 
-        terminal.Error.WriteLine($"Run {run.Record.Id} was cut off before its end, so it has no summary yet.");
+        terminal.Error.WriteLine($"Run {run.Record.Id} was interrupted, so it has no summary yet.");
         terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, run.Record.Id, store));
         return ExitCode.Interrupted;
     }
@@ -143,7 +143,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
             // Not wrapped, so that the command can be copied.
             terminal.Error.WriteLines(
-                ["See it again with:", "  " + ShellCommand.AsStarted(terminal, report.Ending.Reproduce)]);
+                ["To reproduce:", "  " + ShellCommand.AsStarted(terminal, report.Ending.Reproduce)]);
         }
 
         if (report.Trouble is StoreException trouble)
@@ -174,7 +174,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         Add("seed", failure.Seed.ToString(CultureInfo.InvariantCulture));
         Add("details", logFile
             ?? FailureDetails.Write($"{failure.Agent} at {failure.Time} on {failure.Event}", failure.Details)
-            ?? "not kept: the folder for temporary files cannot be written");
+            ?? "not saved: the temporary folder is not writable");
         console.WriteLine();
         console.MarkupLine("[bold red]The run stopped on an error[/]");
         console.Write(grid);

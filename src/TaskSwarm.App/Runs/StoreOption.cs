@@ -22,15 +22,14 @@ internal sealed class StoreOption : Option<string?>
     {
         (_terminal, _catalog) = (terminal, catalog);
         HelpName = "URI";
-        Description = "Where runs are kept: an SQLite file, postgresql://USER@HOST/DATABASE, or a file of settings "
-            + "such as config/store-postgres.conf" + (mayBeNone ? "; 'none' keeps nothing" : "")
-            + ". If not given, a file of your own.";
+        Description = "Run store: an SQLite file, postgresql://USER@HOST/DATABASE, or a .conf file"
+            + (mayBeNone ? "; 'none' stores nothing" : "") + " (default: ~/.local/share/taskswarm/runs.db)";
     }
 
     /// <summary>The argument for a run's id.</summary>
     public static Argument<string> Run(string name = "RUN") => new(name)
     {
-        Description = $"A run's id or the beginning of it (see '{CommandLine.Program} runs list'), or 'last'.",
+        Description = $"Run id, a prefix of it, or 'last'; see '{CommandLine.Program} runs list'",
     };
 
     /// <summary>Opens a store.</summary>

@@ -56,7 +56,7 @@ internal sealed class ClientActor(
             if (_waits && !_order.HasBegun)
             {
                 // The cluster may never form, or be busy with another run for hours.
-                Fail("The run was stopped before any node had begun it.", RunFailureKind.Stopped);
+                Fail("The run was stopped before it had started.", RunFailureKind.Stopped);
                 return;
             }
         }
@@ -79,7 +79,7 @@ internal sealed class ClientActor(
         if (stop.IsCancellationRequested && silence > Patience)
         {
             // A stop request must not wait for an unreachable cluster.
-            Fail("No coordinator answers; nobody was told to stop the run.", _order.FailureOnceLost);
+            Fail("The coordinator does not answer; the run may not have stopped.", _order.FailureOnceLost);
         }
     }
 

@@ -61,7 +61,7 @@ internal sealed class RemovalActor : ReceiveActor
     {
         string[] others = [.. _unreachable.Where(member => member != ClusterMember.At(_cluster.SelfAddress))];
         return others.Length > 0
-            ? $"it could not reach {string.Join(" and ", others)}, and was not on the side that goes on"
+            ? $"it could not reach {string.Join(" and ", others)}, and was on the losing side of the partition"
             : "other members could not reach it for too long";
     }
 }

@@ -65,7 +65,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ILogger log)
             {
                 if (current.Stop.IsCancellationRequested)
                 {
-                    // If the client comes back, the run begins anew.
+                    // If the client comes back, restarting the run.
                     _current = null;
                     return;
                 }
@@ -96,7 +96,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ILogger log)
         string version = SingleRun.VersionOf(loader, run.Kind);
         if (run.Version != version)
         {
-            return new SingleRunAnswer(null, $"it is of version {version}; this is {run.Version}");
+            return new SingleRunAnswer(null, $"it runs version {version}; this is {run.Version}");
         }
 
         var overrides = new ScenarioOverrides { Set = run.Set, Duration = run.Duration, Strategy = run.Strategy };

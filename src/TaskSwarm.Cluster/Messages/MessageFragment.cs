@@ -161,5 +161,5 @@ internal sealed class FragmentSerializer(ExtendedActorSystem system) : Serialize
             : throw Unknown("a fragment with impossible numbers");
     }
 
-    private static ArgumentException Unknown(string what) => new($"Members do not know '{what}'.");
+    private static ArgumentException Unknown(string what) => new($"Unknown cluster message '{what}'.");
 }

@@ -83,7 +83,7 @@ public sealed record RunOrder(
 
     /// <summary>The exception for a scenario that loaded on another machine but not on this one.</summary>
     internal static RunArchiveException Refused(ScenarioResult loaded) => new(
-        $"The scenario cannot be loaded here: {loaded.Problems[0]}. All nodes must be of one version.");
+        $"The scenario cannot be loaded here: {loaded.Problems[0]}. All nodes must run the same version.");
 
     /// <summary>A unique number for a run, division or request.</summary>
     internal static long UniqueNumber() =>

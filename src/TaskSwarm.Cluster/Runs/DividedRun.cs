@@ -102,7 +102,7 @@ internal sealed class DividedRun : IDisposable
 
         if (taken.Objection is string objection)
         {
-            exchange.Fail($"{_division[taken.Me].Node} cannot carry its part: {objection}");
+            exchange.Fail($"{_division[taken.Me].Node} cannot run its part: {objection}");
         }
     }
 
@@ -116,7 +116,7 @@ internal sealed class DividedRun : IDisposable
             exchange = wasTaken && _exchange?.Division == lost.Division ? _exchange : null;
         }
 
-        exchange?.Break($"node {lost.Node} has given its part up");
+        exchange?.Break($"node {lost.Node} has given up its part");
     }
 
     public void Dispose()

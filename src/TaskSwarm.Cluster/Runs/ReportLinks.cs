@@ -381,7 +381,7 @@ internal sealed class ReportLink : IDisposable
         int length = BinaryPrimitives.ReadInt32LittleEndian(head);
         if (length is < 0 or > MostBytes)
         {
-            throw new IOException($"A frame of {length} bytes came.");
+            throw new IOException($"Received a frame of {length} bytes.");
         }
 
         byte[] reports = GC.AllocateUninitializedArray<byte>(length);

@@ -64,7 +64,7 @@ internal sealed class RunDriver(
         get
         {
             (int present, int wanted) = (Present, Wanted);
-            return Volatile.Read(ref _otherWriter) ? "another process that is at work on it"
+            return Volatile.Read(ref _otherWriter) ? "another process that is writing it"
                 : present >= wanted ? null
                 : string.Create(
                     CultureInfo.InvariantCulture, $"nodes{NodeWait.OfRole(order)} ({present} of {wanted} so far)");
@@ -116,14 +116,14 @@ internal sealed class RunDriver(
         {
             // The run was stopped, or this node is shutting down, between two divisions.
             return HasBegun
-                ? new RunFailed(order.RunId, "The run was stopped while nodes came and went.", FailureOnceLost)
+                ? new RunFailed(order.RunId, "The run was stopped during a change of nodes.", FailureOnceLost)
                 : new RunFailed(
-                    order.RunId, "The run was stopped before any node had begun it.", RunFailureKind.Stopped);
+                    order.RunId, "The run was stopped before it had started.", RunFailureKind.Stopped);
         }
         catch (Exception e)
         {
             // Uncaught, it would end this process, and then that of each next coordinator with the same run.
-            log.Error(e, "Run {Run} cannot be carried", order.RunId);
+            log.Error(e, "Run {Run} cannot be executed", order.RunId);
             return new RunFailed(order.RunId, $"{e.GetType().Name}: {e.Message}", RunFailureKind.Failed);
         }
     }
@@ -149,7 +149,7 @@ internal sealed class RunDriver(
                     throw Lost(e.InnerException!.Message, e);
                 }
 
-                log.Warning("{Reason}: the run begins anew", e.InnerException!.Message);
+                log.Warning("{Reason}: restarting the run", e.InnerException!.Message);
                 Thread.CurrentThread.Join(Pause);
             }
         }
@@ -190,7 +190,7 @@ internal sealed class RunDriver(
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
-                log.Warning("{Reason}: the run goes on from its last epoch", e.InnerException!.Message);
+                log.Warning("{Reason}: resuming the run from its last epoch", e.InnerException!.Message);
             }
             catch (RunOwnedException e)
             {
@@ -261,8 +261,8 @@ internal sealed class RunDriver(
     }
 
     private static RunLostException Lost(string why, Exception? cause) => new(
-        $"{char.ToUpperInvariant(why[0])}{why[1..]}, and without a store the run is lost with it. Keep it in a store "
-        + "(leave out --store none), or let it begin anew whenever that happens (--restart).", cause);
+        $"{char.ToUpperInvariant(why[0])}{why[1..]}, and without a store the run is lost with it. Use a store "
+        + "(omit --store none), or restart the run in such a case (--restart).", cause);
 
     /// <summary>Waits until there are enough nodes, as long as further nodes keep joining.</summary>
     /// <exception cref="NodesMissingException">No further node joined before the timeout.</exception>
@@ -297,7 +297,7 @@ internal sealed class NodeWait(RunOrder order)
     private long _since;
 
     /// <summary>The role required of nodes, for messages.</summary>
-    public static string OfRole(RunOrder order) => order.Role is string role ? $" of the role {role}" : "";
+    public static string OfRole(RunOrder order) => order.Role is string role ? $" with the role {role}" : "";
 
     /// <summary>Records the current number of nodes.</summary>
     /// <exception cref="NodesMissingException">The number has not changed before the timeout.</exception>

@@ -85,7 +85,7 @@ internal sealed class TlsCredentials
             throw new AuthenticationException(
                 objection ?? (isAccepted
                     ? $"it refuses this process's certificate {Name(_own.TargetCertificate)}"
-                    : $"no TLS connection comes about ({Innermost(e)})"),
+                    : $"the TLS handshake failed ({Innermost(e)})"),
                 e);
         }
     }
@@ -117,7 +117,7 @@ internal sealed class TlsCredentials
         catch (AuthenticationException e)
         {
             await stream.DisposeAsync();
-            throw new AuthenticationException(objection ?? $"no TLS connection comes about ({Innermost(e)})", e);
+            throw new AuthenticationException(objection ?? $"the TLS handshake failed ({Innermost(e)})", e);
         }
     }
 
@@ -174,7 +174,7 @@ internal sealed class TlsCredentials
     {
         if (shown is not X509Certificate2 certificate)
         {
-            return "it shows no certificate";
+            return "it presents no certificate";
         }
 
         if (!_validates)

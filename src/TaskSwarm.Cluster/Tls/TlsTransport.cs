@@ -247,7 +247,7 @@ internal sealed class TlsAssociation : AssociationHandle
                 int length = BinaryPrimitives.ReadInt32LittleEndian(head);
                 if (length < 0 || length > _mostBytes)
                 {
-                    throw new IOException($"A frame of {length} bytes came.");
+                    throw new IOException($"Received a frame of {length} bytes.");
                 }
 
                 byte[] payload = GC.AllocateUninitializedArray<byte>(length);

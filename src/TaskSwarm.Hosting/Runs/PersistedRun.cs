@@ -27,7 +27,7 @@ internal sealed class PersistedRun
         _timeline = new Lazy<RunTimeline>(() => loader.Knows(record.Kind)
             ? RunTimeline.Of(description, loader)
             : throw new RunArchiveException($"Run {record.Id} is of kind {record.Kind}, which this program does not "
-                + "know, so it cannot simulate it: use the program that made it."));
+                + "know, so it cannot simulate it: use the program that stored it."));
         _simulation = new Lazy<Simulation>(() =>
         {
             try
@@ -76,7 +76,7 @@ internal sealed class PersistedRun
         {
             throw new RunArchiveException(
                 $"The events of run {Record.Id} are those of the kind {Record.Kind}, which this program does not know, "
-                + $"and version {Record.Version} did not describe them: use the program that made the run.", e);
+                + $"and version {Record.Version} did not describe them: use the program that stored the run.", e);
         }
     }
 
@@ -85,7 +85,7 @@ internal sealed class PersistedRun
     /// <summary>Which data were not stored, as a sentence for users; null if all were.</summary>
     public string? Gap => HasEvents
         ? null
-        : $"Run {Record.Id} was kept without its events (--keep {RunArchive.Word(Record.Keep)}).";
+        : $"Run {Record.Id} was stored without its events (--keep {RunArchive.Word(Record.Keep)}).";
 
     /// <summary>Whether the run has ended; otherwise it can be resumed.</summary>
     public bool HasEnded => Record.State is RunState.Completed or RunState.Failed;

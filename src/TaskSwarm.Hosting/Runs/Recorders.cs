@@ -164,7 +164,7 @@ internal sealed class StoreRecorder(
         catch (OutOfMemoryException)
         {
             Notice("There is not enough memory for a snapshot, which needs as much again as the agents' states. The "
-                + "run goes on without it.");
+                + "run continues without it.");
             return null;
         }
         finally

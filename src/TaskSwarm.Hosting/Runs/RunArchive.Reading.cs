@@ -39,7 +39,7 @@ internal sealed partial class RunArchive
     public IAsyncEnumerable<WindowRecord> WindowsAsync(
         PersistedRun run, SimTime from, SimTime to, CancellationToken cancellation = default) =>
         !run.HasEvents
-            ? throw new RunArchiveException($"{run.Gap} There is nothing to show of its windows.")
+            ? throw new RunArchiveException($"{run.Gap} Its windows cannot be shown.")
             : store.ReadEpochsAsync(run.Record.Id, 1, cancellation)
                 .Where(epoch => epoch.UntilMicros >= from.Micros)
                 .SelectMany(WindowCodec.Split)
@@ -99,7 +99,7 @@ internal sealed partial class RunArchive
         {
             throw failure is StoreException
                 ? failure
-                : new RunArchiveException($"What is stored cannot be read: {failure.Message}", failure);
+                : new RunArchiveException($"The stored run cannot be read: {failure.Message}", failure);
         }
 
         Mismatch? mismatch =

@@ -50,7 +50,7 @@ internal sealed partial class RunArchive(
         request = Continuing(run, request);
         if (!MayAppend(run))
         {
-            return await RemakeAsync(run, request, "stores events otherwise than");
+            return await RemakeAsync(run, request, "stores events differently from");
         }
 
         RunWriter writer = await store.ContinueAsync(run.Record.Id, request.Cancellation);
@@ -73,7 +73,7 @@ internal sealed partial class RunArchive(
             await writer.DisposeAsync();
         }
 
-        return await RemakeAsync(run, request, "decides otherwise than");
+        return await RemakeAsync(run, request, "simulates differently from");
     }
 
     /// <summary>The scenario of a fork, or its problems.</summary>
@@ -86,7 +86,7 @@ internal sealed partial class RunArchive(
         if (at > parent.Timeline.Last.End)
         {
             throw new RunArchiveException(
-                $"The run ends at {parent.Timeline.Last.End}; --at {at} lies behind that.");
+                $"The run ends at {parent.Timeline.Last.End}; --at {at} is after that.");
         }
 
         ScenarioSegment last = PastOf(parent, at)[^1];
@@ -121,7 +121,7 @@ internal sealed partial class RunArchive(
         }
 
         request.Notice($"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
-            + "cannot go on from: the fork is simulated from its start.");
+            + "cannot continue: simulating the fork from the start.");
         return (await StartAsync(fork, await InputsAsync(parent, request.Cancellation), request), changed);
     }
 
@@ -153,8 +153,8 @@ internal sealed partial class RunArchive(
     private async Task<RecordedRun> RemakeAsync(PersistedRun run, RunRequest request, string how)
     {
         (string old, string id) = (run.Record.Id, RunStore.NewId());
-        request.Notice($"Version {request.Spec.Version} {how} version {run.Record.Version}, which began run "
-            + $"{old}: it is made anew from its start, as run {id}.");
+        request.Notice($"Version {request.Spec.Version} {how} version {run.Record.Version}, which started run "
+            + $"{old}: repeating it from the start as run {id}.");
         string reproduce = request.Spec.Reproduce.Replace(old, id, StringComparison.Ordinal);
         return await StartAsync(
             new NewRun(run.Description, run.Timeline, run.Record.ScenarioHash),
@@ -197,8 +197,8 @@ internal sealed partial class RunArchive(
 
         if (hasAny && state is null)
         {
-            request.Notice($"The agents' states in run {holder.Id} are those of version {run.Record.Version}: it is "
-                + "simulated again from its start.");
+            request.Notice($"The agents' states in run {holder.Id} are those of version {run.Record.Version}: "
+                + "simulating it again from the start.");
         }
 
         return state;

@@ -61,9 +61,8 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
         if (recorder.Mismatch is long window)
         {
             throw new RunDiffersException(
-                $"Run {writer.RunId} cannot go on: up to window {window} this program makes another run than the one "
-                + $"that is stored, which version {writer.Run.Version} wrote. 'replay {writer.RunId} --verify' names "
-                + "the first difference.");
+                $"Run {writer.RunId} cannot be continued: by window {window} the simulation differs from what version "
+                + $"{writer.Run.Version} stored. 'replay {writer.RunId} --verify' shows the first difference.");
         }
 
         StoredEnding ending = request.EndingOf(result, begun);

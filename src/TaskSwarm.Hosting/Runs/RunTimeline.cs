@@ -92,7 +92,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
         }
         catch (InvalidOperationException e)
         {
-            throw new RunArchiveException($"The snapshot does not suit the scenario: {e.Message}", e);
+            throw new RunArchiveException($"The snapshot does not match the scenario: {e.Message}", e);
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed record OtlpSignal(string Name, string Endpoint, string Exporter)
         string source = Variable(Endpoint) is null ? CommonEndpoint : Endpoint;
         if (!Uri.TryCreate(Variable(source), UriKind.Absolute, out Uri? url) || url.Scheme is not ("http" or "https"))
         {
-            note($"no {Name} are sent, since {source} is no URL such as http://localhost:4318.");
+            note($"no {Name} are sent, since {source} is not a URL such as http://localhost:4318.");
             return null;
         }
 

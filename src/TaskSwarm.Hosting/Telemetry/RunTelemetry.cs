@@ -104,13 +104,13 @@ internal static class RunInstruments
         "taskswarm.run.simulated_time", "s", "Simulated time up to which the last run is committed.");
 
     private static readonly Gauge<long> Tasks = SwarmTelemetry.Meter.CreateGauge<long>(
-        "taskswarm.run.tasks", "{task}", "Tasks of the last run that are known so far; told where it is committed.");
+        "taskswarm.run.tasks", "{task}", "Known tasks of the last run; reported where it is committed.");
 
     private static readonly Gauge<long> TasksDone = SwarmTelemetry.Meter.CreateGauge<long>(
-        "taskswarm.run.tasks.done", "{task}", "Tasks of the last run that are done; told where it is committed.");
+        "taskswarm.run.tasks.done", "{task}", "Tasks of the last run that are done; reported where it is committed.");
 
     private static readonly Gauge<long> Failures = SwarmTelemetry.Meter.CreateGauge<long>(
-        "taskswarm.run.failures", "{failure}", "Crashes of agents in the last run; told where it is committed.");
+        "taskswarm.run.failures", "{failure}", "Crashes of agents in the last run; reported where it is committed.");
 
     /// <summary>Whether any metric has a listener.</summary>
     public static bool AreRead => Windows.Enabled || Duration.Enabled || SimulatedTime.Enabled;

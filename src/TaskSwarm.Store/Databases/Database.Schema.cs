@@ -110,7 +110,7 @@ internal abstract partial class Database
         _version = await ReadVersionAsync(session);
         if (_version > SchemaVersion)
         {
-            throw new StoreException($"{Address} was made by a newer version of TaskSwarm: its schema is version "
+            throw new StoreException($"{Address} was created by a newer version of TaskSwarm: its schema is version "
                 + $"{_version}, this program's is {SchemaVersion}. Nothing was changed; use a program of that "
                 + "version.");
         }
@@ -125,7 +125,7 @@ internal abstract partial class Database
 
         return missing.Length == 0
             ? true
-            : throw new StoreException($"{Address} is not a whole TaskSwarm store: {string.Join(", ", missing)} is "
+            : throw new StoreException($"{Address} is not a complete TaskSwarm store: {string.Join(", ", missing)} is "
                 + "missing. Nothing was changed; restore a copy, or give another address.");
     }
 

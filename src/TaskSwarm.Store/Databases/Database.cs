@@ -115,7 +115,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>The exception for a writer that has lost its run to another.</summary>
     public RunOwnedException TakenOver(string run) => new(
         $"Run {run} in {Address} was taken over by another writer; this one stops. "
-        + "What it had committed is part of the run, and nothing after that.");
+        + "Its earlier commits remain part of the run.");
 
     protected abstract Task<DbConnection> OpenAsync(CancellationToken cancellation);
 
@@ -124,7 +124,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     {
         if (!Options.CreateIfMissing)
         {
-            throw new StoreMissingException($"There is no store at {Address} yet; a run that is stored makes it.");
+            throw new StoreMissingException($"There is no store at {Address} yet; the first stored run creates it.");
         }
     }
 }

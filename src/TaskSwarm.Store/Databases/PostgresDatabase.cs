@@ -34,13 +34,13 @@ internal sealed class PostgresDatabase : Database
         }
         catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {
-            throw new StoreException($"The options of the store {address} do not go together: {e.Message}", e);
+            throw new StoreException($"The options of the store {address} are incompatible: {e.Message}", e);
         }
 
         if (address.IgnoredOptions.Count > 0)
         {
             options.OnTrouble?.Invoke(
-                $"note: the store {address} does without {string.Join(", ", address.IgnoredOptions)}.");
+                $"note: the store {address} ignores {string.Join(", ", address.IgnoredOptions)}.");
         }
 
         DataOptions = new DataOptions().UseConnectionString(ProviderName, _connectionString);
@@ -184,10 +184,10 @@ internal static class PostgresErrors
         {
             PostgresErrorCodes.RaiseException when words.StartsWith(Database.Refusal, StringComparison.Ordinal) =>
                 new(DatabaseErrorKind.Refused, "another writer owns the run"),
-            PostgresErrorCodes.UniqueViolation => new(DatabaseErrorKind.Refused, $"a row is there already ({words})"),
+            PostgresErrorCodes.UniqueViolation => new(DatabaseErrorKind.Refused, $"a row already exists ({words})"),
             PostgresErrorCodes.DiskFull => new(DatabaseErrorKind.Transient, "the server's disk is full"),
             PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
-                new(DatabaseErrorKind.Corrupt, $"the server finds its data damaged ({words})"),
+                new(DatabaseErrorKind.Corrupt, $"the server reports damaged data ({words})"),
             _ when IsPassing(answer.SqlState) => new(DatabaseErrorKind.Transient, $"the server says: {words}"),
             _ => new(DatabaseErrorKind.Permanent, $"the server says: {words}"),
         };

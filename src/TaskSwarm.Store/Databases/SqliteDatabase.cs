@@ -224,7 +224,7 @@ internal sealed class SqliteDatabase : Database
         }
 
         return Options.CreateIfMissing
-            ? throw new StoreException($"No run can be kept in {Address}: {_obstacle}. Give another address.")
+            ? throw new StoreException($"No run can be stored in {Address}: {_obstacle}. Give another address.")
             : await ReadAsync(InspectAsync, cancellation);
     }
 
@@ -246,8 +246,8 @@ internal sealed class SqliteDatabase : Database
         }
         else if (!File.Exists(_path + "-shm"))
         {
-            throw new StoreException($"{Address} is read-only, and its last changes still lie in {_path}-wal, where "
-                + "only who may write can read them. Copy both files to a folder of your own, and give that address.");
+            throw new StoreException($"{Address} is read-only, and its last changes are still in {_path}-wal, which "
+                + "cannot be read without write access. Copy both files to a writable folder, and give that address.");
         }
 
         return builder.ToString();
@@ -298,7 +298,7 @@ internal sealed class SqliteDatabase : Database
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new StoreException($"{Address} cannot be made: {e.Message}", e);
+            throw new StoreException($"{Address} cannot be created: {e.Message}", e);
         }
 
         string create = new SqliteConnectionStringBuilder(_connectionString)
@@ -324,7 +324,7 @@ internal static class SqliteErrors
     {
         raw.SQLITE_CONSTRAINT when cause.Message.Contains(Database.Refusal, StringComparison.Ordinal) =>
             new(DatabaseErrorKind.Refused, "another writer owns the run"),
-        raw.SQLITE_CONSTRAINT => new(DatabaseErrorKind.Refused, $"a row is there already ({cause.Message})"),
+        raw.SQLITE_CONSTRAINT => new(DatabaseErrorKind.Refused, $"a row already exists ({cause.Message})"),
         // The tables existed when the store was opened.
         raw.SQLITE_ERROR when cause.Message.Contains("no such table", StringComparison.Ordinal) =>
             new(DatabaseErrorKind.Corrupt, "its tables are gone"),
@@ -334,11 +334,11 @@ internal static class SqliteErrors
         raw.SQLITE_IOERR when cause.SqliteExtendedErrorCode == raw.SQLITE_IOERR_SHMSIZE =>
             new(DatabaseErrorKind.Transient, "the disk is full"),
         raw.SQLITE_IOERR => new(DatabaseErrorKind.Transient, "the disk failed to read or write"),
-        raw.SQLITE_CORRUPT => new(DatabaseErrorKind.Corrupt, $"SQLite finds the file malformed ({cause.Message})"),
+        raw.SQLITE_CORRUPT => new(DatabaseErrorKind.Corrupt, $"SQLite reports a malformed file ({cause.Message})"),
         raw.SQLITE_FULL => new(DatabaseErrorKind.Transient, "the disk is full"),
         raw.SQLITE_CANTOPEN => new(DatabaseErrorKind.Transient, "the file cannot be opened"),
         raw.SQLITE_AUTH => new(DatabaseErrorKind.Permanent, "access to the file is denied"),
-        raw.SQLITE_NOTADB => new(DatabaseErrorKind.Corrupt, "the file is no SQLite database any more"),
+        raw.SQLITE_NOTADB => new(DatabaseErrorKind.Corrupt, "the file is no longer an SQLite database"),
         _ => new(DatabaseErrorKind.Permanent, cause.Message),
     };
 }

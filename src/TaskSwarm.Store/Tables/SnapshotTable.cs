@@ -93,7 +93,7 @@ internal static class SnapshotTable
             }
 
             SnapshotBlock block = new SnapshotRecord(reader.Bytes(3)).Open(epochSum);
-            return block.Epoch == place.Epoch ? block : throw new InvalidDataException("it is of another epoch");
+            return block.Epoch == place.Epoch ? block : throw new InvalidDataException("it belongs to another epoch");
         }
         catch (Exception e) when (Columns.IsDamage(e))
         {

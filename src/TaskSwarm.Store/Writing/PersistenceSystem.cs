@@ -146,5 +146,5 @@ internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWi
     public override object FromBinary(byte[] bytes, string manifest) =>
         manifest == EpochRecord.EpochFormat.Manifest ? new EpochRecord(bytes)
         : manifest == SnapshotRecord.SnapshotFormat.Manifest ? new SnapshotRecord(bytes)
-        : throw new ArgumentException($"The store does not know '{manifest}'.");
+        : throw new ArgumentException($"Unknown manifest '{manifest}'.");
 }

@@ -38,7 +38,7 @@ internal sealed class RunClaim
             _newId = draft.Id is null
                 ? RunIds.Create()
                 : throw new StoreException(
-                    $"There is a run {draft.Id} in {session.Database.Address} already; give another id.");
+                    $"Run {draft.Id} already exists in {session.Database.Address}; give another id.");
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class RunClaim
         return draft.ForkEpoch >= 0 && draft.ForkEpoch <= parent.Record.Epochs
             ? await EpochChain.LinkAsync(session, parent, draft.ForkEpoch)
             : throw new StoreException($"Run {draft.Parent} in {session.Database.Address} is stored up to epoch "
-                + $"{parent.Record.Epochs}, so nothing can fork from its epoch {draft.ForkEpoch}.");
+                + $"{parent.Record.Epochs}, so it cannot be forked at epoch {draft.ForkEpoch}.");
     }
 
     private ClaimedRun Claimed(RunRecord record, ChainLink head)

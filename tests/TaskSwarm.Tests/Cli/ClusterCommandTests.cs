@@ -30,7 +30,7 @@ public sealed class ClusterCommandTests : IDisposable
 
         code.ShouldBe(ExitCode.Failed);
         output.ShouldBeEmpty();
-        _error.ToString().ShouldContain("No cluster at 127.0.0.1:1 has let this node in");
+        _error.ToString().ShouldContain("Cannot join a cluster at 127.0.0.1:1");
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class ClusterCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--node-role x: nodes that are started for a run", "--nodes", "2", "--node-role", "x")]
+    [InlineData("--node-role x: local nodes have no roles", "--nodes", "2", "--node-role", "x")]
     [InlineData("--node-role x: ", "--node-role", "x")]
     [InlineData("--seed-nodes: found \"\"; expected HOST:PORT", "--seed-nodes", "")]
     [InlineData("--config nope.conf: cannot be read", "--nodes", "2", "--config", "nope.conf")]

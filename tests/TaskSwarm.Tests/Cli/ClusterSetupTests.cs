@@ -40,7 +40,7 @@ public sealed class ClusterSetupTests : IDisposable
 
         Run(["node", "--port", port]).ShouldBe(2);
 
-        _error.ToString().ShouldStartWith($"port {port}: is taken by another process");
+        _error.ToString().ShouldStartWith($"port {port}: is in use");
     }
 
     private int Run(string[] args) => CommandLine.Run(

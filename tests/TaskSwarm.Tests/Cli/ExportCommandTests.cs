@@ -91,7 +91,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
     {
         Routes(store.Summary.Record.Id, store.NewFolder() + ".csv").ShouldBe(ExitCode.Usage);
 
-        _error.ToString().ShouldContain("kept without its events");
+        _error.ToString().ShouldContain("stored without its events");
     }
 
     [Theory]

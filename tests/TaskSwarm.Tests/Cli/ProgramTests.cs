@@ -139,7 +139,7 @@ public sealed class ProgramTests : CommandLineTest
     [InlineData("--plot a.jpg: expected a file that ends in .png, .svg or .csv", "run", "x.yaml", "--plot", "a.jpg")]
     [InlineData("--set \"x\"", "run", "SCENARIO", "--set", "x")]
     [InlineData("x.yaml: found no such file; expected the path of a scenario file", "run", "x.yaml")]
-    [InlineData("--plan: scenarios of kind drill have no plan that a checker reads",
+    [InlineData("--plan: scenarios of kind drill have no plan to write",
         "run", "SCENARIO", "--plan", "p.json")]
     [InlineData("KIND: found \"dril\"; expected drill; did you mean \"drill\"?", "new", "dril", "x.yaml")]
     public void Bad_command_lines_end_with_2_and_say_what_would_be_right(string message, params string[] args)

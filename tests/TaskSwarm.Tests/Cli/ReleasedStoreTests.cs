@@ -93,7 +93,7 @@ public sealed partial class ReleasedStoreTests : CommandLineTest
         Run("report", run, "--out", Path.Combine(_folder, "run.html")).ShouldBe(ExitCode.Done, _error.ToString());
         Run("export", run, "--out", Path.Combine(_folder, "run")).ShouldBe(ExitCode.Done, _error.ToString());
         Run("replay", run, "--verify").ShouldBe(ExitCode.Usage);
-        _error.ToString().ShouldContain("use the program that made it");
+        _error.ToString().ShouldContain("use the program that stored it");
     }
 
     /// <summary>Lines that a replay had then and lacks now. The summary may have new lines, and one line was wrong: a

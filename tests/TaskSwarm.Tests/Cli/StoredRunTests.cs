@@ -95,7 +95,7 @@ public sealed class StoredRunTests : CommandLineTest
 
         Run("replay", run).ShouldBe(ExitCode.Done);
         _out.ToString().ShouldContain("monday completed");
-        _error.ToString().ShouldContain($"Run {run} was kept without its events (--keep {keep}).");
+        _error.ToString().ShouldContain($"Run {run} was stored without its events (--keep {keep}).");
         _error.ToString().ShouldContain("--seed 7 --host sequential");
 
         Run("explain", run, "push-ups").ShouldBe(ExitCode.Done);
