@@ -139,21 +139,21 @@ public interface ICheckedSection
 /// <summary>The violated constraints between the fields of a section.</summary>
 public sealed class SectionProblems
 {
-    private readonly SectionFields section;
-    private readonly MapNode map;
-    private readonly NodePath path;
-    private readonly Problems problems;
+    private readonly SectionFields _section;
+    private readonly MapNode _map;
+    private readonly NodePath _path;
+    private readonly Problems _problems;
 
     internal SectionProblems(SectionFields section, MapNode map, NodePath path, Problems problems)
     {
-        this.section = section;
-        this.map = map;
-        this.path = path;
-        this.problems = problems;
+        _section = section;
+        _map = map;
+        _path = path;
+        _problems = problems;
     }
 
     /// <summary>Where the section starts.</summary>
-    internal SourcePlace Place => map.Place;
+    internal SourcePlace Place => _map.Place;
 
     /// <summary>Reports a field that is inconsistent with the others.</summary>
     /// <param name="member">The parameter or property, by <c>nameof</c>.</param>
@@ -162,9 +162,9 @@ public sealed class SectionProblems
     /// <param name="hint">Further advice.</param>
     public void Add(string member, string found, string expected, string? hint = null)
     {
-        var key = section.KeyOf(member);
+        var key = _section.KeyOf(member);
         // An omitted field is reported at the start of its section, where the user has to add it.
-        var place = map.Find(key)?.Value.Place ?? map.Place;
-        problems.Add(place, path.Field(key).ToString(), found, expected, hint);
+        var place = _map.Find(key)?.Value.Place ?? _map.Place;
+        _problems.Add(place, _path.Field(key).ToString(), found, expected, hint);
     }
 }

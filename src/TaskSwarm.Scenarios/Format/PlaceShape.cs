@@ -13,16 +13,16 @@ internal sealed class PlaceShape(Shape<double> number, FieldAttribute field) : S
     /// <summary>Half the length of the equator: only a field for places on the Earth has this bound.</summary>
     private const string HalfEquator = "20000km";
 
-    private readonly Shape<IReadOnlyList<double>> list = List(number, field.Dimensions, field.Dimensions);
+    private readonly Shape<IReadOnlyList<double>> _list = List(number, field.Dimensions, field.Dimensions);
 
-    internal override string Expected => list.Expected;
+    internal override string Expected => _list.Expected;
 
     internal override JsonObject Schema()
     {
         var degrees = new JsonObject { ["type"] = "object", ["required"] = new JsonArray("lat", "lon") };
         return field.Max is HalfEquator
-            ? new JsonObject { ["anyOf"] = new JsonArray(list.Schema(), degrees) }
-            : list.Schema();
+            ? new JsonObject { ["anyOf"] = new JsonArray(_list.Schema(), degrees) }
+            : _list.Schema();
     }
 
     internal override bool TryRead(
@@ -39,7 +39,7 @@ internal sealed class PlaceShape(Shape<double> number, FieldAttribute field) : S
             return false;
         }
 
-        if (!list.TryRead(node, path, problems, out var read))
+        if (!_list.TryRead(node, path, problems, out var read))
         {
             return false;
         }

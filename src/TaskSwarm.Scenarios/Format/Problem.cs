@@ -33,35 +33,35 @@ public sealed class Problems
     /// <summary>Maximum number of doubts that are kept.</summary>
     private const int MostDoubts = 5;
 
-    private readonly List<Problem> kept = [];
-    private readonly List<(SourcePlace Place, string Sentence, SourcePlace Part)> doubts = [];
+    private readonly List<Problem> _kept = [];
+    private readonly List<(SourcePlace Place, string Sentence, SourcePlace Part)> _doubts = [];
 
     /// <summary>Number of reported problems, kept or not.</summary>
     public int Count { get; private set; }
 
     /// <summary>Whether further problems are only counted, so that costly suggestions can be skipped.</summary>
-    internal bool IsFull => kept.Count >= Limit;
+    internal bool IsFull => _kept.Count >= Limit;
 
     /// <summary>The kept problems in file order: by line, then column, then order of reports.</summary>
     public IReadOnlyList<Problem> InOrder() =>
-        [.. kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column).Select(WithDoubt)];
+        [.. _kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column).Select(WithDoubt)];
 
     /// <summary>The doubts, as notes with their places.</summary>
-    internal IEnumerable<string> Doubts => doubts.Select(doubt => $"{doubt.Place}: {doubt.Sentence}");
+    internal IEnumerable<string> Doubts => _doubts.Select(doubt => $"{doubt.Place}: {doubt.Sentence}");
 
     /// <summary>Warns of text that is valid but probably a typo. The warning becomes the hint of any problem at the
     /// same value, or at a part of it.</summary>
     internal void Doubt(SourcePlace place, string sentence, SourcePlace part)
     {
-        if (doubts.Count < MostDoubts)
+        if (_doubts.Count < MostDoubts)
         {
-            doubts.Add((place, sentence, part));
+            _doubts.Add((place, sentence, part));
         }
     }
 
     private Problem WithDoubt(Problem problem) => problem with
     {
-        Hint = doubts.Find(doubt => doubt.Place == problem.Place || doubt.Part == problem.Place).Sentence
+        Hint = _doubts.Find(doubt => doubt.Place == problem.Place || doubt.Part == problem.Place).Sentence
             ?? problem.Hint,
     };
 
@@ -71,7 +71,7 @@ public sealed class Problems
         Count++;
         if (!IsFull)
         {
-            kept.Add(problem);
+            _kept.Add(problem);
         }
     }
 

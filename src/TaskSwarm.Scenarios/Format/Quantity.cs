@@ -141,10 +141,10 @@ internal static class QuantityScale
 /// <typeparam name="T">The type of the value, which is in the quantity's base unit.</typeparam>
 internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumber<T>
 {
-    private readonly Quantity quantity;
-    private readonly Func<string, Unit, T?> scale;
-    private readonly ValueRange<T> range;
-    private readonly string pattern;
+    private readonly Quantity _quantity;
+    private readonly Func<string, Unit, T?> _scale;
+    private readonly ValueRange<T> _range;
+    private readonly string _pattern;
 
     /// <summary>Declares a quantity with bounds written as in a file; by default, its own bounds.</summary>
     public QuantityShape(
@@ -154,58 +154,58 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         {
             (min, above) = (quantity.Min, quantity.Above);
         }
-        this.quantity = quantity;
-        this.scale = scale;
-        range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
-        var sign = range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
-        pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
+        _quantity = quantity;
+        _scale = scale;
+        _range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
+        var sign = _range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
+        _pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
     }
 
     // Compiled on demand: a file uses few of its kind's fields.
-    private Regex Written => field ??= Whole(pattern);
+    private Regex Written => field ??= Whole(_pattern);
 
-    internal override string Expected => $"{quantity.Name}{range.Words}, such as {quantity.Examples}";
+    internal override string Expected => $"{_quantity.Name}{_range.Words}, such as {_quantity.Examples}";
 
-    private IEnumerable<string> Symbols => quantity.Units.Select(unit => unit.Symbol).Where(symbol => symbol != "");
+    private IEnumerable<string> Symbols => _quantity.Units.Select(unit => unit.Symbol).Where(symbol => symbol != "");
 
     internal override JsonObject Schema()
     {
-        var withUnit = new JsonObject { ["type"] = "string", ["pattern"] = ForSchema(pattern) };
-        if (!quantity.AllowsBare)
+        var withUnit = new JsonObject { ["type"] = "string", ["pattern"] = ForSchema(_pattern) };
+        if (!_quantity.AllowsBare)
         {
-            return range.Contains(T.Zero)
+            return _range.Contains(T.Zero)
                 ? AnyOf(withUnit, new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0 })
                 : withUnit;
         }
-        return AnyOf(withUnit, range.Schema("number"));
+        return AnyOf(withUnit, _range.Schema("number"));
     }
 
     protected override bool TryParse(ScalarNode scalar, out T value)
     {
         T? parsed = scalar.Kind switch
         {
-            _ when quantity == Quantity.Time && (scalar.Time ?? SumOf(scalar)) is { } time =>
+            _ when _quantity == Quantity.Time && (scalar.Time ?? SumOf(scalar)) is { } time =>
                 T.CreateChecked(time.Micros),
             ScalarKind.Number when scalar.Number == 0 => T.Zero,
-            ScalarKind.Number when quantity.AllowsBare => scale(scalar.Text, quantity.Units[0]),
+            ScalarKind.Number when _quantity.AllowsBare => _scale(scalar.Text, _quantity.Units[0]),
             ScalarKind.Text when Written.IsMatch(scalar.Text) => Split(scalar.Text),
             _ => null,
         };
         value = parsed.GetValueOrDefault();
-        return parsed is not null && range.Contains(value);
+        return parsed is not null && _range.Contains(value);
     }
 
     protected override string? Hint(ScalarNode scalar)
     {
         if (scalar.Kind == ScalarKind.Number)
         {
-            return quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit";
+            return _quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit";
         }
         if (Written.IsMatch(scalar.Text) && Split(scalar.Text) is null)
         {
-            return typeof(T) == typeof(long) ? $"it is counted in whole {quantity.Units[0].Symbol}" : null;
+            return typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null;
         }
-        var hasKnownUnit = quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
+        var hasKnownUnit = _quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
         return hasKnownUnit ? null : $"units are {string.Join(", ", Symbols)}";
     }
 
@@ -216,10 +216,10 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
 
     private Bound<T>? BoundOf(string? written) =>
         written is null ? null : new Bound<T>(
-            Split(written) ?? throw new ArgumentException($"[{written}] is not {quantity.Name}."), written);
+            Split(written) ?? throw new ArgumentException($"[{written}] is not {_quantity.Name}."), written);
 
     private T? Split(string written) =>
-        quantity.Split(written) is (var number, { } unit) ? scale(number, unit) : null;
+        _quantity.Split(written) is (var number, { } unit) ? _scale(number, unit) : null;
 }
 
 /// <summary>Parses simulated times in scenarios and on the command line.</summary>

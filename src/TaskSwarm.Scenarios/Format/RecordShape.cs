@@ -77,22 +77,22 @@ internal sealed class SectionFields
     [ThreadStatic]
     private static HashSet<Type>? inProgress;
 
-    private readonly ConstructorInfo constructor;
-    private readonly string what;
-    private readonly IReadOnlyList<Member> members;
+    private readonly ConstructorInfo _constructor;
+    private readonly string _what;
+    private readonly IReadOnlyList<Member> _members;
 
     private SectionFields(ConstructorInfo constructor, string what, IReadOnlyList<Member> members)
     {
-        this.constructor = constructor;
-        this.what = what;
-        this.members = members;
+        _constructor = constructor;
+        _what = what;
+        _members = members;
         Fields = [.. All.Select(member => member.Field!)];
     }
 
     /// <summary>The fields in declaration order.</summary>
     public IReadOnlyList<Field> Fields { get; }
 
-    public string Expected => what + (Fields.Count == 0
+    public string Expected => _what + (Fields.Count == 0
         ? "a map without fields"
         : $"a map with {string.Join(", ", Fields.Select(known => known.Name))}");
 
@@ -140,12 +140,12 @@ internal sealed class SectionFields
             .OfType<Member>();
     }
 
-    private IEnumerable<Member> All => members.SelectMany(member => member.Group?.All ?? [member]);
+    private IEnumerable<Member> All => _members.SelectMany(member => member.Group?.All ?? [member]);
 
     /// <summary>The same section, with another shape, default and description for a field that depends on more than its
     /// type.</summary>
     public SectionFields With(string key, Shape shape, string? or, string? description = null) =>
-        new(constructor, what, [.. members.Select(member =>
+        new(_constructor, _what, [.. _members.Select(member =>
             member.Group is { } group ? member with { Group = group.With(key, shape, or, description) }
             : member.Field!.Name == key ? member with { Field = member.Field.With(shape, or, description) }
             : member)]);
@@ -190,9 +190,9 @@ internal sealed class SectionFields
         object? ValueOf(Member member) =>
             member.Group is { } group ? group.Make(map, path, problems, values) : values[member.Field!];
 
-        object?[] arguments = [.. members.Where(member => member.Property is null).Select(ValueOf)];
-        var made = constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
-        foreach (var member in members.Where(member => member.Property is not null))
+        object?[] arguments = [.. _members.Where(member => member.Property is null).Select(ValueOf)];
+        var made = _constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
+        foreach (var member in _members.Where(member => member.Property is not null))
         {
             member.Property!.SetValue(made, ValueOf(member));
         }
@@ -273,29 +273,29 @@ internal sealed class VariantShape<T> : Shape<T>
 {
     private const int KeysCompared = 10;
 
-    private readonly VariantsAttribute declared;
-    private readonly (string Word, SectionFields Fields)[] variants;
-    private readonly ChoiceShape<SectionFields> choice;
+    private readonly VariantsAttribute _declared;
+    private readonly (string Word, SectionFields Fields)[] _variants;
+    private readonly ChoiceShape<SectionFields> _choice;
 
     public VariantShape(VariantsAttribute declared)
     {
-        this.declared = declared;
+        _declared = declared;
         var sections = declared.Types.Select(SectionFields.Of).ToList();
-        variants = declared.Key is null
+        _variants = declared.Key is null
             ? [.. sections.Select(section => (OwnKeyOf(section, sections), section))]
             : [.. declared.Types.Select(type => type.GetCustomAttribute<SectionAttribute>()!.Word!).Zip(sections)];
-        choice = new ChoiceShape<SectionFields>(variants);
+        _choice = new ChoiceShape<SectionFields>(_variants);
     }
 
-    internal override string Expected => declared.Key is { } key
-        ? $"{declared.What}: a map with {key}: {choice.Expected}"
-        : $"{declared.What}: a map with one of {string.Join(", ", variants.Select(variant => variant.Word))}";
+    internal override string Expected => _declared.Key is { } key
+        ? $"{_declared.What}: a map with {key}: {_choice.Expected}"
+        : $"{_declared.What}: a map with one of {string.Join(", ", _variants.Select(variant => variant.Word))}";
 
     internal override SourceNode? Empty(SourcePlace place) => new MapNode(place, []);
 
     internal override JsonObject Schema() => new()
     {
-        ["anyOf"] = new JsonArray([.. variants.Select(SchemaOf)]),
+        ["anyOf"] = new JsonArray([.. _variants.Select(SchemaOf)]),
     };
 
     internal override bool TryRead(
@@ -307,7 +307,7 @@ internal sealed class VariantShape<T> : Shape<T>
             return Refuse(node, path, problems);
         }
         if (!TryChoose(map, path, problems, out var section)
-            || !section.TryRead(map, path, problems, name => name == declared.Key, out var made))
+            || !section.TryRead(map, path, problems, name => name == _declared.Key, out var made))
         {
             return false;
         }
@@ -324,22 +324,22 @@ internal sealed class VariantShape<T> : Shape<T>
     private bool TryChoose(
         MapNode map, NodePath path, Problems problems, [MaybeNullWhen(false)] out SectionFields section)
     {
-        if (declared.Key is { } key)
+        if (_declared.Key is { } key)
         {
             if (map.Find(key) is { } word)
             {
-                return choice.TryRead(word.Value, path.Field(key), problems, out section);
+                return _choice.TryRead(word.Value, path.Field(key), problems, out section);
             }
-            problems.Add(map.Place, path.Field(key).ToString(), "nothing", choice.Expected);
+            problems.Add(map.Place, path.Field(key).ToString(), "nothing", _choice.Expected);
             section = null;
             return false;
         }
-        section = variants.FirstOrDefault(variant => map.Find(variant.Word) is not null).Fields;
+        section = _variants.FirstOrDefault(variant => map.Find(variant.Word) is not null).Fields;
         if (section is not null)
         {
             return true;
         }
-        var keys = variants.Select(variant => variant.Word).ToList();
+        var keys = _variants.Select(variant => variant.Word).ToList();
         return Refuse(map, path, problems, map.Entries
             .Take(KeysCompared)
             .Select(entry => Suggestion.DidYouMean(entry.Key, keys))
@@ -349,12 +349,12 @@ internal sealed class VariantShape<T> : Shape<T>
     private JsonObject SchemaOf((string Word, SectionFields Fields) variant)
     {
         var schema = variant.Fields.Schema();
-        if (declared.Key is { } key)
+        if (_declared.Key is { } key)
         {
             schema["properties"]!.AsObject().Insert(0, key, new JsonObject
             {
                 ["enum"] = new JsonArray(variant.Word),
-                ["description"] = declared.Description,
+                ["description"] = _declared.Description,
             });
             schema["required"]!.AsArray().Insert(0, key);
         }

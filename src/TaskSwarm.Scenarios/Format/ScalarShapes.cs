@@ -51,7 +51,7 @@ internal sealed class TruthShape : ScalarShape<bool>
 /// <summary>A string, with or without a pattern.</summary>
 internal sealed class TextShape(string what, string? pattern, int maxLength) : ScalarShape<string>
 {
-    private readonly Regex? regex = pattern is null ? null : Whole(pattern);
+    private readonly Regex? _regex = pattern is null ? null : Whole(pattern);
 
     internal override string Expected => what;
 
@@ -70,7 +70,7 @@ internal sealed class TextShape(string what, string? pattern, int maxLength) : S
         value = scalar.Text;
         return scalar.Kind == ScalarKind.Text
             && value.Length > 0 && value.Length <= maxLength
-            && regex?.IsMatch(value) != false;
+            && _regex?.IsMatch(value) != false;
     }
 
     protected override string? Hint(ScalarNode scalar) =>

@@ -44,18 +44,18 @@ public sealed class ScenarioReading<TSections> : ScenarioReading
 /// <summary>The part of a scenario that is common to all kinds.</summary>
 public abstract class ScenarioReading
 {
-    private readonly CommonSections common;
-    private readonly AllocationSection allocation;
-    private readonly ScenarioContext context;
-    private readonly Problems problems;
+    private readonly CommonSections _common;
+    private readonly AllocationSection _allocation;
+    private readonly ScenarioContext _context;
+    private readonly Problems _problems;
 
     private protected ScenarioReading(ScenarioHead head, ScenarioContext context)
     {
-        this.context = context;
-        problems = context.Problems;
-        common = head.Common;
-        allocation = head.Allocation;
-        Allocation = InTimeForBids(allocation.ToSettings(context.Strategies), Link.Latency);
+        _context = context;
+        _problems = context.Problems;
+        _common = head.Common;
+        _allocation = head.Allocation;
+        Allocation = InTimeForBids(_allocation.ToSettings(context.Strategies), Link.Latency);
     }
 
     /// <summary>A bid that takes the whole reply time is in time, but the timer would come before it.</summary>
@@ -66,19 +66,19 @@ public abstract class ScenarioReading
         };
 
     /// <summary>The scenario's name.</summary>
-    public string Name => common.Name;
+    public string Name => _common.Name;
 
     /// <summary>The seed of every random stream.</summary>
-    public ulong Seed => (ulong)common.Seed;
+    public ulong Seed => (ulong)_common.Seed;
 
     /// <summary>The end of the run.</summary>
-    public SimTime End => SimTime.Zero + common.Duration;
+    public SimTime End => SimTime.Zero + _common.Duration;
 
     /// <summary>When the run takes place; null if the scenario has no date.</summary>
-    public RunCalendar? Calendar => context.Setting.Calendar;
+    public RunCalendar? Calendar => _context.Setting.Calendar;
 
     /// <summary>Where on the Earth it takes place; null if the scenario has no degrees.</summary>
-    public MapProjection? Map => context.Setting.Map;
+    public MapProjection? Map => _context.Setting.Map;
 
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; private set; }
@@ -91,7 +91,7 @@ public abstract class ScenarioReading
     /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
     public AllocationSettings ForFleet(int agents, int directoryAbove, int? first = null)
     {
-        if (allocation.Directory.IsAutomatic && IsByAwardRule && agents > directoryAbove)
+        if (_allocation.Directory.IsAutomatic && IsByAwardRule && agents > directoryAbove)
         {
             var directory = first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
             Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Directory = directory } };
@@ -115,21 +115,21 @@ public abstract class ScenarioReading
         ?? AllocatorBatchRule.Objection(NewBatchAllocator(), agents, tasks);
 
     /// <summary>All strategies.</summary>
-    public StrategyCatalog Strategies => context.Strategies;
+    public StrategyCatalog Strategies => _context.Strategies;
 
     /// <summary>How many items of a list the run started with. Forks have added the others: number their tasks after
     /// all that the run knew before.</summary>
     /// <param name="member">The parameter or property of the kind's record, by <c>nameof</c>.</param>
     /// <param name="count">The present number of items.</param>
-    public int CountAtStart(string member, int count) => common.StartedWith
+    public int CountAtStart(string member, int count) => _common.StartedWith
         .Where(list => string.Equals(list.Key, member, StringComparison.OrdinalIgnoreCase))
         .Select(list => Math.Min(list.Value, count)).DefaultIfEmpty(count).First();
 
     /// <summary>The default link, for agents in no entry of <c>network.links</c>.</summary>
-    public LinkSpec Link => common.Network.Base;
+    public LinkSpec Link => _common.Network.Base;
 
     /// <summary>The greatest message delay, jitter included, over all links; ignores bandwidth.</summary>
-    public SimDuration TalkTime => common.Network.Links.Select(l => l.Change(Link)).Append(Link)
+    public SimDuration TalkTime => _common.Network.Links.Select(l => l.Change(Link)).Append(Link)
         .Select(l => l.Latency + l.Jitter).Max();
 
     /// <summary>The text of a file that the scenario names, uncompressed; null and an error if it is unreadable or too
@@ -138,21 +138,21 @@ public abstract class ScenarioReading
     /// <param name="error">What is wrong with it.</param>
     /// <param name="most">Most bytes of text.</param>
     public string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
-        context.Companions.ReadText(path, out error, most);
+        _context.Companions.ReadText(path, out error, most);
 
     /// <summary>The bytes of a file that the scenario names.</summary>
     /// <param name="path">The file, relative to the scenario's folder.</param>
     /// <param name="read">Reads a file by its path; its exceptions are propagated.</param>
     /// <exception cref="InvalidDataException">The copy of the file in a stored run or from another node is damaged.
     /// </exception>
-    public byte[] ReadBytes(string path, Func<string, byte[]> read) => context.Companions.ReadBytes(path, read);
+    public byte[] ReadBytes(string path, Func<string, byte[]> read) => _context.Companions.ReadBytes(path, read);
 
     /// <summary>The path of a file that the scenario names, relative to the scenario's folder.</summary>
-    public string Resolve(string path) => context.Companions.Resolve(path);
+    public string Resolve(string path) => _context.Companions.Resolve(path);
 
     /// <summary>The indices of names and patterns in a list of names; reports those without a match.</summary>
     public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns, IReadOnlyList<string> names) =>
-        new Roster(names, problems).Find(patterns).Select(found => found.Index);
+        new Roster(names, _problems).Find(patterns).Select(found => found.Index);
 
     /// <summary>Reports a problem with one of the kind's fields; the scenario is then rejected.</summary>
     /// <param name="member">The parameter or property of the kind's record, by <c>nameof</c>.</param>
@@ -160,25 +160,25 @@ public abstract class ScenarioReading
     /// <param name="expected">The valid value, as a noun phrase.</param>
     /// <param name="hint">Further advice.</param>
     public void Problem(string member, string found, string expected, string? hint = null) =>
-        context.Fields.Add(member, found, expected, hint);
+        _context.Fields.Add(member, found, expected, hint);
 
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
-    public void Note(string sentence) => context.Setting.Notes.Add(sentence);
+    public void Note(string sentence) => _context.Setting.Notes.Add(sentence);
 
     /// <summary>Reports a problem that a stored run may have: a file is missing which it only refers to, or an older
     /// version accepted what this one refuses. The run can still be read with the simulation that the kind builds, but
     /// not simulated.</summary>
-    public void Lack(Problem problem) => context.Setting.Lacks.Add(problem);
+    public void Lack(Problem problem) => _context.Setting.Lacks.Add(problem);
 
     /// <summary>Rejects the scenario because its strategy does not support it.</summary>
     /// <param name="reason">The reason, for users.</param>
-    public void RefuseStrategy(string reason) => problems.Add(allocation.Strategy.Or(Place).Problem(
-        $"\"{allocation.Strategy.Value}\"", "a strategy that can answer this scenario", reason));
+    public void RefuseStrategy(string reason) => _problems.Add(_allocation.Strategy.Or(Place).Problem(
+        $"\"{_allocation.Strategy.Value}\"", "a strategy that can answer this scenario", reason));
 
     /// <summary>Reports a problem; the scenario is then rejected. A problem with a default value is reported at the
     /// start of the scenario.</summary>
     public void Problem(Problem problem) =>
-        problems.Add(problem.Place.IsDefault ? problem with { Place = Place } : problem);
+        _problems.Add(problem.Place.IsDefault ? problem with { Place = Place } : problem);
 
     /// <summary>Reports each group with a name that is reserved or that an earlier agent has. <see cref="Assemble"/>
     /// checks names too, but cannot point at the group.</summary>
@@ -212,32 +212,32 @@ public abstract class ScenarioReading
     {
         if (agents.Count > ScenarioLimits.Agents)
         {
-            problems.Add(
+            _problems.Add(
                 Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}"));
         }
 
         RequireUniqueNames([(new("", Place, ""), agents.Where(a => !a.IsEnvironment).Select(a => a.Name))]);
         var seen = new HashSet<string>(StringComparer.Ordinal);
         string?[] names = [.. agents.Select(a => !a.IsEnvironment && seen.Add(a.Name) ? a.Name : null)];
-        var roster = new Roster(names, problems);
-        var supervision = common.Supervision.ToPolicy();
-        var squads = new SquadPlan(common.Squads, supervision, problems);
+        var roster = new Roster(names, _problems);
+        var supervision = _common.Supervision.ToPolicy();
+        var squads = new SquadPlan(_common.Squads, supervision, _problems);
         var members = squads.Assign(agents, roster);
         RequireDeclared(members, squads.Specs);
-        allocation.RequireRule(Allocation.Strategy.Rules, problems);
-        roster.Find([.. allocation.Table.Select(entry => entry.Value)]);
-        allocation.RequireTimeFor(Link.Latency, Place, problems);
-        var plan = new FaultPlan(roster, End, problems);
-        foreach (var fault in common.Faults)
+        _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
+        roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
+        _allocation.RequireTimeFor(Link.Latency, Place, _problems);
+        var plan = new FaultPlan(roster, End, _problems);
+        foreach (var fault in _common.Faults)
         {
             fault.AddTo(plan);
         }
-        var groups = NetworkPlan.Make(common.Network, roster, agents.Count, plan.Cuts, out var network);
+        var groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out var network);
         return new Simulation
         {
             Name = Name,
-            Description = common.Description ?? "",
-            Kind = context.Kind.Name,
+            Description = _common.Description ?? "",
+            Kind = _context.Kind.Name,
             Strategy = Allocation.Strategy.Name,
             Seed = Seed,
             End = End,
@@ -245,21 +245,21 @@ public abstract class ScenarioReading
             Agents = [.. members.Select((agent, index) => agent with { NetworkGroup = groups[index] })],
             Squads = squads.Specs,
             Faults = plan.Faults,
-            OnError = common.OnError,
+            OnError = _common.OnError,
             CreateMonitors = Allocation.ContractNet.Directory is { } directory
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,
         };
     }
 
-    private SourcePlace Place => context.Fields.Place;
+    private SourcePlace Place => _context.Fields.Place;
 
     private void RequireDeclared(IReadOnlyList<AgentBlueprint> agents, IReadOnlyList<SquadSpec> squads)
     {
         var names = squads.Select(squad => squad.Name).ToHashSet(StringComparer.Ordinal);
         if (agents.FirstOrDefault(agent => !names.Contains(agent.Squad)) is { } stray)
         {
-            context.Fields.Add(
+            _context.Fields.Add(
                 nameof(CommonSections.Squads), $"no squad \"{stray.Squad}\"", $"one, because {stray.Name} is in it",
                 Suggestion.DidYouMean(stray.Squad, squads.Select(squad => squad.Name)));
         }

@@ -167,7 +167,7 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
     /// <summary>Maps up to this size are searched linearly: an index would take more memory than the values.</summary>
     private const int MostUnindexed = 8;
 
-    private readonly Dictionary<string, MapEntry>? byKey =
+    private readonly Dictionary<string, MapEntry>? _byKey =
         entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
 
     /// <summary>The entries, with unique keys.</summary>
@@ -175,7 +175,7 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
 
     /// <summary>The entry of a key, if there is one.</summary>
     public MapEntry? Find(string key) =>
-        byKey is null ? Entries.FirstOrDefault(entry => entry.Key == key) : byKey.GetValueOrDefault(key);
+        _byKey is null ? Entries.FirstOrDefault(entry => entry.Key == key) : _byKey.GetValueOrDefault(key);
 
     public override string Describe()
     {

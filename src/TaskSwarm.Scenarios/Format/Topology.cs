@@ -6,11 +6,11 @@ namespace TaskSwarm.Scenarios.Format;
 public sealed class Topology : IShaped<Topology>
 {
     // Creates the links for a number of agents; null for a complete graph.
-    private readonly Func<int, Links>? shape;
-    private readonly IReadOnlyList<IReadOnlyList<Located<string>>> pairs;
+    private readonly Func<int, Links>? _shape;
+    private readonly IReadOnlyList<IReadOnlyList<Located<string>>> _pairs;
 
     private Topology(Func<int, Links>? shape, IReadOnlyList<IReadOnlyList<Located<string>>>? pairs = null) =>
-        (this.shape, this.pairs) = (shape, pairs ?? []);
+        (_shape, _pairs) = (shape, pairs ?? []);
 
     /// <summary>The complete graph.</summary>
     public static Topology Complete { get; } = new(null);
@@ -30,7 +30,7 @@ public sealed class Topology : IShaped<Topology>
     public IReadOnlyList<(int From, int To)>? LinksOf(ScenarioReading scenario, IReadOnlyList<string> names)
     {
         var places = names.Index().ToLookup(name => name.Item, name => name.Index, StringComparer.Ordinal);
-        return shape is null ? null : [.. shape(names.Count), .. pairs.Select(p => (Find(p[0]), Find(p[1])))];
+        return _shape is null ? null : [.. _shape(names.Count), .. _pairs.Select(p => (Find(p[0]), Find(p[1])))];
 
         int Find(Located<string> name)
         {

@@ -16,11 +16,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private static readonly SearchValues<char> Indicators = SearchValues.Create(",:-?[{");
 
-    private readonly SafeYamlParser parser = new(source.Text);
-    private readonly Dictionary<string, SourceNode?> anchors = new(StringComparer.Ordinal);
-    private string? kind;
-    private int nodes;
-    private int aliases;
+    private readonly SafeYamlParser _parser = new(source.Text);
+    private readonly Dictionary<string, SourceNode?> _anchors = new(StringComparer.Ordinal);
+    private string? _kind;
+    private int _nodes;
+    private int _aliases;
 
     /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.</summary>
     /// <param name="source">The text.</param>
@@ -70,13 +70,13 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         try
         {
             var depth = 0;
-            while (depth <= ScenarioLimits.Depth && parser.MoveNext() && parser.Current is not DocumentEnd)
+            while (depth <= ScenarioLimits.Depth && _parser.MoveNext() && _parser.Current is not DocumentEnd)
             {
-                if (parser.Current is NodeEvent start)
+                if (_parser.Current is NodeEvent start)
                 {
                     CountNode(PlaceOf(start.Start));
                 }
-                depth += parser.Current is StreamStart or DocumentStart ? 0 : parser.Current!.NestingIncrease;
+                depth += _parser.Current is StreamStart or DocumentStart ? 0 : _parser.Current!.NestingIncrease;
             }
         }
         catch (YamlException)
@@ -87,15 +87,15 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private SourceNode? ReadDocument()
     {
-        parser.Consume<StreamStart>();
-        if (parser.Accept<StreamEnd>(out _))
+        _parser.Consume<StreamStart>();
+        if (_parser.Accept<StreamEnd>(out _))
         {
             return new ScalarNode(source.Start, "", isQuoted: false);
         }
-        parser.Consume<DocumentStart>();
+        _parser.Consume<DocumentStart>();
         var root = ReadNode(NodePath.Root, 1);
-        parser.Consume<DocumentEnd>();
-        if (parser.TryConsume<DocumentStart>(out var second))
+        _parser.Consume<DocumentEnd>();
+        if (_parser.TryConsume<DocumentStart>(out var second))
         {
             problems.Add(PlaceOf(second.Start), "", "a second document", "one document a file");
         }
@@ -105,11 +105,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     // Recursion is bounded by ScenarioLimits.Depth.
     private SourceNode ReadNode(NodePath path, int depth)
     {
-        if (parser.TryConsume<AnchorAlias>(out var alias))
+        if (_parser.TryConsume<AnchorAlias>(out var alias))
         {
             return Resolve(alias, depth);
         }
-        var start = parser.Consume<NodeEvent>();
+        var start = _parser.Consume<NodeEvent>();
         var place = PlaceOf(start.Start);
         CountNode(place);
         if (depth > ScenarioLimits.Depth)
@@ -125,7 +125,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         if (anchor is not null)
         {
             // Null marks an anchor whose value is still being read: an alias to it would be recursive.
-            anchors[anchor] = null;
+            _anchors[anchor] = null;
         }
         var node = ReadValue(start, place, path, depth);
         if (node.Weight > ScenarioLimits.Nodes)
@@ -134,7 +134,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         }
         if (anchor is not null)
         {
-            anchors[anchor] = node;
+            _anchors[anchor] = node;
         }
         return node;
     }
@@ -150,11 +150,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     {
         var items = new List<SourceNode>();
         int? most = null;
-        while (!parser.TryConsume<SequenceEnd>(out _))
+        while (!_parser.TryConsume<SequenceEnd>(out _))
         {
-            if (items.Count == LongList && depth == 2 && kind is not null)
+            if (items.Count == LongList && depth == 2 && _kind is not null)
             {
-                most = mostItems?.Invoke(kind, path.ToString());
+                most = mostItems?.Invoke(_kind, path.ToString());
             }
             if (items.Count > most)
             {
@@ -177,13 +177,13 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         var own = new List<MapEntry>();
         var seen = new Dictionary<string, MapEntry>(StringComparer.Ordinal);
         var merged = new List<MapNode>();
-        while (!parser.TryConsume<MappingEnd>(out _))
+        while (!_parser.TryConsume<MappingEnd>(out _))
         {
             var key = ReadNode(path, depth + 1);
             var name = key is ScalarNode named ? named.Text : "?";
             var valuePath = path.Field(ScalarNode.Shorten(name));
             var value = ReadNode(valuePath, depth + 1);
-            kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : kind;
+            _kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : _kind;
             if (key is not ScalarNode scalar)
             {
                 problems.Add(key.Place, path.ToString(), $"{key.Describe()} as a key", "a name as a key");
@@ -234,7 +234,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private void CountNode(SourcePlace place)
     {
-        if (++nodes > ScenarioLimits.Nodes)
+        if (++_nodes > ScenarioLimits.Nodes)
         {
             throw TooManyNodes(place);
         }
@@ -244,11 +244,11 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     {
         var place = PlaceOf(alias.Start);
         var name = alias.Value.Value;
-        if (++aliases > ScenarioLimits.Aliases)
+        if (++_aliases > ScenarioLimits.Aliases)
         {
             throw Refuse(place, "more aliases than the limit", Invariant($"at most {ScenarioLimits.Aliases}"));
         }
-        if (!anchors.TryGetValue(name, out var node))
+        if (!_anchors.TryGetValue(name, out var node))
         {
             throw Refuse(place, $"*{ScalarNode.Shorten(name)}, an alias of nothing",
                 "the name of an anchor (&name) further up, or a pattern in quotes");
@@ -286,26 +286,26 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 /// scanner throws others.</summary>
 internal sealed class SafeYamlParser : IParser
 {
-    private readonly Scanner scanner;
-    private readonly Parser parser;
+    private readonly Scanner _scanner;
+    private readonly Parser _parser;
 
     public SafeYamlParser(string text)
     {
-        scanner = new Scanner(new StringReader(text), skipComments: true);
-        parser = new Parser(scanner);
+        _scanner = new Scanner(new StringReader(text), skipComments: true);
+        _parser = new Parser(_scanner);
     }
 
-    public ParsingEvent? Current => parser.Current;
+    public ParsingEvent? Current => _parser.Current;
 
     public bool MoveNext()
     {
         try
         {
-            return parser.MoveNext();
+            return _parser.MoveNext();
         }
         catch (Exception e) when (e is not YamlException)
         {
-            var mark = scanner.CurrentPosition;
+            var mark = _scanner.CurrentPosition;
             throw new YamlException(mark, mark, "a character that makes no sense at its place", e);
         }
     }

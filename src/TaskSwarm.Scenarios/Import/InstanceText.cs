@@ -11,7 +11,7 @@ public readonly record struct InstanceToken(string Text, int Line, int Column);
 /// <summary>An instance file, split into lines and words, with the errors found in it.</summary>
 public sealed partial class InstanceText
 {
-    private readonly List<Problem> errors = [];
+    private readonly List<Problem> _errors = [];
 
     private InstanceText(string file, List<InstanceToken[]> rows, int lines)
     {
@@ -30,10 +30,10 @@ public sealed partial class InstanceText
     public int Lines { get; }
 
     /// <summary>The errors, in the order in which they were found.</summary>
-    public IReadOnlyList<Problem> Errors => errors;
+    public IReadOnlyList<Problem> Errors => _errors;
 
     /// <summary>Whether the limit of errors is reached, so that reading can stop.</summary>
-    public bool IsHopeless => errors.Count >= InstanceLimits.MaxErrors;
+    public bool IsHopeless => _errors.Count >= InstanceLimits.MaxErrors;
 
     /// <summary>Splits a text with a node on each line into lines and words. It stops some lines past
     /// <see cref="InstanceLimits.MaxNodes"/>: enough to report that there are too many, without storing all.</summary>
@@ -85,15 +85,15 @@ public sealed partial class InstanceText
 
     /// <summary>Reports an error at a word.</summary>
     public void Add(in InstanceToken at, string field, string found, string expected) =>
-        errors.Add(new Problem(new SourcePlace(File, at.Line, at.Column), field, found, expected));
+        _errors.Add(new Problem(new SourcePlace(File, at.Line, at.Column), field, found, expected));
 
     /// <summary>Reports an error of the whole file.</summary>
     public void AddForFile(string field, string found, string expected) =>
-        errors.Add(new Problem(new SourcePlace(File, 0, 0), field, found, expected));
+        _errors.Add(new Problem(new SourcePlace(File, 0, 0), field, found, expected));
 
     /// <summary>Reports something missing at the end of the file.</summary>
     public void AddForEnd(string field, string found, string expected) =>
-        errors.Add(new Problem(new SourcePlace(File, Math.Max(1, Lines), 1), field, found, expected));
+        _errors.Add(new Problem(new SourcePlace(File, Math.Max(1, Lines), 1), field, found, expected));
 
     /// <summary>Parses a number between two bounds; otherwise reports an error and returns null.</summary>
     public double? Number(in InstanceToken word, string field, double min, double max)

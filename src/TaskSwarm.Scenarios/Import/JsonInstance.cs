@@ -13,11 +13,11 @@ public sealed class JsonInstance(string file)
     private static readonly JsonDocumentOptions Lenient =
         new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
-    private readonly List<Problem> problems = [];
-    private JsonPlaces? places;
+    private readonly List<Problem> _problems = [];
+    private JsonPlaces? _places;
 
     /// <summary>The problems found.</summary>
-    public IReadOnlyList<Problem> Problems => problems;
+    public IReadOnlyList<Problem> Problems => _problems;
 
     /// <summary>Parses a document whose root is an object; otherwise reports a problem and returns null.</summary>
     public JsonElement? Root(string text)
@@ -43,13 +43,13 @@ public sealed class JsonInstance(string file)
         try
         {
             string bare = text.TrimStart('\uFEFF');
-            places = new JsonPlaces(file, bare);
+            _places = new JsonPlaces(file, bare);
             return JsonDocument.Parse(bare, Lenient).RootElement;
         }
         catch (JsonException e)
         {
-            places = null;
-            problems.Add(NotJson(e, file, "instance", expected));
+            _places = null;
+            _problems.Add(NotJson(e, file, "instance", expected));
             return null;
         }
     }
@@ -61,9 +61,9 @@ public sealed class JsonInstance(string file)
     /// <summary>Reports a problem with a field, given by its path from the root if that is known.</summary>
     public void Add(string field, string found, string expected)
     {
-        if (problems.Count < InstanceLimits.MaxErrors)
+        if (_problems.Count < InstanceLimits.MaxErrors)
         {
-            problems.Add(new Problem(places?.Find(field) ?? new SourcePlace(file, 1, 1), field, found, expected));
+            _problems.Add(new Problem(_places?.Find(field) ?? new SourcePlace(file, 1, 1), field, found, expected));
         }
     }
 

@@ -13,7 +13,7 @@ namespace TaskSwarm.Assignments;
 internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfit, double? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
-    private readonly CrewPlan plan = log.Plan;
+    private readonly CrewPlan _plan = log.Plan;
 
     public void OnEvent(in EventRecord record) => log.OnEvent(record);
 
@@ -27,7 +27,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
             metrics.Set("assignment.profit", sum);
         }
 
-        AllocationObjective weights = plan.Whole.Objective;
+        AllocationObjective weights = _plan.Whole.Objective;
         double? reached = weights.Cost > 0 ? sum : weights.Worth > 0 ? metrics.Find("crew.worth") ?? double.NaN : null;
         log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);
     }
@@ -36,12 +36,12 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
 
     public IEnumerable<GanttBar> Activities() => log.Activities();
 
-    public string PlanJson() => plan.Whole.HasTravel ? Schedules() : Table();
+    public string PlanJson() => _plan.Whole.HasTravel ? Schedules() : Table();
 
     /// <summary>Generalised assignment: the agent of each task, null for none.</summary>
     private string Table()
     {
-        var agents = new int?[plan.Whole.Tasks.Count];
+        var agents = new int?[_plan.Whole.Tasks.Count];
         foreach (var done in log.Done)
         {
             agents[done.Task] = done.Agents[0];
@@ -56,14 +56,14 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     {
         var text = new StringBuilder("{\"robot_schedules\": {");
         var doneBy = CrewLog.ByAgent(log.Done);
-        for (var a = 0; a < plan.Whole.Agents.Count; a++)
+        for (var a = 0; a < _plan.Whole.Agents.Count; a++)
         {
             text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
             var own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
             text.AppendJoin(", ", own.Select(d => string.Create(
                 CultureInfo.InvariantCulture,
-                $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - plan.Opening).Seconds}, "
-                + $"\"end_time\": {(d.End - plan.Opening).Seconds}}}")));
+                $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "
+                + $"\"end_time\": {(d.End - _plan.Opening).Seconds}}}")));
             text.Append(']');
         }
 

@@ -11,11 +11,11 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     // With costs and budgets, arms that optimise load or completion time leave tasks unassigned.
     private static readonly IReadOnlyList<string> ArmsForCost = ["lp", "load-balancing", "priority", "static"];
 
-    private readonly IReadOnlyList<AgentDeclaration> agents = scenario.Sections.Agents;
-    private readonly IReadOnlyList<TaskDeclaration> tasks = scenario.Sections.Tasks;
-    private readonly SkillCatalog skills = new(scenario);
-    private readonly SimTime opening = SimTime.Zero + scenario.Sections.Planning;
-    private int[] types = [];
+    private readonly IReadOnlyList<AgentDeclaration> _agents = scenario.Sections.Agents;
+    private readonly IReadOnlyList<TaskDeclaration> _tasks = scenario.Sections.Tasks;
+    private readonly SkillCatalog _skills = new(scenario);
+    private readonly SimTime _opening = SimTime.Zero + scenario.Sections.Planning;
+    private int[] _types = [];
 
     /// <summary>Costs or profits as declared in the scenario.</summary>
     public PairTable Written { get; private set; } = PairTable.Same(0);
@@ -23,52 +23,52 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>The plan; null if problems were reported.</summary>
     public CrewPlan? Make()
     {
-        var inputs = new PrecedenceReader(scenario, [.. tasks.Select(t => t.Name)]).Resolve(
-            tasks.Select(t => t.After.DistinctBy(a => a.Value).Select(a => (a, 0.0))));
+        var inputs = new PrecedenceReader(scenario, [.. _tasks.Select(t => t.Name)]).Resolve(
+            _tasks.Select(t => t.After.DistinctBy(a => a.Value).Select(a => (a, 0.0))));
         bool areUnique = scenario.RequireUniqueNames(
-            agents.Select(a => (a.Name, NumberedNames.Of(a.Name.Value, 1))), CrewAgents.DispatcherName);
+            _agents.Select(a => (a.Name, NumberedNames.Of(a.Name.Value, 1))), CrewAgents.DispatcherName);
         if (!areUnique || inputs is null)
         {
             return null;
         }
 
-        var names = agents.Select(a => a.Name.Value).ToHashSet(StringComparer.Ordinal);
-        foreach (var task in tasks)
+        var names = _agents.Select(a => a.Name.Value).ToHashSet(StringComparer.Ordinal);
+        foreach (var task in _tasks)
         {
             Check(task, names);
         }
 
-        types = AgentTypes();
-        Written = TableOf((a, t) => tasks[t].Cost is { } cost ? At(cost.Value, a) : 0);
+        _types = AgentTypes();
+        Written = TableOf((a, t) => _tasks[t].Cost is { } cost ? At(cost.Value, a) : 0);
         HashSet<string>?[] only =
-            [.. tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
+            [.. _tasks.Select(t => t.Only?.Select(o => o.Value).ToHashSet(StringComparer.Ordinal))];
         var whole = new AllocationProblem
         {
-            Now = opening,
-            Agents = [.. agents.Select(AgentOf)],
-            Tasks = [.. tasks.Select((task, t) => TaskOf(task, t, inputs[t]))],
-            Duration = TableOf((a, t) => only[t]?.Contains(agents[a].Name.Value) ?? true
-                ? At(tasks[t].Duration.Value, a).Micros
+            Now = _opening,
+            Agents = [.. _agents.Select(AgentOf)],
+            Tasks = [.. _tasks.Select((task, t) => TaskOf(task, t, inputs[t]))],
+            Duration = TableOf((a, t) => only[t]?.Contains(_agents[a].Name.Value) ?? true
+                ? At(_tasks[t].Duration.Value, a).Micros
                 : double.PositiveInfinity),
-            Need = TableOf((a, t) => At(tasks[t].Need.Value, a)),
+            Need = TableOf((a, t) => At(_tasks[t].Need.Value, a)),
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
         var plan = CrewPlan.Of(scenario, whole);
         return plan with
         {
-            KnownFrom = [.. tasks.Select(t => t.Known is { } known ? opening + known : SimTime.Zero)],
+            KnownFrom = [.. _tasks.Select(t => t.Known is { } known ? _opening + known : SimTime.Zero)],
             Options = plan.Options.Arms.Count > 0 || whole.Objective.IsTimed
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
-            AgentTypes = types,
-            SkillNames = skills.Names,
+            AgentTypes = _types,
+            SkillNames = _skills.Names,
         };
     }
 
     private AllocationAgent AgentOf(AgentDeclaration agent, int index) => new(new AgentId(index + 1), agent.Name.Value)
     {
-        Skills = skills.BitsOf(agent.Skills),
+        Skills = _skills.BitsOf(agent.Skills),
         Budget = agent.Budget ?? double.PositiveInfinity,
         MaxTasks = agent.MaxTasks ?? int.MaxValue,
         Place = agent.At ?? Vec3.Zero,
@@ -79,12 +79,12 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     private AllocationTask TaskOf(TaskDeclaration task, int index, IReadOnlyList<TaskInput> inputs) =>
         new(new TaskId(index), task.Name.Value)
         {
-            Skills = skills.BitsOf(task.Skills),
+            Skills = _skills.BitsOf(task.Skills),
             IsCoalition = task.Team,
-            Release = opening + task.Release,
-            Due = task.Due is { } due ? opening + due : SimTime.Never,
-            Deadline = task.Deadline is { } deadline ? opening + deadline : SimTime.Never,
-            LatestStart = task.LatestStart is { } latest ? opening + latest : SimTime.Never,
+            Release = _opening + task.Release,
+            Due = task.Due is { } due ? _opening + due : SimTime.Never,
+            Deadline = task.Deadline is { } deadline ? _opening + deadline : SimTime.Never,
+            LatestStart = task.LatestStart is { } latest ? _opening + latest : SimTime.Never,
             Priority = task.Priority,
             Value = task.Value,
             Decay = task.Decay,
@@ -93,27 +93,27 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         };
 
     private PairTable TableOf(Func<int, int, double> value) =>
-        PairTable.Computed(agents.Count, tasks.Count, value, types.Length > 0 ? a => types[a] : null);
+        PairTable.Computed(_agents.Count, _tasks.Count, value, _types.Length > 0 ? a => _types[a] : null);
 
     /// <summary>Agents that no task names are alike, unless tasks have values for each agent.</summary>
     private int[] AgentTypes()
     {
-        var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
-        return tasks.Any(t => t.Duration.Value.Count > 1 || t.Need.Value.Count > 1 || t.Cost?.Value.Count > 1)
+        var named = _tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
+        return _tasks.Any(t => t.Duration.Value.Count > 1 || t.Need.Value.Count > 1 || t.Cost?.Value.Count > 1)
             ? []
-            : [.. agents.Select((agent, a) => named.Contains(agent.Name.Value) ? a : -1)];
+            : [.. _agents.Select((agent, a) => named.Contains(agent.Name.Value) ? a : -1)];
     }
 
     /// <summary>Strategies minimise, so a profit becomes its difference to the largest profit.</summary>
     private PairTable LossesAgainstBest()
     {
-        var greatest = tasks.Max(task => task.Cost?.Value.Max() ?? 0);
+        var greatest = _tasks.Max(task => task.Cost?.Value.Max() ?? 0);
         return TableOf((a, t) => greatest - Written[a, t]);
     }
 
     private AllocationObjective DefaultObjective() =>
-        tasks.Any(t => t.Cost is not null) ? AllocationObjective.ForCost
-        : tasks.Any(t => t.Decay > 0) ? new AllocationObjective { Worth = 1, Unplaced = 0 }
+        _tasks.Any(t => t.Cost is not null) ? AllocationObjective.ForCost
+        : _tasks.Any(t => t.Decay > 0) ? new AllocationObjective { Worth = 1, Unplaced = 0 }
         : AllocationObjective.ForMakespan;
 
     // A list of the wrong length has been reported; the plan built with this substitute never runs.
@@ -134,18 +134,18 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             {
                 scenario.Problem(name.Problem(
                     $"no agent \"{name.Value}\"", "the name of an agent",
-                    Suggestion.DidYouMean(name.Value, agents.Select(a => a.Name.Value))));
+                    Suggestion.DidYouMean(name.Value, _agents.Select(a => a.Name.Value))));
             }
         }
     }
 
     private void CheckLength<T>(Located<IReadOnlyList<T>> values)
     {
-        if (values.Value.Count != 1 && values.Value.Count != agents.Count)
+        if (values.Value.Count != 1 && values.Value.Count != _agents.Count)
         {
             scenario.Problem(values.Problem(
                 Invariant($"{values.Value.Count} values"),
-                Invariant($"one value, or {agents.Count}, one for each agent in their order")));
+                Invariant($"one value, or {_agents.Count}, one for each agent in their order")));
         }
     }
 }

@@ -136,7 +136,7 @@ internal sealed record RandomFault(
 /// <summary>Converts declared faults to the kernel's; checks them against agents and run time.</summary>
 internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
 {
-    private readonly HashSet<AgentId> withRate = [];
+    private readonly HashSet<AgentId> _withRate = [];
 
     /// <summary>The faults so far.</summary>
     public List<Fault> Faults { get; } = [];
@@ -181,7 +181,7 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
     /// <summary>Marks an agent as failing at random; reports a second failure rate.</summary>
     public void RequireFirstRate(AgentId agent, Located<string> name)
     {
-        if (!withRate.Add(agent))
+        if (!_withRate.Add(agent))
         {
             problems.Add(name.Problem(
                 $"\"{name.Value}\", which has a failure rate already", "one failure rate an agent"));

@@ -12,9 +12,9 @@ public sealed class Roster
     // Comparing a misspelt name with a million others would take too long.
     private const int NamesCompared = 10_000;
 
-    private readonly IReadOnlyList<string?> names;
-    private readonly Dictionary<string, int> indexes = new(StringComparer.Ordinal);
-    private readonly Problems problems;
+    private readonly IReadOnlyList<string?> _names;
+    private readonly Dictionary<string, int> _indexes = new(StringComparer.Ordinal);
+    private readonly Problems _problems;
 
     /// <summary>Creates a roster of agents, numbered by their position in the list.</summary>
     /// <param name="names">Their names; null for an agent that cannot be found.</param>
@@ -22,11 +22,11 @@ public sealed class Roster
     /// <exception cref="ArgumentException">Two agents have the same name.</exception>
     public Roster(IReadOnlyList<string?> names, Problems problems)
     {
-        this.names = names;
-        this.problems = problems;
+        _names = names;
+        _problems = problems;
         for (var i = 0; i < names.Count; i++)
         {
-            if (names[i] is { } name && !indexes.TryAdd(name, i))
+            if (names[i] is { } name && !_indexes.TryAdd(name, i))
             {
                 throw new ArgumentException($"Two agents are called [{name}].", nameof(names));
             }
@@ -42,13 +42,13 @@ public sealed class Roster
         foreach (var pattern in patterns)
         {
             int[] matches = pattern.Value.AsSpan().ContainsAny('*', '?')
-                ? [.. Enumerable.Range(0, names.Count)
-                    .Where(i => names[i] is { } name && Matches(pattern.Value, name))]
-                : indexes.TryGetValue(pattern.Value, out var index) ? [index] : Renumbered(pattern.Value);
+                ? [.. Enumerable.Range(0, _names.Count)
+                    .Where(i => _names[i] is { } name && Matches(pattern.Value, name))]
+                : _indexes.TryGetValue(pattern.Value, out var index) ? [index] : Renumbered(pattern.Value);
             found.UnionWith(matches);
             if (matches.Length == 0)
             {
-                problems.Add(pattern.Problem(
+                _problems.Add(pattern.Problem(
                     $"\"{pattern.Value}\", which no agent is called", "the name of an agent, or a pattern of names",
                     Advice(pattern.Value)));
             }
@@ -69,22 +69,22 @@ public sealed class Roster
 
         var number = name[start..].TrimStart('0');
         int[] found = [.. Enumerable.Range(1, MostDigits)
-            .Select(digits => indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
+            .Select(digits => _indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
             .Where(index => index >= 0).Distinct()];
         return found.Length == 1 ? found : [];
     }
 
-    private string? Advice(string name) => problems.IsFull
+    private string? Advice(string name) => _problems.IsFull
         ? null
         : Suggestion.DidYouMean(name, Known.Take(NamesCompared)) ?? $"agents are {Listed}";
 
-    private IEnumerable<string> Known => names.OfType<string>();
+    private IEnumerable<string> Known => _names.OfType<string>();
 
-    private string Listed => indexes.Count <= NamesShown
+    private string Listed => _indexes.Count <= NamesShown
         ? string.Join(", ", Known)
         : string.Create(
             CultureInfo.InvariantCulture,
-            $"{string.Join(", ", Known.Take(NamesShown))} and {indexes.Count - NamesShown} more");
+            $"{string.Join(", ", Known.Take(NamesShown))} and {_indexes.Count - NamesShown} more");
 
     /// <summary>Whether a name matches a pattern with the wildcards * (any characters) and ? (one character).</summary>
     public static bool Matches(string pattern, string name) =>

@@ -17,13 +17,13 @@ internal sealed record SquadDeclaration(
 /// <summary>Converts declared squads to the kernel's, and assigns agents to them.</summary>
 internal sealed class SquadPlan
 {
-    private readonly IReadOnlyList<SquadDeclaration> declared;
-    private readonly Problems problems;
+    private readonly IReadOnlyList<SquadDeclaration> _declared;
+    private readonly Problems _problems;
 
     public SquadPlan(IReadOnlyList<SquadDeclaration> declared, SupervisionPolicy common, Problems problems)
     {
-        this.declared = declared;
-        this.problems = problems;
+        _declared = declared;
+        _problems = problems;
         RefuseDuplicateNames();
         RefuseBadParents();
         var specs = declared.Select(squad => new SquadSpec(squad.Name.Value, squad.Supervision?.ToPolicy() ?? common)
@@ -45,13 +45,13 @@ internal sealed class SquadPlan
     public IReadOnlyList<AgentBlueprint> Assign(IReadOnlyList<AgentBlueprint> agents, Roster roster)
     {
         var squadOf = new string?[agents.Count];
-        foreach (var squad in declared)
+        foreach (var squad in _declared)
         {
             foreach (var id in roster.Find(squad.Agents))
             {
                 if (squadOf[id.Index] is { } other && other != squad.Name.Value)
                 {
-                    problems.Add(squad.Agents[0].Problem(
+                    _problems.Add(squad.Agents[0].Problem(
                         $"{agents[id.Index].Name}, which is in squad {other} already", "agents of one squad only"));
                     break;
                 }
@@ -64,9 +64,9 @@ internal sealed class SquadPlan
     private void RefuseDuplicateNames()
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var squad in declared.Where(squad => !seen.Add(squad.Name.Value)))
+        foreach (var squad in _declared.Where(squad => !seen.Add(squad.Name.Value)))
         {
-            problems.Add(squad.Name.Problem(
+            _problems.Add(squad.Name.Problem(
                 $"\"{squad.Name.Value}\", the name of another squad", "a name of its own for every squad"));
         }
     }
@@ -74,25 +74,25 @@ internal sealed class SquadPlan
     private void RefuseBadParents()
     {
         var parents = new Dictionary<string, string?>(StringComparer.Ordinal) { [SquadSpec.DefaultName] = null };
-        foreach (var squad in declared)
+        foreach (var squad in _declared)
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
         }
-        foreach (var parent in declared.Select(squad => squad.Parent).OfType<Located<string>>())
+        foreach (var parent in _declared.Select(squad => squad.Parent).OfType<Located<string>>())
         {
-            if (problems.IsFull)
+            if (_problems.IsFull)
             {
                 return;
             }
             if (!parents.ContainsKey(parent.Value))
             {
-                problems.Add(parent.Problem(
+                _problems.Add(parent.Problem(
                     $"\"{parent.Value}\", which is no squad", "the name of a squad",
                     Suggestion.DidYouMean(parent.Value, parents.Keys)));
             }
             else if (IsOnCycle(parent.Value, parents))
             {
-                problems.Add(parent.Problem(
+                _problems.Add(parent.Problem(
                     $"\"{parent.Value}\", which is above itself", "squads without a circle of parents"));
             }
         }

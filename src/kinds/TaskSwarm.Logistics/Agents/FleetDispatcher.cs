@@ -7,25 +7,25 @@ namespace TaskSwarm.Logistics.Agents;
 /// </summary>
 internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 {
-    private readonly FleetPlan plan;
-    private readonly FleetState fleet;
-    private readonly RouteSession session;
-    private readonly Queue<int> waiting = new();
-    private readonly SortedSet<int> withoutRoom = [];
-    private readonly SortedSet<int> replacing = [];
-    private readonly SortedSet<int> kept = [];
-    private readonly bool callsTogether;
-    private int planned;
-    private string strategy;
+    private readonly FleetPlan _plan;
+    private readonly FleetState _fleet;
+    private readonly RouteSession _session;
+    private readonly Queue<int> _waiting = new();
+    private readonly SortedSet<int> _withoutRoom = [];
+    private readonly SortedSet<int> _replacing = [];
+    private readonly SortedSet<int> _kept = [];
+    private readonly bool _callsTogether;
+    private int _planned;
+    private string _strategy;
 
     public FleetDispatcher(FleetPlan plan, IAwardRule rule)
         : base(plan.Vehicles, plan.ContractNet, rule)
     {
-        this.plan = plan;
-        fleet = new FleetState(plan, ContractNet);
-        session = RouteSession.For(plan, fleet, waiting);
-        callsTogether = plan.Router is not null;
-        (planned, strategy) = (plan.Requests.Count, plan.Strategy);
+        _plan = plan;
+        _fleet = new FleetState(plan, ContractNet);
+        _session = RouteSession.For(plan, _fleet, _waiting);
+        _callsTogether = plan.Router is not null;
+        (_planned, _strategy) = (plan.Requests.Count, plan.Strategy);
     }
 
     /// <summary>A dispatcher that decides all simultaneous calls as one batch: a vehicle wins at most one request of a
@@ -33,16 +33,16 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     public FleetDispatcher(FleetPlan plan, IBatchRule batch)
         : base(plan.Vehicles, plan.ContractNet, batch)
     {
-        this.plan = plan;
-        fleet = new FleetState(plan, ContractNet);
-        session = RouteSession.For(plan, fleet, waiting);
-        callsTogether = true;
-        (planned, strategy) = (plan.Requests.Count, plan.Strategy);
+        _plan = plan;
+        _fleet = new FleetState(plan, ContractNet);
+        _session = RouteSession.For(plan, _fleet, _waiting);
+        _callsTogether = true;
+        (_planned, _strategy) = (plan.Requests.Count, plan.Strategy);
     }
 
-    protected override IAllocationProtocol Protocol => session;
+    protected override IAllocationProtocol Protocol => _session;
 
-    public override bool IsOutdated => planned != plan.Requests.Count || strategy != plan.Strategy;
+    public override bool IsOutdated => _planned != _plan.Requests.Count || _strategy != _plan.Strategy;
 
     public override void OnStart(AgentContext context)
     {
@@ -53,27 +53,27 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     public override void OnScenarioChanged(AgentContext context)
     {
-        if (strategy != plan.Strategy)
+        if (_strategy != _plan.Strategy)
         {
-            session.GoOnAfter(fleet.LastRound);
+            _session.GoOnAfter(_fleet.LastRound);
             Note(AllocationChange.NewTasks);
-            if (plan.Router is null)
+            if (_plan.Router is null)
             {
                 CallForWaiting(context);
             }
         }
 
-        AnnounceFrom(context, planned);
-        (planned, strategy) = (plan.Requests.Count, plan.Strategy);
+        AnnounceFrom(context, _planned);
+        (_planned, _strategy) = (_plan.Requests.Count, _plan.Strategy);
         Settle(context);
     }
 
     private void AnnounceFrom(AgentContext context, int first)
     {
-        var depots = plan.Fleet.Select(v => v.Depot).ToHashSet();
-        foreach (var request in plan.Requests.Skip(first)
+        var depots = _plan.Fleet.Select(v => v.Depot).ToHashSet();
+        foreach (var request in _plan.Requests.Skip(first)
             .OrderByDescending(r => r.Priority)
-            .ThenBy(r => Bearing(r, plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id))
+            .ThenBy(r => Bearing(r, _plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id))
         {
             Announce(context, FleetPlan.TaskOf(request));
         }
@@ -101,82 +101,82 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    protected override void OnHeard(AgentContext context, AgentId sender) => fleet.Hear(sender);
+    protected override void OnHeard(AgentContext context, AgentId sender) => _fleet.Hear(sender);
 
     protected override void CarryOut(AgentContext context, Decision decision)
     {
         base.CarryOut(context, decision);
-        fleet.Track(decision.Task);
+        _fleet.Track(decision.Task);
     }
 
     protected override void Settle(AgentContext context)
     {
-        while (waiting.Count > 0 && (callsTogether || !ContractNet.IsCalling)
-            && (!session.IsOpen || plan.Router is not null))
+        while (_waiting.Count > 0 && (_callsTogether || !ContractNet.IsCalling)
+            && (!_session.IsOpen || _plan.Router is not null))
         {
             Note(AllocationChange.NewTasks);
-            var task = FleetPlan.TaskOf(plan.Requests[waiting.Dequeue()]);
+            var task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()]);
             ContractNet.Announce(context, task);
-            fleet.Track(task.Id);
+            _fleet.Track(task.Id);
         }
 
         base.Settle(context);
-        session.SendCalls(context, isAwaited: HasChanges && waiting.Count == 0);
-        fleet.LastRound = session.LastRound;
-        if (OpenTasks + waiting.Count == 0 && !fleet.IsAnyOnTour)
+        _session.SendCalls(context, isAwaited: HasChanges && _waiting.Count == 0);
+        _fleet.LastRound = _session.LastRound;
+        if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour)
         {
             context.FinishRun("every request is closed and the vehicles are back");
         }
     }
 
-    protected override void OnReleased(AgentContext context, TaskSpec task) => waiting.Enqueue(task.Id.Number);
+    protected override void OnReleased(AgentContext context, TaskSpec task) => _waiting.Enqueue(task.Id.Number);
 
     /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
-    public bool CallsAtOnce(AgentContext context, TaskSpec task) => plan.Router is null;
+    public bool CallsAtOnce(AgentContext context, TaskSpec task) => _plan.Router is null;
 
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
-        if (session.IsOpen)
+        if (_session.IsOpen)
         {
             return []; // Routes are changing conditionally: the call is repeated after the retry time.
         }
 
-        return fleet.CarrierOf(task.Id.Number) is { } carrier
+        return _fleet.CarrierOf(task.Id.Number) is { } carrier
             ? [FleetDirectory.Vehicle(carrier)] // Only the carrier can deliver the load.
             : base.ParticipantsFor(context, task);
     }
 
-    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !session.IsOpen
-        && (fleet.CarrierOf(task.Id.Number) is not { } carrier || FleetDirectory.Vehicle(carrier) == agent);
+    protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !_session.IsOpen
+        && (_fleet.CarrierOf(task.Id.Number) is not { } carrier || FleetDirectory.Vehicle(carrier) == agent);
 
     public IEnumerable<AgentId> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
-        => fleet.Recommend(context, task, count, isWanted).Select(FleetDirectory.Vehicle);
+        => _fleet.Recommend(context, task, count, isWanted).Select(FleetDirectory.Vehicle);
 
     protected override void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
-        fleet.Track(task.Id);
-        fleet.Called.Add(winner.Bidder);
+        _fleet.Track(task.Id);
+        _fleet.Called.Add(winner.Bidder);
         Note(AllocationChange.Awarded);
     }
 
     protected override void OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
-        fleet.Track(task.Id);
-        fleet.Forget(task.Id.Number);
-        withoutRoom.Remove(task.Id.Number);
-        replacing.Remove(task.Id.Number);
-        kept.Remove(task.Id.Number);
+        _fleet.Track(task.Id);
+        _fleet.Forget(task.Id.Number);
+        _withoutRoom.Remove(task.Id.Number);
+        _replacing.Remove(task.Id.Number);
+        _kept.Remove(task.Id.Number);
     }
 
     /// <summary>A vehicle that is back and holds no request has time for those that nobody has taken.</summary>
     private void Record(AgentContext context, int vehicle, VehicleStatus status)
     {
-        var wasOnTour = fleet.IsOnTour(vehicle);
-        fleet.Record(vehicle, status.Position, status.OnTour, status.Aboard);
-        if (wasOnTour && !status.OnTour && kept.Count > 0 && !fleet.HoldsAny(vehicle))
+        var wasOnTour = _fleet.IsOnTour(vehicle);
+        _fleet.Record(vehicle, status.Position, status.OnTour, status.Aboard);
+        if (wasOnTour && !status.OnTour && _kept.Count > 0 && !_fleet.HoldsAny(vehicle))
         {
             ContractNet.HurryKeptTasks(
-                context, task => BeginOf(context, vehicle, Late(plan.RequestOf(task))) is not null);
+                context, task => BeginOf(context, vehicle, Late(_plan.RequestOf(task))) is not null);
         }
     }
 
@@ -188,7 +188,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
             return MakeRoom(task) ? AwardDecision.AskAgain(double.PositiveInfinity) : null;
         }
 
-        return !session.IsOpen && fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
+        return !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
     }
 
     /// <summary>If no vehicle has room for a request in its tours, they are called again at once, for additional tours,
@@ -196,38 +196,38 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// bids take much longer to compute.</summary>
     /// <returns>False if both have been tried.</returns>
     private bool MakeRoom(TaskSpec task) => ContractNet.CalledFor(task.Id).Count > 0
-        && (withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && replacing.Add(task.Id.Number)));
+        && (_withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && _replacing.Add(task.Id.Number)));
 
     public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner) =>
-        replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
-        : withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
+        _replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
+        : _withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
 
-    private bool HasLessImportant(TaskSpec task) => plan.Requests.Any(r => r.Priority < task.Priority);
+    private bool HasLessImportant(TaskSpec task) => _plan.Requests.Any(r => r.Priority < task.Priority);
 
     /// <summary>Whether a vehicle that is in repair or on tour could serve a request later, or has its load aboard.
     /// </summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec task)
     {
         // Late is better than never, as long as a shift lasts.
-        kept.Add(task.Id.Number);
-        var request = Late(plan.RequestOf(task));
-        return Enumerable.Range(0, plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
-            || (fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
+        _kept.Add(task.Id.Number);
+        var request = Late(_plan.RequestOf(task));
+        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
+            || (_fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
                 && !context.World.HasLeft(FleetDirectory.Vehicle(v))));
     }
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
     {
-        var request = plan.RequestOf(task);
-        return Enumerable.Range(0, plan.Fleet.Count)
-            .Any(v => !fleet.IsAvailable(v) && BeginOf(context, v, request) is not null);
+        var request = _plan.RequestOf(task);
+        return Enumerable.Range(0, _plan.Fleet.Count)
+            .Any(v => !_fleet.IsAvailable(v) && BeginOf(context, v, request) is not null);
     }
 
     /// <summary>When a vehicle would begin the delivery of a request if it were in its depot now, without other stops,
     /// in microseconds; null if it could not serve it in time.</summary>
     private long? BeginOf(AgentContext context, int vehicle, TransportRequest request)
     {
-        var spec = plan.Fleet[vehicle];
+        var spec = _plan.Fleet[vehicle];
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
         var at = route.BestInsertion(request);
         if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || !at.IsFeasible)
@@ -244,7 +244,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         static ServiceSite Open(ServiceSite site) =>
             site with { Window = site.Window with { Due = TimeWindow.Latest } };
-        return !plan.ServesLate ? request : request with
+        return !_plan.ServesLate ? request : request with
         {
             Pickup = request.Pickup is { } pickup ? Open(pickup) : null,
             Delivery = Open(request.Delivery),
@@ -255,9 +255,9 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// serves it late.</summary>
     private TaskSpec AllowLateness(AgentContext context, TaskSpec task)
     {
-        var request = plan.RequestOf(task);
+        var request = _plan.RequestOf(task);
         long? Earliest(TransportRequest wanted) =>
-            Enumerable.Range(0, plan.Fleet.Count).Min(v => BeginOf(context, v, wanted));
+            Enumerable.Range(0, _plan.Fleet.Count).Min(v => BeginOf(context, v, wanted));
         if (Earliest(request) is not null || Earliest(Late(request)) is not { } begin)
         {
             return task;
@@ -278,26 +278,26 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         Note(AllocationChange.Again);
-        fleet.Track(task.Id);
-        replacing.Remove(task.Id.Number);
+        _fleet.Track(task.Id);
+        _replacing.Remove(task.Id.Number);
         var revised = task;
-        if (lastHolder != AgentId.None && fleet.IsAboard(lastHolder, task.Id.Number))
+        if (lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, task.Id.Number))
         {
-            var at = fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
+            var at = _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
             revised = revised with { Locations = [at, task.Locations[^1]] };
             context.Emit(new LoadStranded(task.Id.Number, at));
         }
 
         var isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
-        if (isRefused && !withoutRoom.Add(task.Id.Number) && context.Now.Micros >= plan.PlanningEndMicros
-            && plan.ServesLate && !MayBeServedAfterRepair(context, revised))
+        if (isRefused && !_withoutRoom.Add(task.Id.Number) && context.Now.Micros >= _plan.PlanningEndMicros
+            && _plan.ServesLate && !MayBeServedAfterRepair(context, revised))
         {
             SimTime from = SimTime.Max(task.WindowEnd, context.Now);
             SimTime end = from + SimDuration.FromMillis(300_000 + ((from - task.WindowStart).Micros / 4000));
             revised = revised with { WindowEnd = end.Micros <= TimeWindow.Latest ? end : task.WindowEnd };
         }
 
-        return kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
+        return _kept.Contains(task.Id.Number) ? AllowLateness(context, revised) : revised;
     }
 
     /// <summary>
@@ -321,7 +321,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         return turn < 0 ? turn + 4 : turn;
     }
 
-    private bool IsNegotiating(AgentContext context) => session.IsOpen || fleet.IsCalling(context);
+    private bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);
 
     /// <summary>
     /// Handles a vehicle's return after a breakdown. It gets loads back that are not reassigned; for the others the new
@@ -329,7 +329,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// </summary>
     private void Clear(AgentContext context, int vehicle, VehicleRepaired repaired)
     {
-        fleet.Record(vehicle, repaired.Position, onTour: true, repaired.Aboard);
+        _fleet.Record(vehicle, repaired.Position, onTour: true, repaired.Aboard);
         if (IsNegotiating(context))
         {
             return; // Their reassignment may be under negotiation; the vehicle will ask again.
@@ -341,7 +341,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         var kept = new List<LoadAboard>();
         foreach (var (id, _) in repaired.Aboard)
         {
-            if (!fleet.IsOpen(id) || !fleet.IsAboard(self, id))
+            if (!_fleet.IsOpen(id) || !_fleet.IsAboard(self, id))
             {
                 fetched.Add(id);
             }
@@ -372,7 +372,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         if (holder == AgentId.None)
         {
             ContractNet.Transfer(context, task, award, reason: null);
-            fleet.Track(task);
+            _fleet.Track(task);
         }
         else if (holder == carrier)
         {
@@ -395,12 +395,12 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     public void OnKept(AgentContext context, AgentId by, CancelAnswer answer)
     {
         var id = answer.Conversation.Task.Number;
-        if (fleet.IsOpen(id))
+        if (_fleet.IsOpen(id))
         {
-            fleet.RecordLoads(FleetDirectory.IndexOf(by), [new LoadAboard(id, answer.Attempt)]);
+            _fleet.RecordLoads(FleetDirectory.IndexOf(by), [new LoadAboard(id, answer.Attempt)]);
         }
 
-        if (!fleet.IsOpen(id) || !fleet.IsAboard(by, id))
+        if (!_fleet.IsOpen(id) || !_fleet.IsAboard(by, id))
         {
             context.Send(by, new LoadIsGone(id));
         }

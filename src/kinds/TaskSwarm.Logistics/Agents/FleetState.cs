@@ -5,19 +5,19 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>The dispatcher's knowledge of its vehicles and loads, from their messages and its contract net.</summary>
 internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNet) : IRestorable
 {
-    private readonly (Vec3 Position, bool OnTour)[] vehicles = [.. plan.Fleet.Select(v => (v.Depot, false))];
-    private readonly SortedDictionary<int, (int Vehicle, int Attempt)> carriers = [];
+    private readonly (Vec3 Position, bool OnTour)[] _vehicles = [.. plan.Fleet.Select(v => (v.Depot, false))];
+    private readonly SortedDictionary<int, (int Vehicle, int Attempt)> _carriers = [];
 
     /// <summary>The vehicles that a directory has named and that have not been heard since. Only holders are watched
     /// then, so that is all there is to know of the failure of others.</summary>
-    private readonly SortedSet<int> silent = [];
+    private readonly SortedSet<int> _silent = [];
 
     /// <summary>By request, the lowest bid that a directory expects of the vehicles that it has not named.</summary>
-    private readonly SortedDictionary<int, double> nextBids = [];
+    private readonly SortedDictionary<int, double> _nextBids = [];
     [Transient]
-    private Holdings? holdings;
+    private Holdings? _holdings;
     [Transient]
-    private NearbyVehicles? nearby;
+    private NearbyVehicles? _nearby;
 
     /// <summary>The last round of any session: vehicles answer only to later ones.</summary>
     public RoundStep LastRound { get; set; }
@@ -31,7 +31,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     public bool HasOpenRequests => contractNet.OpenCount > 0;
 
     /// <summary>The vehicles that are not considered failed.</summary>
-    public IEnumerable<int> Available => Enumerable.Range(0, vehicles.Length).Where(IsAvailable);
+    public IEnumerable<int> Available => Enumerable.Range(0, _vehicles.Length).Where(IsAvailable);
 
     /// <summary>The open requests that no working vehicle has aboard, with their holders;
     /// <see cref="AuctionState.Nobody"/> for none.</summary>
@@ -39,7 +39,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
         .Where(t => CarrierOf(t.Id.Number) is null)
         .Select(t => (plan.RequestOf(t), FleetDirectory.IndexOf(contractNet.HolderOf(t.Id))));
 
-    public Holdings Holdings => holdings ??= IndexHoldings();
+    public Holdings Holdings => _holdings ??= IndexHoldings();
 
     /// <summary>Those of <see cref="Assignable"/> that one of some vehicles holds, or nobody.</summary>
     public IEnumerable<(TransportRequest Request, int Holder)> AssignableAmong(IEnumerable<int> holders) =>
@@ -51,34 +51,34 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>The vehicles to call next for a task; they count as silent until they are heard.</summary>
     public List<int> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
     {
-        (var named, nextBids[task.Id.Number]) = (nearby ??= new NearbyVehicles(plan, this)).For(
+        (var named, _nextBids[task.Id.Number]) = (_nearby ??= new NearbyVehicles(plan, this)).For(
             plan.RequestOf(task), context.Now.Micros, count,
             vehicle => Answers(vehicle) && isWanted(FleetDirectory.Vehicle(vehicle)));
-        silent.UnionWith(named);
+        _silent.UnionWith(named);
         Called.UnionWith(named.Select(FleetDirectory.Vehicle));
         return named;
     }
 
     /// <summary>Whether a vehicle that has not been called for a task might bid less than all so far.</summary>
     public bool MayBeUndercut(TaskId task, IReadOnlyList<Bid> bids) =>
-        nextBids.TryGetValue(task.Number, out var next) && next < bids.Min(bid => bid.Cost);
+        _nextBids.TryGetValue(task.Number, out var next) && next < bids.Min(bid => bid.Cost);
 
-    public void Hear(AgentId sender) => silent.Remove(FleetDirectory.IndexOf(sender));
+    public void Hear(AgentId sender) => _silent.Remove(FleetDirectory.IndexOf(sender));
 
     /// <summary>Whether a vehicle is available and has answered its last call.</summary>
-    public bool Answers(int vehicle) => IsAvailable(vehicle) && !silent.Contains(vehicle);
+    public bool Answers(int vehicle) => IsAvailable(vehicle) && !_silent.Contains(vehicle);
 
     /// <summary>Follows the contract net; to be called whenever a task is opened or closed or changes hands.</summary>
-    public void Track(TaskId task) => holdings?.Set(
+    public void Track(TaskId task) => _holdings?.Set(
         task.Number, IsOpen(task.Number) ? FleetDirectory.IndexOf(contractNet.HolderOf(task)) : null);
 
     public bool IsAvailable(int vehicle) => !contractNet.IsFailed(FleetDirectory.Vehicle(vehicle));
 
-    public bool IsOnTour(int vehicle) => vehicles[vehicle].OnTour;
+    public bool IsOnTour(int vehicle) => _vehicles[vehicle].OnTour;
 
     /// <summary>Whether a vehicle is on tour or where its last one has ended, outside its depot.</summary>
     public bool IsAway(int vehicle) => IsOnTour(vehicle)
-        || (plan.Fleet[vehicle] is { End: not null, Depot: var depot } && vehicles[vehicle].Position != depot);
+        || (plan.Fleet[vehicle] is { End: not null, Depot: var depot } && _vehicles[vehicle].Position != depot);
 
     public bool IsOpen(int request) => contractNet.Find(new TaskId(request)) is not null;
 
@@ -95,18 +95,18 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>Whether bids or awards of a call may still be in transit.</summary>
     public bool IsCalling(AgentContext context) => context.Now < CallsEndAt;
 
-    public Vec3 PositionOf(int vehicle) => vehicles[vehicle].Position;
+    public Vec3 PositionOf(int vehicle) => _vehicles[vehicle].Position;
 
     public bool IsAboard(AgentId vehicle, int request) =>
-        carriers.TryGetValue(request, out var carrier) && carrier.Vehicle == FleetDirectory.IndexOf(vehicle);
+        _carriers.TryGetValue(request, out var carrier) && carrier.Vehicle == FleetDirectory.IndexOf(vehicle);
 
     /// <summary>The working vehicle that has a load aboard, regardless of the award's holder; null for none.</summary>
     public int? CarrierOf(int request) =>
-        carriers.TryGetValue(request, out var carrier) && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
+        _carriers.TryGetValue(request, out var carrier) && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
 
     public void Record(int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
     {
-        vehicles[vehicle] = (position, onTour);
+        _vehicles[vehicle] = (position, onTour);
         RecordLoads(vehicle, aboard);
     }
 
@@ -119,20 +119,20 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
         foreach (var load in aboard)
         {
             if (IsOpen(load.Request)
-                && (!carriers.TryGetValue(load.Request, out var known) || known.Attempt <= load.Attempt))
+                && (!_carriers.TryGetValue(load.Request, out var known) || known.Attempt <= load.Attempt))
             {
-                carriers[load.Request] = (vehicle, load.Attempt);
+                _carriers[load.Request] = (vehicle, load.Attempt);
             }
         }
     }
 
     public void Forget(int request)
     {
-        carriers.Remove(request);
-        nextBids.Remove(request);
+        _carriers.Remove(request);
+        _nextBids.Remove(request);
     }
 
-    void IRestorable.OnRestored() => holdings = null;
+    void IRestorable.OnRestored() => _holdings = null;
 
     private Holdings IndexHoldings()
     {

@@ -21,17 +21,17 @@ internal sealed class NearbyVehicles
     /// <summary>A bid of 1 in the unit of costs of routes.</summary>
     private const double CostOfBid = 1e9;
 
-    private readonly FleetPlan plan;
-    private readonly FleetState fleet;
-    private readonly int[][] twins;
-    private readonly PointTree depots;
+    private readonly FleetPlan _plan;
+    private readonly FleetState _fleet;
+    private readonly int[][] _twins;
+    private readonly PointTree _depots;
 
     public NearbyVehicles(FleetPlan plan, FleetState fleet)
     {
-        (this.plan, this.fleet) = (plan, fleet);
+        (_plan, _fleet) = (plan, fleet);
         var firstTwins = AuctionState.FirstTwins(plan.Fleet);
-        twins = [.. Enumerable.Range(0, firstTwins.Length).GroupBy(v => firstTwins[v]).Select(g => g.ToArray())];
-        depots = new PointTree(twins.Select(group => plan.Fleet[group[0]].Depot));
+        _twins = [.. Enumerable.Range(0, firstTwins.Length).GroupBy(v => firstTwins[v]).Select(g => g.ToArray())];
+        _depots = new PointTree(_twins.Select(group => plan.Fleet[group[0]].Depot));
     }
 
     /// <summary>Finds at most so many of the wanted vehicles that have the skills, the capacity, the range and a
@@ -41,19 +41,19 @@ internal sealed class NearbyVehicles
         TransportRequest request, long now, int count, Predicate<int> isWanted)
     {
         var first = request.Pickup ?? request.Delivery;
-        bool Suits(int vehicle) => plan.Fleet[vehicle] is var spec && spec.IsSkilledFor(request)
+        bool Suits(int vehicle) => _plan.Fleet[vehicle] is var spec && spec.IsSkilledFor(request)
             && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Window.Due
             && spec.Shift.Due >= Math.Max(now, request.Delivery.Window.Ready) && IsInRange(spec, request);
 
         var looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);
-        var passing = fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
-            .Concat(request.Pickup is null ? [] : fleet.Holdings.HoldersAround(first.Place).Take(looked));
+        var passing = _fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
+            .Concat(request.Pickup is null ? [] : _fleet.Holdings.HoldersAround(first.Place).Take(looked));
         (double Bid, int Vehicle)[] ranked =
         [
             .. passing.Distinct().Where(vehicle => Suits(vehicle) && isWanted(vehicle))
                 .Select(vehicle => (ExpectedBid(vehicle, request), vehicle)).Order(),
         ];
-        var idle = depots.Nearest(first.Place).Select(depot => twins[depot.Point]).Where(group => Suits(group[0]))
+        var idle = _depots.Nearest(first.Place).Select(depot => _twins[depot.Point]).Where(group => Suits(group[0]))
             .Take(looked).SelectMany(group => IdleOf(group, first.Place, isWanted))
             .Take(Math.Max(count / IdleEvery, count - ranked.Length)).ToList();
         var named = count - idle.Count;
@@ -70,13 +70,13 @@ internal sealed class NearbyVehicles
     /// <summary>Of equal vehicles without requests the first in the depot, since the others would bid the same, and the
     /// nearest of those on their way back.</summary>
     private IEnumerable<int> IdleOf(int[] group, Vec3 place, Predicate<int> isWanted) => group
-        .Where(vehicle => !fleet.HoldsAny(vehicle) && isWanted(vehicle))
-        .GroupBy(fleet.IsAway)
-        .Select(alike => alike.MinBy(vehicle => fleet.PositionOf(vehicle).DistanceTo(place)));
+        .Where(vehicle => !_fleet.HoldsAny(vehicle) && isWanted(vehicle))
+        .GroupBy(_fleet.IsAway)
+        .Select(alike => alike.MinBy(vehicle => _fleet.PositionOf(vehicle).DistanceTo(place)));
 
     private double ExpectedBid(int vehicle, TransportRequest request)
     {
-        var spec = plan.Fleet[vehicle];
+        var spec = _plan.Fleet[vehicle];
         var metres = DistanceTo(vehicle, request.Delivery.Place)
             + (request.Pickup is { } pickup ? DistanceTo(vehicle, pickup.Place) : 0);
         return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / CostOfBid;
@@ -86,13 +86,13 @@ internal sealed class NearbyVehicles
     private double DistanceTo(int vehicle, Vec3 place)
     {
         var squared = Math.Min(
-            (place - fleet.PositionOf(vehicle)).LengthSquared, (place - plan.Fleet[vehicle].LastPlace).LengthSquared);
-        foreach (var id in fleet.Holdings.Of(vehicle))
+            (place - _fleet.PositionOf(vehicle)).LengthSquared, (place - _plan.Fleet[vehicle].LastPlace).LengthSquared);
+        foreach (var id in _fleet.Holdings.Of(vehicle))
         {
-            var held = plan.Requests[id];
+            var held = _plan.Requests[id];
             squared = Math.Min(squared, (place - held.Delivery.Place).LengthSquared);
             if (held.Pickup is { } pickup && (place - pickup.Place).LengthSquared < squared
-                && fleet.CarrierOf(id) is null)
+                && _fleet.CarrierOf(id) is null)
             {
                 squared = (place - pickup.Place).LengthSquared;
             }

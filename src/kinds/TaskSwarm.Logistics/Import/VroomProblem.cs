@@ -21,68 +21,68 @@ internal sealed class VroomProblem
     private static readonly string[] Unknown =
         ["steps", "max_travel_time", "setup_per_type", "service_per_type", "per_task_hour", "max_load"];
 
-    private readonly JsonObject root;
-    private readonly string file;
-    private readonly VroomPlaces places;
-    private readonly FleetScenario scenario = new();
-    private readonly List<Problem> problems = [];
-    private readonly List<string> notes = [];
-    private readonly double zero;
-    private readonly double horizon;
+    private readonly JsonObject _root;
+    private readonly string _file;
+    private readonly VroomPlaces _places;
+    private readonly FleetScenario _scenario = new();
+    private readonly List<Problem> _problems = [];
+    private readonly List<string> _notes = [];
+    private readonly double _zero;
+    private readonly double _horizon;
 
     public VroomProblem(JsonMatrices json, string file)
     {
-        (root, this.file) = (json.Rest?.AsObject() ?? [], file);
-        places = new VroomPlaces(Parts, json.HasAny ? json.ToFile().Matrices.First() : null);
+        (_root, _file) = (json.Rest?.AsObject() ?? [], file);
+        _places = new VroomPlaces(Parts, json.HasAny ? json.ToFile().Matrices.First() : null);
         double[] opens = [.. Parts.SelectMany(Windows).Select(window => (double?)window[0] ?? 0).DefaultIfEmpty()];
-        zero = Math.Floor(opens.Where(time => time >= Timestamps).DefaultIfEmpty().Min() / Day) * Day;
-        horizon = (Math.Ceiling((opens.Max() - zero) / Day) + 14) * Day;
+        _zero = Math.Floor(opens.Where(time => time >= Timestamps).DefaultIfEmpty().Min() / Day) * Day;
+        _horizon = (Math.Ceiling((opens.Max() - _zero) / Day) + 14) * Day;
     }
 
     private IEnumerable<JsonObject> Parts =>
     [
-        .. Items(root, "vehicles"), .. Items(root, "jobs"),
-        .. Items(root, "shipments").SelectMany(s => new[] { s["pickup"], s["delivery"] }).OfType<JsonObject>(),
+        .. Items(_root, "vehicles"), .. Items(_root, "jobs"),
+        .. Items(_root, "shipments").SelectMany(s => new[] { s["pickup"], s["delivery"] }).OfType<JsonObject>(),
     ];
 
     public ImportResult ToScenario()
     {
-        scenario.Head["duration"] = Seconds(horizon + Day);
-        scenario.Head["lateService"] = false;
-        Set(scenario.Head, "start", zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(zero):yyyy-MM-dd}"));
-        scenario.Vehicles.AddRange(Items(root, "vehicles").Select(VehicleOf));
-        scenario.Requests.AddRange(
-            [.. Items(root, "jobs").SelectMany(JobOf), .. Items(root, "shipments").Select(ShipmentOf)]);
-        if (scenario.Vehicles.Count == 0 || scenario.Requests.Count == 0)
+        _scenario.Head["duration"] = Seconds(_horizon + Day);
+        _scenario.Head["lateService"] = false;
+        Set(_scenario.Head, "start", _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}"));
+        _scenario.Vehicles.AddRange(Items(_root, "vehicles").Select(VehicleOf));
+        _scenario.Requests.AddRange(
+            [.. Items(_root, "jobs").SelectMany(JobOf), .. Items(_root, "shipments").Select(ShipmentOf)]);
+        if (_scenario.Vehicles.Count == 0 || _scenario.Requests.Count == 0)
         {
-            throw new InvalidDataException(scenario.Vehicles.Count == 0 ? "no vehicles" : "neither jobs nor shipments");
+            throw new InvalidDataException(_scenario.Vehicles.Count == 0 ? "no vehicles" : "neither jobs nor shipments");
         }
 
-        string path = Path.GetFullPath(file);
-        if (places.Rows is { } rows)
+        string path = Path.GetFullPath(_file);
+        if (_places.Rows is { } rows)
         {
-            scenario.Head["travel"] = new JsonObject { ["matrix"] = path, ["places"] = new JsonArray(rows) };
+            _scenario.Head["travel"] = new JsonObject { ["matrix"] = path, ["places"] = new JsonArray(rows) };
         }
 
         NoteAssumptions();
-        return problems.Count > 0
-            ? new ImportResult(null, [.. problems.Take(InstanceLimits.MaxErrors)])
-            : new ImportResult(scenario.ToYaml(file), []) { Notes = [.. notes.Distinct()], Files = [path] };
+        return _problems.Count > 0
+            ? new ImportResult(null, [.. _problems.Take(InstanceLimits.MaxErrors)])
+            : new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Distinct()], Files = [path] };
     }
 
     private void NoteAssumptions()
     {
         JsonObject[] all =
             [.. Parts.SelectMany(p => Items(p, "breaks").Append(p).Append(p["costs"]?.AsObject() ?? []))];
-        notes.AddRange(Unknown.Where(key => all.Any(p => p[key] is not null)).Select(key => $"left out {key}"));
-        if (root["matrices"]?.AsObject().Any(profile => profile.Value?["costs"] is not null) == true)
+        _notes.AddRange(Unknown.Where(key => all.Any(p => p[key] is not null)).Select(key => $"left out {key}"));
+        if (_root["matrices"]?.AsObject().Any(profile => profile.Value?["costs"] is not null) == true)
         {
-            notes.Add("left out the matrix of costs: plans minimise the travel time");
+            _notes.Add("left out the matrix of costs: plans minimise the travel time");
         }
 
-        if (places.Rows is null || places.IsDrawn)
+        if (_places.Rows is null || _places.IsDrawn)
         {
-            notes.Add(places.IsDrawn
+            _notes.Add(_places.IsDrawn
                 ? "the problem has no coordinates: its map is drawn from the travel times"
                 : OrderTables.AssumptionAt(RoadSpeed));
         }
@@ -95,14 +95,14 @@ internal sealed class VroomProblem
         JsonNode end =
             (vehicle["end"] ?? vehicle["end_index"]) is null ? VehiclePlace.LastStop : PlaceOf(vehicle, "end");
         Set(made, "id", vehicle["id"]);
-        Set(made, "depot", scenario.DepotAt(start, Invariant($"depot-{scenario.Depots.Count + 1}")));
+        Set(made, "depot", _scenario.DepotAt(start, Invariant($"depot-{_scenario.Depots.Count + 1}")));
         Set(made, "end", JsonNode.DeepEquals(start, end) ? null : end);
         Set(made, "detour", OrderTables.UsualDetour);
-        Set(made, "profile", root["matrices"] is null ? null : vehicle["profile"]);
+        Set(made, "profile", _root["matrices"] is null ? null : vehicle["profile"]);
         Set(made, "speedFactor", vehicle["speed_factor"]);
         Set(made, "capacity", Amounts(vehicle["capacity"]));
         Set(made, "shift", Window(Windows(vehicle).FirstOrDefault()));
-        Set(made, "turnaround", Seconds(horizon)); // No second tour fits into its shift.
+        Set(made, "turnaround", Seconds(_horizon)); // No second tour fits into its shift.
         Set(made, "skills", Skills(vehicle));
         Set(made, "maxStops", vehicle["max_tasks"]);
         Set(made, "range", vehicle["max_distance"] is { } metres ? metres + "m" : null);
@@ -117,7 +117,7 @@ internal sealed class VroomProblem
     {
         if (Windows(rest).Count() > 1)
         {
-            notes.Add("breaks with several windows are taken in the first");
+            _notes.Add("breaks with several windows are taken in the first");
         }
 
         var made = new JsonObject { ["window"] = Window(Windows(rest).FirstOrDefault()) };
@@ -138,7 +138,7 @@ internal sealed class VroomProblem
         yield return made;
         if (brought is not null && fetched is not null)
         {
-            notes.Add("a job with a delivery and a pickup becomes two requests, which may be served apart");
+            _notes.Add("a job with a delivery and a pickup becomes two requests, which may be served apart");
             JsonObject back = RequestOf($"job-{job["id"]}-return", job, fetched), site = SiteOf(job);
             site.Remove("service");
             back["pickup"] = site;
@@ -179,12 +179,12 @@ internal sealed class VroomProblem
 
     private JsonNode PlaceOf(JsonObject item, string field)
     {
-        JsonNode? place = places.Of(item, field);
+        JsonNode? place = _places.Of(item, field);
         if (place is null)
         {
-            problems.Add(new Problem(
-                new SourcePlace(file, 0, 0), $"{field} of {item["id"]}", "no place",
-                places.Rows is null ? "[longitude, latitude]" : $"a row of the matrix in {field}_index"));
+            _problems.Add(new Problem(
+                new SourcePlace(_file, 0, 0), $"{field} of {item["id"]}", "no place",
+                _places.Rows is null ? "[longitude, latitude]" : $"a row of the matrix in {field}_index"));
         }
 
         return place ?? "nowhere";
@@ -213,8 +213,8 @@ internal sealed class VroomProblem
 
     private JsonNode Window(JsonArray? ends)
     {
-        double from = Math.Max(0, (double?)ends?[0] - zero ?? 0);
-        double to = Math.Min(horizon, (double?)ends?[1] - zero ?? horizon);
+        double from = Math.Max(0, (double?)ends?[0] - _zero ?? 0);
+        double to = Math.Min(_horizon, (double?)ends?[1] - _zero ?? _horizon);
         return from % 60 == 0 && to % 60 == 0 && from <= to && to <= Day
             ? $"{Clock(from)}-{Clock(to)}"
             : new JsonArray(Seconds(from), Seconds(to));

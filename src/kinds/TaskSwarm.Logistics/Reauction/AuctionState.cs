@@ -11,34 +11,34 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     /// <summary>Holder of an unassigned request.</summary>
     public const int Nobody = -1;
 
-    private readonly SortedDictionary<int, Entry> entries = [];
-    private readonly long[] cost = new long[fleet.Count];
-    private readonly int[] version = new int[fleet.Count];
-    private readonly int[] held = new int[fleet.Count];
-    private readonly bool[] away = new bool[fleet.Count];
-    private readonly bool[] absent = new bool[fleet.Count];
-    private readonly int[] firstTwin = FirstTwins(fleet);
+    private readonly SortedDictionary<int, Entry> _entries = [];
+    private readonly long[] _cost = new long[fleet.Count];
+    private readonly int[] _version = new int[fleet.Count];
+    private readonly int[] _held = new int[fleet.Count];
+    private readonly bool[] _away = new bool[fleet.Count];
+    private readonly bool[] _absent = new bool[fleet.Count];
+    private readonly int[] _firstTwin = FirstTwins(fleet);
     [Transient]
-    private readonly HashSet<Vec3> depots = [.. fleet.Select(v => v.Depot)];
+    private readonly HashSet<Vec3> _depots = [.. fleet.Select(v => v.Depot)];
     [Transient]
-    private readonly bool[] hasIdleBidder = new bool[fleet.Count];
-    private int[] members = [.. Enumerable.Range(0, fleet.Count)];
+    private readonly bool[] _hasIdleBidder = new bool[fleet.Count];
+    private int[] _members = [.. Enumerable.Range(0, fleet.Count)];
 
     /// <summary>The vehicles that take part and have not fallen silent, ascending.</summary>
-    public IEnumerable<int> Present => members.Where(v => !absent[v]);
+    public IEnumerable<int> Present => _members.Where(v => !_absent[v]);
 
     /// <summary>The requests that can be reassigned, by number.</summary>
-    public IEnumerable<TransportRequest> Requests => entries.Values.Select(e => e.Request);
+    public IEnumerable<TransportRequest> Requests => _entries.Values.Select(e => e.Request);
 
-    public int Count => entries.Count;
+    public int Count => _entries.Count;
 
     /// <summary>Numbers of the unassigned requests, ascending.</summary>
     public IEnumerable<int> Open =>
-        entries.Where(e => e.Value.Holder == Nobody).Select(e => e.Key).Take(OpenCount);
+        _entries.Where(e => e.Value.Holder == Nobody).Select(e => e.Key).Take(OpenCount);
 
     /// <summary>The priorities of the unassigned requests, highest first.</summary>
     public int[] OpenPriorities =>
-        OpenCount == 0 ? [] : [.. Open.Select(id => entries[id].Request.Priority).OrderDescending()];
+        OpenCount == 0 ? [] : [.. Open.Select(id => _entries[id].Request.Priority).OrderDescending()];
 
     public int OpenCount { get; private set; }
 
@@ -46,7 +46,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     public long TotalCost { get; private set; }
 
     /// <summary>Number of vehicles that hold at least one request.</summary>
-    public int VehiclesUsed => members.Count(v => held[v] > 0);
+    public int VehiclesUsed => _members.Count(v => _held[v] > 0);
 
     /// <summary>For each vehicle the first of the fleet that equals it but for the name.</summary>
     public static int[] FirstTwins(IReadOnlyList<VehicleSpec> fleet)
@@ -55,21 +55,21 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
         return [.. fleet.Select(v => v with { Name = "" }).Select((v, i) => first.TryAdd(v, i) ? i : first[v])];
     }
 
-    public bool Knows(int request) => entries.ContainsKey(request);
+    public bool Knows(int request) => _entries.ContainsKey(request);
 
-    public TransportRequest Request(int request) => entries[request].Request;
+    public TransportRequest Request(int request) => _entries[request].Request;
 
     /// <summary>Holder of a request; <see cref="Nobody"/> if it is unassigned.</summary>
-    public int HolderOf(int request) => entries[request].Holder;
+    public int HolderOf(int request) => _entries[request].Holder;
 
-    public int HeldBy(int vehicle) => held[vehicle];
+    public int HeldBy(int vehicle) => _held[vehicle];
 
-    public long CostOf(int vehicle) => cost[vehicle];
+    public long CostOf(int vehicle) => _cost[vehicle];
 
     /// <summary>Adds a request, unassigned.</summary>
     public void Add(TransportRequest request)
     {
-        entries.Add(request.Id, new Entry(request));
+        _entries.Add(request.Id, new Entry(request));
         OpenCount++;
     }
 
@@ -78,22 +78,22 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     /// requests are neighbours.
     /// </summary>
     public TransportRequest WithoutDepot(TransportRequest request) =>
-        depots.Count > 1 && request.Pickup is { } pickup && depots.Contains(pickup.Place)
+        _depots.Count > 1 && request.Pickup is { } pickup && _depots.Contains(pickup.Place)
             ? request with { Pickup = null }
             : request;
 
     public void Assign(int request, int vehicle)
     {
-        var entry = entries[request];
+        var entry = _entries[request];
         OpenCount += (vehicle == Nobody ? 1 : 0) - (entry.Holder == Nobody ? 1 : 0);
         if (entry.Holder != Nobody)
         {
-            held[entry.Holder]--;
+            _held[entry.Holder]--;
         }
 
         if (vehicle != Nobody)
         {
-            held[vehicle]++;
+            _held[vehicle]++;
         }
 
         entry.Holder = vehicle;
@@ -101,28 +101,28 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
 
     public void SetPlan(int vehicle, int planVersion, long planCost)
     {
-        version[vehicle] = planVersion;
-        TotalCost += planCost - cost[vehicle];
-        cost[vehicle] = planCost;
+        _version[vehicle] = planVersion;
+        TotalCost += planCost - _cost[vehicle];
+        _cost[vehicle] = planCost;
     }
 
     /// <summary>Sets whether a vehicle is on tour or otherwise differs from identical vehicles.</summary>
-    public void SetAway(int vehicle, bool isAway) => away[vehicle] = isAway;
+    public void SetAway(int vehicle, bool isAway) => _away[vehicle] = isAway;
 
     /// <summary>Excludes a vehicle that has failed or does not answer.</summary>
-    public void SetAbsent(int vehicle) => absent[vehicle] = true;
+    public void SetAbsent(int vehicle) => _absent[vehicle] = true;
 
-    public bool IsAbsent(int vehicle) => absent[vehicle];
+    public bool IsAbsent(int vehicle) => _absent[vehicle];
 
     /// <summary>Removes all requests, for a session among some vehicles, ascending. What a session costs depends on
     /// their number, not on the fleet's.</summary>
     public void Begin(int[] vehicles)
     {
-        entries.Clear();
-        (members, TotalCost, OpenCount) = (vehicles, 0, 0);
-        foreach (var v in members)
+        _entries.Clear();
+        (_members, TotalCost, OpenCount) = (vehicles, 0, 0);
+        foreach (var v in _members)
         {
-            (held[v], cost[v], version[v], absent[v]) = (0, 0, 0, false);
+            (_held[v], _cost[v], _version[v], _absent[v]) = (0, 0, 0, false);
         }
     }
 
@@ -131,27 +131,27 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
         int seat = SeatOf(vehicle);
         foreach (InsertionQuote quote in quotes)
         {
-            Entry entry = entries[quote.Request];
+            Entry entry = _entries[quote.Request];
             if (entry.Version.Length == 0)
             {
-                (entry.Version, entry.Cost) = (new int[members.Length], new long[members.Length]);
+                (entry.Version, entry.Cost) = (new int[_members.Length], new long[_members.Length]);
                 Array.Fill(entry.Version, Entry.NoQuote);
             }
 
-            (entry.Version[seat], entry.Cost[seat]) = (version[vehicle], quote.Cost);
+            (entry.Version[seat], entry.Cost[seat]) = (_version[vehicle], quote.Cost);
         }
     }
 
     /// <summary>Invalidates all bids, because time has advanced.</summary>
     public void ForgetQuotes()
     {
-        foreach (var entry in entries.Values)
+        foreach (var entry in _entries.Values)
         {
             Array.Fill(entry.Version, Entry.NoQuote);
         }
     }
 
-    public Quotes QuotesOn(int request) => new(this, entries[request]);
+    public Quotes QuotesOn(int request) => new(this, _entries[request]);
 
     /// <summary>
     /// Collects the vehicles to ask for bids: every vehicle with loads or on tour, and one of each group of identical
@@ -160,23 +160,23 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     public void CollectBidders(List<int> bidders)
     {
         bidders.Clear();
-        foreach (var v in members)
+        foreach (var v in _members)
         {
-            var isIdle = held[v] == 0 && !away[v];
-            if (!absent[v] && !(isIdle && hasIdleBidder[firstTwin[v]]))
+            var isIdle = _held[v] == 0 && !_away[v];
+            if (!_absent[v] && !(isIdle && _hasIdleBidder[_firstTwin[v]]))
             {
-                hasIdleBidder[firstTwin[v]] |= isIdle;
+                _hasIdleBidder[_firstTwin[v]] |= isIdle;
                 bidders.Add(v);
             }
         }
 
         foreach (var v in bidders)
         {
-            hasIdleBidder[firstTwin[v]] = false;
+            _hasIdleBidder[_firstTwin[v]] = false;
         }
     }
 
-    private int SeatOf(int vehicle) => members.Length == cost.Length ? vehicle : Array.BinarySearch(members, vehicle);
+    private int SeatOf(int vehicle) => _members.Length == _cost.Length ? vehicle : Array.BinarySearch(_members, vehicle);
 
     /// <summary>The bids on one request.</summary>
     internal readonly struct Quotes(AuctionState state, Entry entry)
@@ -184,7 +184,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
         /// <summary>A vehicle's bid, which may be <see cref="Insertion.Impossible"/>; null without a valid
         /// one.</summary>
         public long? Of(int vehicle) => entry.Version.Length > 0 && state.SeatOf(vehicle) is var seat
-            && entry.Version[seat] == state.version[vehicle] ? entry.Cost[seat] : null;
+            && entry.Version[seat] == state._version[vehicle] ? entry.Cost[seat] : null;
     }
 
     /// <summary>A request, and from its first bid on the bids of all members, in their order.</summary>

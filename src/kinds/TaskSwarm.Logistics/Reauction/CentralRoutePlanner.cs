@@ -7,10 +7,10 @@ namespace TaskSwarm.Logistics.Reauction;
 /// </summary>
 internal sealed class CentralRoutePlanner : RoundInitiator
 {
-    private readonly SortedDictionary<int, VehicleState> reports = [];
-    private readonly SortedDictionary<int, IReadOnlyList<Stop>> routes = [];
-    private Phase phase;
-    private bool isRefused;
+    private readonly SortedDictionary<int, VehicleState> _reports = [];
+    private readonly SortedDictionary<int, IReadOnlyList<Stop>> _routes = [];
+    private Phase _phase;
+    private bool _isRefused;
 
     private enum Phase
     {
@@ -22,10 +22,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         Settling,
     }
 
-    public override bool IsIdle => phase == Phase.Idle;
+    public override bool IsIdle => _phase == Phase.Idle;
 
     /// <summary>Whether all routes have been reported, so that <see cref="Plan"/> is due.</summary>
-    public bool IsPolled => phase == Phase.Polled;
+    public bool IsPolled => _phase == Phase.Polled;
 
     /// <summary>Whether the last session's plan took effect.</summary>
     public bool IsKept { get; private set; }
@@ -41,10 +41,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     {
         NextRound();
         NextStep();
-        phase = Phase.Polling;
-        (isRefused, IsKept) = (false, false);
-        reports.Clear();
-        routes.Clear();
+        _phase = Phase.Polling;
+        (_isRefused, IsKept) = (false, false);
+        _reports.Clear();
+        _routes.Clear();
         Holders.Clear();
         Unplaced.Clear();
         foreach (var vehicle in vehicles)
@@ -57,7 +57,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
     /// <summary>Whether a vehicle takes part and its route holds a request that can still be reassigned.</summary>
     public bool MayMove(int vehicle, int request) =>
-        reports.TryGetValue(vehicle, out var report) && report.IsOpen(request);
+        _reports.TryGetValue(vehicle, out var report) && report.IsOpen(request);
 
     /// <summary>Plans all routes; <see cref="SendRoutes"/> is due after the planning time.</summary>
     /// <param name="fleet">The strategy, and the roads of each vehicle, which its report does not carry.</param>
@@ -70,10 +70,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
     {
         var router = fleet.Router!;
-        var vehicles = reports.Keys.ToArray();
+        var vehicles = _reports.Keys.ToArray();
         var problem = new RoutingProblem
         {
-            Vehicles = [.. reports.Select(r => r.Value with
+            Vehicles = [.. _reports.Select(r => r.Value with
             {
                 Vehicle = r.Value.Vehicle with { Roads = fleet.Fleet[r.Key].Roads },
                 Start = r.Value.Start with { Time = Math.Max(r.Value.Start.Time, fromMicros) },
@@ -84,7 +84,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         if (open.Count == 0 || vehicles.Length == 0 || router.Objection(problem) is not null)
         {
             Unplaced.AddRange(open.Select(r => r.Id).Order());
-            phase = Phase.Idle;
+            _phase = Phase.Idle;
             return null;
         }
 
@@ -92,9 +92,9 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
         for (var v = 0; v < vehicles.Length; v++)
         {
-            if (!IsSame(plan.Routes[v], reports[vehicles[v]].Stops))
+            if (!IsSame(plan.Routes[v], _reports[vehicles[v]].Stops))
             {
-                routes[vehicles[v]] = plan.Routes[v];
+                _routes[vehicles[v]] = plan.Routes[v];
             }
         }
 
@@ -103,23 +103,23 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             Holders[request.Id] = vehicles[carrier];
         }
 
-        phase = Phase.Thinking;
+        _phase = Phase.Thinking;
         return plan;
     }
 
     /// <summary>Sends the new routes to the vehicles after the planning time.</summary>
     public void SendRoutes()
     {
-        if (phase != Phase.Thinking)
+        if (_phase != Phase.Thinking)
         {
             return;
         }
 
         NextStep();
-        phase = Phase.Following;
-        foreach (var (vehicle, stops) in routes)
+        _phase = Phase.Following;
+        foreach (var (vehicle, stops) in _routes)
         {
-            Call(vehicle, new FollowRoute(Current, reports[vehicle].Stops, stops));
+            Call(vehicle, new FollowRoute(Current, _reports[vehicle].Stops, stops));
         }
 
         GoOn();
@@ -134,10 +134,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
         if (answer is RouteReported { Report: { } report })
         {
-            reports[vehicle] = report;
+            _reports[vehicle] = report;
         }
 
-        isRefused |= answer is RouteFollowed { Taken: false };
+        _isRefused |= answer is RouteFollowed { Taken: false };
         GoOn();
     }
 
@@ -152,26 +152,26 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             return;
         }
 
-        switch (phase)
+        switch (_phase)
         {
             case Phase.Polling:
-                phase = Phase.Polled;
+                _phase = Phase.Polled;
                 break;
             case Phase.Following:
                 Settle();
                 break;
             case Phase.Settling:
-                phase = Phase.Idle;
+                _phase = Phase.Idle;
                 break;
         }
     }
 
     private void Settle()
     {
-        IsKept = !isRefused;
+        IsKept = !_isRefused;
         NextStep();
-        phase = Phase.Settling;
-        foreach (var vehicle in routes.Keys)
+        _phase = Phase.Settling;
+        foreach (var vehicle in _routes.Keys)
         {
             Call(vehicle, new SettleRound(Current, IsKept));
         }
@@ -182,7 +182,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Undoes a plan that a silent vehicle may not have received.</summary>
     protected override void GoOnWithoutSilent()
     {
-        isRefused |= phase == Phase.Following && Awaited.Count > 0;
+        _isRefused |= _phase == Phase.Following && Awaited.Count > 0;
         Awaited.Clear();
         GoOn();
     }
@@ -190,6 +190,6 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     public override void Abort()
     {
         base.Abort();
-        phase = Phase.Idle;
+        _phase = Phase.Idle;
     }
 }

@@ -8,15 +8,15 @@ namespace TaskSwarm.Logistics.Reauction;
 /// <param name="limit">Most entries of a list.</param>
 internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int limit)
 {
-    private readonly Dictionary<(int Request, Vec3 Place), int[]> near = [];
+    private readonly Dictionary<(int Request, Vec3 Place), int[]> _near = [];
 
     /// <summary>The requests near the pickup or the delivery of a request, nearest first.</summary>
     public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
     {
         var place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
-        if (!near.TryGetValue((request.Id, place), out var found))
+        if (!_near.TryGetValue((request.Id, place), out var found))
         {
-            near[(request.Id, place)] = found =
+            _near[(request.Id, place)] = found =
             [
                 .. requests.Select(r => (Distance: r.Id == request.Id ? -1 : NearestStop(r, place), r.Id))
                     .Order().Take(limit).Select(r => r.Id),

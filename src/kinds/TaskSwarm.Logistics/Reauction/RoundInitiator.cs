@@ -9,8 +9,8 @@ internal abstract class RoundInitiator
     /// <summary>Number of repeats of a call before its vehicle is excluded.</summary>
     private const int MaxRepeats = 3;
 
-    private RoundStep watched;
-    private int repeats;
+    private RoundStep _watched;
+    private int _repeats;
 
     /// <summary>Calls to be sent, by vehicle. The owner empties it.</summary>
     public List<(int Vehicle, RoundCall Call)> Outbox { get; } = [];
@@ -28,7 +28,7 @@ internal abstract class RoundInitiator
     public void GoOnAfter(RoundStep last) => Current = last;
 
     /// <summary>Starts to watch the progress of a session.</summary>
-    public void WatchProgress() => (watched, repeats) = (Current, 0);
+    public void WatchProgress() => (_watched, _repeats) = (Current, 0);
 
     /// <summary>
     /// Detects lost messages or vehicles; called at intervals of the reply time. If the step has not changed since, its
@@ -36,18 +36,18 @@ internal abstract class RoundInitiator
     /// </summary>
     public void CheckProgress()
     {
-        if (Current != watched)
+        if (Current != _watched)
         {
             WatchProgress();
         }
-        else if (repeats < MaxRepeats)
+        else if (_repeats < MaxRepeats)
         {
-            repeats++;
+            _repeats++;
             Outbox.AddRange(Awaited.Select(a => (a.Key, a.Value)));
         }
         else
         {
-            repeats = 0;
+            _repeats = 0;
             GoOnWithoutSilent();
         }
     }

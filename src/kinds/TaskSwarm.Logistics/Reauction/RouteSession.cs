@@ -10,7 +10,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     private const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
-    private bool isWatching;
+    private bool _isWatching;
 
     /// <summary>Whether a session is in progress.</summary>
     public bool IsOpen { get; private set; }
@@ -57,7 +57,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     public virtual IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag)
     {
-        isWatching &= tag is not WatchdogTag;
+        _isWatching &= tag is not WatchdogTag;
         if (!IsOpen || tag is not WatchdogTag)
         {
             return [];
@@ -74,7 +74,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     public void OnRestart()
     {
         Rounds.Abort();
-        (IsOpen, isWatching) = (false, false);
+        (IsOpen, _isWatching) = (false, false);
     }
 
     /// <summary>Sends the calls that are due; after the awards, on which they depend.</summary>
@@ -109,9 +109,9 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     private void KeepWatching(AgentContext context, SimDuration delay)
     {
-        if (!isWatching)
+        if (!_isWatching)
         {
-            isWatching = true;
+            _isWatching = true;
             context.Schedule(delay, new WatchdogTag());
         }
     }
@@ -126,15 +126,15 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
     : RouteSession(plan, fleet)
 {
-    private readonly ReauctionInitiator auction =
+    private readonly ReauctionInitiator _auction =
         new(new AuctionState(plan.Fleet), plan.Reauction, plan.Fleet[0].Depot);
 
-    private readonly SortedDictionary<int, int> holders = [];
-    private Stage stage;
-    private bool isPlanning;
-    private int plannedRoundsLeft = plan.Reauction.Rounds;
-    private int roundsLeft;
-    private long costBefore;
+    private readonly SortedDictionary<int, int> _holders = [];
+    private Stage _stage;
+    private bool _isPlanning;
+    private int _plannedRoundsLeft = plan.Reauction.Rounds;
+    private int _roundsLeft;
+    private long _costBefore;
 
     private enum Stage
     {
@@ -143,7 +143,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
         Reverting,
     }
 
-    protected override RoundInitiator Rounds => auction;
+    protected override RoundInitiator Rounds => _auction;
 
     /// <summary>A session waits until no bids or awards are in transit.</summary>
     public override bool IsReady(AgentContext context) =>
@@ -152,27 +152,27 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     protected override bool TryBegin(AgentContext context)
     {
         ReportMissedRounds(context);
-        isPlanning = context.Now.Micros < Plan.PlanningEndMicros && plannedRoundsLeft > 0;
-        roundsLeft = isPlanning ? plannedRoundsLeft : Plan.DayRounds;
-        if (Plan.Reauction.Rounds == 0 || roundsLeft == 0)
+        _isPlanning = context.Now.Micros < Plan.PlanningEndMicros && _plannedRoundsLeft > 0;
+        _roundsLeft = _isPlanning ? _plannedRoundsLeft : Plan.DayRounds;
+        if (Plan.Reauction.Rounds == 0 || _roundsLeft == 0)
         {
             return false;
         }
 
         CollectRequests();
         Fleet.Called.Clear();
-        stage = Stage.Polling;
-        auction.Poll();
+        _stage = Stage.Polling;
+        _auction.Poll();
         return true;
     }
 
     protected override void Receive(AgentContext context, int vehicle, RoundReply reply) =>
-        auction.Receive(vehicle, reply, context.Stream(StreamPurposes.Market));
+        _auction.Receive(vehicle, reply, context.Stream(StreamPurposes.Market));
 
     protected override IReadOnlyList<Decision> GoOn(AgentContext context)
     {
         var moves = new List<Decision>();
-        while (IsOpen && auction.IsIdle)
+        while (IsOpen && _auction.IsIdle)
         {
             NextRound(context, moves);
         }
@@ -183,14 +183,14 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     /// <summary>Collects the requests that can be reassigned: announced, and not aboard a working vehicle.</summary>
     private void CollectRequests()
     {
-        var state = auction.State;
+        var state = _auction.State;
         int[] members = [.. Members()];
         state.Begin(members);
-        holders.Clear();
+        _holders.Clear();
         Array.ForEach(members, vehicle => state.SetAway(vehicle, Fleet.IsAway(vehicle)));
         foreach (var (request, holder) in Fleet.AssignableAmong(members))
         {
-            holders[request.Id] = holder;
+            _holders[request.Id] = holder;
             state.Add(request);
             state.Assign(request.Id, holder);
         }
@@ -198,40 +198,40 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
 
     /// <summary>With a directory, only the vehicles called for new requests improve their routes during the day: the
     /// messages for a request must not grow with the fleet.</summary>
-    private IEnumerable<int> Members() => isPlanning || Plan.ContractNet.Directory is null
+    private IEnumerable<int> Members() => _isPlanning || Plan.ContractNet.Directory is null
         ? Fleet.Available
         : Fleet.Called.Select(FleetDirectory.IndexOf).Where(Fleet.Answers);
 
     private void NextRound(AgentContext context, List<Decision> moves)
     {
-        switch (stage)
+        switch (_stage)
         {
             case Stage.Polling:
-                costBefore = auction.State.TotalCost;
-                stage = Stage.Auctioning;
-                auction.BeginPlanning(isPlanning ? roundsLeft : 0);
+                _costBefore = _auction.State.TotalCost;
+                _stage = Stage.Auctioning;
+                _auction.BeginPlanning(_isPlanning ? _roundsLeft : 0);
                 break;
             case Stage.Auctioning when MayGoOn(context):
-                roundsLeft--;
-                if (!isPlanning)
+                _roundsLeft--;
+                if (!_isPlanning)
                 {
                     ConfirmMoves(moves);
-                    auction.State.ForgetQuotes();
+                    _auction.State.ForgetQuotes();
                 }
 
-                auction.BeginRound(context.Stream(StreamPurposes.Market));
+                _auction.BeginRound(context.Stream(StreamPurposes.Market));
                 break;
-            case Stage.Auctioning when isPlanning:
-                stage = Stage.Reverting;
-                plannedRoundsLeft = roundsLeft;
-                auction.RevertToBest();
+            case Stage.Auctioning when _isPlanning:
+                _stage = Stage.Reverting;
+                _plannedRoundsLeft = _roundsLeft;
+                _auction.RevertToBest();
                 break;
             default:
                 ConfirmMoves(moves);
                 moves.AddRange(Dropped());
                 End();
                 context.Emit(new ReauctionEnded(
-                    auction.Rounds, auction.Improvements, auction.Swaps, costBefore, auction.State.TotalCost));
+                    _auction.Rounds, _auction.Improvements, _auction.Swaps, _costBefore, _auction.State.TotalCost));
                 ReportMissedRounds(context);
                 break;
         }
@@ -239,19 +239,19 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
 
     /// <summary>A session ends early at the end of planning or when a new request waits to be announced.</summary>
     private bool MayGoOn(AgentContext context) =>
-        roundsLeft > 0 && waiting.Count == 0 && auction.State.Count > 0
-        && (!isPlanning || context.Now.Micros < Plan.PlanningEndMicros);
+        _roundsLeft > 0 && waiting.Count == 0 && _auction.State.Count > 0
+        && (!_isPlanning || context.Now.Micros < Plan.PlanningEndMicros);
 
     /// <summary>Awards reassigned requests to their new holders and cancels the old awards.</summary>
     private void ConfirmMoves(List<Decision> moves)
     {
-        foreach (var (id, held) in holders.ToArray())
+        foreach (var (id, held) in _holders.ToArray())
         {
-            var holder = auction.State.HolderOf(id);
+            var holder = _auction.State.HolderOf(id);
             if (holder != AuctionState.Nobody && holder != held)
             {
                 moves.Add(Move(id, held, holder));
-                holders[id] = holder;
+                _holders[id] = holder;
             }
         }
     }
@@ -261,26 +261,26 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     /// instead: it still has the award, but would never serve it. Not before the end, since a later round may find
     /// another place. A silent vehicle may still have the request.
     /// </summary>
-    private IEnumerable<Decision> Dropped() => holders
-        .Where(h => h.Value != AuctionState.Nobody && auction.State.HolderOf(h.Key) == AuctionState.Nobody
-            && !auction.State.IsAbsent(h.Value) && Fleet.IsHeldBy(h.Key, h.Value))
+    private IEnumerable<Decision> Dropped() => _holders
+        .Where(h => h.Value != AuctionState.Nobody && _auction.State.HolderOf(h.Key) == AuctionState.Nobody
+            && !_auction.State.IsAbsent(h.Value) && Fleet.IsHeldBy(h.Key, h.Value))
         .Select(h => new Decision.Reannounce(new TaskId(h.Key), ReasonCode.NotPlanned));
 
     /// <summary>Reports once how many of the planned rounds did not fit into the planning time: with the network's
     /// latency a round takes longer.</summary>
     private void ReportMissedRounds(AgentContext context)
     {
-        if (context.Now.Micros < Plan.PlanningEndMicros || plannedRoundsLeft == 0)
+        if (context.Now.Micros < Plan.PlanningEndMicros || _plannedRoundsLeft == 0)
         {
             return;
         }
 
         if (Plan.Requests.Any(r => r.ReleaseMicros < Plan.PlanningEndMicros))
         {
-            context.Emit(new ReauctionCutShort(Plan.Reauction.Rounds - plannedRoundsLeft, Plan.Reauction.Rounds));
+            context.Emit(new ReauctionCutShort(Plan.Reauction.Rounds - _plannedRoundsLeft, Plan.Reauction.Rounds));
         }
 
-        plannedRoundsLeft = 0;
+        _plannedRoundsLeft = 0;
     }
 }
 
@@ -296,10 +296,10 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
 
     private static readonly Reason NoRoom = new(ReasonCode.NoBids, "it fits into no route");
 
-    private readonly CentralRoutePlanner planner = new();
-    private readonly SortedDictionary<int, int> holders = [];
+    private readonly CentralRoutePlanner _planner = new();
+    private readonly SortedDictionary<int, int> _holders = [];
 
-    protected override RoundInitiator Rounds => planner;
+    protected override RoundInitiator Rounds => _planner;
 
     public override IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag)
     {
@@ -308,48 +308,48 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             return base.OnTimer(context, tag);
         }
 
-        if (!IsOpen || thought.At != planner.Current)
+        if (!IsOpen || thought.At != _planner.Current)
         {
             return [];
         }
 
-        planner.SendRoutes();
+        _planner.SendRoutes();
         return GoOn(context);
     }
 
     protected override bool TryBegin(AgentContext context)
     {
-        planner.Begin(Fleet.Available);
+        _planner.Begin(Fleet.Available);
         return true;
     }
 
     protected override void Receive(AgentContext context, int vehicle, RoundReply reply) =>
-        planner.Receive(vehicle, reply);
+        _planner.Receive(vehicle, reply);
 
     protected override IReadOnlyList<Decision> GoOn(AgentContext context)
     {
         var decisions = new List<Decision>();
         while (IsOpen)
         {
-            if (planner.IsPolled)
+            if (_planner.IsPolled)
             {
                 PlanRoutes(context);
             }
 
-            if (!planner.IsIdle)
+            if (!_planner.IsIdle)
             {
                 break;
             }
 
             decisions.AddRange(Result());
-            if (planner.IsKept || planner.Holders.Count == 0)
+            if (_planner.IsKept || _planner.Holders.Count == 0)
             {
                 End();
             }
             else
             {
                 // A route has changed meanwhile, so the plan was refused.
-                planner.Begin(Fleet.Available);
+                _planner.Begin(Fleet.Available);
             }
         }
 
@@ -366,23 +366,23 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             : (now + (2 * DayThinkingReplies * reply),
                 Math.Min(DayEffort, step == 0 ? DayEffort : DayThinkingReplies * reply / step));
         var open = OpenRequests();
-        if (planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
+        if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
-            context.Schedule(new SimDuration(Math.Max(1, step * made.Effort)), new ThoughtTag(planner.Current));
+            context.Schedule(new SimDuration(Math.Max(1, step * made.Effort)), new ThoughtTag(_planner.Current));
         }
     }
 
     /// <summary>The requests that can be given to any vehicle; records their current holders.</summary>
     private List<TransportRequest> OpenRequests()
     {
-        holders.Clear();
+        _holders.Clear();
         var open = new List<TransportRequest>();
         foreach (var (request, holder) in Fleet.Assignable)
         {
-            if (holder == AuctionState.Nobody || planner.MayMove(holder, request.Id))
+            if (holder == AuctionState.Nobody || _planner.MayMove(holder, request.Id))
             {
-                holders[request.Id] = holder;
+                _holders[request.Id] = holder;
                 open.Add(request);
             }
         }
@@ -393,10 +393,10 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
     /// <summary>Awards reassigned requests to their new vehicles, and defers those that fit into no route.</summary>
     private IEnumerable<Decision> Result()
     {
-        foreach (var (id, held) in holders)
+        foreach (var (id, held) in _holders)
         {
-            var isUnplaced = planner.Unplaced.Contains(id);
-            if (planner.IsKept && planner.Holders.TryGetValue(id, out var vehicle))
+            var isUnplaced = _planner.Unplaced.Contains(id);
+            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out var vehicle))
             {
                 if (vehicle != held)
                 {
@@ -407,7 +407,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             {
                 yield return new Decision.PutOff(new TaskId(id), NoRoom);
             }
-            else if (isUnplaced && planner.IsKept && Fleet.IsHeldBy(id, held))
+            else if (isUnplaced && _planner.IsKept && Fleet.IsHeldBy(id, held))
             {
                 yield return new Decision.Reannounce(new TaskId(id), NoRoom);
             }

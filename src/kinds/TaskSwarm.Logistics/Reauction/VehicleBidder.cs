@@ -6,12 +6,12 @@ namespace TaskSwarm.Logistics.Reauction;
 /// </summary>
 internal sealed class VehicleBidder(VehicleSpec vehicle)
 {
-    private readonly SortedDictionary<int, long> unplanned = [];
-    private int lastVersion;
-    private Plan? undo;
-    private Plan? best;
-    private RoundReply? lastAnswer;
-    private RoundStep lastAt;
+    private readonly SortedDictionary<int, long> _unplanned = [];
+    private int _lastVersion;
+    private Plan? _undo;
+    private Plan? _best;
+    private RoundReply? _lastAnswer;
+    private RoundStep _lastAt;
 
     /// <summary>The current route, conditional changes included.</summary>
     public Route Route { get; } = new(vehicle);
@@ -36,14 +36,14 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// </summary>
     public RoundReply? Answer(RoundCall call, RandomStream random)
     {
-        if (call.At.CompareTo(lastAt) <= 0)
+        if (call.At.CompareTo(_lastAt) <= 0)
         {
-            return call.At == lastAt ? lastAnswer : null;
+            return call.At == _lastAt ? _lastAnswer : null;
         }
 
-        lastAt = call.At;
+        _lastAt = call.At;
 
-        lastAnswer = call switch
+        _lastAnswer = call switch
         {
             OfferLoads offer => Offer(offer, random),
             CallForQuotes cfp => new QuotesGiven(cfp.At, Version, Route.Cost, QuotesFor(cfp.Requests)),
@@ -55,7 +55,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             _ => throw new ArgumentException(
                 $"A vehicle does not know the call [{call.GetType().Name}].", nameof(call)),
         };
-        return lastAnswer;
+        return _lastAnswer;
     }
 
     /// <summary>
@@ -87,14 +87,14 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     {
         if (OpenRound != 0)
         {
-            GoBackTo(undo!);
-            (OpenRound, undo) = (0, null);
+            GoBackTo(_undo!);
+            (OpenRound, _undo) = (0, null);
         }
     }
 
     /// <summary>True if the vehicle has a request, or gets it back if the open round is undone.</summary>
     public bool Has(int request) =>
-        Route.IndexOf(request) >= 0 || (undo is not null && Array.Exists(undo.Stops, s => s.Request.Id == request));
+        Route.IndexOf(request) >= 0 || (_undo is not null && Array.Exists(_undo.Stops, s => s.Request.Id == request));
 
     /// <summary>Whether the route has a request whose load is neither aboard nor about to be.</summary>
     public bool IsOpen(int request) => State.IsOpen(request);
@@ -107,21 +107,21 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long patience)
     {
         var missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
-        foreach (var id in unplanned.Keys.Except(missing).ToArray())
+        foreach (var id in _unplanned.Keys.Except(missing).ToArray())
         {
-            unplanned.Remove(id);
+            _unplanned.Remove(id);
         }
 
         foreach (var id in missing)
         {
-            unplanned.TryAdd(id, now);
+            _unplanned.TryAdd(id, now);
         }
 
-        return [.. unplanned.Where(u => now - u.Value >= patience).Select(u => u.Key)];
+        return [.. _unplanned.Where(u => now - u.Value >= patience).Select(u => u.Key)];
     }
 
     /// <summary>Invalidates the bids made so far; to be called after a change of the route.</summary>
-    public void NextVersion() => Route.Version = ++lastVersion;
+    public void NextVersion() => Route.Version = ++_lastVersion;
 
     public void StartFrom(RouteStart start)
     {
@@ -231,11 +231,11 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         {
             if (!settle.Keep)
             {
-                GoBackTo(undo!);
+                GoBackTo(_undo!);
             }
 
             OpenRound = 0;
-            undo = null;
+            _undo = null;
         }
 
         return new RoundSettled(settle.At, Version, Route.Cost);
@@ -243,12 +243,12 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     private Reverted Revert(RevertToBest revert)
     {
-        if (best is not null && best.Epoch == revert.Epoch)
+        if (_best is not null && _best.Epoch == revert.Epoch)
         {
-            GoBackTo(best);
+            GoBackTo(_best);
         }
 
-        best = null;
+        _best = null;
         var held = Route.Stops.Select(s => s.Request.Id).Distinct().ToArray();
         return new Reverted(revert.At, Version, Route.Cost, held);
     }
@@ -288,13 +288,13 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     {
         if (OpenRound != round)
         {
-            undo = new Plan(epoch, Version, Route.Start, [.. Route.Stops]);
+            _undo = new Plan(epoch, Version, Route.Start, [.. Route.Stops]);
             OpenRound = round;
         }
 
-        if (epoch > 0 && (best is null || best.Epoch < epoch))
+        if (epoch > 0 && (_best is null || _best.Epoch < epoch))
         {
-            best = undo! with { Epoch = epoch };
+            _best = _undo! with { Epoch = epoch };
         }
     }
 

@@ -19,33 +19,33 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private const int MostVehicles = 500;
 
     /// <summary>Snapshots have no roads, and a restored log must be the same.</summary>
-    private readonly VehicleLog[] logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
-    private readonly List<(double Seconds, int Vehicle)> failures = [];
-    private readonly Distribution lateness = new();
-    private long onTime;
-    private long served;
-    private long deliveries;
-    private long rounds;
-    private long improvements;
-    private long swaps;
-    private long missedRounds;
-    private long calls;
-    private long lastCallMicros;
-    private long transfers;
-    private long plannings;
-    private long planningEffort;
-    private long strandedLoads;
-    private long broughtOn;
-    private long lateMicros;
-    private double loadKilometres;
+    private readonly VehicleLog[] _logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
+    private readonly List<(double Seconds, int Vehicle)> _failures = [];
+    private readonly Distribution _lateness = new();
+    private long _onTime;
+    private long _served;
+    private long _deliveries;
+    private long _rounds;
+    private long _improvements;
+    private long _swaps;
+    private long _missedRounds;
+    private long _calls;
+    private long _lastCallMicros;
+    private long _transfers;
+    private long _plannings;
+    private long _planningEffort;
+    private long _strandedLoads;
+    private long _broughtOn;
+    private long _lateMicros;
+    private double _loadKilometres;
 
     /// <summary>Makes the reader for route sheets.</summary>
     [Transient]
     public required Func<RouteReader> NewRoutes { get; init; }
 
-    public IReadOnlyList<string> Advice => missedRounds == 0 ? [] :
+    public IReadOnlyList<string> Advice => _missedRounds == 0 ? [] :
     [
-        Invariant($"The day began after {plan.Reauction.Rounds - missedRounds:N0} of {plan.Reauction.Rounds:N0} ")
+        Invariant($"The day began after {plan.Reauction.Rounds - _missedRounds:N0} of {plan.Reauction.Rounds:N0} ")
         + "rounds of re-auction, so the routes may be longer than necessary. The longer the network's latency, the "
         + Invariant($"longer a round takes; \"planning: {Math.Ceiling(PlanningForAllRounds() / 60e6)}min\" ")
         + "would be enough for all.",
@@ -57,93 +57,93 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         switch (record.Event)
         {
             case LegDriven leg:
-                logs[vehicle].Add(leg, record.Time);
-                loadKilometres += leg.LoadPermille / 1000.0 * leg.Millimetres / 1e6;
+                _logs[vehicle].Add(leg, record.Time);
+                _loadKilometres += leg.LoadPermille / 1000.0 * leg.Millimetres / 1e6;
                 break;
             case StopServed stop:
-                logs[vehicle].Add(stop, record.Time);
+                _logs[vehicle].Add(stop, record.Time);
                 Count(stop);
                 break;
             case BreakBegan rest:
-                logs[vehicle].Spend(record.Time, rest.Until, "break");
+                _logs[vehicle].Spend(record.Time, rest.Until, "break");
                 break;
             case VehicleCharged charge:
-                logs[vehicle].Spend(charge.Began, record.Time, "charging");
+                _logs[vehicle].Spend(charge.Began, record.Time, "charging");
                 break;
             case TourBegan:
-                logs[vehicle].BeginTour(record.Time);
+                _logs[vehicle].BeginTour(record.Time);
                 break;
             case LoadStranded:
-                strandedLoads++;
+                _strandedLoads++;
                 break;
             case BrokeDownOnTour breakdown:
-                broughtOn += breakdown.Aboard;
+                _broughtOn += breakdown.Aboard;
                 break;
             case AgentCrashed when vehicle >= 0:
-                failures.Add((record.Time.Seconds, vehicle));
+                _failures.Add((record.Time.Seconds, vehicle));
                 break;
             case ReauctionEnded ended:
-                rounds += ended.Rounds;
-                improvements += ended.Improvements;
-                swaps += ended.Swaps;
+                _rounds += ended.Rounds;
+                _improvements += ended.Improvements;
+                _swaps += ended.Swaps;
                 break;
             case ReauctionCutShort cut:
-                missedRounds = cut.Planned - cut.Rounds;
+                _missedRounds = cut.Planned - cut.Rounds;
                 break;
             case RoutesPlanned planned:
-                plannings++;
-                planningEffort += planned.Effort;
+                _plannings++;
+                _planningEffort += planned.Effort;
                 break;
             case TaskAwarded awarded when awarded.Attempt > 1:
-                transfers++;
+                _transfers++;
                 break;
             case TaskAwarded when record.Time.Micros < plan.PlanningEndMicros:
-                (calls, lastCallMicros) = (calls + 1, record.Time.Micros);
+                (_calls, _lastCallMicros) = (_calls + 1, record.Time.Micros);
                 break;
         }
     }
 
     public void Report(MetricSet metrics)
     {
-        var kilometres = logs.Sum(l => l.Millimetres) / 1e6;
-        var used = logs.Count(l => l.Tours.Count > 0);
+        var kilometres = _logs.Sum(l => l.Millimetres) / 1e6;
+        var used = _logs.Count(l => l.Tours.Count > 0);
         metrics.Set("distance.km", kilometres);
         metrics.Set("vehicles.used", used);
-        metrics.Set("vehicles.tours", logs.Sum(l => l.Tours.Count));
+        metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
         metrics.Set("requests.total", plan.Requests.Count);
-        metrics.Set("requests.served", deliveries);
-        metrics.Set("stops.served", served);
-        metrics.Set("stops.on.time.share", served > 0 ? (double)onTime / served : double.NaN);
-        metrics.Set("stops.late", served - onTime);
-        metrics.Set("stops.tardiness.seconds", lateMicros / 1e6);
-        metrics.Set("vehicles.standing.hours", logs.Sum(l => l.StoodMicros) / 3.6e9);
-        lateness.Report(metrics, "stops.lateness.seconds");
-        metrics.Set("load.utilisation", kilometres > 0 ? loadKilometres / kilometres : double.NaN);
-        metrics.Set("cost.total", logs.Sum(l => l.Cost) / 1e9);
+        metrics.Set("requests.served", _deliveries);
+        metrics.Set("stops.served", _served);
+        metrics.Set("stops.on.time.share", _served > 0 ? (double)_onTime / _served : double.NaN);
+        metrics.Set("stops.late", _served - _onTime);
+        metrics.Set("stops.tardiness.seconds", _lateMicros / 1e6);
+        metrics.Set("vehicles.standing.hours", _logs.Sum(l => l.StoodMicros) / 3.6e9);
+        _lateness.Report(metrics, "stops.lateness.seconds");
+        metrics.Set("load.utilisation", kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
+        metrics.Set("cost.total", _logs.Sum(l => l.Cost) / 1e9);
         if (plan.Fleet.Any(v => v.Duty is { CostPerSecond: > 0 }))
         {
-            metrics.Set("vehicles.working.hours", logs.Sum(l => l.WorkedMicros) / 3.6e9);
-            metrics.Set("cost.wages", logs.Sum(l => l.Wages) / 1e9);
+            metrics.Set("vehicles.working.hours", _logs.Sum(l => l.WorkedMicros) / 3.6e9);
+            metrics.Set("cost.wages", _logs.Sum(l => l.Wages) / 1e9);
         }
 
-        metrics.Set("reauction.rounds", rounds);
-        metrics.Set("reauction.improvements", improvements);
-        metrics.Set("reauction.swaps", swaps);
-        if (missedRounds > 0)
+        metrics.Set("reauction.rounds", _rounds);
+        metrics.Set("reauction.improvements", _improvements);
+        metrics.Set("reauction.swaps", _swaps);
+        if (_missedRounds > 0)
         {
-            metrics.Set("reauction.rounds.missed", missedRounds);
+            metrics.Set("reauction.rounds.missed", _missedRounds);
         }
 
-        if (plannings > 0)
+        if (_plannings > 0)
         {
-            metrics.Set("planning.sessions", plannings);
-            metrics.Set("planning.effort", planningEffort);
+            metrics.Set("planning.sessions", _plannings);
+            metrics.Set("planning.effort", _planningEffort);
         }
 
-        metrics.Set("requests.passed.on", transfers);
-        metrics.Set("breakdowns.loads.stranded", strandedLoads);
-        metrics.Set("breakdowns.loads.kept", broughtOn);
-        foreach (var log in used <= MostVehicles ? logs.Where(l => l.Tours.Count > 0) : [])
+        metrics.Set("requests.passed.on", _transfers);
+        metrics.Set("breakdowns.loads.stranded", _strandedLoads);
+        metrics.Set("breakdowns.loads.kept", _broughtOn);
+        foreach (var log in used <= MostVehicles ? _logs.Where(l => l.Tours.Count > 0) : [])
         {
             log.Report(metrics);
         }
@@ -157,7 +157,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     public string PlanJson()
     {
-        IEnumerable<string> routes = logs.SelectMany(l => l.Tours).Where(t => t.Nodes.Count > 0)
+        IEnumerable<string> routes = _logs.SelectMany(l => l.Tours).Where(t => t.Nodes.Count > 0)
             .Select(tour => $"\n  [{string.Join(", ", tour.Nodes)}]");
         return $"{{\"instance\": \"{name}\", \"routes\": [{string.Join(',', routes)}\n]}}\n";
     }
@@ -165,32 +165,32 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     public IRouteReader NewRouteReader() => NewRoutes();
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        new LogisticsPicture(plan.Fleet, logs, failures).Draw(name);
+        new LogisticsPicture(plan.Fleet, _logs, _failures).Draw(name);
 
-    public IEnumerable<GanttBar> Activities() => logs.SelectMany((log, vehicle) => log.Spans.Select(
+    public IEnumerable<GanttBar> Activities() => _logs.SelectMany((log, vehicle) => log.Spans.Select(
         s => new GanttBar(FleetDirectory.Vehicle(vehicle).Index, s.From, s.To, s.What)));
 
     /// <summary>The planning time in which all rounds fit, microseconds, estimated from the time that calls and rounds
     /// took in this run.</summary>
     private double PlanningForAllRounds()
     {
-        var held = plan.Reauction.Rounds - missedRounds;
-        var call = (double)lastCallMicros / Math.Max(1, calls);
+        var held = plan.Reauction.Rounds - _missedRounds;
+        var call = (double)_lastCallMicros / Math.Max(1, _calls);
         var known = plan.Requests.Count(r => r.ReleaseMicros < plan.PlanningEndMicros);
-        var round = held > 0 ? (plan.PlanningEndMicros - lastCallMicros) / (double)held : StepsOfRound * call;
+        var round = held > 0 ? (plan.PlanningEndMicros - _lastCallMicros) / (double)held : StepsOfRound * call;
         var answers = 20 * plan.ContractNet.ReplyWithin.Micros;
         return (known * call) + (plan.Reauction.Rounds * round) + answers;
     }
 
     private void Count(StopServed stop)
     {
-        served++;
-        deliveries += stop.Kind == StopKind.Pickup ? 0 : 1;
-        onTime += stop.LateMicros == 0 ? 1 : 0;
-        lateMicros += stop.LateMicros;
+        _served++;
+        _deliveries += stop.Kind == StopKind.Pickup ? 0 : 1;
+        _onTime += stop.LateMicros == 0 ? 1 : 0;
+        _lateMicros += stop.LateMicros;
         if (stop.LateMicros > 0)
         {
-            lateness.Add(stop.LateMicros / 1e6);
+            _lateness.Add(stop.LateMicros / 1e6);
         }
     }
 }
@@ -213,8 +213,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private const string LateService = "late service";
     private const string Standing = "standing";
 
-    private SimTime busyUntil;
-    private long drivingMicros;
+    private SimTime _busyUntil;
+    private long _drivingMicros;
 
     public List<Tour> Tours { get; } = [];
 
@@ -232,7 +232,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public double Wages => vehicle.Duty?.CostOf(WorkedMicros) ?? 0;
 
     /// <summary>Total cost: of distance and time, and the fixed cost of every tour.</summary>
-    public double Cost => vehicle.CostOf(Tours.Count, Millimetres, WorkedMicros, drivingMicros);
+    public double Cost => vehicle.CostOf(Tours.Count, Millimetres, WorkedMicros, _drivingMicros);
 
     /// <summary>Highest utilisation of the capacity, thousandths.</summary>
     public int FullestPermille { get; private set; }
@@ -253,14 +253,14 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public void BeginTour(SimTime at)
     {
         Tours.Add(new Tour { Way = { vehicle.Depot } });
-        busyUntil = at;
+        _busyUntil = at;
     }
 
     public void Add(LegDriven leg, SimTime ended)
     {
         Millimetres += leg.Millimetres;
         FullestPermille = Math.Max(FullestPermille, leg.LoadPermille);
-        drivingMicros += (ended - leg.Departed).Micros;
+        _drivingMicros += (ended - leg.Departed).Micros;
         Tours[^1].Way.Add(leg.To);
         Spend(leg.Departed, ended, Driving);
     }
@@ -279,14 +279,14 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Records an activity on tour; since the one before, the vehicle has stood.</summary>
     public void Spend(SimTime from, SimTime until, string what)
     {
-        if (from > busyUntil)
+        if (from > _busyUntil)
         {
-            StoodMicros += (from - busyUntil).Micros;
-            Spans.Add((busyUntil.Seconds, from.Seconds, Standing));
+            StoodMicros += (from - _busyUntil).Micros;
+            Spans.Add((_busyUntil.Seconds, from.Seconds, Standing));
         }
 
-        WorkedMicros += (until - busyUntil).Micros;
-        busyUntil = until;
+        WorkedMicros += (until - _busyUntil).Micros;
+        _busyUntil = until;
         Spans.Add((from.Seconds, until.Seconds, what));
     }
 }

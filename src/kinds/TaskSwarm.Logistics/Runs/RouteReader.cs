@@ -8,9 +8,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 {
     private const int Nobody = -1;
 
-    private readonly VehicleDiary[] diaries = [.. plan.Fleet.Select(v => new VehicleDiary(v))];
-    private readonly int[] carriers = [.. Enumerable.Repeat(Nobody, plan.Requests.Count)];
-    private readonly (VehicleGroup? Group, long? Id)[] declared =
+    private readonly VehicleDiary[] _diaries = [.. plan.Fleet.Select(v => new VehicleDiary(v))];
+    private readonly int[] _carriers = [.. Enumerable.Repeat(Nobody, plan.Requests.Count)];
+    private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
         .. from vehicles in sections.Vehicles ?? []
            from number in Enumerable.Range(0, vehicles.Count)
@@ -24,8 +24,8 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         {
             var names = Dimensions();
             var orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
-            var tours = diaries.SelectMany((diary, v) => diary.Tours(
-                declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
+            var tours = _diaries.SelectMany((diary, v) => diary.Tours(
+                _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
             return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start));
         }
     }
@@ -33,12 +33,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     public void OnEvent(in EventRecord record)
     {
         var vehicle = FleetDirectory.IndexOf(record.Agent);
-        if ((uint)vehicle >= (uint)diaries.Length)
+        if ((uint)vehicle >= (uint)_diaries.Length)
         {
             return;
         }
 
-        var diary = diaries[vehicle];
+        var diary = _diaries[vehicle];
         switch (record.Event)
         {
             case TourBegan:
@@ -69,7 +69,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Serve(stop, record.Time, kind);
                 break;
             case BreakBegan rest:
-                var id = declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
+                var id = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
                 diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(id, null));
                 break;
             case VehicleCharged charge:
@@ -77,9 +77,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
                 break;
             case TourEnded:
-                for (var request = 0; request < carriers.Length; request++)
+                for (var request = 0; request < _carriers.Length; request++)
                 {
-                    if (carriers[request] == vehicle && plan.Requests[request].IsReturn)
+                    if (_carriers[request] == vehicle && plan.Requests[request].IsReturn)
                     {
                         Unload(request);
                     }
@@ -96,20 +96,20 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     /// <summary>Moves a load aboard, also out of the broken vehicle that had it.</summary>
     private void Load(int request, int vehicle)
     {
-        if (carriers[request] != vehicle)
+        if (_carriers[request] != vehicle)
         {
             Unload(request);
-            carriers[request] = vehicle;
-            diaries[vehicle].Change(plan.Requests[request].Load);
+            _carriers[request] = vehicle;
+            _diaries[vehicle].Change(plan.Requests[request].Load);
         }
     }
 
     private void Unload(int request)
     {
-        if (carriers[request] != Nobody)
+        if (_carriers[request] != Nobody)
         {
-            diaries[carriers[request]].Change(-plan.Requests[request].Load);
-            carriers[request] = Nobody;
+            _diaries[_carriers[request]].Change(-plan.Requests[request].Load);
+            _carriers[request] = Nobody;
         }
     }
 
@@ -197,35 +197,35 @@ internal sealed record DiaryStop(
 /// <summary>The stops of one vehicle.</summary>
 internal sealed class VehicleDiary(VehicleSpec vehicle)
 {
-    private readonly List<List<DiaryStop>> tours = [];
-    private LoadVector aboard;
-    private long millimetres;
-    private SimDuration driving;
-    private Vec3 position;
+    private readonly List<List<DiaryStop>> _tours = [];
+    private LoadVector _aboard;
+    private long _millimetres;
+    private SimDuration _driving;
+    private Vec3 _position;
 
     /// <summary>Whether its tour has begun, and it is still at its start.</summary>
-    public bool IsLoading => tours is [.., [_]] && position == vehicle.Depot;
+    public bool IsLoading => _tours is [.., [_]] && _position == vehicle.Depot;
 
     /// <summary>When the vehicle broke down last.</summary>
     public SimTime BrokeDown { get; set; } = SimTime.Never;
 
-    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => tours.Select(
+    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => _tours.Select(
         (stops, i) => new DrivenTour(vehicle.Name, number, i + 1, CostOf(stops), [.. stops.Select(toStop)]));
 
     public void Begin(SimTime at)
     {
-        tours.Add([]);
+        _tours.Add([]);
         Add(new DiaryStop(RouteStopKind.Start, -1, vehicle.Depot, at, at, at, default) { Left = at });
-        position = vehicle.Depot;
+        _position = vehicle.Depot;
     }
 
     /// <summary>Changes what is aboard. What is loaded before the first leg is aboard at the start.</summary>
     public void Change(LoadVector load)
     {
-        aboard += load;
+        _aboard += load;
         if (IsLoading)
         {
-            tours[^1][^1] = tours[^1][^1] with { Aboard = aboard };
+            _tours[^1][^1] = _tours[^1][^1] with { Aboard = _aboard };
         }
     }
 
@@ -233,10 +233,10 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     {
         // The leg of a vehicle that breaks down is recorded when it is repaired.
         var until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
-        millimetres += leg.Millimetres;
-        driving += until - leg.Departed;
-        position = leg.To;
-        tours[^1][^1] = tours[^1][^1] with { Left = tours[^1][^1].Left ?? leg.Departed };
+        _millimetres += leg.Millimetres;
+        _driving += until - leg.Departed;
+        _position = leg.To;
+        _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
     }
 
     public void Serve(StopServed stop, SimTime ended, RouteStopKind kind) => Add(new DiaryStop(
@@ -245,11 +245,11 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     /// <summary>Records a break or charging where the vehicle is.</summary>
     public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)
     {
-        tours[^1][^1] = tours[^1][^1] with { Left = tours[^1][^1].Left ?? from };
-        Add(new DiaryStop(kind, -1, position, from, from, until, default) { Label = label });
+        _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? from };
+        Add(new DiaryStop(kind, -1, _position, from, from, until, default) { Label = label });
     }
 
-    public void End(SimTime at) => Add(new DiaryStop(RouteStopKind.End, -1, position, at, at, at, default));
+    public void End(SimTime at) => Add(new DiaryStop(RouteStopKind.End, -1, _position, at, at, at, default));
 
     private double CostOf(List<DiaryStop> stops) => vehicle.CostOf(
         1, stops.Sum(s => s.Millimetres), (stops[^1].Served - stops[0].Arrived).Micros,
@@ -257,7 +257,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
 
     private void Add(DiaryStop stop)
     {
-        tours[^1].Add(stop with { Aboard = aboard, Millimetres = millimetres, Driving = driving });
-        (millimetres, driving) = (0, default);
+        _tours[^1].Add(stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving });
+        (_millimetres, _driving) = (0, default);
     }
 }

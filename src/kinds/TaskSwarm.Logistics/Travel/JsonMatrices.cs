@@ -9,7 +9,7 @@ namespace TaskSwarm.Logistics.Travel;
 /// rows.</summary>
 internal sealed partial class JsonMatrices
 {
-    private readonly List<float[][]> matrices = [];
+    private readonly List<float[][]> _matrices = [];
 
     /// <summary>Reads a whole text.</summary>
     /// <exception cref="InvalidDataException">A matrix is damaged.</exception>
@@ -22,8 +22,8 @@ internal sealed partial class JsonMatrices
             string part = Encoding.UTF8.GetString(piece);
             if (Opening().Match(part) is { Success: true } opening)
             {
-                rest.Append(part, 0, opening.Index).Append(Invariant($"{{\"number\":{matrices.Count}}}"));
-                matrices.Add(Rows(text, piece));
+                rest.Append(part, 0, opening.Index).Append(Invariant($"{{\"number\":{_matrices.Count}}}"));
+                _matrices.Add(Rows(text, piece));
             }
             else
             {
@@ -38,7 +38,7 @@ internal sealed partial class JsonMatrices
     public JsonNode? Rest { get; }
 
     /// <summary>Whether the document has any matrix.</summary>
-    public bool HasAny => matrices.Count > 0;
+    public bool HasAny => _matrices.Count > 0;
 
     /// <summary>The matrices by profile, and where their rows are.</summary>
     /// <exception cref="InvalidDataException">There is none, or rows and columns are different places.</exception>
@@ -65,7 +65,7 @@ internal sealed partial class JsonMatrices
     private TravelMatrix? MatrixOf(string profile, JsonNode? node)
     {
         float[][]? Marked(JsonNode? mark) =>
-            (int?)(mark as JsonObject)?["number"] is { } number ? matrices.ElementAtOrDefault(number) : null;
+            (int?)(mark as JsonObject)?["number"] is { } number ? _matrices.ElementAtOrDefault(number) : null;
         JsonObject map = node as JsonObject ?? [];
         var (durations, distances) = (Marked(map["durations"] ?? map["matrix"] ?? map), Marked(map["distances"]));
         return (durations ?? distances) is null ? null : new TravelMatrix(profile, durations, distances);

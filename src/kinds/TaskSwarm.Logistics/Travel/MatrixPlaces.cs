@@ -8,28 +8,28 @@ internal sealed class MatrixPlaces
 
     private const string Order = "depots, stops of requests, starts and ends of vehicles, chargers";
 
-    private readonly ScenarioReading<LogisticsSections> scenario;
-    private readonly (string Name, Vec3 At)[] places;
-    private readonly (string Name, Vec3 At)[] added;
-    private readonly int depotsAndStops;
+    private readonly ScenarioReading<LogisticsSections> _scenario;
+    private readonly (string Name, Vec3 At)[] _places;
+    private readonly (string Name, Vec3 At)[] _added;
+    private readonly int _depotsAndStops;
 
     public MatrixPlaces(ScenarioReading<LogisticsSections> scenario)
     {
-        this.scenario = scenario;
+        _scenario = scenario;
         var sections = scenario.Sections;
         int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), sections.Requests!.Count);
-        places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. sections.Requests.Take(first).SelectMany(Of)];
-        depotsAndStops = places.Length;
-        places =
+        _places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. sections.Requests.Take(first).SelectMany(Of)];
+        _depotsAndStops = _places.Length;
+        _places =
         [
-            .. places,
+            .. _places,
             .. sections.Vehicles!.Where(g => g.Depot.Value.Depot is null)
                 .Select(g => (g.Name.Value + ".start", g.Depot.Value.At)),
             .. sections.Vehicles!.Where(g => g.End is { Value.Depot: null })
                 .Select(g => (g.Name.Value + ".end", g.End!.Value.Value.At)),
             .. (sections.Chargers ?? []).Select(c => (c.Key, c.Value)),
         ];
-        added = [.. sections.Requests.Skip(first).SelectMany(Of)];
+        _added = [.. sections.Requests.Skip(first).SelectMany(Of)];
     }
 
     /// <summary>The rows by place. Notes places without one, and reports a file for other places.</summary>
@@ -41,19 +41,19 @@ internal sealed class MatrixPlaces
             rows.TryAdd(at, row);
         }
 
-        string[] outside = [.. places.Concat(added).Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
-        if (outside.Length == places.Length + added.Length)
+        string[] outside = [.. _places.Concat(_added).Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
+        if (outside.Length == _places.Length + _added.Length)
         {
-            scenario.Problem(name.Problem(
+            _scenario.Problem(name.Problem(
                 Invariant(
-                    $"\"{name.Value}\", whose {file.Count} rows are not the {places.Length} places of the scenario"),
+                    $"\"{name.Value}\", whose {file.Count} rows are not the {_places.Length} places of the scenario"),
                 $"rows with their names or coordinates, or one for each in the order {Order}",
                 "travel.places can list the place of each row"));
         }
         else if (outside.Length > 0)
         {
             string more = outside.Length > 3 ? Invariant($" and {outside.Length - 3} more") : "";
-            scenario.Note($"{name.Value} has no row for {string.Join(", ", outside.Take(3))}{more}: "
+            _scenario.Note($"{name.Value} has no row for {string.Join(", ", outside.Take(3))}{more}: "
                 + "ways there and back are estimated from the straight line");
         }
 
@@ -62,33 +62,33 @@ internal sealed class MatrixPlaces
 
     private IEnumerable<(int Row, Vec3 At)> Match(MatrixFile file, Located<string> name)
     {
-        if (scenario.Sections.Travel?.Places is { } listed)
+        if (_scenario.Sections.Travel?.Places is { } listed)
         {
             return listed.Count == file.Count ? listed.Index() : [];
         }
 
-        if (file.Points.Length > 0 && scenario.Map is { } map)
+        if (file.Points.Length > 0 && _scenario.Map is { } map)
         {
             (Vec3 At, double Moved, int Row)[] points =
                 [.. file.Points.Select((p, row) => (At: map.ToPlane(p.At), p.Moved, row)).OrderBy(p => p.At.X)];
             double[] east = [.. points.Select(p => p.At.X)];
             double reach = Tolerance + points.Max(p => p.Moved);
             int From(double x) => Array.BinarySearch(east, x) is var at && at < 0 ? ~at : at;
-            return places.Concat(added).Select(
+            return _places.Concat(_added).Select(
                 p => (Nearest(points.AsSpan(From(p.At.X - reach)..From(p.At.X + reach)), p.At), p.At));
         }
 
         // Data frames number their rows if they have no names.
         bool isNumbered = file.Names.Index().All(n => n.Item == Invariant($"{n.Index}"));
         var byName = file.Names.Index().ToLookup(n => n.Item, n => n.Index, StringComparer.Ordinal);
-        if (!isNumbered || places.Take(depotsAndStops).All(p => byName.Contains(p.Name)))
+        if (!isNumbered || _places.Take(_depotsAndStops).All(p => byName.Contains(p.Name)))
         {
-            return places.Concat(added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At));
+            return _places.Concat(_added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At));
         }
 
-        scenario.Note($"{name.Value} does not say where its rows are: they are taken in the order {Order}");
-        return file.Count == places.Length || file.Count == depotsAndStops
-            ? places.Take(file.Count).Select(p => p.At).Index()
+        _scenario.Note($"{name.Value} does not say where its rows are: they are taken in the order {Order}");
+        return file.Count == _places.Length || file.Count == _depotsAndStops
+            ? _places.Take(file.Count).Select(p => p.At).Index()
             : [];
     }
 

@@ -23,20 +23,20 @@ internal sealed class MatrixText : IDisposable
 
     private static readonly double[] Tenths = [1, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6, 1e-7, 1e-8, 1e-9];
 
-    private readonly Stream stream;
-    private byte[] buffer = new byte[1 << 18];
-    private int start;
-    private int end;
+    private readonly Stream _stream;
+    private byte[] _buffer = new byte[1 << 18];
+    private int _start;
+    private int _end;
 
     public MatrixText(Stream content)
     {
-        stream = content;
-        end = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
-        start = buffer.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+        _stream = content;
+        _end = _stream.ReadAtLeast(_buffer, _buffer.Length, throwOnEndOfStream: false);
+        _start = _buffer.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
     }
 
     /// <summary>Whether the rest of the text begins like JSON.</summary>
-    public bool IsJson => Trim(buffer.AsSpan(start..end)) is [(byte)'{' or (byte)'[', ..];
+    public bool IsJson => Trim(_buffer.AsSpan(_start.._end)) is [(byte)'{' or (byte)'[', ..];
 
     /// <summary>Reads a file in any usual encoding, packed or not.</summary>
     public static T Read<T>(string path, Func<MatrixText, T> read)
@@ -59,13 +59,13 @@ internal sealed class MatrixText : IDisposable
         int found;
         do
         {
-            found = buffer.AsSpan(start..end).IndexOf((byte)last);
+            found = _buffer.AsSpan(_start.._end).IndexOf((byte)last);
         }
         while (found < 0 && ReadMore());
 
-        int length = found < 0 ? end - start : found + 1;
-        start += length;
-        return buffer.AsSpan(start - length, length);
+        int length = found < 0 ? _end - _start : found + 1;
+        _start += length;
+        return _buffer.AsSpan(_start - length, length);
     }
 
     /// <summary>The numbers of a row.</summary>
@@ -141,7 +141,7 @@ internal sealed class MatrixText : IDisposable
         _ => rows.Count > 0 ? [.. rows] : throw new InvalidDataException("no row of numbers"),
     };
 
-    public void Dispose() => stream.Dispose();
+    public void Dispose() => _stream.Dispose();
 
     /// <summary>Reads a cell such as <c>1234.5</c> whose separator is within eight bytes, all digits at once (SWAR): a
     /// loop over them mispredicts its end in most cells.</summary>
@@ -194,15 +194,15 @@ internal sealed class MatrixText : IDisposable
 
     private bool ReadMore()
     {
-        buffer.AsSpan(start..end).CopyTo(buffer);
-        (start, end) = (0, end - start);
-        if (end == buffer.Length)
+        _buffer.AsSpan(_start.._end).CopyTo(_buffer);
+        (_start, _end) = (0, _end - _start);
+        if (_end == _buffer.Length)
         {
-            Array.Resize(ref buffer, end < MostBytes ? 2 * end : throw new InvalidDataException("a row without end"));
+            Array.Resize(ref _buffer, _end < MostBytes ? 2 * _end : throw new InvalidDataException("a row without end"));
         }
 
-        int read = stream.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
-        end += read;
+        int read = _stream.ReadAtLeast(_buffer.AsSpan(_end), _buffer.Length - _end, throwOnEndOfStream: false);
+        _end += read;
         return read > 0;
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RoadTimes(
     Dictionary<Vec3, int> rows, TravelPeriod[] periods, ScaledMatrix? distances, IEnumerable<Vec3> chargers)
     : ITravelModel
 {
-    private readonly long[] begins = [.. periods.Select(p => p.From), long.MaxValue];
+    private readonly long[] _begins = [.. periods.Select(p => p.From), long.MaxValue];
 
     public bool DependsOnTime => periods.Length > 1;
 
@@ -59,12 +59,12 @@ internal sealed class RoadTimes(
     /// up, which makes one the inverse of the other.</summary>
     private long Drive(VehicleSpec vehicle, in Waypoint from, in Waypoint to, long usual, long time, int direction)
     {
-        int p = begins.AsSpan().BinarySearch(time) is var found && found >= 0 ? found : ~found - 1;
+        int p = _begins.AsSpan().BinarySearch(time) is var found && found >= 0 ? found : ~found - 1;
         for (long left = 1, whole = 1; ; p += direction)
         {
             long next = (long)((MicrosIn(periods[p], vehicle, from, to) ?? usual) / periods[p].Factor);
             (left, whole) = (left == whole ? next : (long)((((Int128)left * next) + whole - 1) / whole), next);
-            long end = time + (direction * left), border = Math.Clamp(end, begins[p], begins[p + 1]);
+            long end = time + (direction * left), border = Math.Clamp(end, _begins[p], _begins[p + 1]);
             if (end == border)
             {
                 return end;

@@ -9,9 +9,9 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     /// <summary>Metres a second along the straight line that no fleet drives on average.</summary>
     private const double Incredible = 70;
 
-    private readonly Dictionary<string, RoadTimes> models = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, MatrixFile?> files = new(StringComparer.Ordinal);
-    private readonly bool hasSetups = scenario.Sections.Requests!.Any(
+    private readonly Dictionary<string, RoadTimes> _models = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MatrixFile?> _files = new(StringComparer.Ordinal);
+    private readonly bool _hasSetups = scenario.Sections.Requests!.Any(
         r => r.Pickup?.Setup.Micros > 0 || r.Delivery?.Setup.Micros > 0);
 
     private TravelSection? Travel => scenario.Sections.Travel;
@@ -41,8 +41,8 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
                 "a field such as speed: 40km/h, or a matrix of travel times"));
         }
 
-        bool isNeeded = file is not null || profile.Hours?.Count > 0 || hasSetups || group.NeedsTravelModel;
-        return !isNeeded ? null : models.GetValueOrDefault(name) ?? (models[name] = ModelOf(name, profile, file));
+        bool isNeeded = file is not null || profile.Hours?.Count > 0 || _hasSetups || group.NeedsTravelModel;
+        return !isNeeded ? null : _models.GetValueOrDefault(name) ?? (_models[name] = ModelOf(name, profile, file));
     }
 
     private RoadTimes ModelOf(string name, TravelProfile profile, MatrixFile? file)
@@ -142,7 +142,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     }
 
     private MatrixFile? Open(Located<string> path) =>
-        files.TryGetValue(path.Value, out var known) ? known : files[path.Value] = Read(path);
+        _files.TryGetValue(path.Value, out var known) ? known : _files[path.Value] = Read(path);
 
     private MatrixFile? Read(Located<string> path)
     {

@@ -60,14 +60,14 @@ internal static class SomeTown
     /// <summary>Records every event of a run.</summary>
     internal sealed class EventKeeper : IRunReader
     {
-        private readonly List<EventRecord> records = [];
+        private readonly List<EventRecord> _records = [];
 
-        public IReadOnlyList<EventRecord> Records => records;
+        public IReadOnlyList<EventRecord> Records => _records;
 
         public IEnumerable<T> Of<T>()
             where T : DomainEvent
-            => records.Select(r => r.Event).OfType<T>();
+            => _records.Select(r => r.Event).OfType<T>();
 
-        public void OnEvent(in EventRecord record) => records.Add(record);
+        public void OnEvent(in EventRecord record) => _records.Add(record);
     }
 }
