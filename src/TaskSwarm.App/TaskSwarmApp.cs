@@ -135,7 +135,7 @@ public sealed class TaskSwarmApp
     {
         // The invariant culture formats numbers equally on every machine.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-        Terminal terminal = Terminal.OfProcess();
+        var terminal = Terminal.OfProcess();
         if (_system is null)
         {
             return Task.FromResult(CommandLine.Run(_args, terminal, Catalog));

@@ -71,7 +71,7 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
     {
         SimTime from = crew.Tasks.OpenFrom(SimTime.Max(now, crew.Plan.Opening));
         int[] tasks = TasksToPlace(crew, isFree);
-        CrewForecast forecast = CrewForecast.Schedule(crew, from, t => staysHeld(tasks, t));
+        var forecast = CrewForecast.Schedule(crew, from, t => staysHeld(tasks, t));
         AllocationProblem whole = crew.Plan.Whole;
         int[] agents = [.. crew.Up];
         int[] agentAt = Inverse(agents, crew.Agents);

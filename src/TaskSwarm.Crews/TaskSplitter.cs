@@ -44,7 +44,7 @@ internal sealed class TaskSplitter(CrewState crew)
         foreach (int part in parts)
         {
             TaskProgress progress = crew[part];
-            SimTime start = SimTime.Min(progress.Start, progress.End);
+            var start = SimTime.Min(progress.Start, progress.End);
             (first, last) = (SimTime.Min(first, start), SimTime.Max(last, progress.End));
             work += (progress.End - start).Micros;
         }

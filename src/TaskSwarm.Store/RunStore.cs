@@ -44,7 +44,7 @@ public sealed class RunStore : IAsyncDisposable
     public static async Task<RunStore> OpenAsync(
         StoreAddress address, StoreOptions? options = null, CancellationToken cancellation = default)
     {
-        Database database = Database.For(address, options ?? new StoreOptions());
+        var database = Database.For(address, options ?? new StoreOptions());
         var store = new RunStore(database);
         try
         {

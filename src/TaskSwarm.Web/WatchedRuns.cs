@@ -73,7 +73,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         List<EventRecord> events = await Task.Run(() => count < 0
             ? run.Events.BeforeAsync(at, -count, cancellation)
             : run.Events.AfterAsync(at, count, cancellation));
-        RunFacts facts = RunFacts.Of(run.Run);
+        var facts = RunFacts.Of(run.Run);
         var text = new EventText(facts);
         var sentences = new EventSentences(facts, run.Run.Ending?.Result.Ledger);
         return events.ConvertAll(
@@ -178,7 +178,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     private static async Task<RunSoFar> HistoryAsync(
         RunArchive archive, PersistedRun run, CancellationToken cancellation)
     {
-        RunFacts facts = RunFacts.Of(run);
+        var facts = RunFacts.Of(run);
         if (run.Ending is null && run.Record.Epochs > 0)
         {
             EpochBlock? last = await archive.Store.ReadEpochsAsync(run.Record.Id, run.Record.Epochs, cancellation)

@@ -78,7 +78,7 @@ internal static class SomeSwarm
         for (int i = 0; i < agents; i++)
         {
             var agent = new AgentId(i);
-            SimTime at = SimTime.FromSeconds(random.NextUniform(0, 2.5));
+            var at = SimTime.FromSeconds(random.NextUniform(0, 2.5));
             SimTime until = at + SimDuration.FromMillis(1 + random.NextInt(500));
             switch (random.NextInt(7))
             {

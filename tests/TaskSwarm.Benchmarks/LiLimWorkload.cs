@@ -20,23 +20,23 @@ public static class LiLimWorkload
     /// <returns>0 if every request of every instance was served in time, else 1.</returns>
     public static int Run(string[] args)
     {
-        var folder = Option(args, "--set") ?? Path.Combine("..", "shared", "benchmarks", "pdptw-lilim");
-        var only = Option(args, "--only") ?? "";
-        var chosen = Option(args, "--instances")?.Split(',') ?? [];
+        string folder = Option(args, "--set") ?? Path.Combine("..", "shared", "benchmarks", "pdptw-lilim");
+        string only = Option(args, "--only") ?? "";
+        string[] chosen = Option(args, "--instances")?.Split(',') ?? [];
         var gaps = new List<(double Vehicles, double Distance)>();
-        var isComplete = true;
-        foreach (var line in File.ReadLines(Path.Combine(folder, "best_known.csv")).Skip(1))
+        bool isComplete = true;
+        foreach (string? line in File.ReadLines(Path.Combine(folder, "best_known.csv")).Skip(1))
         {
-            var row = line.Split(',');
+            string[] row = line.Split(',');
             if (!row[0].StartsWith(only, StringComparison.Ordinal) || (chosen.Length > 0 && !chosen.Contains(row[0])))
             {
                 continue;
             }
 
-            var path = Directory.GetFiles(Path.Combine(folder, "instances"), row[0] + ".txt*").Single();
+            string path = Directory.GetFiles(Path.Combine(folder, "instances"), row[0] + ".txt*").Single();
             var result = SequentialHost.Run(Load(path, args));
-            var vehicles = result.Metrics.Find("vehicles.used")!.Value - Number(row[6]);
-            var distance = 100 * ((result.Metrics.Find("distance.km")!.Value / Number(row[7])) - 1);
+            double vehicles = result.Metrics.Find("vehicles.used")!.Value - Number(row[6]);
+            double distance = 100 * ((result.Metrics.Find("distance.km")!.Value / Number(row[7])) - 1);
             isComplete &= result.Ledger.Done == result.Ledger.Count && result.Metrics.Find("stops.late") == 0;
             gaps.Add((vehicles, distance));
             WritePlan(args, row[0], result);
@@ -53,7 +53,7 @@ public static class LiLimWorkload
 
     private static Simulation Load(string path, string[] args)
     {
-        var scenario = Shipped.Importer(Name).ImportFile(path).Scenario
+        string scenario = Shipped.Importer(Name).ImportFile(path).Scenario
             ?? throw new InvalidDataException($"{path} is no instance of Li and Lim's.");
         if (Option(args, "--strategy") is { } strategy)
         {
@@ -80,7 +80,7 @@ public static class LiLimWorkload
 
     private static string? Option(string[] args, string option)
     {
-        var at = Array.IndexOf(args, option);
+        int at = Array.IndexOf(args, option);
         return at >= 0 && at + 1 < args.Length ? args[at + 1] : null;
     }
 

@@ -132,7 +132,7 @@ internal static class ApiSurface
     /// <summary>Whether this repository has introduced a member: an overridden <c>ToString</c> may go.</summary>
     private static bool IsOurs(MemberInfo member)
     {
-        MethodInfo? method = AccessorsOf(member).FirstOrDefault() as MethodInfo;
+        var method = AccessorsOf(member).FirstOrDefault() as MethodInfo;
         Type declaring = (method?.GetBaseDefinition() ?? member).DeclaringType!;
         return declaring.Assembly.GetName().Name!.StartsWith(OurPrefix, StringComparison.Ordinal);
     }

@@ -9,8 +9,8 @@ internal static class Blobs
     public static LabelledImages Make(int count, int inputs, int classes)
     {
         var random = new RandomStream(7, "blobs", "pixels");
-        var pixels = new byte[count * inputs];
-        var labels = new byte[count];
+        byte[] pixels = new byte[count * inputs];
+        byte[] labels = new byte[count];
         for (int i = 0; i < count; i++)
         {
             labels[i] = (byte)(i % classes);
@@ -25,8 +25,8 @@ internal static class Blobs
 
     public static (float[] Pixels, byte[] Labels) AsNumbers(LabelledImages images)
     {
-        var pixels = new float[images.Count * images.Inputs];
-        var labels = new byte[images.Count];
+        float[] pixels = new float[images.Count * images.Inputs];
+        byte[] labels = new byte[images.Count];
         images.CopyTo([.. Enumerable.Range(0, images.Count)], pixels, labels);
         return (pixels, labels);
     }

@@ -48,8 +48,8 @@ public sealed class MatrixProductTests
             var random = new RandomStream((ulong)((m * 1000) + (k * 10) + n), "matrices", "test");
             float[] a = Draw(m * k, random);
             float[] b = Draw(k * n, random);
-            var whole = new float[m * n];
-            var alone = new float[n];
+            float[] whole = new float[m * n];
+            float[] alone = new float[n];
             MatrixProduct.Accumulate(
                 1, MatrixView.InRows(a, m, k), MatrixView.InRows(b, k, n), 0, MatrixView.InRows(whole, m, n));
             MatrixProduct.Accumulate(
@@ -73,7 +73,7 @@ public sealed class MatrixProductTests
     [Fact]
     public void Shapes_that_do_not_fit_are_refused()
     {
-        var six = new float[6];
+        float[] six = new float[6];
         Should.Throw<ArgumentException>(() => MatrixProduct.Accumulate(
             1, MatrixView.InRows(six, 2, 3), MatrixView.InRows(six, 2, 3), 0, MatrixView.InRows(new float[9], 3, 3)))
             .Message.ShouldContain("2 x 3 by 2 x 3 gives no 3 x 3");
@@ -88,7 +88,7 @@ public sealed class MatrixProductTests
 
     private static float[] Chain(float[] a, float[] b, float[] c, int m, int k, int n, float alpha, float beta)
     {
-        var result = new float[m * n];
+        float[] result = new float[m * n];
         for (int i = 0; i < m; i++)
         {
             for (int j = 0; j < n; j++)

@@ -19,7 +19,7 @@ public sealed class PerceptronTests
         float[] parameters = Perceptron.Draw(shape, Stream("weights"));
         var model = new Perceptron(shape, images.Count);
         (float[] pixels, byte[] labels) = Blobs.AsNumbers(images);
-        var gradient = new float[shape.ParameterCount];
+        float[] gradient = new float[shape.ParameterCount];
         model.Descend(parameters, pixels, labels, 0, 1, gradient);
 
         for (int i = 0; i < parameters.Length; i++)

@@ -16,7 +16,7 @@ public sealed class OpeningTests : IDisposable
     [Fact]
     public async Task A_store_is_made_with_its_folder_and_opened_again()
     {
-        StoreAddress deep = StoreAddress.Parse(Path.Combine(_folder.Root, "a", "b", "runs.db"));
+        var deep = StoreAddress.Parse(Path.Combine(_folder.Root, "a", "b", "runs.db"));
         await using (RunStore store = await RunStore.OpenAsync(deep))
         {
             await Some.RunAsync(store, 1);

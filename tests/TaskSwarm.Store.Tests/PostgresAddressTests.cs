@@ -20,7 +20,7 @@ public sealed class PostgresAddressTests
     [InlineData("host=db;dbname=swarm;sslmode=verify-ca", "db:5432/swarm")]
     public void Every_form_is_shown_as_a_URI_that_means_the_same(string text, string shown)
     {
-        StoreAddress address = StoreAddress.Parse(text);
+        var address = StoreAddress.Parse(text);
 
         address.ToString().ShouldBe("postgresql://" + shown);
         NpgsqlConnectionStringBuilder again = StoreAddress.Parse(address.ToString()).Postgres!;

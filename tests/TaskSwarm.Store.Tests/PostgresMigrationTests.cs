@@ -40,7 +40,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
             GRANT SELECT, INSERT, UPDATE ON ALL TABLES IN SCHEMA public TO clerk;
             GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO clerk
             """);
-        StoreAddress clerk = StoreAddress.Parse(
+        var clerk = StoreAddress.Parse(
             address.ToString().Replace("taskswarm@", "clerk@", StringComparison.Ordinal));
         await using RunStore store = await RunStore.OpenAsync(clerk);
         string message = (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message;

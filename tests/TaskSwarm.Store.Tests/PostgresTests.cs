@@ -295,7 +295,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     public async Task A_server_that_is_not_there_is_named_without_the_password()
     {
         using Socket closed = ClosedPort();
-        StoreAddress address = StoreAddress.Parse($"postgresql://me:secret@{closed.LocalEndPoint}/nothing");
+        var address = StoreAddress.Parse($"postgresql://me:secret@{closed.LocalEndPoint}/nothing");
         StoreException refused =
             await Should.ThrowAsync<StoreUnavailableException>(() => RunStore.OpenAsync(address));
         refused.Message.ShouldContain($"postgresql://me@{closed.LocalEndPoint}/nothing");

@@ -51,7 +51,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void A_run_goes_on_by_itself_when_any_of_its_nodes_is_killed(int victim)
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start([.. Morning, "--nodes", "3", "--store", Store, "-v"]);
+        using var run = TaskSwarmProcess.Start([.. Morning, "--nodes", "3", "--store", Store, "-v"]);
 
         run.UntilSaid("is running on 3 nodes");
         run.Children(3)[victim].KillAfter(TimeSpan.FromSeconds(1 + victim));
@@ -70,7 +70,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void Without_a_store_a_lost_node_ends_the_run_with_the_reason()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start("run", Couriers, "--nodes", "2", "--store", "none", "-v");
+        using var run = TaskSwarmProcess.Start("run", Couriers, "--nodes", "2", "--store", "none", "-v");
 
         run.UntilSaid("is running on 2 nodes");
         run.Children(2)[0].KillAfter(TimeSpan.FromSeconds(1));
@@ -85,7 +85,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void Without_a_store_the_run_begins_anew_if_it_may()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start(
+        using var run = TaskSwarmProcess.Start(
             [.. Morning, "--nodes", "2", "--store", "none", "--restart", "-v"]);
 
         run.UntilSaid("is running on 2 nodes");
@@ -99,7 +99,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void A_node_that_is_lost_before_the_run_begins_is_started_again()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start(
+        using var run = TaskSwarmProcess.Start(
             "run", "scenarios/workflow/three-tasks.yaml", "--nodes", "2", "--store", "none");
 
         run.Children(2)[0].KillAfter(TimeSpan.Zero);
@@ -111,7 +111,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     public void Nodes_end_with_the_process_that_started_them()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
-        using TaskSwarmProcess run = TaskSwarmProcess.Start("run", Couriers, "--nodes", "2", "--store", "none");
+        using var run = TaskSwarmProcess.Start("run", Couriers, "--nodes", "2", "--store", "none");
         IReadOnlyList<TaskSwarmProcess.Child> nodes = run.Children(2);
 
         new TaskSwarmProcess.Child(run.Id).KillAfter(TimeSpan.Zero);
@@ -154,12 +154,12 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
             "sweep", "scenarios/workflow/three-tasks.yaml", "--set", "allocation.effort=0.1", "--set",
             "tasks[0].work=1,3,5", "--seeds", "1..40", "--format", "json",
         ];
-        using TaskSwarmProcess first = TaskSwarmProcess.Start("node", "--port", seed.Split(':')[1]);
-        using TaskSwarmProcess second = TaskSwarmProcess.Start(
+        using var first = TaskSwarmProcess.Start("node", "--port", seed.Split(':')[1]);
+        using var second = TaskSwarmProcess.Start(
             "node", "--port", $"{Ports.Free()}", "--seed-nodes", seed);
         SpinWait.SpinUntil(() => InProcess.Run("cluster", "status", "--seed-nodes", seed).Output.Split("  up  node")
             .Length > 2);
-        using TaskSwarmProcess run = TaskSwarmProcess.Start([.. sweep, "--seed-nodes", seed, "--results", results]);
+        using var run = TaskSwarmProcess.Start([.. sweep, "--seed-nodes", seed, "--results", results]);
 
         SpinWait.SpinUntil(() => run.HasEnded(TimeSpan.Zero)
             || (File.Exists(results) && new FileInfo(results).Length > 50_000));
@@ -183,7 +183,7 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
             "sweep", "scenarios/workflow/three-tasks.yaml", "--set", "allocation.effort=0.1", "--set",
             "tasks[0].work=1,3,5", "--seeds", "1..20", "--format", "json",
         ];
-        using TaskSwarmProcess run = TaskSwarmProcess.Start([.. sweep, "--nodes", "1", "--results", results]);
+        using var run = TaskSwarmProcess.Start([.. sweep, "--nodes", "1", "--results", results]);
         TaskSwarmProcess.Child node = run.Children(1)[0];
 
         SpinWait.SpinUntil(() => run.HasEnded(TimeSpan.Zero)

@@ -45,7 +45,7 @@ public sealed class DeploymentTests : IDisposable
     public void The_shipped_settings_are_read_by_a_node()
     {
         int port = Ports.Free();
-        using TaskSwarmProcess node = TaskSwarmProcess.Start(
+        using var node = TaskSwarmProcess.Start(
             "node", "--port", $"{port}", "--config", "config/cluster.conf");
 
         TaskSwarmProcess.Ended status = TaskSwarmProcess.Run("cluster", "status", "--seed-nodes", $"127.0.0.1:{port}");
@@ -59,7 +59,7 @@ public sealed class DeploymentTests : IDisposable
     public async Task A_node_says_whether_it_is_alive_and_takes_part()
     {
         int health = Ports.Free();
-        using TaskSwarmProcess node = TaskSwarmProcess.Start(
+        using var node = TaskSwarmProcess.Start(
             "node", "--port", $"{Ports.Free()}", "--health-port", $"{health}");
         using var http = new HttpClient();
         var clock = Stopwatch.StartNew();
@@ -94,7 +94,7 @@ public sealed class DeploymentTests : IDisposable
     public void Who_waits_for_a_cluster_that_is_not_there_ends_when_told_to(params string[] command)
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "signals are those of Linux");
-        using TaskSwarmProcess process = TaskSwarmProcess.Start(
+        using var process = TaskSwarmProcess.Start(
             [.. command, "--seed-nodes", $"127.0.0.1:{Ports.Free()}"]);
         var clock = Stopwatch.StartNew();
         while (!process.HasEnded(TimeSpan.FromSeconds(2)) && clock.Elapsed < TimeSpan.FromSeconds(60))

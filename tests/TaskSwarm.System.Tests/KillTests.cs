@@ -62,7 +62,7 @@ public sealed class KillTests : IDisposable
         TaskSwarmProcess.Ended uninterrupted = TaskSwarmProcess.Run(Sweep(whole));
         uninterrupted.Code.ShouldBe(0, uninterrupted.Error);
         long half = new FileInfo(whole).Length / 2;
-        using (TaskSwarmProcess process = TaskSwarmProcess.Start(Sweep(killed)))
+        using (var process = TaskSwarmProcess.Start(Sweep(killed)))
         {
             SpinWait.SpinUntil(() =>
                 process.HasEnded(TimeSpan.Zero) || (File.Exists(killed) && new FileInfo(killed).Length > half));
@@ -112,7 +112,7 @@ public sealed class KillTests : IDisposable
     private static void KillAfterEpochs(string[] args, string store, int epochs, Random random)
     {
         long last = (RunIn(store)?.Epochs ?? 0) + epochs;
-        using TaskSwarmProcess process = TaskSwarmProcess.Start([.. args, "--store", store]);
+        using var process = TaskSwarmProcess.Start([.. args, "--store", store]);
         while (!process.HasEnded(TimeSpan.FromMilliseconds(100)) && !(RunIn(store)?.Epochs >= last))
         {
         }
@@ -122,7 +122,7 @@ public sealed class KillTests : IDisposable
 
     private static void Kill(string[] args, TimeSpan after)
     {
-        using TaskSwarmProcess process = TaskSwarmProcess.Start(args);
+        using var process = TaskSwarmProcess.Start(args);
         process.KillAfter(after);
     }
 

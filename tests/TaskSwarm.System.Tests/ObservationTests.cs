@@ -56,9 +56,9 @@ public sealed partial class ObservationTests
     {
         (int first, int second, int health) = (Ports.Free(), Ports.Free(), Ports.Free());
         string seed = $"127.0.0.1:{first}";
-        using TaskSwarmProcess one = TaskSwarmProcess.Start("node", "--port", $"{first}", "--health-port", $"{health}");
-        using TaskSwarmProcess other = TaskSwarmProcess.Start("node", "--port", $"{second}", "--seed-nodes", seed);
-        using TaskSwarmProcess run = TaskSwarmProcess.Start(
+        using var one = TaskSwarmProcess.Start("node", "--port", $"{first}", "--health-port", $"{health}");
+        using var other = TaskSwarmProcess.Start("node", "--port", $"{second}", "--seed-nodes", seed);
+        using var run = TaskSwarmProcess.Start(
             "run", Couriers, "--seed-nodes", seed, "--nodes", "2", "--store", "none");
         var metrics = new Uri($"http://localhost:{health}/metrics");
 

@@ -62,7 +62,7 @@ public sealed class ProcessTests : IDisposable
     {
         Skip.If(OperatingSystem.IsWindows(), "there are no POSIX signals here");
         string log = Path.Combine(_folder, "log.json");
-        using TaskSwarmProcess process = TaskSwarmProcess.Start(
+        using var process = TaskSwarmProcess.Start(
             "run", "scenarios/formation-flight/flock-300.yaml", "--duration", "100h", "--format", "json",
             "--log-file", log);
 
@@ -90,7 +90,7 @@ public sealed class ProcessTests : IDisposable
         const string Flock = "scenarios/formation-flight/flock-300.yaml";
         string digest = InProcess.Run("run", Flock, "--format", "json", "--store", "none").Digest;
         string log = Path.Combine(_folder, "log.json");
-        using TaskSwarmProcess process = TaskSwarmProcess.Start(
+        using var process = TaskSwarmProcess.Start(
             "run", Flock, "--format", "json", "--log-file", log);
         SpinWait.SpinUntil(() => File.Exists(log) && new FileInfo(log).Length > 0, TimeSpan.FromMinutes(1))
             .ShouldBeTrue();

@@ -36,7 +36,7 @@ internal static class UserProgram
         string usings = string.Concat(
             UsualUsings.Concat(packages.SelectMany(UsingsOf)).Select(name => $"global using {name};\n"));
         string program = Path.Combine(AppContext.BaseDirectory, name + ".dll");
-        CSharpCompilation compilation = CSharpCompilation.Create(
+        var compilation = CSharpCompilation.Create(
             name,
             [CSharpSyntaxTree.ParseText(usings, Language), CSharpSyntaxTree.ParseText(text, Language, name)],
             References.Value,

@@ -71,7 +71,7 @@ internal sealed class LinearRelaxation
     /// <summary>Solves with a penalty for unassigned tasks; infinite forbids them.</summary>
     private bool IsSolved(double leftOver)
     {
-        using Solver solver = Solver.CreateSolver("GLOP");
+        using var solver = Solver.CreateSolver("GLOP");
         solver.SetSolverSpecificParametersAsString(string.Create(
             CultureInfo.InvariantCulture, $"max_number_of_iterations: {MostIterations} random_seed: 1"));
         var take = new Variable?[_model.Nobody, _model.Tasks];

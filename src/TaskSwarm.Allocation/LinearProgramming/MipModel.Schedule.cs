@@ -131,7 +131,7 @@ internal sealed partial class MipModel
         (int Group, BoolVar Does)[] crew = [.. CrewOf(t)];
         if (!_problem.Tasks[t].IsCoalition)
         {
-            LinearExpr length = LinearExpr.WeightedSum(crew.Select(c => c.Does), crew.Select(c => Length(c.Group, t)));
+            var length = LinearExpr.WeightedSum(crew.Select(c => c.Does), crew.Select(c => Length(c.Group, t)));
             _model.Add(_finish![t] == _begin![t] + length);
             return;
         }

@@ -30,7 +30,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
     {
         // Starts from a Lagrangian solution: small moves rarely repair an unassigned task.
         GapSolution now = new LagrangianRelaxation(model).Solutions(60).MinBy(p => p.Value)!;
-        GapSolution best = new GapSolution(now);
+        var best = new GapSolution(now);
         long steps = (long)(Math.Clamp(20_000L * model.Tasks, 1000, 4_000_000) * options.Effort);
         double hot = Math.Max(1e-9, Spread(model));
         double cooling = Math.Pow(1e-3, 1.0 / Math.Max(1, steps));

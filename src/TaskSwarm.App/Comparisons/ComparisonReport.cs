@@ -26,7 +26,7 @@ internal static class ComparisonSummary
     /// <summary>A metric's display name.</summary>
     public static string NameOf(string metric)
     {
-        MetricFormat format = MetricFormat.Of(metric);
+        var format = MetricFormat.Of(metric);
         return format.Label == format.Group ? format.Group : $"{format.Group} {format.Label}";
     }
 

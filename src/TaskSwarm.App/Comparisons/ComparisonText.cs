@@ -158,7 +158,7 @@ internal static class ComparisonText
 
     private static int WidthOf(ComparisonResult result, MetricComparison metric)
     {
-        MetricFormat format = MetricFormat.Of(metric.Metric);
+        var format = MetricFormat.Of(metric.Metric);
         int cells = Enumerable.Range(0, result.Columns.Count).Max(c => ComparisonSummary.Cell(metric, c).Length);
         return Math.Max(cells, Math.Max(format.Group.Length, format.Label.Length));
     }
@@ -170,7 +170,7 @@ internal static class ComparisonText
         table.AddColumn(new TableColumn($"[grey]{result.Plan.ColumnWord}[/]").NoWrap().PadLeft(0).PadRight(Gap));
         foreach (MetricComparison metric in page)
         {
-            MetricFormat format = MetricFormat.Of(metric.Metric);
+            var format = MetricFormat.Of(metric.Metric);
             string head = format.Label == format.Group ? format.Group : $"{format.Group}\n{format.Label}";
             table.AddColumn(new TableColumn($"[grey]{Markup.Escape(head)}[/]")
                 .RightAligned().PadLeft(0).PadRight(Gap).Width(Math.Min(WidthOf(result, metric), room)));

@@ -20,7 +20,7 @@ internal static class GanttDrawing
 
     public static int Draw(Plot plot, GanttPanel panel, ActivityColours colours, LocalClock? clock)
     {
-        TimeAxis time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
+        var time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
             .Concat(panel.Moments.Select(m => m.Seconds)));
         int rows = Math.Max(1, panel.Rows.Count);
         HashSet<ActivityLook> used = [.. panel.Bars.Select(b => colours.Of(b.What))];
@@ -111,7 +111,7 @@ internal static class GanttDrawing
                 tile.SetPixel(x, y, (isMarked ? hatchColor : backgroundColor).ToSKColor());
             }
 
-            using SKImage image = SKImage.FromBitmap(tile);
+            using var image = SKImage.FromBitmap(tile);
             return image.ToShader(SKShaderTileMode.Repeat, SKShaderTileMode.Repeat);
         }
     }

@@ -68,7 +68,7 @@ internal static class MapDrawing
 
     private static void DrawMarks(Plot plot, MarkKind kind, Mark[] marks, double unit)
     {
-        MarkStyle style = MarkStyle.Of(kind);
+        var style = MarkStyle.Of(kind);
         ScottPlot.Plottables.Markers markers = plot.Add.Markers(
             marks.Select(m => new Coordinates(m.At.X / unit, m.At.Y / unit)).ToArray(),
             style.Shape, marks.Length > ManyMarks ? style.Size * 0.6f : style.Size, style.Colour);

@@ -13,7 +13,7 @@ internal static class SeriesDrawing
 
     public static int Draw(Plot plot, SeriesPanel panel, LocalClock? clock)
     {
-        TimeAxis time = TimeAxis.Of(
+        var time = TimeAxis.Of(
             panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)));
         for (int i = 0; i < panel.Series.Count; i++)
         {
@@ -45,7 +45,7 @@ internal static class TimeSpaceDrawing
 
     public static int Draw(Plot plot, TimeSpacePanel panel, LocalClock? clock)
     {
-        TimeAxis time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds));
+        var time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds));
         foreach (Series path in panel.Paths)
         {
             ScottPlot.Plottables.Scatter line = AddLine(plot, time.PointsOf(path), 0);

@@ -40,7 +40,7 @@ internal static class VideoFile
     public static void Save(byte[] playback, string path, double seconds, CancellationToken cancellation = default)
     {
         using var drawing = new FrameDrawing(new PlaybackReader(playback), seconds);
-        using SKSurface surface = SKSurface.Create(new SKImageInfo(Width, Height, SKColorType.Bgra8888));
+        using var surface = SKSurface.Create(new SKImageInfo(Width, Height, SKColorType.Bgra8888));
         using SKPixmap pixels = surface.PeekPixels();
         using Process encoder = Start(path);
         Task<string> errors = encoder.StandardError.ReadToEndAsync(CancellationToken.None);

@@ -231,7 +231,7 @@ internal static class RunSummary
             .Except([.. SaidAbove, "tasks.success.rate"]).DistinctBy(n => string.Join('.', n.Split('.').Take(2)))
             .Take(MostFigures))
         {
-            MetricFormat format = MetricFormat.Of(name);
+            var format = MetricFormat.Of(name);
             bool isPlain = format.Label == format.Group || format.Group == group;
             group = format.Group;
             yield return ($"{(isPlain ? "" : group + " ")}{format.Label} ", format.Write(result.Metrics.Values[name]));

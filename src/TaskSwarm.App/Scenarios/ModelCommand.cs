@@ -114,7 +114,7 @@ internal sealed class ModelCommand(Terminal terminal)
         {
             byte[] bytes = OnnxFile.Read(file);
             Show(OnnxFacts.Read(bytes), OnnxSignature.Read(bytes), bytes);
-            using OnnxModel model = OnnxModel.Load(bytes, settings, data.Training.Sizes);
+            using var model = OnnxModel.Load(bytes, settings, data.Training.Sizes);
             Show(model, data, name);
             return ExitCode.Done;
         }
@@ -189,7 +189,7 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private static string Accuracy(IClassifier model, LabelledImages images)
     {
-        Evaluation found = Evaluation.Of(model, images);
+        var found = Evaluation.Of(model, images);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{found.Right} of {found.Count} correct ({found.Accuracy:P1}), cross-entropy {found.Loss:0.000}");

@@ -103,7 +103,7 @@ internal sealed class CrewQueues(CrewState crew)
 
     private QueuePosition Behind(int maker, int task, QueuePosition order)
     {
-        SimTime start = SimTime.Max(SimTime.Max(crew[maker].End, crew[maker].Order.End), order.Start);
+        var start = SimTime.Max(SimTime.Max(crew[maker].End, crew[maker].Order.End), order.Start);
         return new QueuePosition(start, start + (order.End - order.Start), crew.Tasks.RankOf(task));
     }
 }
@@ -150,7 +150,7 @@ internal sealed class Backfilling(CrewState crew, CrewQueues queues)
         SimTime there = SimTime.Max(gap.From, from) + (gap.Previous < 0 && Way(gap.Place, next).Micros > 0
             ? Way(gap.Place, next) + Way(next, whole)
             : Way(gap.Place, whole));
-        SimTime ready = SimTime.Max(there, SimTime.Max(crew.InputsAt(task, gap.Agent), Tasks.EarliestOf(task)));
+        var ready = SimTime.Max(there, SimTime.Max(crew.InputsAt(task, gap.Agent), Tasks.EarliestOf(task)));
         var work = new SimDuration(crew.ExpectedMicros(gap.Agent, task));
         SimTime start = Tasks.OpenFrom(gap.Agent, ready, work.Micros);
         int place = Tasks.HasPlace(task) ? whole : gap.Place;

@@ -194,7 +194,7 @@ internal sealed class Teamwork(
             return;
         }
 
-        SimTime asked = SimTime.Max(job.WaitingSince, job.Order.Start);
+        var asked = SimTime.Max(job.WaitingSince, job.Order.Start);
         foreach (int other in job.Terms.Team.Where(m => m != member.Index && !job.Present.ContainsKey(m)))
         {
             if (SimTime.Max(asked, job.Heard.GetValueOrDefault(other)) < context.Now - Timeout)
@@ -250,7 +250,7 @@ internal sealed class Teamwork(
     /// <summary>Fixes the common start: when the last member is available and all have been notified.</summary>
     private void FixStart(AgentContext context, Job job)
     {
-        SimTime start = SimTime.Max(context.Now + member.Plan.Latency, job.Present.Values.Max(p => p.At));
+        var start = SimTime.Max(context.Now + member.Plan.Latency, job.Present.Values.Max(p => p.At));
         if (start > member.Tasks[job.Task].LatestStart)
         {
             Abort(context, job, ReasonCode.StartMissed);

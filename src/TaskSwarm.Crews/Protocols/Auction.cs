@@ -124,7 +124,7 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
             return [];
         }
 
-        SimTime from = SimTime.Max(context.Now, Plan.Opening);
+        var from = SimTime.Max(context.Now, Plan.Opening);
         if (!offered.All(_offered.Contains))
         {
             CrewForecast.UpdateExpectedTimes(Crew, from);
@@ -208,7 +208,7 @@ internal sealed class AuctionParticipant(WorkerAgent worker) : AllocationPartici
 
     private AuctionBid[] BidsFor(AgentContext context, AuctionCall call)
     {
-        BidderState state = BidderState.Of(Worker, context, call.From, call.Tasks, call.Won);
+        var state = BidderState.Of(Worker, context, call.From, call.Tasks, call.Won);
         AllocationProblem problem = state.ToProblem(Tasks);
         bool travels = problem.HasTravel;
         var track = new AgentSchedule(problem, 0, travels);

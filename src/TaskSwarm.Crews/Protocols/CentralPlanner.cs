@@ -42,7 +42,7 @@ internal sealed class CentralPlanner : AllocationInitiator
 
     private List<Decision> Think(AgentContext context)
     {
-        CrewSnapshot snapshot = CrewSnapshot.Of(Crew, context.Now, Plan.Strategy.Replans);
+        var snapshot = CrewSnapshot.Of(Crew, context.Now, Plan.Strategy.Replans);
         if (snapshot.Tasks.Count == 0)
         {
             return [];

@@ -128,7 +128,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
 
     private Decision[] Open(AgentContext context)
     {
-        CrewSnapshot snapshot = CrewSnapshot.Of(Crew, context.Now, replan: false);
+        var snapshot = CrewSnapshot.Of(Crew, context.Now, replan: false);
         int[] wave = Wave(snapshot);
         if (wave.Length > 0 && snapshot.Agents.Count == 0)
         {

@@ -114,7 +114,7 @@ internal sealed class Reauction(CrewState crew)
     {
         int silent = _costs.Awaited.Count;
         CrewForecast.UpdateExpectedTimes(crew, context.Now);
-        CrewSnapshot snapshot = CrewSnapshot.Of(crew, context.Now, t => _tasks.BinarySearch(t) >= 0
+        var snapshot = CrewSnapshot.Of(crew, context.Now, t => _tasks.BinarySearch(t) >= 0
             && IsFree(context, t) && crew[t].Team.All(a => _costs.Answers.ContainsKey(AgentOf(a))));
         AllocationProblem problem = AsAnswered(snapshot);
         IAllocator allocator = Plan.Strategies.CreateAllocator(Plan.Strategy.Name, Plan.Options with

@@ -163,7 +163,7 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     private void CheckWindow(CrewExecution execution)
     {
         AllocationTask task = Whole.Tasks[execution.Task];
-        SimTime earliest = SimTime.Max(task.Release, log.Plan.Opening);
+        var earliest = SimTime.Max(task.Release, log.Plan.Opening);
         if (execution.Start < earliest)
         {
             Add(Window, execution, $"started before its release at {earliest}");

@@ -68,8 +68,8 @@ internal sealed record Divergence(int Column, int Reference, string? Task, First
     public static Divergence Find(
         int column, IReadOnlyList<FirstAward> here, int reference, IReadOnlyList<FirstAward> there)
     {
-        Dictionary<string, FirstAward> hereByTask = here.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
-        Dictionary<string, FirstAward> thereByTask = there.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
+        var hereByTask = here.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
+        var thereByTask = there.DistinctBy(a => a.Task).ToDictionary(a => a.Task);
         string? task = here.Where(a => thereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent)
             .Concat(there.Where(a => hereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent))
             .MinBy(a => a.At)?.Task;

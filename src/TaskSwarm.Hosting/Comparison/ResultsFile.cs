@@ -190,8 +190,8 @@ internal sealed class ResultsFile : IDisposable
 
     private List<ComparedRun> ReadRuns()
     {
-        Dictionary<string, int> columns = _plan.Columns.Select((c, i) => (c.Name, i)).ToDictionary();
-        Dictionary<ulong, int> seeds = _plan.Seeds.Select((s, i) => (s, i)).ToDictionary();
+        var columns = _plan.Columns.Select((c, i) => (c.Name, i)).ToDictionary();
+        var seeds = _plan.Seeds.Select((s, i) => (s, i)).ToDictionary();
         var known = new HashSet<(int Column, int Seed)>();
         var runs = new List<ComparedRun>();
         foreach (string line in Lines().Skip(1))

@@ -65,7 +65,7 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
     public static double[] Holm(IReadOnlyList<double> probabilities)
     {
         int[] order = [.. Enumerable.Range(0, probabilities.Count).OrderBy(i => probabilities[i]).ThenBy(i => i)];
-        var adjusted = new double[order.Length];
+        double[] adjusted = new double[order.Length];
         double least = 0;
         for (int i = 0; i < order.Length; i++)
         {
@@ -79,7 +79,7 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
     /// <summary>The paired t-test, two-sided; 1 for fewer than two pairs or a mean difference of 0.</summary>
     internal static double Student(double[] differences)
     {
-        Estimate estimate = Estimate.Of(differences);
+        var estimate = Estimate.Of(differences);
         if (estimate.Count < 2 || estimate.Mean == 0)
         {
             return 1;
@@ -124,7 +124,7 @@ internal static class SignedRank
 
     private static double Exact(int[] ranks, long smaller)
     {
-        var ways = new double[ranks.Sum() + 1];
+        double[] ways = new double[ranks.Sum() + 1];
         ways[0] = 1;
         int reached = 0;
         foreach (int rank in ranks)

@@ -142,7 +142,7 @@ internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
 
     private void Compare(WindowRecord one, WindowRecord other)
     {
-        Dictionary<AgentId, Vec3> there = other.Bodies.ToDictionary(b => b.Agent, b => b.Position);
+        var there = other.Bodies.ToDictionary(b => b.Agent, b => b.Position);
         foreach (BodySample here in one.Bodies)
         {
             Separation separation = SeparationOf(here.Agent);

@@ -177,7 +177,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
             return award.At;
         }
 
-        SimTime over = SimTime.Min(award.OverAt, facts.SimulatedTime);
+        var over = SimTime.Min(award.OverAt, facts.SimulatedTime);
         return outages.Within(award.Winner, award.At, over) is Outage outage
             ? SimTime.Max(award.At, outage.From)
             : over;
@@ -187,7 +187,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
     public Diagnosis Of(AwardRecord award)
     {
         string name = facts.NameOf(award.Winner);
-        SimTime until = SimTime.Min(award.OverAt, facts.SimulatedTime);
+        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
         if (award.Message.IsLost && award.StartedAt == SimTime.Never)
         {
             return outages.FateOf(

@@ -66,7 +66,7 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
         foreach (TimeSpent time in TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
             .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic).OrderBy(t => t.From))
         {
-            SimTime end = SimTime.Min(time.Until, facts.SimulatedTime);
+            var end = SimTime.Min(time.Until, facts.SimulatedTime);
             micros += Math.Max(0, (end - SimTime.Max(time.From, until)).Micros);
             until = SimTime.Max(until, end);
         }

@@ -33,7 +33,7 @@ internal sealed class TimeDivision
         {
             AwardRecord award = task.Awards[i];
             SimTime next = i + 1 < task.Awards.Count ? task.Awards[i + 1].At : Until;
-            SimTime over = SimTime.Min(award.OverAt, next);
+            var over = SimTime.Min(award.OverAt, next);
             Add(TimeUse.Unplaced, over, next);
             if (i + 1 < task.Awards.Count && (award.Reason is not null || award.GivenUp is not null))
             {
@@ -90,7 +90,7 @@ internal sealed class TimeDivision
 
     private void AddInputs()
     {
-        SimTime from = SimTime.Max(From, _task.Release);
+        var from = SimTime.Max(From, _task.Release);
         foreach (TaskId input in _task.Spec?.After ?? [])
         {
             Add(TimeUse.Input, from, _times.DoneAt(input) ?? Until, input);
@@ -134,7 +134,7 @@ internal sealed class TimeDivision
     /// <summary>Counts each instant once: for the first use among those that apply.</summary>
     private void Sum()
     {
-        var active = new int[_micros.Length];
+        int[] active = new int[_micros.Length];
         SimTime last = From;
         foreach ((SimTime at, TimeUse use, int change) in _spans
             .SelectMany(s => new[] { (At: s.From, s.Use, Change: 1), (At: s.Until, s.Use, Change: -1) })

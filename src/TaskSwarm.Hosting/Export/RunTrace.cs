@@ -27,7 +27,7 @@ internal sealed class RunTrace(IRunHistory history)
     /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
     public void Write(Stream output, SimTime from, SimTime to, CancellationToken cancellation = default)
     {
-        SimTime end = SimTime.Min(to, history.Facts.SimulatedTime);
+        var end = SimTime.Min(to, history.Facts.SimulatedTime);
         RunFacts facts = history.Facts with { SimulatedTime = end };
         var run = new ExportedRun(facts, ledger: null);
         using var writer = new TraceWriter(output, from, end);
@@ -180,7 +180,7 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
         {
             // It had begun the task before a crash, or under an earlier award.
             SimTime up = account.Outages.Find(completed.By).Select(o => o.Until).LastOrDefault(t => t < SimTime.Never);
-            SimTime since = SimTime.Max(task.LastAward?.At ?? SimTime.Zero, up);
+            var since = SimTime.Max(task.LastAward?.At ?? SimTime.Zero, up);
             attempt = new Attempt(
                 task.Id, completed.Attempt, completed.By, SimTime.Min(since, completed.CompletedAt));
         }

@@ -56,7 +56,7 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
             return;
         }
 
-        SimTime shown = SimTime.Max(start, from);
+        var shown = SimTime.Max(start, from);
         Begin("X", track, name, shown);
         _json.WriteNumber("dur", (SimTime.Min(end, to) - shown).Micros);
         End(arguments);

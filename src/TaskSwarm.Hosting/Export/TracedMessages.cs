@@ -41,7 +41,7 @@ internal sealed class TracedMessages(
                 first--;
             }
 
-            SimTime until = SimTime.Min(at + _shownLength, next.GetValueOrDefault(agent.Index, window.Window.End));
+            var until = SimTime.Min(at + _shownLength, next.GetValueOrDefault(agent.Index, window.Window.End));
             next[agent.Index] = at;
             WriteReaction([.. window.Messages.Skip(first).Take(end - first)], until);
             end = first;

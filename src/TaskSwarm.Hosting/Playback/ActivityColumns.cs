@@ -73,7 +73,7 @@ internal sealed class ActivityColumns
 
     private byte[] ActivitiesOf(WorkBar[] bars)
     {
-        var activities = new byte[bars.Length];
+        byte[] activities = new byte[bars.Length];
         GanttBar? last = null;
         foreach ((int i, WorkBar bar) in bars.Index())
         {

@@ -62,7 +62,7 @@ internal sealed class MovementLog
 
         List<Keyframe> path = _stated.GetOrAdd(record.Agent.Index, static _ => []);
         SimTime departure = movement.Departure ?? record.Time;
-        SimTime arrival = SimTime.Max(departure, movement.Arrival ?? record.Time);
+        var arrival = SimTime.Max(departure, movement.Arrival ?? record.Time);
         int before = path.Count;
         while (path is [.., Keyframe last] && last.At > departure)
         {
@@ -208,7 +208,7 @@ internal sealed class SampledGroup(int[] agents)
 
     public void Add(SimTime at, IReadOnlyList<BodySample> bodies)
     {
-        var coordinates = new float[3 * agents.Length];
+        float[] coordinates = new float[3 * agents.Length];
         for (int i = 0; i < agents.Length; i++)
         {
             (double x, double y, double z) = bodies[i].Position;

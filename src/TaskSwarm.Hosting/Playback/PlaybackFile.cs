@@ -41,7 +41,7 @@ internal sealed class PlaybackFile
             json = Serialize(header, at);
         }
 
-        var file = new byte[at + _columns.Sum(c => Aligned(c.Bytes.Length))];
+        byte[] file = new byte[at + _columns.Sum(c => Aligned(c.Bytes.Length))];
         "TSPB"u8.CopyTo(file);
         BitConverter.TryWriteBytes(file.AsSpan(4), Version);
         BitConverter.TryWriteBytes(file.AsSpan(8), json.Length);

@@ -91,7 +91,7 @@ internal sealed class PlaybackStage
             var way = SimDuration.FromSeconds(Math.Min(last.Position.DistanceTo(place.At) / speed, 1e9));
             SimTime awarded = _run.Account.Find(new TaskId(bar.Task))?.Awards
                 .FindLast(a => a.Winner.Index == agent && a.At <= begin)?.At ?? SimTime.Zero;
-            SimTime departure = SimTime.Min(SimTime.Max(awarded, last.At), begin);
+            var departure = SimTime.Min(SimTime.Max(awarded, last.At), begin);
             _path.Add(new Keyframe(departure, last.Position));
             _path.Add(new Keyframe(SimTime.Min(departure + way, begin), place.At));
             _path.Add(new Keyframe(begin, place.At));

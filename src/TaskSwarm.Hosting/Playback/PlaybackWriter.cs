@@ -147,7 +147,7 @@ internal sealed class PlaybackWriter
     private void WriteAgents(PlaybackStage stage)
     {
         var squads = _run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
-        var squad = new ushort[_run.AgentCount];
+        ushort[] squad = new ushort[_run.AgentCount];
         for (int i = 0; i < _run.Simulation.Agents.Count; i++)
         {
             squad[i] = (ushort)Math.Min(ushort.MaxValue, squads[_run.Simulation.Agents[i].Squad]);
@@ -173,7 +173,7 @@ internal sealed class PlaybackWriter
     private void WriteTasks(PlaybackStage stage)
     {
         int count = _tasks.Length;
-        var placed = new byte[count];
+        byte[] placed = new byte[count];
         var at = new (ushort X, ushort Y, ushort Z)[count];
         var to = new (ushort X, ushort Y, ushort Z)[count];
         uint[] release = new uint[count], due = new uint[count], first = new uint[count + 1];

@@ -50,7 +50,7 @@ internal static class SceneColumns
     private static void WriteAgents(PlaybackFile file, PlaybackBuilder run, AgentRole[] roles)
     {
         file.Add("coordinates", Enumerable.Range(0, run.AgentCount).Select(a => (byte)(run.Coordinates(a) ? 1 : 0)));
-        var numbers = new byte[roles.Length > 0 ? run.AgentCount : 0];
+        byte[] numbers = new byte[roles.Length > 0 ? run.AgentCount : 0];
         foreach ((int role, int agent) in roles.SelectMany((r, i) => r.Agents.Select(a => (i, a.Index))))
         {
             numbers[agent] = (byte)role;

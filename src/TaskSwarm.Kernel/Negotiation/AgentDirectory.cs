@@ -103,7 +103,7 @@ internal sealed class AgentDirectory : IStrategyPart
         SimTime? free = description.FreeFrom;
         if (free is SimTime before)
         {
-            SimTime start = SimTime.Max(SimTime.Max(now, before), task.WindowStart);
+            var start = SimTime.Max(SimTime.Max(now, before), task.WindowStart);
             free = end ?? start + AgentOffer.Of(agent, description, start, skills: 0).TimeFor(task) + task.Duration;
         }
 

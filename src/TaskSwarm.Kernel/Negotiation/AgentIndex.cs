@@ -31,7 +31,7 @@ internal sealed class AgentIndex
     /// <param name="notBefore">Until when it counts as busy in any case.</param>
     public void Set(AgentId agent, AgentDescription description, SimTime notBefore)
     {
-        SimTime free = SimTime.Max(description.FreeFrom ?? SimTime.Zero, notBefore);
+        var free = SimTime.Max(description.FreeFrom ?? SimTime.Zero, notBefore);
         var offer = AgentOffer.Of(agent, description, free, BitsOf(description.Skills));
         if (!_leafOf.TryGetValue(offer.Agent, out int leaf))
         {

@@ -107,7 +107,7 @@ public sealed class AllocatorBatchRule : IBatchRule
     private static AllocationProblem ProblemOf(IReadOnlyList<BatchCall> calls, SimTime now)
     {
         int[] bidders = [.. calls.SelectMany(c => c.Bids).Select(b => b.Bidder.Index).Distinct().Order()];
-        var costs = new double[bidders.Length * calls.Count];
+        double[] costs = new double[bidders.Length * calls.Count];
         Array.Fill(costs, double.PositiveInfinity);
         for (int t = 0; t < calls.Count; t++)
         {

@@ -37,7 +37,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             branch.RemovePending(static e => e.Payload is IStrategyPart);
         }
 
-        SimTime now = SimTime.Max(at, parent.Now);
+        var now = SimTime.Max(at, parent.Now);
         if (!Before.Faults.SequenceEqual(After.Faults))
         {
             new FaultRevision(Before.Faults, After.Faults, at, now).Apply(branch);

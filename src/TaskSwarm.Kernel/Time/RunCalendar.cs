@@ -26,7 +26,7 @@ public sealed record RunCalendar(DateTime Start, TimeZoneInfo? Zone = null)
     /// <summary>A local time that is skipped when clocks are put forward counts as the one an hour later.</summary>
     private DateTime ToUniversal(DateTime local)
     {
-        DateTime plain = DateTime.SpecifyKind(local, DateTimeKind.Unspecified);
+        var plain = DateTime.SpecifyKind(local, DateTimeKind.Unspecified);
         return DateTime.SpecifyKind(
             Zone is null ? plain : plain - Zone.GetUtcOffset(plain), DateTimeKind.Utc);
     }

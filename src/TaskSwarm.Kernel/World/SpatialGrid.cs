@@ -89,10 +89,10 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         int end = _starts[lastCell + 1];
 
         // A little more, because positions brought back onto the torus are rounded; the exact comparison follows.
-        Vector256<double> limit = Vector256.Create(radius * radius * (1 + 1e-9));
-        Vector256<double> x = Vector256.Create(at.X);
-        Vector256<double> y = Vector256.Create(at.Y);
-        Vector256<double> z = Vector256.Create(at.Z);
+        var limit = Vector256.Create(radius * radius * (1 + 1e-9));
+        var x = Vector256.Create(at.X);
+        var y = Vector256.Create(at.Y);
+        var z = Vector256.Create(at.Z);
         for (int i = _starts[firstCell]; i < end; i += Vector256<double>.Count)
         {
             Vector256<double> dx = Shortest(Vector256.Create(_x, i) - x, spec.WrapX);
@@ -121,7 +121,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             return d;
         }
 
-        Vector256<double> way = Vector256.Abs(d);
+        var way = Vector256.Abs(d);
         return Vector256.Min(way, Vector256.Create(period) - way);
     }
 
@@ -291,7 +291,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         _hits.AsSpan(hits.Length, FewNeighbours - hits.Length).Fill(long.MaxValue);
         foreach (long hit in hits)
         {
-            Vector256<long> all = Vector256.Create(hit);
+            var all = Vector256.Create(hit);
             int smaller = 0;
             for (int i = 0; i < hits.Length; i += Vector256<long>.Count)
             {

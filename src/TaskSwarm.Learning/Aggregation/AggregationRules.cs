@@ -74,8 +74,8 @@ internal static class UpdateList
     public static float[] Mean(IReadOnlyList<float[]> models, IReadOnlyList<int> weights)
     {
         double total = weights.Sum(weight => (double)weight);
-        var mean = new float[models[0].Length];
-        var sums = new double[Block];
+        float[] mean = new float[models[0].Length];
+        double[] sums = new double[Block];
         for (int from = 0; from < mean.Length; from += Block)
         {
             Span<double> sum = sums.AsSpan(0, Math.Min(Block, mean.Length - from));

@@ -41,7 +41,7 @@ public sealed class Quantisation
         }
 
         int levels = Levels;
-        var words = new ulong[QuantisedVector.WordsOf(_bits, vector.Length)];
+        ulong[] words = new ulong[QuantisedVector.WordsOf(_bits, vector.Length)];
         long at = 0;
         foreach (float value in vector)
         {
@@ -88,7 +88,7 @@ public sealed record QuantisedVector(int Bits, int Length, float Scale, Immutabl
 
         int levels = Quantisation.LevelsOf(Bits);
         ulong mask = (1UL << Bits) - 1;
-        var values = new float[Length];
+        float[] values = new float[Length];
         long at = 0;
         for (int i = 0; i < values.Length; i++, at += Bits)
         {
@@ -157,8 +157,8 @@ public sealed class TopSparsification
         }
 
         int sent = Sent(vector.Length);
-        var places = new int[sent];
-        var values = new float[sent];
+        int[] places = new int[sent];
+        float[] values = new float[sent];
         (uint least, int ofLeast) = Least(memory, sent);
         for (int i = 0, at = 0; at < sent; i++)
         {
@@ -182,7 +182,7 @@ public sealed class TopSparsification
             return (0, 0);
         }
 
-        var sizes = new uint[values.Length];
+        uint[] sizes = new uint[values.Length];
         for (int i = 0; i < sizes.Length; i++)
         {
             sizes[i] = Size(values[i]);
@@ -222,7 +222,7 @@ public sealed record SparseVector(int Length, ImmutableArray<int> Places, Immuta
             throw new ArgumentException($"{Places.Length} places are not for {Values.Length} values.");
         }
 
-        var vector = new float[Length];
+        float[] vector = new float[Length];
         int last = -1;
         for (int i = 0; i < Places.Length; i++)
         {
@@ -245,7 +245,7 @@ public static class ModelDelta
     /// <summary>The difference between a model and its starting point.</summary>
     public static ImmutableArray<float> Between(ReadOnlySpan<float> begin, ReadOnlySpan<float> model)
     {
-        var delta = new float[model.Length];
+        float[] delta = new float[model.Length];
         TensorPrimitives.Subtract(model, begin, delta);
         return ImmutableCollectionsMarshal.AsImmutableArray(delta);
     }

@@ -56,7 +56,7 @@ public sealed class FixedPoint
     /// </exception>
     public ulong[] EncodeWeighted(ModelUpdate update)
     {
-        var encoded = new ulong[update.Parameters.Length + 1];
+        ulong[] encoded = new ulong[update.Parameters.Length + 1];
         double examples = update.Examples;
         for (int i = 0; i < update.Parameters.Length; i++)
         {
@@ -78,7 +78,7 @@ public sealed class FixedPoint
             throw new ArgumentException("A sum without examples has no average.", nameof(sum));
         }
 
-        var average = new float[sum.Length - 1];
+        float[] average = new float[sum.Length - 1];
         for (int i = 0; i < average.Length; i++)
         {
             average[i] = (float)(Decode(sum[i]) / examples);

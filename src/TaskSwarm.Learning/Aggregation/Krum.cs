@@ -76,7 +76,7 @@ internal static class PairDistances
     {
         int count = updates.Count;
         int length = updates[0].Parameters.Length;
-        var distances = new double[count * count];
+        double[] distances = new double[count * count];
         for (int from = 0; from < length; from += Block)
         {
             int width = Math.Min(Block, length - from);
@@ -116,8 +116,8 @@ internal static class PairDistances
         {
             Vector256<float> difference =
                 Vector256.LoadUnsafe(ref first, (nuint)i) - Vector256.LoadUnsafe(ref second, (nuint)i);
-            Vector256<double> lower = Vector256.WidenLower(difference);
-            Vector256<double> upper = Vector256.WidenUpper(difference);
+            var lower = Vector256.WidenLower(difference);
+            var upper = Vector256.WidenUpper(difference);
             low += lower * lower;
             high += upper * upper;
         }

@@ -79,7 +79,7 @@ internal static class ShamirSharing
 
     private static ulong[] Polynomial(ulong secret, int threshold, RandomStream random)
     {
-        var coefficients = new ulong[threshold];
+        ulong[] coefficients = new ulong[threshold];
         coefficients[0] = secret;
         for (int i = 1; i < threshold; i++)
         {

@@ -55,7 +55,7 @@ public sealed class TrimmedMean : IAggregationRule
     /// <summary>Coordinate-wise mean without a given number of the lowest and of the highest values.</summary>
     internal static float[] Aggregate(IReadOnlyList<ModelUpdate> updates, int cut)
     {
-        var mean = new float[UpdateList.Check(updates)];
+        float[] mean = new float[UpdateList.Check(updates)];
         var sort = new CoordinateSort(updates.Count);
         int kept = updates.Count - (2 * cut);
         for (int from = 0; from < mean.Length; from += CoordinateSort.Block)

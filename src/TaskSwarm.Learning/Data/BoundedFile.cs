@@ -16,7 +16,7 @@ internal static class BoundedFile
                 throw TooLarge(file.Length, mostBytes);
             }
 
-            var bytes = new byte[file.Length];
+            byte[] bytes = new byte[file.Length];
             file.ReadExactly(bytes);
             return bytes;
         }

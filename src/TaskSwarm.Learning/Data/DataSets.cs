@@ -161,7 +161,7 @@ internal static class IdxFile
                 $"this is no IDX file of {what}: it must begin with 00 00 08 {dimensions:00} and {dimensions} sizes");
         }
 
-        var sizes = new int[dimensions];
+        int[] sizes = new int[dimensions];
         long elements = 1;
         for (int i = 0; i < dimensions; i++)
         {

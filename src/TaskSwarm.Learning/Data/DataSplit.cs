@@ -28,7 +28,7 @@ public static class DataSplit
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(shardsEach);
         CheckParts(images, parts * shardsEach);
-        var labels = images.Labels.ToArray();
+        byte[] labels = images.Labels.ToArray();
         int[] sorted = [.. Enumerable.Range(0, images.Count).OrderBy(i => labels[i])];
         List<int[]> shards = Cut(sorted, parts * shardsEach);
         int[] deal = Shuffled(Enumerable.Range(0, shards.Count), random);
@@ -87,7 +87,7 @@ public static class DataSplit
     public static IReadOnlyList<int[]> OfClasses(LabelledImages images, IReadOnlyList<IReadOnlyList<int>> known)
     {
         byte[] labels = images.Labels.ToArray();
-        Dictionary<IReadOnlyList<int>, int[]> parts = known.Distinct().ToDictionary(
+        var parts = known.Distinct().ToDictionary(
             classes => classes,
             classes => Enumerable.Range(0, labels.Length).Where(i => classes.Contains(labels[i])).ToArray());
         return [.. known.Select(classes => parts[classes])];

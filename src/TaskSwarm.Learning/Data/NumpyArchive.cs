@@ -77,7 +77,7 @@ public static partial class NumpyArchive
     private static byte[] Unpack(ZipArchiveEntry entry)
     {
         using Stream packed = entry.Open();
-        var bytes = new byte[entry.Length];
+        byte[] bytes = new byte[entry.Length];
         packed.ReadExactly(bytes);
         return bytes;
     }
@@ -158,7 +158,7 @@ public static partial class NumpyArchive
         /// <summary>All elements as models receive them.</summary>
         public float[] Numbers()
         {
-            var numbers = new float[Count];
+            float[] numbers = new float[Count];
             for (int i = 0; i < numbers.Length; i++)
             {
                 numbers[i] = Kind == "i2" ? At(i) / 32768 : At(i);

@@ -29,14 +29,14 @@ public sealed class ConfusionTable
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(smoothing);
         int images = MemberOutputs.Check([outputs], labels, classes);
-        var counts = new int[classes * classes];
+        int[] counts = new int[classes * classes];
         for (int image = 0; image < images; image++)
         {
             int said = Evaluation.IndexOfHighest(outputs.AsSpan(image * classes, classes));
             counts[(labels[image] * classes) + said]++;
         }
 
-        var rates = new float[counts.Length];
+        float[] rates = new float[counts.Length];
         for (int right = 0; right < classes; right++)
         {
             double sum = smoothing * classes;
@@ -58,7 +58,7 @@ public sealed class ConfusionTable
     /// the predicted probabilities (Jeffrey's rule for an uncertain observation).</summary>
     public float[] LikelihoodOf(ReadOnlySpan<float> output)
     {
-        var likelihood = new float[Classes];
+        float[] likelihood = new float[Classes];
         for (int right = 0; right < Classes; right++)
         {
             double sum = 0;

@@ -42,8 +42,8 @@ public sealed class ProductOfExperts : IFusionRule
     {
         int images = MemberOutputs.Check(members, classes);
         double power = 1.0 / members.Count;
-        var fused = new float[images * classes];
-        var scores = new double[classes];
+        float[] fused = new float[images * classes];
+        double[] scores = new double[classes];
         for (int image = 0; image < images; image++)
         {
             Array.Clear(scores);
@@ -117,7 +117,7 @@ public sealed class Stacking : IFusionRule
         int images = MemberOutputs.Check(members, labels, classes);
         var shape = new PerceptronShape(members.Count * classes, classes);
         var model = new Perceptron(shape, images);
-        var parameters = new float[shape.ParameterCount];
+        float[] parameters = new float[shape.ParameterCount];
         float[] inputs = SideBySide(members, images, classes);
         float rate = 2f / (members.Count + 1);
         double loss = 0;
@@ -147,7 +147,7 @@ public sealed class Stacking : IFusionRule
     /// <summary>The outputs of all members side by side, image by image.</summary>
     private static float[] SideBySide(IReadOnlyList<float[]> members, int images, int classes)
     {
-        var inputs = new float[images * members.Count * classes];
+        float[] inputs = new float[images * members.Count * classes];
         for (int image = 0; image < images; image++)
         {
             for (int member = 0; member < members.Count; member++)
@@ -217,7 +217,7 @@ internal static class MemberOutputs
     /// <summary>Weighted sum of the members in their order, in double precision.</summary>
     public static double[] Sum(IReadOnlyList<float[]> members, IReadOnlyList<double> weights)
     {
-        var sum = new double[members[0].Length];
+        double[] sum = new double[members[0].Length];
         for (int member = 0; member < members.Count; member++)
         {
             double weight = weights[member];

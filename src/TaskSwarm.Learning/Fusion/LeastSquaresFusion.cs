@@ -29,7 +29,7 @@ public sealed class LeastSquaresFusion : IFusionRule
         int images = MemberOutputs.Check(members, labels, classes);
         double uniform = 1.0 / classes;
         double[][] columns = [.. members.Select(m => Array.ConvertAll(m, p => p - uniform))];
-        var target = new double[images * classes];
+        double[] target = new double[images * classes];
         Array.Fill(target, -uniform);
         for (int image = 0; image < images; image++)
         {
@@ -64,8 +64,8 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
     {
         ArgumentOutOfRangeException.ThrowIfZero(columns.Count, nameof(columns));
         int members = columns.Count;
-        var gram = new double[members * members];
-        var moments = new double[members];
+        double[] gram = new double[members * members];
+        double[] moments = new double[members];
         for (int i = 0; i < members; i++)
         {
             if (columns[i].Length != target.Length)
@@ -139,7 +139,7 @@ internal static class SimplexLeastSquares
         double scale = CheckedScale(gram, moments);
         int n = moments.Length;
         ArgumentOutOfRangeException.ThrowIfNotEqual(weights.Length, n, nameof(weights));
-        var gradient = new double[n];
+        double[] gradient = new double[n];
         double sum = 0;
         double slope = 0;
         for (int i = 0; i < n; i++)

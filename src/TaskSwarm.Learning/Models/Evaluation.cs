@@ -53,9 +53,9 @@ public sealed record Evaluation(int Right, int Count, double Loss)
     public static float[] Outputs(IClassifier classifier, LabelledImages images)
     {
         int most = Math.Min(BatchRows, images.Count);
-        var pixels = new float[most * images.Inputs];
-        var labels = new byte[most];
-        var outputs = new float[images.Count * classifier.Classes];
+        float[] pixels = new float[most * images.Inputs];
+        byte[] labels = new byte[most];
+        float[] outputs = new float[images.Count * classifier.Classes];
         for (int at = 0; at < images.Count; at += most)
         {
             int rows = Math.Min(most, images.Count - at);

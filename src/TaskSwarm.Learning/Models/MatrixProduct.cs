@@ -107,10 +107,10 @@ public static class MatrixProduct
         Vector512<float> s40 = default, s41 = default, s42 = default, s43 = default;
         for (nint k = strides.Depth; k > 0; k--)
         {
-            Vector512<float> b0 = Vector512.LoadUnsafe(ref b);
-            Vector512<float> b1 = Vector512.LoadUnsafe(ref b, Lane);
-            Vector512<float> b2 = Vector512.LoadUnsafe(ref b, 2 * Lane);
-            Vector512<float> b3 = Vector512.LoadUnsafe(ref b, 3 * Lane);
+            var b0 = Vector512.LoadUnsafe(ref b);
+            var b1 = Vector512.LoadUnsafe(ref b, Lane);
+            var b2 = Vector512.LoadUnsafe(ref b, 2 * Lane);
+            var b3 = Vector512.LoadUnsafe(ref b, 3 * Lane);
             var x = Vector512.Create(a);
             (s00, s01) = (Fused(x, b0, s00), Fused(x, b1, s01));
             (s02, s03) = (Fused(x, b2, s02), Fused(x, b3, s03));
@@ -163,7 +163,7 @@ public static class MatrixProduct
         nint row = strides.ARow;
         for (nint k = strides.Depth; k > 0; k--)
         {
-            Vector512<float> right = Vector512.LoadUnsafe(ref b);
+            var right = Vector512.LoadUnsafe(ref b);
             s0 = Fused(Vector512.Create(a), right, s0);
             s1 = Fused(Vector512.Create(Unsafe.Add(ref a, row)), right, s1);
             s2 = Fused(Vector512.Create(Unsafe.Add(ref a, 2 * row)), right, s2);

@@ -42,7 +42,7 @@ public sealed class Perceptron
     /// 2010), biases zero.</summary>
     public static float[] Draw(PerceptronShape shape, RandomStream random)
     {
-        var parameters = new float[shape.ParameterCount];
+        float[] parameters = new float[shape.ParameterCount];
         for (int layer = 0; layer < shape.Layers; layer++)
         {
             double reach = Math.Sqrt(6.0 / (shape.Sizes[layer] + shape.Sizes[layer + 1]));
@@ -168,7 +168,7 @@ public sealed class Perceptron
             int inputs = Shape.Sizes[layer];
             int units = Shape.Sizes[layer + 1];
             ReadOnlySpan<float> from = layer == 0 ? images : _outputs[layer - 1];
-            MatrixView deltas = MatrixView.InRows(delta, rows, units);
+            var deltas = MatrixView.InRows(delta, rows, units);
             if (layer > 0)
             {
                 // Copied before this layer's weights change, since the result may be the parameters themselves.

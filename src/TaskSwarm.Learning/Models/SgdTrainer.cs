@@ -25,8 +25,8 @@ public static class SgdTrainer
         float[] trained = parameters.ToArray();
         float[]? velocity = settings.Momentum > 0 ? new float[trained.Length] : null;
         int[] order = members.ToArray();
-        var pixels = new float[batch * images.Inputs];
-        var labels = new byte[batch];
+        float[] pixels = new float[batch * images.Inputs];
+        byte[] labels = new byte[batch];
         double loss = 0;
         for (int epoch = 0; epoch < settings.Epochs; epoch++)
         {

@@ -67,7 +67,7 @@ public sealed class TrainedPerceptron : IClassifier
     public float[] Predict(ReadOnlySpan<float> pixels, int rows)
     {
         PixelCount.Require(this, pixels, rows);
-        var probabilities = new float[rows * Classes];
+        float[] probabilities = new float[rows * Classes];
         if (rows == 0)
         {
             return probabilities;
@@ -75,7 +75,7 @@ public sealed class TrainedPerceptron : IClassifier
 
         // Scratch memory is allocated per call, since calls may come from any thread.
         var model = new Perceptron(Shape, Math.Min(rows, RowsAtOnce));
-        var part = new float[model.Rows * Inputs];
+        float[] part = new float[model.Rows * Inputs];
         for (int at = 0; at < rows; at += model.Rows)
         {
             int count = Math.Min(model.Rows, rows - at);

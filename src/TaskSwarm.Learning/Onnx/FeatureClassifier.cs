@@ -29,9 +29,9 @@ public sealed class FeatureClassifier(OnnxModel backbone, TrainedPerceptron head
     /// <summary>The examples as the perceptron receives them, for its training.</summary>
     public static LabelledImages FeaturesOf(OnnxModel backbone, LabelledImages images)
     {
-        var features = new float[images.Count * backbone.Outputs];
-        var pixels = new float[Math.Min(RowsAtOnce, images.Count) * images.Inputs];
-        var labels = new byte[images.Count];
+        float[] features = new float[images.Count * backbone.Outputs];
+        float[] pixels = new float[Math.Min(RowsAtOnce, images.Count) * images.Inputs];
+        byte[] labels = new byte[images.Count];
         for (int at = 0; at < images.Count; at += RowsAtOnce)
         {
             int rows = Math.Min(RowsAtOnce, images.Count - at);

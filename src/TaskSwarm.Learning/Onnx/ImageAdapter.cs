@@ -72,7 +72,7 @@ internal sealed class ImageAdapter
         }
 
         int colours = From.Colours;
-        var narrow = new float[From.Height * To.Width * colours];
+        float[] narrow = new float[From.Height * To.Width * colours];
         for (int at = 0; at < narrow.Length; at++)
         {
             int row = at / colours / To.Width;
@@ -80,7 +80,7 @@ internal sealed class ImageAdapter
                 image[((row * From.Width * colours) + (at % colours))..], colours);
         }
 
-        var scaled = new float[To.Height * To.Width * colours];
+        float[] scaled = new float[To.Height * To.Width * colours];
         for (int at = 0; at < scaled.Length; at++)
         {
             int line = To.Width * colours;

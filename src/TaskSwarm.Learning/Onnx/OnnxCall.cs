@@ -78,7 +78,7 @@ internal sealed class OnnxCall : IDisposable
     public (long[] Sizes, float[] Numbers) Run(ReadOnlySpan<float> examples, int rows)
     {
         int batch = Math.Max(rows, _input.Batch);
-        var part = new float[batch * _input.Numbers];
+        float[] part = new float[batch * _input.Numbers];
         Dictionary<string, float[]> state = [];
         long[] sizes = [];
         float[] sum = [];
@@ -179,7 +179,7 @@ internal sealed class OnnxCall : IDisposable
         // What lies before the beginning is silence.
         int begin = (window * _window) - _overlap;
         int missing = Math.Clamp(-begin, 0, to.Length);
-        var part = new float[to.Length];
+        float[] part = new float[to.Length];
         example[(begin + missing)..(begin + to.Length)].CopyTo(part.AsSpan(missing));
         _input.Adapter.Convert(part, to);
     }

@@ -186,7 +186,7 @@ internal sealed record OnnxTensor(string Name, IReadOnlyList<int> Sizes, ReadOnl
             tensor.Add(1, size);
         }
 
-        var bytes = new byte[Values.Length * sizeof(float)];
+        byte[] bytes = new byte[Values.Length * sizeof(float)];
         for (int i = 0; i < Values.Length; i++)
         {
             BinaryPrimitives.WriteSingleLittleEndian(bytes.AsSpan(i * sizeof(float)), Values.Span[i]);

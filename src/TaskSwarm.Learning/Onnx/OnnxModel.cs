@@ -62,7 +62,7 @@ public sealed class OnnxModel : IClassifier, IDisposable
     public static OnnxModel Load(byte[] bytes, OnnxSettings? settings = null, IReadOnlyList<int>? example = null)
     {
         settings ??= new OnnxSettings();
-        OnnxFacts facts = OnnxFacts.Read(bytes);
+        var facts = OnnxFacts.Read(bytes);
         InferenceSession session = OnnxSession.Open(bytes);
         try
         {
@@ -105,7 +105,7 @@ public sealed class OnnxModel : IClassifier, IDisposable
     public float[] Describe(ReadOnlySpan<float> pixels, int rows)
     {
         PixelCount.Require(this, pixels, rows);
-        var all = new float[rows * Outputs];
+        float[] all = new float[rows * Outputs];
         int most = _call.RowsAtOnce;
         for (int at = 0; at < rows; at += most)
         {

@@ -13,7 +13,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     public string? ReadText(string path, out Problem? error, int most)
     {
         error = null;
-        if (known.TryGetValue(path, out var stored))
+        if (known.TryGetValue(path, out string? stored))
         {
             return stored;
         }
@@ -25,7 +25,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
             return null;
         }
 
-        var text = InstanceFile.ReadText(Resolve(path), notes, out error, most);
+        string? text = InstanceFile.ReadText(Resolve(path), notes, out error, most);
         if (text is not null)
         {
             known.Add(path, text);
@@ -37,9 +37,9 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     /// <inheritdoc cref="ScenarioReading.ReadBytes"/>
     public byte[] ReadBytes(string path, Func<string, byte[]> read)
     {
-        if (!known.TryGetValue(path, out var stored))
+        if (!known.TryGetValue(path, out string? stored))
         {
-            var bytes = IsEmptyOrPipe(path)
+            byte[] bytes = IsEmptyOrPipe(path)
                 ? throw new InvalidDataException("it is empty, a pipe or a device")
                 : read(Resolve(path));
             known.Add(path, Convert.ToBase64String(bytes));

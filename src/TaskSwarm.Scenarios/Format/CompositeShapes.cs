@@ -39,7 +39,7 @@ internal sealed class ListShape<T>(Shape<T> item, int min, int max) : Shape<IRea
             return Refuse(node, path, problems);
         }
         var items = new List<T>(list.Items.Count);
-        for (var i = 0; i < list.Items.Count; i++)
+        for (int i = 0; i < list.Items.Count; i++)
         {
             if (item.TryRead(list.Items[i], path.Item(i), problems, out var read))
             {
@@ -84,7 +84,7 @@ internal sealed class MapShape<T>(Shape<string> key, Shape<T> item, int min, int
         {
             // Keys are read as if quoted, so that 7 is a valid name.
             var name = new ScalarNode(entry.Place, entry.Key, isQuoted: true);
-            var isNamed = key.TryRead(name, path.Field(entry.Key), problems, out _);
+            bool isNamed = key.TryRead(name, path.Field(entry.Key), problems, out _);
             if (item.TryRead(entry.Value, path.Field(entry.Key), problems, out var read) && isNamed)
             {
                 items.Add(KeyValuePair.Create(entry.Key, read));

@@ -162,7 +162,7 @@ public sealed class SectionProblems
     /// <param name="hint">Further advice.</param>
     public void Add(string member, string found, string expected, string? hint = null)
     {
-        var key = _section.KeyOf(member);
+        string key = _section.KeyOf(member);
         // An omitted field is reported at the start of its section, where the user has to add it.
         var place = _map.Find(key)?.Value.Place ?? _map.Place;
         _problems.Add(place, _path.Field(key).ToString(), found, expected, hint);

@@ -16,8 +16,8 @@ public sealed record Problem(SourcePlace Place, string Path, string Found, strin
     /// <summary>The message for users: <c>file:line:column: path: found ...; expected ...; hint</c>.</summary>
     public override string ToString()
     {
-        var path = Path.Length == 0 ? "" : Path + ": ";
-        var hint = Hint is null ? "" : "; " + Hint;
+        string path = Path.Length == 0 ? "" : Path + ": ";
+        string hint = Hint is null ? "" : "; " + Hint;
         return $"{Place}: {path}found {Found}; expected {Expected}{hint}";
     }
 }
@@ -129,12 +129,12 @@ public static class Suggestion
     /// close. Case, hyphens and underscores are ignored.</summary>
     public static string? Closest(string name, IEnumerable<string> candidates)
     {
-        var folded = Fold(name);
+        string folded = Fold(name);
         if (folded.Length is 0 or > LongestCompared)
         {
             return null;
         }
-        var allowed = Math.Max(1, folded.Length / 3);
+        int allowed = Math.Max(1, folded.Length / 3);
         return candidates
             .Where(candidate => Math.Abs(candidate.Length - name.Length) <= allowed + 3)
             .Select(candidate => (Candidate: candidate, Distance: Distance(folded, Fold(candidate))))
@@ -151,20 +151,20 @@ public static class Suggestion
     // Optimal string alignment: insertion, deletion, substitution and transposition of neighbours, each at cost 1.
     private static int Distance(string a, string b)
     {
-        var rows = new int[a.Length + 1, b.Length + 1];
-        for (var i = 0; i <= a.Length; i++)
+        int[,] rows = new int[a.Length + 1, b.Length + 1];
+        for (int i = 0; i <= a.Length; i++)
         {
             rows[i, 0] = i;
         }
-        for (var j = 0; j <= b.Length; j++)
+        for (int j = 0; j <= b.Length; j++)
         {
             rows[0, j] = j;
         }
-        for (var i = 1; i <= a.Length; i++)
+        for (int i = 1; i <= a.Length; i++)
         {
-            for (var j = 1; j <= b.Length; j++)
+            for (int j = 1; j <= b.Length; j++)
             {
-                var replace = rows[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+                int replace = rows[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
                 rows[i, j] = Math.Min(replace, Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1);
                 if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
                 {

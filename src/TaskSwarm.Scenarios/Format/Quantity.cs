@@ -120,8 +120,8 @@ internal static class QuantityScale
     /// <summary>The exact number of base units; null if it is not an integer or exceeds 64 bits.</summary>
     public static long? Exact(string number, Unit unit)
     {
-        var point = number.IndexOf('.', StringComparison.Ordinal);
-        var digits = number.Replace(".", "", StringComparison.Ordinal);
+        int point = number.IndexOf('.', StringComparison.Ordinal);
+        string digits = number.Replace(".", "", StringComparison.Ordinal);
         var denominator = point < 0 ? BigInteger.One : BigInteger.Pow(10, number.Length - point - 1);
         var scaled = BigInteger.Parse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture)
             * new BigInteger(unit.Size);
@@ -132,7 +132,7 @@ internal static class QuantityScale
     /// <summary>The nearest floating-point number; null if it is not finite. Never -0.</summary>
     public static double? Real(string number, Unit unit)
     {
-        var value = double.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture) * unit.Size / unit.Per;
+        double value = double.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture) * unit.Size / unit.Per;
         return double.IsFinite(value) ? value + 0.0 : null;
     }
 }
@@ -157,7 +157,7 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         _quantity = quantity;
         _scale = scale;
         _range = new ValueRange<T>(BoundOf(above ?? min), BoundOf(max ?? quantity.Max), above is not null);
-        var sign = _range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
+        string sign = _range.Min is { } low && !T.IsNegative(low.Value) ? "" : "-?";
         _pattern = $@"{sign}{number}\s*(?:{quantity.UnitPattern})";
     }
 
@@ -205,7 +205,7 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         {
             return typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null;
         }
-        var hasKnownUnit = _quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
+        bool hasKnownUnit = _quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
         return hasKnownUnit ? null : $"units are {string.Join(", ", Symbols)}";
     }
 
@@ -239,7 +239,7 @@ public static partial class TimeText
         }
 
         var (number, unit) = Quantity.Time.Split(text);
-        return decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
+        return decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal value)
             && (unit is not null || value == 0)
             && QuantityScale.Exact(number, unit ?? Quantity.Time.Units[0]) is { } micros
                 ? new SimDuration(micros)

@@ -47,7 +47,7 @@ internal sealed class Field(
             return true;
         }
         var own = reason is null ? problems : new Problems();
-        var isGood = shape.TryReadAny(source, path, own, out value);
+        bool isGood = shape.TryReadAny(source, path, own, out value);
         foreach (var problem in reason is null ? [] : own.InOrder())
         {
             problems.Add(problem with { Hint = problem.Hint ?? reason });
@@ -166,7 +166,7 @@ internal sealed class SectionFields
         MapNode map, NodePath path, Problems problems, Predicate<string> isIgnored,
         [NotNullWhen(true)] out object? value)
     {
-        var before = problems.Count;
+        int before = problems.Count;
         var values = new Dictionary<Field, object?>(Fields.Count);
         foreach (var field in Fields)
         {
@@ -175,7 +175,7 @@ internal sealed class SectionFields
             {
                 problems.Add(map.Place, path.Field(field.Name).ToString(), "nothing", field.Expected);
             }
-            else if (field.TryRead(node, path.Field(field.Name), problems, out var read))
+            else if (field.TryRead(node, path.Field(field.Name), problems, out object? read))
             {
                 values.Add(field, read);
             }
@@ -191,7 +191,7 @@ internal sealed class SectionFields
             member.Group is { } group ? group.Make(map, path, problems, values) : values[member.Field!];
 
         object?[] arguments = [.. _members.Where(member => member.Property is null).Select(ValueOf)];
-        var made = _constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
+        object made = _constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
         foreach (var member in _members.Where(member => member.Property is not null))
         {
             member.Property!.SetValue(made, ValueOf(member));
@@ -205,7 +205,7 @@ internal sealed class SectionFields
         var names = Fields.Select(field => field.Name).ToList();
         foreach (var entry in map.Entries.Where(entry => !names.Contains(entry.Key) && !isIgnored(entry.Key)))
         {
-            var shown = ScalarNode.Shorten(entry.Key);
+            string shown = ScalarNode.Shorten(entry.Key);
             problems.Add(entry.Place, path.Field(shown).ToString(), $"the unknown field \"{shown}\"",
                 names.Count == 0 ? "no fields" : "only " + string.Join(", ", names),
                 problems.IsFull ? null : Suggestion.DidYouMean(entry.Key, names));
@@ -223,9 +223,9 @@ internal sealed class SectionFields
         {
             return null;
         }
-        var or = field.Default is null ? null : TypeShapes.TextOf(field.Default);
-        var isRequired = or is null && nullability.WriteState != NullabilityState.Nullable;
-        var key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
+        string? or = field.Default is null ? null : TypeShapes.TextOf(field.Default);
+        bool isRequired = or is null && nullability.WriteState != NullabilityState.Nullable;
+        string key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
         try
         {
             var shape = TypeShapes.Of(type, field);
@@ -262,7 +262,7 @@ internal sealed class RecordShape<T>(SectionFields section) : Shape<T>
         {
             return Refuse(node, path, problems);
         }
-        var isGood = section.TryRead(map, path, problems, _ => false, out var made);
+        bool isGood = section.TryRead(map, path, problems, _ => false, out object? made);
         value = (T?)made;
         return isGood;
     }
@@ -307,7 +307,7 @@ internal sealed class VariantShape<T> : Shape<T>
             return Refuse(node, path, problems);
         }
         if (!TryChoose(map, path, problems, out var section)
-            || !section.TryRead(map, path, problems, name => name == _declared.Key, out var made))
+            || !section.TryRead(map, path, problems, name => name == _declared.Key, out object? made))
         {
             return false;
         }

@@ -94,7 +94,7 @@ internal sealed class ChoiceShape<T>((string Word, T Value)[] choices, Func<stri
 
     protected override bool TryParse(ScalarNode scalar, [MaybeNullWhen(false)] out T value)
     {
-        var index = scalar.Kind == ScalarKind.Text
+        int index = scalar.Kind == ScalarKind.Text
             ? Array.FindIndex(choices, choice => choice.Word == scalar.Text)
             : -1;
         value = index >= 0 ? choices[index].Value : default;
@@ -126,7 +126,7 @@ internal sealed class WholeNumberShape(ValueRange<long> range) : ScalarShape<lon
         }
         if (!long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value))
         {
-            var number = scalar.Number;
+            double number = scalar.Number;
             if (!(Math.Abs(number) <= ExactUpTo) || Math.Floor(number) != number)
             {
                 return false;

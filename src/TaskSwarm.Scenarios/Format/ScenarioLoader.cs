@@ -62,7 +62,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
     private static string? Read(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
-        var bytes = InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out var error);
+        byte[]? bytes = InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out var error);
         problems = error is null ? [] : [error with { Path = "" }];
         return bytes is null ? null : TextBytes.Decode(bytes, path, notes);
     }
@@ -135,7 +135,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         {
             PastFaults.Check(before, root, fork, problems);
         }
-        var resolved = ResolvedScenario.ToJson(root);
+        string resolved = ResolvedScenario.ToJson(root);
         if (root is not MapNode map)
         {
             problems.Add(root.Place, "", root.Describe(), "a map that starts with taskswarm: 1");
@@ -175,7 +175,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         }
         var known = kind.CatalogFrom(strategies);
         var fields = IScenarioFields.Of(kind, known);
-        if (!fields.TryRead(map, NodePath.Root, problems, ScenarioSchema.IsExtension, out var read))
+        if (!fields.TryRead(map, NodePath.Root, problems, ScenarioSchema.IsExtension, out object? read))
         {
             return null;
         }
@@ -246,7 +246,7 @@ internal static class ScenarioFile
     /// <c>&lt;(command)</c>) has none; its base is the working directory.</summary>
     public static string FolderOf(string path)
     {
-        var folder = Path.GetDirectoryName(path);
+        string? folder = Path.GetDirectoryName(path);
         return folder is null or "" or "/dev" or "/dev/fd" or "/proc/self/fd" ? "." : folder;
     }
 }

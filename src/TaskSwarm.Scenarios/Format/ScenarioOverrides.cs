@@ -46,7 +46,7 @@ internal static partial class OverrideApplier
     /// <summary>The tree with all overrides applied. Reports overrides that do not fit the tree.</summary>
     public static SourceNode Apply(SourceNode root, ScenarioOverrides overrides, Problems problems)
     {
-        foreach (var assignment in overrides.Set)
+        foreach (string assignment in overrides.Set)
         {
             root = ApplySet(overrides.IsFork ? CountItems(root, assignment) : root, assignment, problems);
         }
@@ -69,7 +69,7 @@ internal static partial class OverrideApplier
             return root;
         }
 
-        var late = Enumerable.Range(0, faults.Items.Count)
+        int[] late = Enumerable.Range(0, faults.Items.Count)
             .Where(i => AtOf(faults.Items[i]) is { } at && !IsOverride(at) && at.AsTime() > end).ToArray();
         notes = [.. late.Select(i => Invariant(
             $"{duration.Place}: left out faults[{i}] at {AtOf(faults.Items[i])!.Text}, after the end of the run"))];
@@ -84,8 +84,8 @@ internal static partial class OverrideApplier
 
     private static SourceNode ApplySet(SourceNode root, string assignment, Problems problems)
     {
-        var origin = "--set " + ScalarNode.Shorten(assignment);
-        var equals = assignment.IndexOf('=', StringComparison.Ordinal);
+        string origin = "--set " + ScalarNode.Shorten(assignment);
+        int equals = assignment.IndexOf('=', StringComparison.Ordinal);
         if (equals < 0 || !PathPattern().IsMatch(assignment[..equals]))
         {
             problems.Add(
@@ -99,14 +99,14 @@ internal static partial class OverrideApplier
     /// run.</summary>
     private static SourceNode CountItems(SourceNode root, string assignment)
     {
-        var name = AppendPattern().Match(assignment).Groups["name"].Value;
+        string name = AppendPattern().Match(assignment).Groups["name"].Value;
         if (name.Length == 0 || root is not MapNode map)
         {
             return root;
         }
         var place = new SourcePlace("fork", 0, 0);
-        var items = (map.Find(name)?.Value as ListNode)?.Items.Count ?? 0;
-        var count = items.ToString(CultureInfo.InvariantCulture);
+        int items = (map.Find(name)?.Value as ListNode)?.Items.Count ?? 0;
+        string count = items.ToString(CultureInfo.InvariantCulture);
         var known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
         return known.Find(name) is not null ? root : new MapNode(map.Place,
         [
@@ -130,7 +130,7 @@ internal static partial class OverrideApplier
         {
             return root;
         }
-        var steps = StepPattern().Matches(path).Select(match => match.Value).ToArray();
+        string[] steps = StepPattern().Matches(path).Select(match => match.Value).ToArray();
         var changed = Replace(root, steps, NodePath.Root, value, problems) ?? root;
         if (changed.Height <= ScenarioLimits.Depth)
         {
@@ -150,7 +150,7 @@ internal static partial class OverrideApplier
         {
             return value;
         }
-        var step = steps[0];
+        string step = steps[0];
         if (step == Append)
         {
             return AppendItem(node, path, value, problems);
@@ -190,7 +190,7 @@ internal static partial class OverrideApplier
     private static ListNode? ReplaceItem(
         SourceNode? node, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems)
     {
-        var index = int.Parse(steps[0].AsSpan(1, steps[0].Length - 2), CultureInfo.InvariantCulture);
+        int index = int.Parse(steps[0].AsSpan(1, steps[0].Length - 2), CultureInfo.InvariantCulture);
         if (node is not ListNode list || index >= list.Items.Count)
         {
             return Refuse(node, path, value, Invariant($"a list with an item [{index}]; the first is [0]"), problems);

@@ -232,7 +232,7 @@ public abstract class ScenarioReading
         {
             fault.AddTo(plan);
         }
-        var groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out var network);
+        int[] groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out var network);
         return new Simulation
         {
             Name = Name,

@@ -117,7 +117,7 @@ public abstract class Shape<T> : Shape
 
     internal sealed override bool TryReadAny(SourceNode node, NodePath path, Problems problems, out object? value)
     {
-        var isGood = TryRead(node, path, problems, out var read);
+        bool isGood = TryRead(node, path, problems, out var read);
         value = read;
         return isGood;
     }
@@ -129,7 +129,7 @@ public abstract class Shape<T> : Shape
     /// <param name="value">The value.</param>
     public bool TryParse(string file, string text, Problems problems, [MaybeNullWhen(false)] out T value)
     {
-        var before = problems.Count;
+        int before = problems.Count;
         var root = YamlReader.Read(new SourceText(file, text), problems);
         value = default;
         return root is not null
@@ -228,7 +228,7 @@ internal static class TypeShapes
 
     private static string WordOf(Enum value)
     {
-        var name = value.ToString();
+        string name = value.ToString();
         return value.GetType().GetField(name)!.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name
             ?? JsonNamingPolicy.KebabCaseLower.ConvertName(name);
     }

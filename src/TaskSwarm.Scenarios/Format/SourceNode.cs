@@ -85,8 +85,8 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
         {
             return "nothing";
         }
-        var shown = Shorten(Text);
-        var looksOtherwise = IsQuoted && Text.Length > 0 && Resolve(Text) != ScalarKind.Text;
+        string shown = Shorten(Text);
+        bool looksOtherwise = IsQuoted && Text.Length > 0 && Resolve(Text) != ScalarKind.Text;
         return Kind == ScalarKind.Text ? $"\"{shown}\"" + (looksOtherwise ? " in quotes" : "") : shown;
     }
 
@@ -94,7 +94,7 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
     {
         ScalarKind.Null => null,
         ScalarKind.Truth => JsonValue.Create(Text[0] is 't' or 'T'),
-        ScalarKind.Number when long.TryParse(Text, CultureInfo.InvariantCulture, out var whole) =>
+        ScalarKind.Number when long.TryParse(Text, CultureInfo.InvariantCulture, out long whole) =>
             JsonValue.Create(whole),
         ScalarKind.Number when double.IsFinite(Number) => JsonValue.Create(Number),
         _ => JsonValue.Create(Text),
@@ -106,7 +106,7 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
     /// <summary>Shortens a user's text to fit into one line of a message.</summary>
     public static string Shorten(string text)
     {
-        var clean = new string([.. text.Take(LongestShown).Select(c => char.IsControl(c) ? ' ' : c)]);
+        string clean = new string([.. text.Take(LongestShown).Select(c => char.IsControl(c) ? ' ' : c)]);
         return text.Length > LongestShown ? clean + "..." : clean;
     }
 
@@ -183,7 +183,7 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
         {
             return "an empty map";
         }
-        var keys = string.Join(", ", Entries.Take(KeysShown).Select(entry => ScalarNode.Shorten(entry.Key)));
+        string keys = string.Join(", ", Entries.Take(KeysShown).Select(entry => ScalarNode.Shorten(entry.Key)));
         return $"a map with {keys}{(Entries.Count > KeysShown ? ", ..." : "")}";
     }
 
@@ -243,7 +243,7 @@ internal sealed record SourceText(string File, string Text, bool HasLines = true
     /// <summary>The index of the first control character that YAML does not permit.</summary>
     public int? FindForbidden()
     {
-        var index = Text.AsSpan().IndexOfAny(ForbiddenCharacters);
+        int index = Text.AsSpan().IndexOfAny(ForbiddenCharacters);
         return index < 0 ? null : index;
     }
 

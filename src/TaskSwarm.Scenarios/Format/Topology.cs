@@ -34,7 +34,7 @@ public sealed class Topology : IShaped<Topology>
 
         int Find(Located<string> name)
         {
-            var place = places[name.Value].FirstOrDefault(-1);
+            int place = places[name.Value].FirstOrDefault(-1);
             if (place < 0)
             {
                 scenario.Problem(name.Problem(

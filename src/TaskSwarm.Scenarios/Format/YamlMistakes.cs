@@ -25,9 +25,9 @@ internal static partial class YamlMistakes
     /// <summary>The problem behind an error of the parser.</summary>
     public static Problem Explain(SourceText source, YamlException error)
     {
-        var reason = new string([.. error.Message.TrimEnd('.').Select(c => char.IsControl(c) ? ' ' : c)])
+        string reason = new string([.. error.Message.TrimEnd('.').Select(c => char.IsControl(c) ? ' ' : c)])
             .ToLowerInvariant();
-        var line = (int)error.Start.Line;
+        int line = (int)error.Start.Line;
         var lines = Lines(source.Text).Where(one => one.Text.TrimStart() is [not '#', ..]);
 
         // The parser reports the start of the structure that a tab breaks, and a colon only at the next field.
@@ -68,7 +68,7 @@ internal static partial class YamlMistakes
     public static (ScalarNode Whole, string Sentence)? DecimalCommaIn(IReadOnlyList<SourceNode> items)
     {
         bool? hasSpaces = null;
-        for (var i = 1; i < items.Count; i++)
+        for (int i = 1; i < items.Count; i++)
         {
             // [0,0,10] is only tight. A unit on one side, or spaces after other commas, make it look like a number.
             if (items[i - 1] is ScalarNode whole && items[i] is ScalarNode rest && AreOneNumber(whole, rest)
@@ -103,8 +103,8 @@ internal static partial class YamlMistakes
                 source.PlaceAt(number, 1), "", "the fence of a code block", "only YAML", "delete the lines with ```");
         }
 
-        var start = LineStart().Match(line).Length;
-        var text = Comment().Replace(line[start..], "");
+        int start = LineStart().Match(line).Length;
+        string text = Comment().Replace(line[start..], "");
         if (TightColon().Match(text) is { Success: true } tight)
         {
             return new Problem(
@@ -123,7 +123,7 @@ internal static partial class YamlMistakes
     private static IEnumerable<(int Number, string Text)> Lines(string text)
     {
         using var reader = new StringReader(text);
-        for (var number = 1; reader.ReadLine() is { } line; number++)
+        for (int number = 1; reader.ReadLine() is { } line; number++)
         {
             yield return (number, line);
         }

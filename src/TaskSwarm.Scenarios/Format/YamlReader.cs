@@ -69,7 +69,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         }
         try
         {
-            var depth = 0;
+            int depth = 0;
             while (depth <= ScenarioLimits.Depth && _parser.MoveNext() && _parser.Current is not DocumentEnd)
             {
                 if (_parser.Current is NodeEvent start)
@@ -118,10 +118,10 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         }
         if (!start.Tag.IsEmpty && !start.Tag.IsNonSpecific)
         {
-            var tag = ScalarNode.Shorten(start.Tag.Value);
+            string tag = ScalarNode.Shorten(start.Tag.Value);
             problems.Add(place, path.ToString(), $"the tag {tag}", "a value without a tag");
         }
-        var anchor = start.Anchor.IsEmpty ? null : start.Anchor.Value;
+        string? anchor = start.Anchor.IsEmpty ? null : start.Anchor.Value;
         if (anchor is not null)
         {
             // Null marks an anchor whose value is still being read: an alias to it would be recursive.
@@ -180,7 +180,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
             var key = ReadNode(path, depth + 1);
-            var name = key is ScalarNode named ? named.Text : "?";
+            string name = key is ScalarNode named ? named.Text : "?";
             var valuePath = path.Field(ScalarNode.Shorten(name));
             var value = ReadNode(valuePath, depth + 1);
             _kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : _kind;
@@ -243,7 +243,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     private SourceNode Resolve(AnchorAlias alias, int depth)
     {
         var place = PlaceOf(alias.Start);
-        var name = alias.Value.Value;
+        string name = alias.Value.Value;
         if (++_aliases > ScenarioLimits.Aliases)
         {
             throw Refuse(place, "more aliases than the limit", Invariant($"at most {ScenarioLimits.Aliases}"));

@@ -72,7 +72,7 @@ public static class DecayFit
     /// </summary>
     public static double Rate(IReadOnlyList<(double Seconds, double Value)> series, double upper, double lower)
     {
-        var peak = series.Count == 0 ? 0 : series.Max(p => p.Value);
+        double peak = series.Count == 0 ? 0 : series.Max(p => p.Value);
         var after = series.SkipWhile(p => p.Value < peak).SkipWhile(p => p.Value > upper * peak);
         var part = after.TakeWhile(p => p.Value > lower * peak).ToArray();
         return part.Length < 10

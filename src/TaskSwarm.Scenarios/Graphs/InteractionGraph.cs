@@ -48,7 +48,7 @@ public sealed class InteractionGraph
     /// <summary>The Laplacian: degrees on the diagonal, -1 for every edge.</summary>
     public double[,] Laplacian()
     {
-        var matrix = new double[Count, Count];
+        double[,] matrix = new double[Count, Count];
         foreach (var (a, b) in Edges)
         {
             matrix[a, b] = matrix[b, a] = -1;
@@ -62,11 +62,11 @@ public sealed class InteractionGraph
     /// <summary>The connected component of every vertex, numbered from 0 by lowest vertex.</summary>
     public int[] Components()
     {
-        var component = new int[Count];
+        int[] component = new int[Count];
         Array.Fill(component, -1);
-        var next = 0;
+        int next = 0;
         var open = new Stack<int>();
-        for (var start = 0; start < Count; start++)
+        for (int start = 0; start < Count; start++)
         {
             if (component[start] >= 0)
             {
@@ -75,9 +75,9 @@ public sealed class InteractionGraph
 
             component[start] = next;
             open.Push(start);
-            while (open.TryPop(out var vertex))
+            while (open.TryPop(out int vertex))
             {
-                foreach (var neighbour in _neighbours[vertex].Where(n => component[n] < 0))
+                foreach (int neighbour in _neighbours[vertex].Where(n => component[n] < 0))
                 {
                     component[neighbour] = next;
                     open.Push(neighbour);
@@ -185,8 +185,8 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
     /// <summary>The grid closest to a square that uses every slot.</summary>
     private static (InteractionGraph? Graph, string? Expected) MakeGrid(int slots)
     {
-        var rows = 1;
-        for (var r = 2; r * r <= slots; r++)
+        int rows = 1;
+        for (int r = 2; r * r <= slots; r++)
         {
             rows = slots % r == 0 ? r : rows;
         }

@@ -71,8 +71,8 @@ public static class InstanceFile
     public static string NameOf(string file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        var name = Path.GetFileName(file);
-        var dot = name.IndexOf('.', StringComparison.Ordinal);
+        string name = Path.GetFileName(file);
+        int dot = name.IndexOf('.', StringComparison.Ordinal);
         return dot > 0 ? name[..dot] : name;
     }
 }

@@ -56,7 +56,7 @@ public sealed partial class InstanceText
     {
         var rows = new List<InstanceToken[]>();
         var words = new List<InstanceToken>();
-        var line = 0;
+        int line = 0;
 
         // Editors under DOS ended files with Ctrl-Z.
         foreach (var raw in text.AsSpan().TrimStart('\uFEFF').TrimEnd('\u001A').EnumerateLines())
@@ -122,7 +122,7 @@ public sealed partial class InstanceText
     /// <summary>Checks that nodes are numbered 0, 1, 2, ...; otherwise lines are missing or duplicate.</summary>
     public void CheckNumber(in InstanceToken word, int expected)
     {
-        if (!int.TryParse(word.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        if (!int.TryParse(word.Text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             || number != expected)
         {
             Add(
@@ -136,7 +136,7 @@ public sealed partial class InstanceText
     /// <summary>Parses a load, with at most three decimals.</summary>
     public double? Load(in InstanceToken word, string field, double min, double max)
     {
-        var value = Number(word, field, min, max);
+        double? value = Number(word, field, min, max);
         if (value is { } v && Math.Round(v * 1000) / 1000 != v)
         {
             Add(word, field, Quoted(word.Text), "at most three decimals");
@@ -149,7 +149,7 @@ public sealed partial class InstanceText
     /// <summary>A word for a message: quoted, truncated if long, with control characters replaced.</summary>
     public static string Quoted(string text)
     {
-        var shown = text.Length > 40 ? string.Concat(text.AsSpan(0, 40), "...") : text;
+        string shown = text.Length > 40 ? string.Concat(text.AsSpan(0, 40), "...") : text;
         return "'" + string.Concat(shown.Select(c => char.IsControl(c) ? '?' : c)) + "'";
     }
 

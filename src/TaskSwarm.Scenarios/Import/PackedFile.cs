@@ -56,7 +56,7 @@ public static class PackedFile
     /// <inheritdoc cref="Read" path="/exception"/>
     public static byte[] Head(string path, int length)
     {
-        var head = new byte[length];
+        byte[] head = new byte[length];
         return head[..Read(path, content => content.ReadAtLeast(head, length, throwOnEndOfStream: false))];
     }
 
@@ -120,7 +120,7 @@ public static class PackedFile
 
     private static byte[] ContentOf(ZipArchiveEntry entry)
     {
-        var content = new byte[entry.Length];
+        byte[] content = new byte[entry.Length];
         using Stream stream = entry.Open();
         stream.ReadExactly(content);
         return content;
@@ -153,7 +153,7 @@ public static class PackedFile
         }
 
         using var content = new MemoryStream((int)known);
-        var chunk = new byte[65536];
+        byte[] chunk = new byte[65536];
         while (file.Read(chunk) is int read and > 0)
         {
             content.Write(chunk, 0, read);
@@ -180,7 +180,7 @@ public static class PackedFile
         {
             packed.Position = 0;
             using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
-            var chunk = new byte[65536];
+            byte[] chunk = new byte[65536];
             while (length <= most && content.Read(chunk) is int read and > 0)
             {
                 length += read;

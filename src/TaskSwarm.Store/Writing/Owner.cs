@@ -63,7 +63,7 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
                 return fields[0] is "Z" or "X" ? "" : Boot() + fields[19];
             }
 
-            using System.Diagnostics.Process process = System.Diagnostics.Process.GetProcessById(id);
+            using var process = System.Diagnostics.Process.GetProcessById(id);
             return process.StartTime.ToUniversalTime().ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture);
         }
         catch (Exception e) when (e is IOException or ArgumentException or InvalidOperationException

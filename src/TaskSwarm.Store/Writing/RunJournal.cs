@@ -52,7 +52,7 @@ internal sealed class RunJournal(Database database, PersistenceSystem system, Cl
         foreach (long old in surplus)
         {
             // Without a time, any matches. A surplus snapshot that cannot be deleted is harmless.
-            DateTime none = DateTime.SpecifyKind(DateTime.MinValue, DateTimeKind.Utc);
+            var none = DateTime.SpecifyKind(DateTime.MinValue, DateTimeKind.Utc);
             await AskAsync(new DeleteSnapshot(new SnapshotMetadata(Id, old, none)), stop);
         }
     }

@@ -20,7 +20,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     public void Report(MetricSet metrics)
     {
         log.Report(metrics);
-        var sum = log.Done.OrderBy(d => d.Task).Sum(d => d.Agents.Sum(a => written[a, d.Task]));
+        double sum = log.Done.OrderBy(d => d.Task).Sum(d => d.Agents.Sum(a => written[a, d.Task]));
         metrics.Set("crew.cost", isProfit ? -sum : sum);
         if (isProfit)
         {
@@ -41,7 +41,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     /// <summary>Generalised assignment: the agent of each task, null for none.</summary>
     private string Table()
     {
-        var agents = new int?[_plan.Whole.Tasks.Count];
+        int?[] agents = new int?[_plan.Whole.Tasks.Count];
         foreach (var done in log.Done)
         {
             agents[done.Task] = done.Agents[0];
@@ -56,7 +56,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     {
         var text = new StringBuilder("{\"robot_schedules\": {");
         var doneBy = CrewLog.ByAgent(log.Done);
-        for (var a = 0; a < _plan.Whole.Agents.Count; a++)
+        for (int a = 0; a < _plan.Whole.Agents.Count; a++)
         {
             text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
             var own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);

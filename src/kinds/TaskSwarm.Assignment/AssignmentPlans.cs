@@ -107,7 +107,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Strategies minimise, so a profit becomes its difference to the largest profit.</summary>
     private PairTable LossesAgainstBest()
     {
-        var greatest = _tasks.Max(task => task.Cost?.Value.Max() ?? 0);
+        double greatest = _tasks.Max(task => task.Cost?.Value.Max() ?? 0);
         return TableOf((a, t) => greatest - Written[a, t]);
     }
 

@@ -174,7 +174,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     {
         int source = _near.NearestOf(content);
         fetch.Ask(source, context.Now);
-        SimDuration expected = SimDuration.CeilingSeconds(2 * plan.Seconds(source, number, content));
+        var expected = SimDuration.CeilingSeconds(2 * plan.Seconds(source, number, content));
         SimDuration patience = (plan.Options.Timeout + expected) * (1L << Math.Min(fetch.Tries - 1, MostDoublings));
         _requested.Send(context, content, new AgentId(source), new FetchContent(content), patience);
     }

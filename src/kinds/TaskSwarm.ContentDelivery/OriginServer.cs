@@ -240,7 +240,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
         _awards++;
         context.Emit(new ContentAwarded(
             _auction, _round, _bids.Answers.Count, best.Content, best.Cache, best.Saving));
-        SimDuration expected = SimDuration.CeilingSeconds(
+        var expected = SimDuration.CeilingSeconds(
             2 * plan.Seconds(plan.Origin.Index, best.Cache.Index, best.Content));
         _pending.Send(
             context, (best.Content, best.Cache.Index), best.Cache, new AwardContent(best.Content),

@@ -90,8 +90,8 @@ internal sealed record StartSection(
 
     private Vec3[] Grid(int count)
     {
-        var width = (int)Math.Ceiling(Math.Sqrt(count));
-        var half = (width - 1) / 2.0;
+        int width = (int)Math.Ceiling(Math.Sqrt(count));
+        double half = (width - 1) / 2.0;
         return
         [
             .. Enumerable.Range(0, count).Select(i => At + new Vec3(
@@ -106,7 +106,7 @@ internal sealed record StartSection(
         (long first, long last) = (CellOf(-Scatter / 2), CellOf(Scatter / 2));
         double clear = (last - first + 1.0) * (last - first + 1.0);
         var places = new List<Vec3>(count);
-        for (var tries = 0; places.Count < count; tries++)
+        for (int tries = 0; places.Count < count; tries++)
         {
             if (tries > (long)count * MostTries || places.Count + clear < count)
             {

@@ -116,7 +116,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         var (first, second) = ((2 * id) + 1, (2 * id) + 2);
         var pickup = declared.Pickup?.ToSite(_days, first);
         var delivery = declared.Delivery?.ToSite(_days, second);
-        var isOneStop = declared.IsVisit || (delivery is null
+        bool isOneStop = declared.IsVisit || (delivery is null
             && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
         return new TransportRequest(
             id,
@@ -161,7 +161,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         Span<long> load = stackalloc long[LoadVector.MaxDimensions];
         foreach (var (name, amount) in amounts.Value)
         {
-            var dimension = _dimensions.IndexOf(name);
+            int dimension = _dimensions.IndexOf(name);
             if (dimension < 0)
             {
                 Report(amounts.Problem(

@@ -56,7 +56,7 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
             scenario.Note($"{path}: {note}");
         }
 
-        var fixedCost = scenario.Sections.InstanceFixedCost;
+        double fixedCost = scenario.Sections.InstanceFixedCost;
         return new(InstanceConversion.Fleet(instance, day, fixedCost), InstanceConversion.Requests(instance, day));
     }
 
@@ -71,7 +71,7 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
             HashSet<int>? slowed = null;
             foreach (var name in declared.Vehicles ?? [])
             {
-                var matching = Matching(name.Value, fleet, byName.Value);
+                int[] matching = Matching(name.Value, fleet, byName.Value);
                 if (matching.Length == 0)
                 {
                     scenario.Problem(name.Problem(
@@ -92,8 +92,8 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
     /// <summary>The vehicles that match a pattern: only those are tried whose names begin as it does.</summary>
     private static int[] Matching(string pattern, IReadOnlyList<VehicleSpec> fleet, int[] byName)
     {
-        var prefix = pattern.Split('*', '?', '\\')[0];
-        var found = Array.BinarySearch(byName, -1, Comparer<int>.Create(
+        string prefix = pattern.Split('*', '?', '\\')[0];
+        int found = Array.BinarySearch(byName, -1, Comparer<int>.Create(
             (a, b) => string.CompareOrdinal(a < 0 ? prefix : fleet[a].Name, b < 0 ? prefix : fleet[b].Name)));
         return
         [

@@ -123,8 +123,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
             : scenario.Allocation;
         var reauction = scenario.Sections.Reauction;
-        var day = scenario.Sections.Planning.Micros;
-        var isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
+        long day = scenario.Sections.Planning.Micros;
+        bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
         var plan = new FleetPlan
         {
             Fleet = found.Fleet,

@@ -134,7 +134,7 @@ internal sealed record SiteDeclaration(
             problems.Add(nameof(Windows), "several windows beside window", "either window or windows");
         }
 
-        for (var w = 0; w < (Windows?.Count ?? 0); w++)
+        for (int w = 0; w < (Windows?.Count ?? 0); w++)
         {
             Windows![w].Check(problems, nameof(Windows));
             if (w > 0 && Windows[w].From <= Windows[w - 1].To)

@@ -25,7 +25,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
         int steps = Math.Min(4 * graph.Count, Math.Clamp(MostEdgeVisits / edges.Length, FewestSteps, MostSteps));
         var random = new RandomStream(0, "graph", "spectrum");
         double[] current = [.. Enumerable.Range(0, graph.Count).Select(_ => random.NextDouble())];
-        var other = new double[graph.Count];
+        double[] other = new double[graph.Count];
         Normalise(current);
         var rows = new List<(double Diagonal, double Left)>();
         double left = 0;

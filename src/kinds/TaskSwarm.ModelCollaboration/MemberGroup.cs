@@ -261,7 +261,7 @@ internal sealed record OnnxSection(
         try
         {
             byte[] bytes = scenario.ReadBytes(named.Value.File, OnnxFile.Read);
-            OnnxModel model = OnnxModel.Load(bytes, named.Value.Settings, images.Sizes);
+            var model = OnnxModel.Load(bytes, named.Value.Settings, images.Sizes);
             if (model.Output == OnnxOutput.Features || model.Classes == images.Classes)
             {
                 return model;

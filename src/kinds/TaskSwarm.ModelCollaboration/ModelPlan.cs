@@ -245,7 +245,7 @@ internal record PeerPlan : ModelPlan
 
     private static ImmutableArray<float> SignsOf(int count, RandomStream random)
     {
-        var signs = new float[count];
+        float[] signs = new float[count];
         ulong bits = 0;
         for (int i = 0; i < count; i++)
         {

@@ -22,7 +22,7 @@ internal sealed record ServingPlan
             Members = [.. Enumerable.Range(0, value.Count).Select(i => new AgentId(i))];
             CacheTokens = value.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
             Sorts = [.. value.DistinctBy(KeyOf)];
-            Dictionary<(int, StepConstants, EngineLimits), int> numbers =
+            var numbers =
                 Sorts.Index().ToDictionary(sort => KeyOf(sort.Item), sort => sort.Index);
             SortOf = [.. value.Select(instance => numbers[KeyOf(instance)])];
 

@@ -54,7 +54,7 @@ internal sealed class TripBuilder(
     /// same name.</summary>
     private PlannedTrip[]? Named(List<PlannedTrip> trips)
     {
-        Dictionary<string, Queue<string>> numbered = trips.CountBy(trip => trip.Name)
+        var numbered = trips.CountBy(trip => trip.Name)
             .ToDictionary(group => group.Key, group => new Queue<string>(NumberedNames.Of(group.Key, group.Value)));
 
         // The crossings of a grid have no entries; they come first and differ, so they are never reported.

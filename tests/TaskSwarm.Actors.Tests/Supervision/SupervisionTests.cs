@@ -25,7 +25,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void Every_agent_has_an_actor_below_its_squad_and_region()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Nested(SupervisionDirective.Restart), regions: 2);
+        var run = SupervisedRun.Of(this, Nested(SupervisionDirective.Restart), regions: 2);
         string[] paths =
             ["region-0/alpha/a-0", "region-0/alpha/a-1", "region-1/alpha/bravo/b-2", "region-1/alpha/bravo/b-3"];
         paths.ShouldAllBe(path => run.Has(path));
@@ -91,7 +91,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void Names_that_are_no_path_elements_are_escaped()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Simulation(
+        var run = SupervisedRun.Of(this, Simulation(
             [new SquadSpec("swarm", Quick), new SquadSpec("x", Quick) { Parent = "swarm" }],
             [Quiet("x", "swarm"), Quiet("Lkw 7/\u00e4", "x"), Quiet("$system", "swarm")],
             CrashOf(0, 0.1), CrashOf(1, 0.2), CrashOf(2, 0.3)));
@@ -105,7 +105,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void A_simulated_crash_restarts_the_agents_actor()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Simulation(
+        var run = SupervisedRun.Of(this, Simulation(
             [new SquadSpec("swarm", Quick)],
             [Quiet("steady"), Quiet("fragile")],
             CrashOf(1, 0.5), CrashOf(1, 1)));
@@ -117,7 +117,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void A_permanent_crash_stops_the_agents_actor()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Simulation(
+        var run = SupervisedRun.Of(this, Simulation(
             [new SquadSpec("swarm", Quick)],
             [Quiet("steady"), Quiet("fragile")],
             CrashOf(1, 0.5) with { Permanent = true }));
@@ -129,7 +129,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void Restarts_beyond_the_bound_stop_the_actor()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Simulation(
+        var run = SupervisedRun.Of(this, Simulation(
             [new SquadSpec("swarm", Quick with { MaxRestarts = 1 })],
             [Quiet("steady"), Quiet("fragile")],
             CrashOf(1, 0.5), CrashOf(1, 1)));
@@ -139,7 +139,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void An_escalated_failure_restarts_the_squad_and_all_its_members_but_not_its_parent()
     {
-        SupervisedRun run = SupervisedRun.Of(this, Nested(SupervisionDirective.Restart, CrashOf(2, 0.5)), regions: 2);
+        var run = SupervisedRun.Of(this, Nested(SupervisionDirective.Restart, CrashOf(2, 0.5)), regions: 2);
         run.Decisions.ShouldBe(
         [
             "region-1/alpha/bravo/b-2 Escalate", "region-1/alpha/bravo Restart", "region-1/alpha/bravo/b-3 Restart",
@@ -150,7 +150,7 @@ public sealed class SupervisionTests : TestKit
     [Fact]
     public void A_squad_that_hands_a_failure_on_restarts_with_its_parent_squad()
     {
-        SupervisedRun run = SupervisedRun.Of(
+        var run = SupervisedRun.Of(
             this, Nested(SupervisionDirective.Escalate, CrashOf(2, 0.5)), regions: 2);
         run.Decisions.ShouldBe(
         [
@@ -164,7 +164,7 @@ public sealed class SupervisionTests : TestKit
     public void Spawned_agents_are_supervised_by_the_squad_they_name()
     {
         AgentBlueprint child = Acting("child", 1, static _ => throw new InvalidOperationException("stumbled"));
-        SupervisedRun run = SupervisedRun.Of(this, Simulation(
+        var run = SupervisedRun.Of(this, Simulation(
             [new SquadSpec("swarm", Quick), new SquadSpec("brood", Quick with { MaxRestarts = 1 })],
             [Acting("parent", 2, context => context.Spawn(child with { Squad = "brood" }))]) with
         {

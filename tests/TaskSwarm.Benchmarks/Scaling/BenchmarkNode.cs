@@ -16,11 +16,11 @@ internal static class BenchmarkNode
     public static async Task<int> ServeAsync(string seed)
     {
         var delay = new DelayLine();
-        await using ClusterNode node = ClusterNode.Start(
+        await using var node = ClusterNode.Start(
             new ClusterSettings { SeedNodes = [seed], EndsWithClients = true, Configuration = Configuration },
             order =>
             {
-                Work work = Work.Parse(order.Document);
+                var work = Work.Parse(order.Document);
                 delay.Micros = work.DelayMicros;
                 return work.Build();
             },

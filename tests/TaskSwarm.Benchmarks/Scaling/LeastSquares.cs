@@ -72,7 +72,7 @@ internal sealed class LeastSquares
 
     private static double[,] Normal(double[][] rows, List<int> used)
     {
-        var normal = new double[used.Count, used.Count];
+        double[,] normal = new double[used.Count, used.Count];
         for (int i = 0; i < used.Count; i++)
         {
             for (int j = 0; j < used.Count; j++)
@@ -95,7 +95,7 @@ internal sealed class LeastSquares
     {
         int n = matrix.GetLength(0);
         double[] size = [.. Enumerable.Range(0, n).Select(i => Math.Sqrt(matrix[i, i]))];
-        var work = new double[n, 2 * n];
+        double[,] work = new double[n, 2 * n];
         for (int i = 0; i < n; i++)
         {
             work[i, n + i] = 1;
@@ -124,7 +124,7 @@ internal sealed class LeastSquares
             }
         }
 
-        var inverse = new double[n, n];
+        double[,] inverse = new double[n, n];
         for (int i = 0; i < n; i++)
         {
             for (int j = 0; j < n; j++)

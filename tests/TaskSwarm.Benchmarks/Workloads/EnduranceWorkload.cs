@@ -50,7 +50,7 @@ internal static class EnduranceWorkload
     /// <summary>Prints the process's current and peak memory.</summary>
     public static void Tell(string what)
     {
-        using Process process = Process.GetCurrentProcess();
+        using var process = Process.GetCurrentProcess();
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{what}; working set {process.WorkingSet64 / 1e6:0} MB, at most {process.PeakWorkingSet64 / 1e6:0} MB"));

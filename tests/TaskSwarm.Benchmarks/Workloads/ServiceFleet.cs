@@ -68,7 +68,7 @@ internal sealed record ServiceFleet(int Technicians, ulong Seed, DirectoryOption
 
     private TaskSpec Repair(int number, RandomStream random)
     {
-        SimTime release = SimTime.FromSeconds(random.NextUniform(1, RepairsEach * Every.Seconds));
+        var release = SimTime.FromSeconds(random.NextUniform(1, RepairsEach * Every.Seconds));
         return new TaskSpec(new TaskId(number), $"repair-{number}")
         {
             Skills = [Trades[random.NextInt(Trades.Length)]],

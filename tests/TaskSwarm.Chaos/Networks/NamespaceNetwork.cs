@@ -66,7 +66,7 @@ internal sealed class NamespaceNetwork : INetwork
             string host = FormattableString.Invariant($"10.77.0.{number}");
             _namespaces.Add(name);
             Ip(null, "netns", "add", name);
-            Tap tap = Tap.Open(device, number);
+            var tap = Tap.Open(device, number);
             _wire.Add(tap);
             Ip(null, "link", "set", device, "netns", name);
             Ip(
@@ -94,7 +94,7 @@ internal sealed class NamespaceNetwork : INetwork
             foreach (string name in _namespaces)
             {
                 // Deleting the namespace deletes the device, which ends the thread that reads from it.
-                using Process gone = Process.Start("ip", ["netns", "delete", name]);
+                using var gone = Process.Start("ip", ["netns", "delete", name]);
                 gone.WaitForExit();
             }
 

@@ -99,7 +99,7 @@ internal sealed class FileTrial : ITrial
         ];
         if (_results is null)
         {
-            Answer whole = Answer.Of(sweep);
+            var whole = Answer.Of(sweep);
             if (whole.Code != ExitCode.Done)
             {
                 return whole.Objection();

@@ -14,7 +14,7 @@ internal sealed class InstanceTrial : ITrial
         (string format, string good) = random.Pick(Samples.Instances);
         string file = Path.Combine(folder, Path.GetFileName(good));
         File.WriteAllBytes(file, random.Damage(File.ReadAllBytes(good)));
-        Answer imported = Answer.Of("import", format, file, "--out", "imported.yaml");
+        var imported = Answer.Of("import", format, file, "--out", "imported.yaml");
         return imported.Objection()
             ?? (imported.Code == 0 ? RunCheck.Objection(random, "imported.yaml") : null);
     }

@@ -45,7 +45,7 @@ internal sealed class InterruptionTrial : ITrial
         string? digest = first.Digest;
         if (digest is null && File.Exists(store))
         {
-            Answer listed = Answer.Of("runs", "list", "--store", store, "--format", "json");
+            var listed = Answer.Of("runs", "list", "--store", store, "--format", "json");
             if (listed.Code != ExitCode.Done)
             {
                 return listed.Because($"no list of runs after SIG{signal}");
@@ -53,7 +53,7 @@ internal sealed class InterruptionTrial : ITrial
 
             if (JsonNode.Parse(listed.Output)!["runs"]!.AsArray() is [JsonNode stored, ..])
             {
-                Answer resumed = Answer.Of(
+                var resumed = Answer.Of(
                     "resume", stored["run"]!.GetValue<string>(), "--store", store, "--format", "json");
                 digest = resumed.Digest;
                 if (digest is null)

@@ -77,7 +77,7 @@ internal sealed class PortTrial : ITrial
         long begun = Stopwatch.GetTimestamp();
         while (!node.HasEnded(TimeSpan.Zero))
         {
-            Answer status = Answer.Of("node", "status", "--seed-nodes", "127.0.0.1:" + port);
+            var status = Answer.Of("node", "status", "--seed-nodes", "127.0.0.1:" + port);
             if (status.Code == ExitCode.Done || Stopwatch.GetElapsedTime(begun) > Patience)
             {
                 return status.Code == ExitCode.Done ? null : status;

@@ -12,7 +12,7 @@ internal static class RunCheck
     public static string? Objection(Random random, string file, params IEnumerable<string> more)
     {
         bool comparesHosts = random.Next(4) == 0;
-        Answer alone = Answer.Of(["run", file, .. more, .. Plain]);
+        var alone = Answer.Of(["run", file, .. more, .. Plain]);
         if (alone.Objection() is string wrong)
         {
             return wrong;
@@ -23,7 +23,7 @@ internal static class RunCheck
             return null;
         }
 
-        Answer together = Answer.Of(["run", file, .. more, .. Actors]);
+        var together = Answer.Of(["run", file, .. more, .. Actors]);
         return together.Objection() ?? (together.Digest is null || together.Digest == digest
             ? null
             : together.Because($"digest {together.Digest} by actors, {digest} by one plain loop"));

@@ -26,7 +26,7 @@ internal sealed class StoreTrial : ITrial
         File.WriteAllBytes(file, _good.Value.Bytes);
         string damage = random.Next(3) == 0 ? ChangeRow(random, file) : Damage(random, file);
         (string run, string digest) = random.Pick(_good.Value.Runs);
-        Answer verified = Answer.Of("replay", run, "--verify", "--format", "json", "--store", file);
+        var verified = Answer.Of("replay", run, "--verify", "--format", "json", "--store", file);
         if (verified.Objection(mayFail: true) is string wrong)
         {
             return $"{wrong}\n  {damage}";
@@ -133,7 +133,7 @@ internal sealed class StoreTrial : ITrial
         {
             string scenario = Path.Combine(folder.Root, "scenario.yaml");
             File.WriteAllText(scenario, kind.Template);
-            Answer made = Answer.Of("run", scenario, "--store", folder.File, "--format", "json");
+            var made = Answer.Of("run", scenario, "--store", folder.File, "--format", "json");
             string digest = made.Digest ?? throw new InvalidOperationException(made.Because("could not be stored"));
             runs.Add((JsonNode.Parse(made.Output)!["run"]!.GetValue<string>(), digest));
         }

@@ -39,7 +39,7 @@ public sealed class CompressionTests
         var quantisation = new Quantisation(bits);
         RandomStream random = Updates.Stream(8);
         const int times = 4000;
-        var sum = new double[vector.Length];
+        double[] sum = new double[vector.Length];
         double scale = 0;
         for (int t = 0; t < times; t++)
         {
@@ -89,7 +89,7 @@ public sealed class CompressionTests
         {
             float[] vector = Vector((ulong)seed, length);
             var sparsification = new TopSparsification(percent / 100.0);
-            var memory = new float[length];
+            float[] memory = new float[length];
             SparseVector sent = sparsification.Compress(vector, memory);
             int expected = Math.Max(1, ((percent * length) + 99) / 100);
             sent.Places.ShouldBe(Enumerable.Range(0, length).OrderByDescending(i => Math.Abs(vector[i])).ThenBy(i => i)
@@ -115,9 +115,9 @@ public sealed class CompressionTests
         {
             RandomStream random = Updates.Stream((ulong)seed);
             var sparsification = new TopSparsification(0.1);
-            var memory = new float[40];
-            var given = new float[40];
-            var received = new float[40];
+            float[] memory = new float[40];
+            float[] given = new float[40];
+            float[] received = new float[40];
             for (int round = 0; round < 30; round++)
             {
                 float[] vector = [.. Enumerable.Range(0, 40).Select(_ => (float)(random.NextInt(2001) - 1000))];
@@ -138,7 +138,7 @@ public sealed class CompressionTests
     [Fact]
     public void Of_equal_sizes_the_earlier_are_sent_whatever_their_sign()
     {
-        var memory = new float[5];
+        float[] memory = new float[5];
 
         SparseVector sent = new TopSparsification(0.4).Compress([-1, 1, 2, -1, 1], memory);
 

@@ -52,7 +52,7 @@ public sealed class FixedPointTests
         {
             ModelUpdate[] updates = Updates.Draw((ulong)seed, count, 40);
             var format = new FixedPoint(30, 10_000, 20);
-            var sum = new ulong[41];
+            ulong[] sum = new ulong[41];
             foreach (ModelUpdate update in updates)
             {
                 FixedPoint.Add(sum, format.EncodeWeighted(update));

@@ -63,7 +63,7 @@ public sealed class SecureAggregationTests
             keepers[shares.To].Receive(shares);
         }
 
-        var sum = new ulong[101];
+        ulong[] sum = new ulong[101];
         int[] sent = [0, 1, 3];
         foreach (int id in sent)
         {
@@ -180,7 +180,7 @@ public sealed class SecureAggregationTests
     {
         var round = new SecureRound(2, 10, threshold: 2, Six, Six);
         RevealedShares[] answers = round.Answers(Six, Six);
-        ClientSecrets stranger = ClientSecrets.Draw(Updates.Stream(9));
+        var stranger = ClientSecrets.Draw(Updates.Stream(9));
 
         Should.Throw<ArgumentException>(() => new SecureAggregation([new(1, 5), new(1, 6)], 1));
         Should.Throw<ArgumentException>(() => round.Masking.Mask(0, stranger, new ulong[10]));
@@ -268,7 +268,7 @@ internal sealed class SecureRound
 
     private ulong[] Sum(IEnumerable<ulong[]> vectors)
     {
-        var sum = new ulong[_length];
+        ulong[] sum = new ulong[_length];
         foreach (ulong[] vector in vectors)
         {
             FixedPoint.Add(sum, vector);

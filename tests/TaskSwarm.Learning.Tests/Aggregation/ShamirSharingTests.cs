@@ -17,7 +17,7 @@ public sealed class ShamirSharingTests
         {
             RandomStream random = Updates.Stream((ulong)seed);
             int threshold = 1 + random.NextInt(count);
-            MaskSeed secret = MaskSeed.Draw(random);
+            var secret = MaskSeed.Draw(random);
             int[] points = [.. Enumerable.Range(0, count).Select(i => (i * 7) + 1)];
             SeedShare[] shares = [.. ShamirSharing.Split(secret, points, threshold, random)];
             random.Shuffle(shares.AsSpan());

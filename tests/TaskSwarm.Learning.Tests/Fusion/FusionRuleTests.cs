@@ -74,7 +74,7 @@ public sealed class FusionRuleTests
     {
         float[] wrong = [0, 1, 1, 0];
 
-        LeastSquaresFusion rule = LeastSquaresFusion.Fit([wrong, wrong], [0, 1], 2);
+        var rule = LeastSquaresFusion.Fit([wrong, wrong], [0, 1], 2);
 
         rule.Solution.Weights.ShouldBe([0, 0]);
         rule.Fuse([wrong, wrong], 2).ShouldBe([0.5f, 0.5f, 0.5f, 0.5f]);
@@ -102,7 +102,7 @@ public sealed class FusionRuleTests
         (float[][] heldOut, byte[] labels) = Ensemble.Draw(1, 400, Classes, skills, shift: 1);
         (float[][] members, byte[] right) = Ensemble.Draw(2, 400, Classes, skills, shift: 1);
 
-        Stacking stacking = Stacking.Fit(heldOut, labels, Classes);
+        var stacking = Stacking.Fit(heldOut, labels, Classes);
 
         Ensemble.Accuracy(stacking.Fuse(members, Classes), right, Classes).ShouldBeGreaterThan(0.9);
         Ensemble.Accuracy(new SoftVote().Fuse(members, Classes), right, Classes).ShouldBeLessThan(0.3);
@@ -181,7 +181,7 @@ internal static class Ensemble
 
     private static float[] Says(byte[] labels, int classes, double skill, int shift, RandomStream random)
     {
-        var says = new float[labels.Length * classes];
+        float[] says = new float[labels.Length * classes];
         for (int i = 0; i < labels.Length; i++)
         {
             double[] scores =

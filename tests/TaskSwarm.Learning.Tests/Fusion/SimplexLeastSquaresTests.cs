@@ -242,7 +242,7 @@ internal static class ActiveSetSearch
     {
         int n = members.Length;
         int size = full ? n + 1 : n;
-        var rows = new double[size][];
+        double[][] rows = new double[size][];
         for (int i = 0; i < n; i++)
         {
             rows[i] = new double[size + 1];
@@ -269,7 +269,7 @@ internal static class ActiveSetSearch
             return null;
         }
 
-        var weights = new double[moments.Length];
+        double[] weights = new double[moments.Length];
         for (int i = 0; i < n; i++)
         {
             weights[members[i]] = solved[i];

@@ -20,7 +20,7 @@ public sealed class ForeignModelTests
         OnnxTensor weights = new("w", [48, 3], Enumerable.Range(0, 144).Select(i => ((i * 5 % 13) - 6) / 9f).ToArray());
         OnnxGraph graph = SomeGraph.Of(sizes, Tail, [weights, SomeGraph.Dense(16)[1]]);
         var settings = new OnnxSettings { White = 255, Mean = [10, 20, 30], Deviation = [100] };
-        using OnnxModel model = OnnxModel.Load(graph.ToFile(), settings, example: [4, 4]);
+        using var model = OnnxModel.Load(graph.ToFile(), settings, example: [4, 4]);
 
         float[] image = SomeGraph.Images(1);
         float[] expected =
@@ -49,7 +49,7 @@ public sealed class ForeignModelTests
             new ImageSize(line.Length, 1, 1), new ImageSize(expected.Length, 1, 1), false, new OnnxSettings());
         foreach (ImageAdapter adapter in new[] { wide, high })
         {
-            var scaled = new float[expected.Length];
+            float[] scaled = new float[expected.Length];
             adapter.Convert(line, scaled);
             ShouldBeNear(scaled, expected);
         }
@@ -61,7 +61,7 @@ public sealed class ForeignModelTests
         OnnxGraph graph = SomeGraph.Of([0, 16], [new OnnxNode("Mul", ["image", "gain:0"], "loud"), .. After("loud")],
             SomeGraph.Dense(16));
         byte[] file = (graph with { Inputs = [.. graph.Inputs, new OnnxValue("gain:0", [])] }).ToFile();
-        using OnnxModel model = OnnxModel.Load(file, new OnnxSettings { Inputs = [new("gain_0", 0.5)] });
+        using var model = OnnxModel.Load(file, new OnnxSettings { Inputs = [new("gain_0", 0.5)] });
 
         float[] images = SomeGraph.Images(3);
         ShouldBeNear(
@@ -86,7 +86,7 @@ public sealed class ForeignModelTests
             Inputs = [.. graph.Inputs, new OnnxValue("state", [0, 4])],
             Outputs = [.. graph.Outputs, new OnnxValue("next", [0, 4])],
         };
-        using OnnxModel model = OnnxModel.Load(graph.ToFile(), new OnnxSettings { Window = 4 }, example: [12]);
+        using var model = OnnxModel.Load(graph.ToFile(), new OnnxSettings { Window = 4 }, example: [12]);
 
         float[] sound = SomeGraph.Images(2, 12);
         float[] sums = [.. Enumerable.Range(0, 8).Select(i => (i / 4 * 12) + (i % 4)).Select(
@@ -104,7 +104,7 @@ public sealed class ForeignModelTests
     {
         OnnxGraph graph = SomeGraph.Of(
             [0, 16], [new OnnxNode("Cast", ["image"], "single", ("to", 1)), .. After("single")], SomeGraph.Dense(16));
-        using OnnxModel model = OnnxModel.Load(
+        using var model = OnnxModel.Load(
             (graph with { Inputs = [new OnnxValue("image", [0, 16], kind)] }).ToFile());
 
         float[] images = [.. Enumerable.Range(0, 48).Select(i => (float)(i * 7 % 5))];
@@ -121,7 +121,7 @@ public sealed class ForeignModelTests
             [new OnnxNode("MatMul", ["image", "w"], last is null ? "out" : "sum"),
                 .. last is null ? Array.Empty<OnnxNode>() : [new OnnxNode(last, ["sum"], "out")]],
             [new OnnxTensor("w", [16, 1], weights)]);
-        using OnnxModel model = OnnxModel.Load(
+        using var model = OnnxModel.Load(
             (graph with { Outputs = [new OnnxValue("out", [0, 1])] }).ToFile(), new OnnxSettings { Output = output });
 
         float[] image = SomeGraph.Images(1);
@@ -138,7 +138,7 @@ public sealed class ForeignModelTests
         {
             Outputs = [new OnnxValue("out", [0, 16])],
         };
-        using OnnxModel model = OnnxModel.Load(graph.ToFile(), new OnnxSettings { Output = OnnxOutput.Features });
+        using var model = OnnxModel.Load(graph.ToFile(), new OnnxSettings { Output = OnnxOutput.Features });
         var shape = new PerceptronShape(model.Outputs, 4);
 
         LabelledImages features = FeatureClassifier.FeaturesOf(model, images);
@@ -164,7 +164,7 @@ public sealed class ForeignModelTests
             File.WriteAllBytes(Path.Combine(folder, "lost.onnx"), Split("lost.onnx.data"));
             File.WriteAllBytes(Path.Combine(folder, "outside.onnx"), Split("../model.onnx.data"));
 
-            using OnnxModel model = OnnxModel.Load(OnnxFile.Read(Path.Combine(folder, "model.onnx")));
+            using var model = OnnxModel.Load(OnnxFile.Read(Path.Combine(folder, "model.onnx")));
 
             float[] images = SomeGraph.Images(3);
             ShouldBeNear(model.Predict(images, 3), SomeGraph.Regression.Predict(images, 3));

@@ -19,7 +19,7 @@ public sealed class OnnxFileTests
         (float[] pixels, _) = Blobs.AsNumbers(images);
         TrainedPerceptron perceptron = Drawn(sizes);
 
-        using OnnxModel model = OnnxModel.Load(OnnxFile.Of(perceptron));
+        using var model = OnnxModel.Load(OnnxFile.Of(perceptron));
 
         model.Inputs.ShouldBe(784);
         model.Classes.ShouldBe(10);

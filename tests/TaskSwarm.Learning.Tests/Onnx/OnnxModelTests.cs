@@ -18,7 +18,7 @@ public sealed class OnnxModelTests
     [InlineData(32, 4, 4, 1)]
     public void Images_go_in_by_every_form_that_trainers_export(params int[] sizes)
     {
-        using OnnxModel model = OnnxModel.Load(SomeGraph.Flattening(sizes).ToFile());
+        using var model = OnnxModel.Load(SomeGraph.Flattening(sizes).ToFile());
 
         model.Inputs.ShouldBe(16);
         foreach (int rows in new[] { 0, 1, 3, 10, 250 })
@@ -36,7 +36,7 @@ public sealed class OnnxModelTests
     [InlineData("Softmax", OnnxOutput.Probabilities)]
     public void Probabilities_come_out_whatever_the_graph_ends_in(string? last, OnnxOutput? output)
     {
-        using OnnxModel model = OnnxModel.Load(
+        using var model = OnnxModel.Load(
             SomeGraph.Flattening([0, 16], last).ToFile(), new OnnxSettings { Output = output });
 
         float[] images = SomeGraph.Images(5);
@@ -48,7 +48,7 @@ public sealed class OnnxModelTests
     public void A_convolution_is_computed_as_its_definition_says()
     {
         float[] image = SomeGraph.Images(1);
-        var map = new float[4];
+        float[] map = new float[4];
         for (int at = 0; at < map.Length; at++)
         {
             for (int k = 0; k < 9; k++)
@@ -59,7 +59,7 @@ public sealed class OnnxModelTests
             map[at] = Math.Max(map[at], 0);
         }
 
-        using OnnxModel model = OnnxModel.Load(
+        using var model = OnnxModel.Load(
             SomeGraph.Convolution.ToFile(), new OnnxSettings { Operations = 250 });
 
         OnnxTensor[] dense = SomeGraph.Dense(4);
@@ -74,7 +74,7 @@ public sealed class OnnxModelTests
     [Fact]
     public void Operations_are_two_for_each_weight_if_nobody_says_otherwise()
     {
-        using OnnxModel model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
+        using var model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
 
         model.Facts.Parameters.ShouldBe(12 + 3 + 9);
         model.OperationsPerImage.ShouldBe(48);
@@ -86,12 +86,12 @@ public sealed class OnnxModelTests
         byte[] file = OnnxFile.Of(new TrainedPerceptron(
             new PerceptronShape(784, 64, 10),
             [.. Enumerable.Range(0, 50_890).Select(i => ((i * 31 % 97) - 48) / 400f)]));
-        using OnnxModel one = OnnxModel.Load(file);
-        using OnnxModel other = OnnxModel.Load([.. file]);
+        using var one = OnnxModel.Load(file);
+        using var other = OnnxModel.Load([.. file]);
         float[] images = SomeGraph.Images(130, 784);
         float[] expected = one.Predict(images, 130);
 
-        var differing = new bool[64];
+        bool[] differing = new bool[64];
         Parallel.For(0, differing.Length, new ParallelOptions { MaxDegreeOfParallelism = 16 }, i =>
         {
             float[] found = (i % 2 == 0 ? one : other).Predict(images, 130);
@@ -105,7 +105,7 @@ public sealed class OnnxModelTests
     [Fact]
     public void Pixels_that_are_not_of_so_many_images_are_refused()
     {
-        using OnnxModel model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
+        using var model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
 
         Should.Throw<ArgumentException>(() => model.Predict(new float[31], 2))
             .Message.ShouldStartWith("Found 31 pixels; 2 images of 16 have 32.");

@@ -104,8 +104,8 @@ public sealed class ReinforcementTests
             new(TrajectoryStep.NoAction, 0, 0, false, 1),
         ];
         float[] values = [10, 20, 30, 40];
-        var advantages = new float[4];
-        var returns = new float[4];
+        float[] advantages = new float[4];
+        float[] returns = new float[4];
 
         AdvantageEstimation.Estimate(steps, values, discount: 0.5, traceDecay: 1, advantages, returns);
 
@@ -123,7 +123,7 @@ public sealed class ReinforcementTests
         byte[] file = OnnxFile.OfPolicy(policy, isOfValues);
 
         TrainedPerceptron read = OnnxFile.ReadPerceptron(file).ShouldNotBeNull();
-        using OnnxModel foreign = OnnxModel.Load(file);
+        using var foreign = OnnxModel.Load(file);
 
         read.Parameters.SequenceEqual(policy.Parameters).ShouldBeTrue();
         float[] observation = [1, -1, 2, 0, 3, 1, -2];

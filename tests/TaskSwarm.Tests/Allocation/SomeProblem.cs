@@ -47,7 +47,7 @@ internal static class SomeProblem
 
     private static AllocationProblem Graph(RandomStream random, int agents, int tasks, int mostSlots)
     {
-        SimTime now = SimTime.FromSeconds(random.NextInt(100));
+        var now = SimTime.FromSeconds(random.NextInt(100));
         return new AllocationProblem
         {
             Now = now,

@@ -52,7 +52,7 @@ public class BadInputTests
     [MemberData(nameof(Graphs))]
     public void A_broken_graph_gets_exactly_its_messages(string file)
     {
-        var format = file.EndsWith(".stg", StringComparison.Ordinal) ? "stg" : "wfformat";
+        string format = file.EndsWith(".stg", StringComparison.Ordinal) ? "stg" : "wfformat";
 
         var result = Shipped.Importer(format).ImportFile(BrokenFiles.PathOf(file));
 

@@ -23,9 +23,9 @@ internal static class BrokenFiles
     /// <summary>Compares messages with the expected file; both name files without their folder.</summary>
     public static void ShouldMatchExpected(string file, IEnumerable<string> messages)
     {
-        var folder = Path.GetDirectoryName(PathOf(file)) + Path.DirectorySeparatorChar;
+        string folder = Path.GetDirectoryName(PathOf(file)) + Path.DirectorySeparatorChar;
         var actual = messages.Select(message => message.Replace(folder, "", StringComparison.Ordinal)).ToList();
-        var expected = PathOf(file) + ".expected";
+        string expected = PathOf(file) + ".expected";
         if (Environment.GetEnvironmentVariable("TASKSWARM_ACCEPT") == "1")
         {
             File.WriteAllLines(expected, actual);

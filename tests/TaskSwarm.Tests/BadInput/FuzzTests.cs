@@ -89,7 +89,7 @@ public class FuzzTests
     [Trait("Category", "Long")]
     public void Changed_scenarios_are_read_or_refused(DoNotSize<int> seed)
     {
-        foreach (var scenario in Scenarios)
+        foreach (string scenario in Scenarios)
         {
             ShouldBeReadOrRefused(Mutation.Of(scenario, seed.Item));
         }
@@ -105,7 +105,7 @@ public class FuzzTests
     [Property(MaxTest = 1000)]
     public void Random_overrides_are_applied_or_refused(string? path, DoNotSize<int> seed)
     {
-        var set = new[] { path ?? "", "a=" + path, Mutation.Of("faults[1].partition[0]=[guard-1]", seed.Item) };
+        string[] set = new[] { path ?? "", "a=" + path, Mutation.Of("faults[1].partition[0]=[guard-1]", seed.Item) };
 
         var result = Loader.LoadText("f", Patrol, new ScenarioOverrides { Set = set, Duration = path, Seed = path });
 

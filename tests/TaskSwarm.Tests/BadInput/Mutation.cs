@@ -17,7 +17,7 @@ internal static class Mutation
     public static string Of(string text, int seed)
     {
         var random = new Random(seed);
-        for (var changes = random.Next(1, 6); changes > 0; changes--)
+        for (int changes = random.Next(1, 6); changes > 0; changes--)
         {
             text = Change(text, random);
         }
@@ -28,7 +28,7 @@ internal static class Mutation
     {
         var lines = text.Split('\n').ToList();
         var (line, other) = (random.Next(lines.Count), random.Next(lines.Count));
-        var at = random.Next(text.Length + 1);
+        int at = random.Next(text.Length + 1);
         switch (random.Next(8))
         {
             case 0:
@@ -58,7 +58,7 @@ internal static class Mutation
 
     private static string ReplaceWord(string line, Random random)
     {
-        var words = line.Split(' ');
+        string[] words = line.Split(' ');
         words[random.Next(words.Length)] = random.Next(2) == 0
             ? Awkward[random.Next(Awkward.Length)]
             : random.Next(int.MinValue, int.MaxValue).ToString(CultureInfo.InvariantCulture);

@@ -71,7 +71,7 @@ public sealed class ClockTimeTests : DispatcherTest
     [InlineData("", null)]
     public void The_page_gets_a_clock_if_the_day_has_a_start(string start, string? clock)
     {
-        LiveHistory history = LiveHistory.Of(SomeTown.Load(Head + Day + start));
+        var history = LiveHistory.Of(SomeTown.Load(Head + Day + start));
 
         byte[] file = PlaybackWriter.Write(
             new PlaybackBuilder(history.Facts.Simulation), history.Facts, new PlaybackState("completed", "", ""),

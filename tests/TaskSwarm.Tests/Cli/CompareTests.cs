@@ -173,7 +173,7 @@ public sealed class CompareTests : CommandLineTest
         FirstAward[] here = [Award("a", 1, "x"), Award("b", 2, "y"), Award("c", 3, "z")];
         FirstAward[] there = [Award("b", 1, "y"), Award("a", 4, "x"), Award("c", 5, "x")];
 
-        Divergence parting = Divergence.Find(1, here, 0, there);
+        var parting = Divergence.Find(1, here, 0, there);
 
         (parting.Task, parting.At.Seconds).ShouldBe(("c", 3));
         (parting.Here!.Agent, parting.There!.Agent).ShouldBe(("z", "x"));

@@ -79,7 +79,7 @@ public sealed class PictureTests : IDisposable
     {
         Series spiked = new("spiked", [0, 1, 2], [double.NaN, 1e9, double.PositiveInfinity]);
         Moment[] crowd = [.. Enumerable.Range(0, 100).Select(i => new Moment(i * 1000, "crash " + i))];
-        var rows = Enumerable.Range(0, 400).Select(i => "vehicle-" + i).ToArray();
+        string[] rows = Enumerable.Range(0, 400).Select(i => "vehicle-" + i).ToArray();
         GanttBar[] bars = [.. rows.Select((_, i) => new GanttBar(i, i, i + 1e5, "work " + (i % 40), "label"))];
         var point = new Track("a point", [new Vec3(5, 5, 0)], 3);
 

@@ -59,7 +59,7 @@ public class ReadableTests
     [InlineData("latency.seconds.p99", 0.25, "latency", "99 %", "250 ms")]
     public void Names_of_metrics_tell_their_unit(string name, double value, string group, string label, string text)
     {
-        MetricFormat format = MetricFormat.Of(name);
+        var format = MetricFormat.Of(name);
 
         format.Group.ShouldBe(group);
         format.Label.ShouldBe(label);

@@ -16,7 +16,7 @@ public sealed class VideoTests : IDisposable
 {
     private static readonly Lazy<byte[]> Playback = new(static () =>
     {
-        LiveHistory history = LiveHistory.Of(ShippedRuns.Load("scenarios/workflow/montage.yaml"));
+        var history = LiveHistory.Of(ShippedRuns.Load("scenarios/workflow/montage.yaml"));
         var playback = new PlaybackBuilder(history.Facts.Simulation);
         foreach (WindowRecord window in history.Windows(SimTime.Zero, SimTime.Never))
         {

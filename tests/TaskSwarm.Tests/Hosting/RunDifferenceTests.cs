@@ -27,7 +27,7 @@ public sealed class RunDifferenceTests
     public void A_run_does_not_differ_from_its_repetition(string kind)
     {
         Simulation simulation = Template(kind);
-        RunDifference difference = RunDifference.Between(
+        var difference = RunDifference.Between(
             LiveHistory.Of(simulation, "one", samplesEvery: 5), LiveHistory.Of(simulation, "other", samplesEvery: 5));
         difference.AreEqual.ShouldBeTrue(difference.ToText());
         difference.ToText().ShouldBe("the runs are identical\n");
@@ -36,8 +36,8 @@ public sealed class RunDifferenceTests
     [Fact]
     public void Runs_part_at_the_first_event_that_only_one_has()
     {
-        LiveHistory parent = LiveHistory.Of(Shop.Build(), "parent");
-        LiveHistory fork = LiveHistory.Of((Shop with { Faults = [Crash] }).Build(), "fork");
+        var parent = LiveHistory.Of(Shop.Build(), "parent");
+        var fork = LiveHistory.Of((Shop with { Faults = [Crash] }).Build(), "fork");
 
         EventDifference parting = RunDifference.Between(parent, fork).Event.ShouldNotBeNull();
         parting.At.ShouldBe(Stage.At(2.25));
@@ -50,13 +50,13 @@ public sealed class RunDifferenceTests
     [Fact]
     public void The_change_of_a_fork_is_the_first_difference()
     {
-        LiveHistory parent = LiveHistory.Of(Shop.Build(), "parent");
+        var parent = LiveHistory.Of(Shop.Build(), "parent");
         LiveHistory fork = LiveHistory.Of((Shop with { Faults = [Crash] }).Build(), "fork").With(f => f with
         {
             Fork = new RunFork("parent", Stage.At(2), [new ForkChange("faults[0].crash", null, "worker-1")]),
         });
 
-        RunDifference difference = RunDifference.Between(parent, fork);
+        var difference = RunDifference.Between(parent, fork);
         difference.Forks.ShouldHaveSingleItem().Fork!.Changes.ShouldHaveSingleItem().Path.ShouldBe("faults[0].crash");
         string[] lines = difference.ToText().Split('\n');
         lines[0].ShouldBe("fork was forked from parent at 2s with faults[0].crash=unset -> worker-1");
@@ -96,7 +96,7 @@ public sealed class RunDifferenceTests
         IEnumerable<WindowRecord> one = [Bodies(1, 0, 0), Bodies(2, 1, 5), Bodies(3, 2, 9)];
         IEnumerable<WindowRecord> other = [Bodies(1, 0, 0.0005), Bodies(2, 1, 7), Bodies(3, 2, 8), Bodies(4, 2, 99)];
 
-        RunDifference difference = RunDifference.Between(new Fixed("one", one), new Fixed("other", other));
+        var difference = RunDifference.Between(new Fixed("one", one), new Fixed("other", other));
         difference.Trajectories.ShouldBe(
             [new TrajectoryDifference("worker-1", Stage.At(2), Math.Sqrt(4), Stage.At(2), null)]);
         difference.Event.ShouldBeNull();
@@ -107,11 +107,11 @@ public sealed class RunDifferenceTests
     {
         Simulation flight = Template("formation-flight");
         var crash = new Fault.Crash(new AgentId(3), Stage.At(20), "lost") { Permanent = true };
-        LiveHistory whole = LiveHistory.Of(flight, "whole", samplesEvery: 1);
-        LiveHistory broken = LiveHistory.Of(
+        var whole = LiveHistory.Of(flight, "whole", samplesEvery: 1);
+        var broken = LiveHistory.Of(
             flight with { Faults = [.. flight.Faults, crash] }, "broken", samplesEvery: 1);
 
-        RunDifference difference = RunDifference.Between(whole, broken);
+        var difference = RunDifference.Between(whole, broken);
         difference.Event.ShouldNotBeNull().At.ShouldBe(Stage.At(20));
         difference.Trajectories.ShouldNotBeEmpty();
         difference.Trajectories.ShouldAllBe(t => t.FirstApart >= Stage.At(20) && t.Largest > RunDifference.Apart);
@@ -132,7 +132,7 @@ public sealed class RunDifferenceTests
             }
         }
 
-        RunDifference difference = RunDifference.Between(new Fixed("one", Counted(1)), new Fixed("other", Counted(-1)));
+        var difference = RunDifference.Between(new Fixed("one", Counted(1)), new Fixed("other", Counted(-1)));
         difference.Trajectories.ShouldHaveSingleItem().FirstApart.ShouldBe(Stage.At(Windows));
         farthest.ShouldBeLessThanOrEqualTo(2);
     }

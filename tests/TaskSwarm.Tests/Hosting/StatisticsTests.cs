@@ -33,7 +33,7 @@ public sealed class StatisticsTests
     public void A_confidence_interval_is_that_of_the_textbook()
     {
         // Ten values, mean 5.5, deviation sqrt(55 / 6), half-width 2.2622 * 3.0277 / sqrt(10).
-        Estimate estimate = Estimate.Of([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+        var estimate = Estimate.Of([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 
         estimate.Mean.ShouldBe(5.5);
         estimate.Deviation.ShouldBe(3.0276503541, 1e-9);

@@ -18,7 +18,7 @@ internal sealed class CrewReferee(CrewDay day, DayLog log)
     /// <summary>The faults of the day, one for each job.</summary>
     public IEnumerable<Finding> Judge(TaskLedger ledger)
     {
-        Dictionary<string, TaskRecord> tasks = ledger.Tasks.ToDictionary(t => t.Name, StringComparer.Ordinal);
+        var tasks = ledger.Tasks.ToDictionary(t => t.Name, StringComparer.Ordinal);
         return day.Jobs.Select(job => Judge(job, tasks)).OfType<Finding>();
     }
 

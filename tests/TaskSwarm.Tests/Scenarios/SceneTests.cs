@@ -56,7 +56,7 @@ public sealed class SceneTests
     private static IEnumerable<TaskId> LeftInCycles(IReadOnlyList<TaskPrecedence> precedences)
     {
         ILookup<TaskId, TaskId> successors = precedences.ToLookup(p => p.Before, p => p.After);
-        Dictionary<TaskId, int> predecessors = precedences.GroupBy(p => p.After)
+        var predecessors = precedences.GroupBy(p => p.After)
             .ToDictionary(p => p.Key, p => p.Count());
         var ready = new Stack<TaskId>(successors.Select(s => s.Key).Where(t => !predecessors.ContainsKey(t)));
         while (ready.TryPop(out TaskId task))

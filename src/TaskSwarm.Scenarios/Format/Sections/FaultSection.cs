@@ -71,9 +71,9 @@ internal sealed record PartitionFault(
     {
         var (from, until) = plan.Span(At, For);
         var groups = Partition.Select(names => (Names: names, Ids: plan.Find(names))).ToList();
-        for (var i = 0; i < groups.Count; i++)
+        for (int i = 0; i < groups.Count; i++)
         {
-            for (var j = i + 1; j < groups.Count; j++)
+            for (int j = i + 1; j < groups.Count; j++)
             {
                 plan.RequireApart(groups[i].Ids, groups[j].Ids, groups[j].Names);
                 plan.Cuts.Add(new LinkCut(from, until, groups[i].Ids.ToHashSet(), groups[j].Ids.ToHashSet()));

@@ -24,7 +24,7 @@ public sealed class Roster
     {
         _names = names;
         _problems = problems;
-        for (var i = 0; i < names.Count; i++)
+        for (int i = 0; i < names.Count; i++)
         {
             if (names[i] is { } name && !_indexes.TryAdd(name, i))
             {
@@ -44,7 +44,7 @@ public sealed class Roster
             int[] matches = pattern.Value.AsSpan().ContainsAny('*', '?')
                 ? [.. Enumerable.Range(0, _names.Count)
                     .Where(i => _names[i] is { } name && Matches(pattern.Value, name))]
-                : _indexes.TryGetValue(pattern.Value, out var index) ? [index] : Renumbered(pattern.Value);
+                : _indexes.TryGetValue(pattern.Value, out int index) ? [index] : Renumbered(pattern.Value);
             found.UnionWith(matches);
             if (matches.Length == 0)
             {
@@ -61,13 +61,13 @@ public sealed class Roster
     private int[] Renumbered(string name)
     {
         const int MostDigits = 10;
-        var start = name.LastIndexOf('-') + 1;
+        int start = name.LastIndexOf('-') + 1;
         if (start == 0 || start == name.Length || !name.Skip(start).All(char.IsAsciiDigit))
         {
             return [];
         }
 
-        var number = name[start..].TrimStart('0');
+        string number = name[start..].TrimStart('0');
         int[] found = [.. Enumerable.Range(1, MostDigits)
             .Select(digits => _indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
             .Where(index => index >= 0).Distinct()];

@@ -44,7 +44,7 @@ internal sealed class SquadPlan
     /// <summary>The agents with their squads: as declared in the file, otherwise as set by the kind.</summary>
     public IReadOnlyList<AgentBlueprint> Assign(IReadOnlyList<AgentBlueprint> agents, Roster roster)
     {
-        var squadOf = new string?[agents.Count];
+        string?[] squadOf = new string?[agents.Count];
         foreach (var squad in _declared)
         {
             foreach (var id in roster.Find(squad.Agents))
@@ -100,8 +100,8 @@ internal sealed class SquadPlan
 
     private static bool IsOnCycle(string squad, Dictionary<string, string?> parents)
     {
-        var current = parents[squad];
-        for (var steps = 0; current is not null && steps <= parents.Count; steps++)
+        string? current = parents[squad];
+        for (int steps = 0; current is not null && steps <= parents.Count; steps++)
         {
             if (current == squad)
             {

@@ -26,8 +26,8 @@ internal sealed class CbbaImporter : IScenarioImporter
             return new ImportResult(null, json.Problems);
         }
 
-        var hasWindows = root.TryGetProperty("time_windows", out var flag) && flag.ValueKind == JsonValueKind.True;
-        var most = (int)json.Number(root, "max_tasks_per_agent", 1, 100_000);
+        bool hasWindows = root.TryGetProperty("time_windows", out var flag) && flag.ValueKind == JsonValueKind.True;
+        int most = (int)json.Number(root, "max_tasks_per_agent", 1, 100_000);
         Entry[] agents = [.. json.List(root, "agents", 1000).Select(a => Agent(json, a))];
         Entry[] tasks = [.. json.List(root, "tasks", 10_000).Select(t => Task(json, t))];
         if (json.Problems.Count == 0 && (agents.Length == 0 || tasks.Length == 0))
@@ -54,8 +54,8 @@ internal sealed class CbbaImporter : IScenarioImporter
 
     private string Write(Entry[] agents, Entry[] tasks, int most, bool hasWindows, string file)
     {
-        var end = (long)tasks.Max(t => t.End + t.Length) + 3600;
-        var objective = hasWindows ? "{ worth: 1, unplaced: 0 }" : "{ cost: 1 }";
+        long end = (long)tasks.Max(t => t.End + t.Length) + 3600;
+        string objective = hasWindows ? "{ worth: 1, unplaced: 0 }" : "{ cost: 1 }";
         var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
             # Imported from {{Path.GetFileName(file)}} ({{Name}}: {{Description}}).
             taskswarm: 1
@@ -73,18 +73,18 @@ internal sealed class CbbaImporter : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        for (var a = 0; a < agents.Length; a++)
+        for (int a = 0; a < agents.Length; a++)
         {
-            var way = hasWindows ? $", at: {agents[a].Place}, speed: {ImportText.Number(agents[a].Speed)}m/s" : "";
+            string way = hasWindows ? $", at: {agents[a].Place}, speed: {ImportText.Number(agents[a].Speed)}m/s" : "";
             text.Append(
                 CultureInfo.InvariantCulture,
                 $"  - {{ name: agent-{a}, skills: [type-{agents[a].Type}], maxTasks: {most}{way} }}\n");
         }
 
         text.Append("tasks:\n");
-        for (var t = 0; t < tasks.Length; t++)
+        for (int t = 0; t < tasks.Length; t++)
         {
-            var what = hasWindows ? Windowed(tasks[t]) : $"cost: {Profits(agents, tasks[t])}";
+            string what = hasWindows ? Windowed(tasks[t]) : $"cost: {Profits(agents, tasks[t])}";
             text.Append(
                 CultureInfo.InvariantCulture,
                 $"  - {{ name: task-{t}, skills: [type-{tasks[t].Type}],\n      {what} }}\n");

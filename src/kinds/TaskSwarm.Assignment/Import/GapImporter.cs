@@ -124,8 +124,8 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
     /// <summary>The costs, needs and capacities of a problem, in the order of the file.</summary>
     private static double[] NumbersOf(InstanceText lines, InstanceToken[] words, GapProblem problem)
     {
-        var numbers = new double[problem.Length - 2];
-        for (var i = 0; i < numbers.Length && !lines.IsHopeless; i++)
+        double[] numbers = new double[problem.Length - 2];
+        for (int i = 0; i < numbers.Length && !lines.IsHopeless; i++)
         {
             string field = i < problem.Pairs ? "cost" : i < 2 * problem.Pairs ? "need" : "capacity";
             numbers[i] = lines.Number(words[problem.Start + 2 + i], field, 0, InstanceLimits.MaxNumber) ?? 0;
@@ -155,17 +155,17 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        for (var a = 0; a < agents; a++)
+        for (int a = 0; a < agents; a++)
         {
-            var budget = ImportText.Number(numbers[(2 * agents * tasks) + a]);
+            string budget = ImportText.Number(numbers[(2 * agents * tasks) + a]);
             text.Append(CultureInfo.InvariantCulture, $"  - {{ name: agent-{a + 1}, budget: {budget} }}\n");
         }
 
         text.Append("tasks:\n");
-        for (var t = 0; t < tasks; t++)
+        for (int t = 0; t < tasks; t++)
         {
-            var cost = Column(numbers, t, agents, tasks);
-            var need = Column(numbers, (agents * tasks) + t, agents, tasks);
+            string cost = Column(numbers, t, agents, tasks);
+            string need = Column(numbers, (agents * tasks) + t, agents, tasks);
             text.Append(
                 CultureInfo.InvariantCulture, $"  - {{ name: task-{t + 1}, cost: {cost},\n      need: {need} }}\n");
         }

@@ -38,7 +38,7 @@ internal sealed class MrtaImporter : IScenarioImporter
             return new ImportResult(null, json.Problems);
         }
 
-        var skills = robots[0].ValueKind == JsonValueKind.Array ? Math.Min(64, robots[0].GetArrayLength()) : 0;
+        int skills = robots[0].ValueKind == JsonValueKind.Array ? Math.Min(64, robots[0].GetArrayLength()) : 0;
         var instance = new Instance(
             [.. robots.Select(r => json.Numbers(r, "Q", skills, 0, 1))],
             [.. needs.Select(r => json.Numbers(r, "R", skills, 0, 1))],
@@ -74,12 +74,12 @@ internal sealed class MrtaImporter : IScenarioImporter
     /// </summary>
     private static void CheckTravelTimes(JsonInstance json, IReadOnlyList<JsonElement> rows, double[][] places)
     {
-        for (var from = 0; from < Math.Min(rows.Count, places.Length) && json.Problems.Count == 0; from++)
+        for (int from = 0; from < Math.Min(rows.Count, places.Length) && json.Problems.Count == 0; from++)
         {
-            var times = json.Numbers(rows[from], Invariant($"T_t[{from}]"), places.Length, 0, double.MaxValue);
-            for (var to = 0; to < times.Length && json.Problems.Count == 0; to++)
+            double[] times = json.Numbers(rows[from], Invariant($"T_t[{from}]"), places.Length, 0, double.MaxValue);
+            for (int to = 0; to < times.Length && json.Problems.Count == 0; to++)
             {
-                var distance = double.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);
+                double distance = double.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);
                 if (Math.Abs(times[to] - distance) > Rounding)
                 {
                     json.Add(
@@ -92,9 +92,9 @@ internal sealed class MrtaImporter : IScenarioImporter
 
     private string Write(Instance instance, string file)
     {
-        var last = instance.Needs.Length - 1;
-        var extent = instance.Places.Max(p => Math.Max(Math.Abs(p[0]), Math.Abs(p[1])));
-        var end = (long)Math.Ceiling(instance.Lengths.Sum() + (2 * extent * (last + 1))) + 600;
+        int last = instance.Needs.Length - 1;
+        double extent = instance.Places.Max(p => Math.Max(Math.Abs(p[0]), Math.Abs(p[1])));
+        long end = (long)Math.Ceiling(instance.Lengths.Sum() + (2 * extent * (last + 1))) + 600;
         var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
             # Imported from {{Path.GetFileName(file)}} ({{Name}}: {{Description}}).
             # 1 unit of length is 1 m, 1 unit of time is 1 s, all robots go 1 m/s.
@@ -112,7 +112,7 @@ internal sealed class MrtaImporter : IScenarioImporter
             agents:
 
             """).ReplaceLineEndings("\n"));
-        for (var r = 0; r < instance.Robots.Length; r++)
+        for (int r = 0; r < instance.Robots.Length; r++)
         {
             text.Append(
                 CultureInfo.InvariantCulture,
@@ -121,7 +121,7 @@ internal sealed class MrtaImporter : IScenarioImporter
         }
 
         text.Append("tasks:\n");
-        for (var t = 1; t < last; t++)
+        for (int t = 1; t < last; t++)
         {
             var after = instance.Order.Where(o => (int)o[1] == t).Select(o => $"task-{(int)o[0]}");
             text.Append(

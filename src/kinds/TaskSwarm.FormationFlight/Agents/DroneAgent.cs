@@ -52,7 +52,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        var energy = restored ? _body.State.EnergyJoules : _plan.Model.Battery * 0.5;
+        double energy = restored ? _body.State.EnergyJoules : _plan.Model.Battery * 0.5;
         var body = Surroundings.Locate(
             _plan, context.World.BodyOf(context.Self), SimTime.Min(context.Now, context.World.DownSince(context.Self)),
             Ticks.After(context.Now, _plan.Tick));

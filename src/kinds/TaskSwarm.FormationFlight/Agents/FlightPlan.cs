@@ -103,7 +103,7 @@ internal static class BidCost
     public static double Of(BidMeasure measure, DroneModel model, Vec3 from, Vec3 to)
     {
         var way = to - from;
-        var seconds = SpeedProfile.Of(way.Length, model.MaxSpeed, 0.5 * model.MaxAcceleration).Seconds;
+        double seconds = SpeedProfile.Of(way.Length, model.MaxSpeed, 0.5 * model.MaxAcceleration).Seconds;
         return measure switch
         {
             BidMeasure.Distance => way.Length,

@@ -31,14 +31,14 @@ internal static class BrakingCurve
             return 0;
         }
 
-        var knee = a / p;
+        double knee = a / p;
         return r * p < knee ? r * p : Math.Sqrt((2 * a * r) - (knee * knee));
     }
 
     /// <summary>The inverse: the distance at which <paramref name="speed"/> (m/s) is just allowed.</summary>
     public static double Distance(double speed, double a, double p)
     {
-        var knee = a / p;
+        double knee = a / p;
         return speed < knee ? speed / p : ((speed * speed) + (knee * knee)) / (2 * a);
     }
 }
@@ -60,8 +60,8 @@ internal static class SlotTracking
         Vec3 position, Vec3 target, Vec3 targetVelocity, double gain, double deceleration)
     {
         var error = target - position;
-        var distance = error.Length;
-        var speed = BrakingCurve.Speed(distance, deceleration, gain);
+        double distance = error.Length;
+        double speed = BrakingCurve.Speed(distance, deceleration, gain);
         return targetVelocity + (VectorMath.DirectionOr(error, Vec3.Zero) * speed);
     }
 }

@@ -40,7 +40,7 @@ internal static class FlockingLaw
     public static Vec3 Repulsion(FlockingParameters p, Vec3 self, Vec3 other)
     {
         var apart = self - other;
-        var r = apart.Length;
+        double r = apart.Length;
         return r >= p.RepulsionRange || r < 1e-9
             ? Vec3.Zero
             : apart * (p.RepulsionGain * (p.RepulsionRange - r) / r);
@@ -51,10 +51,10 @@ internal static class FlockingLaw
     public static Vec3 Friction(FlockingParameters p, Body self, Body other)
     {
         var difference = other.Velocity - self.Velocity;
-        var speed = difference.Length;
-        var r = (self.Position - other.Position).Length;
-        var braking = BrakingCurve.Speed(r - p.FrictionOffset, p.FrictionDeceleration, p.FrictionGain);
-        var allowed = Math.Max(p.FrictionSlack, braking);
+        double speed = difference.Length;
+        double r = (self.Position - other.Position).Length;
+        double braking = BrakingCurve.Speed(r - p.FrictionOffset, p.FrictionDeceleration, p.FrictionGain);
+        double allowed = Math.Max(p.FrictionSlack, braking);
         return speed <= allowed ? Vec3.Zero : difference * (p.FrictionStrength * (speed - allowed) / speed);
     }
 
@@ -73,7 +73,7 @@ internal static class FlockingLaw
     private static Vec3 AwayFrom(FlockingParameters p, Body self, SolidObstacle obstacle)
     {
         var away = self.Position - obstacle.Nearest(self.Position);
-        var distance = away.Length;
+        double distance = away.Length;
         var outward = VectorMath.DirectionOr(away, VectorMath.Up);
         return distance > p.Range ? Vec3.Zero : Shill(p, self.Velocity, outward, distance);
     }
@@ -81,8 +81,8 @@ internal static class FlockingLaw
     private static Vec3 Shill(FlockingParameters p, Vec3 velocity, Vec3 direction, double distance)
     {
         var difference = (direction * p.ShillSpeed) - velocity;
-        var speed = difference.Length;
-        var allowed = BrakingCurve.Speed(distance, p.ShillDeceleration, p.ShillGain);
+        double speed = difference.Length;
+        double allowed = BrakingCurve.Speed(distance, p.ShillDeceleration, p.ShillGain);
         return speed <= allowed ? Vec3.Zero : difference * ((speed - allowed) / speed);
     }
 }
@@ -141,7 +141,7 @@ internal sealed record Arena(Vec3 Centre, double Side)
     /// <summary>Inward normal of each wall and the distance to it, m; zero at or beyond the wall.</summary>
     public IEnumerable<(Vec3 Inward, double Distance)> Walls(Vec3 position)
     {
-        var half = Side / 2;
+        double half = Side / 2;
         var from = position - Centre;
         yield return (new Vec3(1, 0, 0), Math.Max(0, from.X + half));
         yield return (new Vec3(-1, 0, 0), Math.Max(0, half - from.X));

@@ -51,7 +51,7 @@ internal sealed record VeePlan(
 {
     public override Formation Make(int count) => Make("vee", count, k =>
     {
-        var along = Spacing * ((k + 1) / 2);
+        double along = Spacing * ((k + 1) / 2);
         return new Vec3(-Math.Cos(Angle) * along, (k % 2 == 1 ? 1 : -1) * Math.Sin(Angle) * along, 0);
     });
 }
@@ -84,11 +84,11 @@ internal sealed record GridPlan([Spacing] double Spacing) : FormationPlan
 {
     public override Formation Make(int count)
     {
-        var width = (int)Math.Ceiling(Math.Sqrt(count));
+        int width = (int)Math.Ceiling(Math.Sqrt(count));
         return Make("grid", count, k =>
         {
-            var column = k % width;
-            var sideways = (column % 2 == 1 ? 1 : -1) * ((column + 1) / 2);
+            int column = k % width;
+            int sideways = (column % 2 == 1 ? 1 : -1) * ((column + 1) / 2);
             return new Vec3(-Spacing * (k / width), Spacing * sideways, 0);
         });
     }

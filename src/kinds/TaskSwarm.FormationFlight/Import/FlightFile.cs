@@ -151,7 +151,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     private FlightFile Unpack(ZipArchiveEntry entry)
     {
-        var content = new byte[entry.Length];
+        byte[] content = new byte[entry.Length];
         using Stream stream = entry.Open();
         stream.ReadExactly(content);
         string path = string.Concat(entry.FullName.Replace('\\', '/').Where(c => !char.IsControl(c)));

@@ -16,7 +16,7 @@ internal static class FlightMetrics
             return;
         }
 
-        var near = reader.Instants.Select(i => i.Separation).Where(double.IsFinite).DefaultIfEmpty(double.NaN).Min();
+        double near = reader.Instants.Select(i => i.Separation).Where(double.IsFinite).DefaultIfEmpty(double.NaN).Min();
         metrics.Set("separation.smallest.m", near);
         if (plan.Control.Law == ControlLaw.Flocking)
         {
@@ -64,7 +64,7 @@ internal static class FlightMetrics
     /// <summary>Graph measures of the sensing graph at the last instant in the air.</summary>
     private static void Cohesion(FlightPlan plan, FlightReader reader, MetricSet metrics)
     {
-        var count = reader.LastFlying.Count;
+        int count = reader.LastFlying.Count;
         if (plan.Guard is null || count is < 2 or > MostForSpectrum)
         {
             return;
@@ -101,8 +101,8 @@ internal static class FlightMetrics
             .Select(i => (i.At.Seconds, i.ShapeError)).ToArray();
         var theory = new ConsensusTheory(plan.Graph!);
         var (gain, tick) = (plan.Control.Gain.Value, plan.Control.Tick.Value.Seconds);
-        var expected = gain * theory.Lambda2;
-        var measured = DecayFit.Rate(series, FitFrom, FitTo);
+        double expected = gain * theory.Lambda2;
+        double measured = DecayFit.Rate(series, FitFrom, FitTo);
         metrics.Set("consensus.lambda2", theory.Lambda2);
         metrics.Set("consensus.rate.theory.per.second", expected);
         metrics.Set("consensus.rate.measured.per.second", measured);
@@ -117,8 +117,8 @@ internal static class FormationError
     /// <summary>Root of the mean squared distance between positions and their targets, m; 0 for none.</summary>
     public static double Rms(IReadOnlyList<Vec3> positions, IReadOnlyList<Vec3> targets)
     {
-        var sum = 0.0;
-        for (var i = 0; i < positions.Count; i++)
+        double sum = 0.0;
+        for (int i = 0; i < positions.Count; i++)
         {
             sum += (positions[i] - targets[i]).LengthSquared;
         }

@@ -17,7 +17,7 @@ internal static class FlightPicture
         IReadOnlyList<string> agentNames)
     {
         (int Drone, IReadOnlyList<Vec3> Points)[] ways = [.. reader.Tracks];
-        var named = ways.Length <= MostNamedTracks;
+        bool named = ways.Length <= MostNamedTracks;
         Track[] tracks =
         [
             .. ways.Select((t, i) => new Track(named ? agentNames[t.Drone] : "", t.Points, i)),

@@ -187,7 +187,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
         var snapshot = FlockMeasures.Measure(
             [.. flying.Select(s => s.Position)], [.. flying.Select(s => s.Velocity)], plan.Flock, plan.Arena,
             plan.Control.Collision);
-        var near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();
+        double near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();
         _instants.Add(new FlightInstant(
             _openAt, _leg, holders.Length, _slots, FormationError.Rms(positions, targets),
             FormationError.ShapeRms(positions, targets), snapshot, near,

@@ -45,15 +45,15 @@ internal static class FlockMeasures
         Arena? arena,
         double collisionDistance)
     {
-        var n = positions.Count;
+        int n = positions.Count;
         if (n == 0)
         {
             return default;
         }
 
         var (component, colliding, smallest) = Clusters(positions, parameters.ClusterRange, collisionDistance);
-        var sizes = new int[component.Max() + 1];
-        foreach (var c in component)
+        int[] sizes = new int[component.Max() + 1];
+        foreach (int c in component)
         {
             sizes[c]++;
         }
@@ -109,15 +109,15 @@ internal static class FlockMeasures
     {
         var directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
         var sums = new Vec3[sizes.Length];
-        for (var i = 0; i < directions.Length; i++)
+        for (int i = 0; i < directions.Length; i++)
         {
             sums[component[i]] += directions[i];
         }
 
         var (total, counted) = (0.0, 0);
-        for (var i = 0; i < directions.Length; i++)
+        for (int i = 0; i < directions.Length; i++)
         {
-            var others = sizes[component[i]] - 1;
+            int others = sizes[component[i]] - 1;
             if (others > 0)
             {
                 total += directions[i].Dot(sums[component[i]] - directions[i]) / others;

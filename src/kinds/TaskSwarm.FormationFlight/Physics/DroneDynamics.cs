@@ -117,7 +117,7 @@ internal static class DroneDynamics
             (position, velocity) = (VectorMath.Horizontal(position), Vec3.Zero);
         }
 
-        var watts = PowerModel.Watts(model, thrust, state.Velocity - wind);
+        double watts = PowerModel.Watts(model, thrust, state.Velocity - wind);
         return new DroneState(position, velocity, Math.Max(0, state.EnergyJoules - (watts * seconds)));
     }
 

@@ -9,7 +9,7 @@ internal static class VectorMath
     /// too short to have a direction.</summary>
     public static Vec3 DirectionOr(Vec3 v, Vec3 otherwise)
     {
-        var length = v.Length;
+        double length = v.Length;
         return length > 1e-9 ? v * (1.0 / length) : otherwise;
     }
 

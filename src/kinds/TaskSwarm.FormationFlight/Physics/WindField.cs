@@ -33,7 +33,7 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
         }
 
         var carried = (position - (Mean * seconds)) * _perScale;
-        var t = seconds * _perPersistence;
+        double t = seconds * _perPersistence;
         var coarse = Noise(carried, t, _seed);
         var fine = Noise(carried * 2.7, t * 2.7, _seed ^ 0x9E3779B97F4A7C15UL);
         var noise = (coarse * (2.0 / 3)) + (fine * (1.0 / 3));
@@ -47,10 +47,10 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
         var (z, fz) = Cell(at.Z);
         var (w, fw) = Cell(t);
         var sum = Vec3.Zero;
-        for (var corner = 0; corner < 16; corner++)
+        for (int corner = 0; corner < 16; corner++)
         {
             var (bx, by, bz, bw) = (corner & 1, (corner >> 1) & 1, (corner >> 2) & 1, corner >> 3);
-            var weight = Share(fx, bx) * Share(fy, by) * Share(fz, bz) * Share(fw, bw);
+            double weight = Share(fx, bx) * Share(fy, by) * Share(fz, bz) * Share(fw, bw);
             sum += Lattice(x + bx, y + by, z + bz, w + bw, seed) * weight;
         }
 
@@ -62,14 +62,14 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
     /// <summary>Lattice cell and smoothed fraction; 6f^5 - 15f^4 + 10f^3 has no kink at the cell's border.</summary>
     private static (long Cell, double Fraction) Cell(double value)
     {
-        var floor = Math.Floor(value);
-        var f = value - floor;
+        double floor = Math.Floor(value);
+        double f = value - floor;
         return ((long)floor, f * f * f * ((f * ((f * 6) - 15)) + 10));
     }
 
     private static Vec3 Lattice(long x, long y, long z, long w, ulong seed)
     {
-        var h = Mix(seed ^ Mix((ulong)x ^ Mix((ulong)y ^ Mix((ulong)z ^ Mix((ulong)w)))));
+        ulong h = Mix(seed ^ Mix((ulong)x ^ Mix((ulong)y ^ Mix((ulong)z ^ Mix((ulong)w)))));
         // Three fields of 21 bits, each mapped to [-1, 1].
         return new Vec3(Unit(h), Unit(h >> 21), Unit(h >> 42));
     }

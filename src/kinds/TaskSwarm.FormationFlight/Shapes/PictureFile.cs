@@ -45,7 +45,7 @@ internal static class PictureFile
     /// <summary>The points of a line that it needs to stay within a tolerance (Douglas and Peucker).</summary>
     private static IEnumerable<Vec3> Simplified(Vec3[] line, double tolerance)
     {
-        var isKept = new bool[line.Length];
+        bool[] isKept = new bool[line.Length];
         isKept[0] = isKept[^1] = true;
         var open = new Stack<(int From, int To)>([(0, line.Length - 1)]);
         for (int kept = 0; kept <= MostPoints && open.TryPop(out (int From, int To) part);)

@@ -28,7 +28,7 @@ internal static class PngPicture
     public static IReadOnlyList<Vec3[]> Read(FlightFile file)
     {
         bool[,] ink = InkOf(file);
-        var isTraced = new bool[ink.GetLength(0), ink.GetLength(1)];
+        bool[,] isTraced = new bool[ink.GetLength(0), ink.GetLength(1)];
         var outlines = new List<Vec3[]>();
         int length = 0;
         for (int y = 1; y < ink.GetLength(1); y++)
@@ -52,7 +52,7 @@ internal static class PngPicture
     private static bool[,] InkOf(FlightFile file)
     {
         using var data = SKData.CreateCopy(file.Bytes);
-        using SKCodec? codec = SKCodec.Create(data);
+        using var codec = SKCodec.Create(data);
         if (codec is null || (long)codec.Info.Width * codec.Info.Height > MostPixels)
         {
             throw file.Error(
@@ -66,7 +66,7 @@ internal static class PngPicture
         }
 
         const int Alpha = 3;
-        var ink = new bool[format.Width + 2, format.Height + 2];
+        bool[,] ink = new bool[format.Width + 2, format.Height + 2];
         for (int i = 0; i < pixels.Length; i += 4)
         {
             bool Differs(int channel) => Math.Abs(pixels[i + channel] - pixels[channel]) >= Contrast;

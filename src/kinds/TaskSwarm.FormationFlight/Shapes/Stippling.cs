@@ -85,7 +85,7 @@ internal sealed class Stippling
 
     private void Fill(int count)
     {
-        var inner = new int[_parts.Length];
+        int[] inner = new int[_parts.Length];
         var widest = new PriorityQueue<int, (double, int)>(_parts.Select((s, i) => (i, (-s.Length, i))));
         for (int placed = _dots.Count; placed < count; placed++)
         {

@@ -11,7 +11,7 @@ internal static class SvgPath
     /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid.</summary>
     public static Vec3[][]? Strokes(string data)
     {
-        using SKPath? path = SKPath.ParseSvgPathData(data);
+        using var path = SKPath.ParseSvgPathData(data);
         if (path is null)
         {
             return null;

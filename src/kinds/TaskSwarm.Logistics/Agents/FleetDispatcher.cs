@@ -171,7 +171,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// <summary>A vehicle that is back and holds no request has time for those that nobody has taken.</summary>
     private void Record(AgentContext context, int vehicle, VehicleStatus status)
     {
-        var wasOnTour = _fleet.IsOnTour(vehicle);
+        bool wasOnTour = _fleet.IsOnTour(vehicle);
         _fleet.Record(vehicle, status.Position, status.OnTour, status.Aboard);
         if (wasOnTour && !status.OnTour && _kept.Count > 0 && !_fleet.HoldsAny(vehicle))
         {
@@ -288,11 +288,11 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
             context.Emit(new LoadStranded(task.Id.Number, at));
         }
 
-        var isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
+        bool isRefused = reason.Code is ReasonCode.NoBids or ReasonCode.NoSufficientBid;
         if (isRefused && !_withoutRoom.Add(task.Id.Number) && context.Now.Micros >= _plan.PlanningEndMicros
             && _plan.ServesLate && !MayBeServedAfterRepair(context, revised))
         {
-            SimTime from = SimTime.Max(task.WindowEnd, context.Now);
+            var from = SimTime.Max(task.WindowEnd, context.Now);
             SimTime end = from + SimDuration.FromMillis(300_000 + ((from - task.WindowStart).Micros / 4000));
             revised = revised with { WindowEnd = end.Micros <= TimeWindow.Latest ? end : task.WindowEnd };
         }
@@ -308,16 +308,16 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// </summary>
     private static double Bearing(TransportRequest request, Vec3 depot, HashSet<Vec3> depots)
     {
-        var isFetched = request.Pickup is { } pickup && (depots.Count == 1 || !depots.Contains(pickup.Place));
+        bool isFetched = request.Pickup is { } pickup && (depots.Count == 1 || !depots.Contains(pickup.Place));
         var place = (isFetched ? request.Pickup! : request.Delivery).Place;
         var (x, y) = (place.X - depot.X, place.Y - depot.Y);
-        var sum = Math.Abs(x) + Math.Abs(y);
+        double sum = Math.Abs(x) + Math.Abs(y);
         if (sum == 0)
         {
             return 0;
         }
 
-        var turn = x >= 0 ? y / sum : 2 - (y / sum);
+        double turn = x >= 0 ? y / sum : 2 - (y / sum);
         return turn < 0 ? turn + 4 : turn;
     }
 
@@ -336,7 +336,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         var self = FleetDirectory.Vehicle(vehicle);
-        var isComplete = true;
+        bool isComplete = true;
         var fetched = new List<int>();
         var kept = new List<LoadAboard>();
         foreach (var (id, _) in repaired.Aboard)
@@ -394,7 +394,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// </summary>
     public void OnKept(AgentContext context, AgentId by, CancelAnswer answer)
     {
-        var id = answer.Conversation.Task.Number;
+        int id = answer.Conversation.Task.Number;
         if (_fleet.IsOpen(id))
         {
             _fleet.RecordLoads(FleetDirectory.IndexOf(by), [new LoadAboard(id, answer.Attempt)]);

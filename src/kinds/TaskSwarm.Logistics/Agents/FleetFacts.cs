@@ -48,7 +48,7 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
         long planned = vehicle.Roads is null
             ? vehicle.TravelMicros(leg.Millimetres)
             : vehicle.TripAt(leg.From, leg.To, leg.Departed.Micros).Micros;
-        SimTime free = SimTime.Min(arrived, leg.Departed + new SimDuration(planned));
+        var free = SimTime.Min(arrived, leg.Departed + new SimDuration(planned));
         return [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, arrived)];
     }
 

@@ -73,7 +73,7 @@ internal sealed record FleetPlan
     public TransportRequest RequestOf(TaskSpec task)
     {
         var request = Requests[task.Id.Number];
-        var due = Math.Max(request.Delivery.Window.Due, task.WindowEnd.Micros);
+        long due = Math.Max(request.Delivery.Window.Due, task.WindowEnd.Micros);
         var pickup = PickupOf(task, request);
         if (due > request.Delivery.Window.Due)
         {

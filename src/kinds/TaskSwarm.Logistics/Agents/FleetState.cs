@@ -61,7 +61,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     /// <summary>Whether a vehicle that has not been called for a task might bid less than all so far.</summary>
     public bool MayBeUndercut(TaskId task, IReadOnlyList<Bid> bids) =>
-        _nextBids.TryGetValue(task.Number, out var next) && next < bids.Min(bid => bid.Cost);
+        _nextBids.TryGetValue(task.Number, out double next) && next < bids.Min(bid => bid.Cost);
 
     public void Hear(AgentId sender) => _silent.Remove(FleetDirectory.IndexOf(sender));
 

@@ -16,7 +16,7 @@ internal sealed class Holdings
     {
         _plan = plan;
         _stops = new(plan.Requests.SelectMany(r => new[] { (r.Pickup ?? r.Delivery).Place, r.Delivery.Place }));
-        for (var stop = 0; stop < 2 * plan.Requests.Count; stop++)
+        for (int stop = 0; stop < 2 * plan.Requests.Count; stop++)
         {
             _stops.SetShown(stop, false);
         }
@@ -32,7 +32,7 @@ internal sealed class Holdings
     /// is closed.</summary>
     public void Set(int request, int? holder)
     {
-        if (_holders.Remove(request, out var former))
+        if (_holders.Remove(request, out int former))
         {
             _requests[former].RemoveAt(_requests[former].BinarySearch(request));
         }
@@ -44,7 +44,7 @@ internal sealed class Holdings
             held.Insert(~held.BinarySearch(request), request);
         }
 
-        var isHeld = holder is not (null or AuctionState.Nobody);
+        bool isHeld = holder is not (null or AuctionState.Nobody);
         _stops.SetShown(2 * request, isHeld && _plan.Requests[request].Pickup is not null);
         _stops.SetShown((2 * request) + 1, isHeld);
     }

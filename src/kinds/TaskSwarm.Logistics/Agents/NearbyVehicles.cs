@@ -29,7 +29,7 @@ internal sealed class NearbyVehicles
     public NearbyVehicles(FleetPlan plan, FleetState fleet)
     {
         (_plan, _fleet) = (plan, fleet);
-        var firstTwins = AuctionState.FirstTwins(plan.Fleet);
+        int[] firstTwins = AuctionState.FirstTwins(plan.Fleet);
         _twins = [.. Enumerable.Range(0, firstTwins.Length).GroupBy(v => firstTwins[v]).Select(g => g.ToArray())];
         _depots = new PointTree(_twins.Select(group => plan.Fleet[group[0]].Depot));
     }
@@ -45,7 +45,7 @@ internal sealed class NearbyVehicles
             && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Window.Due
             && spec.Shift.Due >= Math.Max(now, request.Delivery.Window.Ready) && IsInRange(spec, request);
 
-        var looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);
+        int looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);
         var passing = _fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
             .Concat(request.Pickup is null ? [] : _fleet.Holdings.HoldersAround(first.Place).Take(looked));
         (double Bid, int Vehicle)[] ranked =
@@ -56,7 +56,7 @@ internal sealed class NearbyVehicles
         var idle = _depots.Nearest(first.Place).Select(depot => _twins[depot.Point]).Where(group => Suits(group[0]))
             .Take(looked).SelectMany(group => IdleOf(group, first.Place, isWanted))
             .Take(Math.Max(count / IdleEvery, count - ranked.Length)).ToList();
-        var named = count - idle.Count;
+        int named = count - idle.Count;
         return (
             [.. idle, .. ranked.Take(named).Select(candidate => candidate.Vehicle)],
             named < ranked.Length ? ranked[named].Bid : double.PositiveInfinity);
@@ -77,7 +77,7 @@ internal sealed class NearbyVehicles
     private double ExpectedBid(int vehicle, TransportRequest request)
     {
         var spec = _plan.Fleet[vehicle];
-        var metres = DistanceTo(vehicle, request.Delivery.Place)
+        double metres = DistanceTo(vehicle, request.Delivery.Place)
             + (request.Pickup is { } pickup ? DistanceTo(vehicle, pickup.Place) : 0);
         return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / CostOfBid;
     }
@@ -85,9 +85,9 @@ internal sealed class NearbyVehicles
     /// <summary>Metres to a place from the nearest that a vehicle is at or will come to.</summary>
     private double DistanceTo(int vehicle, Vec3 place)
     {
-        var squared = Math.Min(
+        double squared = Math.Min(
             (place - _fleet.PositionOf(vehicle)).LengthSquared, (place - _plan.Fleet[vehicle].LastPlace).LengthSquared);
-        foreach (var id in _fleet.Holdings.Of(vehicle))
+        foreach (int id in _fleet.Holdings.Of(vehicle))
         {
             var held = _plan.Requests[id];
             squared = Math.Min(squared, (place - held.Delivery.Place).LengthSquared);

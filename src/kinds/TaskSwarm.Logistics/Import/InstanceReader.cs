@@ -94,7 +94,7 @@ internal static class NodeColumns
     {
         if (row.Length != count)
         {
-            var found = row.Length == 1 ? "1 column" : Invariant($"{row.Length} columns");
+            string found = row.Length == 1 ? "1 column" : Invariant($"{row.Length} columns");
             lines.Add(row[0], field, found, Invariant($"{count} columns: {names}"));
         }
 
@@ -104,8 +104,8 @@ internal static class NodeColumns
     /// <summary>Reads the number and the capacity of the vehicles; null if there was an error.</summary>
     public static (int Vehicles, double Capacity)? ReadFleet(InstanceText lines, InstanceToken[] row)
     {
-        var vehicles = lines.Whole(row[0], "vehicles", 1, InstanceLimits.MaxVehicles);
-        var capacity = lines.Load(row[1], "capacity", 0.001, InstanceLimits.MaxNumber);
+        int? vehicles = lines.Whole(row[0], "vehicles", 1, InstanceLimits.MaxVehicles);
+        double? capacity = lines.Load(row[1], "capacity", 0.001, InstanceLimits.MaxNumber);
         return vehicles is { } v && capacity is { } c ? (v, c) : null;
     }
 
@@ -115,14 +115,14 @@ internal static class NodeColumns
         InstanceText lines, InstanceToken[] row, int number, double minDemand, double maxDemand)
     {
         const double max = InstanceLimits.MaxNumber;
-        var before = lines.Errors.Count;
+        int before = lines.Errors.Count;
         lines.CheckNumber(row[0], number);
-        var x = lines.Number(row[1], "x", -max, max);
-        var y = lines.Number(row[2], "y", -max, max);
-        var demand = lines.Load(row[3], "demand", minDemand, maxDemand);
-        var ready = lines.Number(row[4], "ready time", 0, max);
-        var due = lines.Number(row[5], "due time", 0, max);
-        var service = lines.Number(row[6], "service time", 0, max);
+        double? x = lines.Number(row[1], "x", -max, max);
+        double? y = lines.Number(row[2], "y", -max, max);
+        double? demand = lines.Load(row[3], "demand", minDemand, maxDemand);
+        double? ready = lines.Number(row[4], "ready time", 0, max);
+        double? due = lines.Number(row[5], "due time", 0, max);
+        double? service = lines.Number(row[6], "service time", 0, max);
         if (ready is { } r && due is { } d && d < r)
         {
             lines.Reject(row[5], "due time", Invariant($"at least the ready time {r}"));
@@ -144,7 +144,7 @@ internal static class NodeColumns
         Func<InstanceToken[], int, RoutingNode?> read)
     {
         var nodes = new List<RoutingNode>();
-        var count = lines.Rows.Count - headerRows;
+        int count = lines.Rows.Count - headerRows;
         if (count > InstanceLimits.MaxNodes)
         {
             lines.Add(
@@ -155,7 +155,7 @@ internal static class NodeColumns
             return nodes;
         }
 
-        for (var number = 0; number < count && !lines.IsHopeless; number++)
+        for (int number = 0; number < count && !lines.IsHopeless; number++)
         {
             if (read(lines.Rows[number + headerRows], number) is { } node)
             {

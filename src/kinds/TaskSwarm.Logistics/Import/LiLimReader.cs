@@ -53,8 +53,8 @@ internal static class LiLimReader
         }
 
         var site = NodeColumns.ReadSite(lines, row, number, -capacity, capacity);
-        var pickup = lines.Whole(row[7], "pickup partner", 0, InstanceLimits.MaxNodes - 1);
-        var delivery = lines.Whole(row[8], "delivery partner", 0, InstanceLimits.MaxNodes - 1);
+        int? pickup = lines.Whole(row[7], "pickup partner", 0, InstanceLimits.MaxNodes - 1);
+        int? delivery = lines.Whole(row[8], "delivery partner", 0, InstanceLimits.MaxNodes - 1);
         return site is null || pickup is null || delivery is null
             ? null
             : site with { PickupPartner = pickup.Value, DeliveryPartner = delivery.Value };
@@ -100,10 +100,10 @@ internal static class LiLimReader
     private static void CheckPair(
         InstanceText lines, InstanceToken[] row, List<RoutingNode> nodes, RoutingNode node)
     {
-        var isPickup = node.DeliveryPartner != 0;
-        var partner = isPickup ? node.DeliveryPartner : node.PickupPartner;
+        bool isPickup = node.DeliveryPartner != 0;
+        int partner = isPickup ? node.DeliveryPartner : node.PickupPartner;
         var word = isPickup ? row[8] : row[7];
-        var field = isPickup ? "delivery partner" : "pickup partner";
+        string field = isPickup ? "delivery partner" : "pickup partner";
         if (partner >= nodes.Count || partner == node.Number)
         {
             lines.Reject(word, field, Invariant($"another node from 1 to {nodes.Count - 1}; is the file truncated?"));

@@ -120,7 +120,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     {
         _entries.Clear();
         (_members, TotalCost, OpenCount) = (vehicles, 0, 0);
-        foreach (var v in _members)
+        foreach (int v in _members)
         {
             (_held[v], _cost[v], _version[v], _absent[v]) = (0, 0, 0, false);
         }
@@ -160,9 +160,9 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     public void CollectBidders(List<int> bidders)
     {
         bidders.Clear();
-        foreach (var v in _members)
+        foreach (int v in _members)
         {
-            var isIdle = _held[v] == 0 && !_away[v];
+            bool isIdle = _held[v] == 0 && !_away[v];
             if (!_absent[v] && !(isIdle && _hasIdleBidder[_firstTwin[v]]))
             {
                 _hasIdleBidder[_firstTwin[v]] |= isIdle;
@@ -170,7 +170,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
             }
         }
 
-        foreach (var v in bidders)
+        foreach (int v in bidders)
         {
             _hasIdleBidder[_firstTwin[v]] = false;
         }

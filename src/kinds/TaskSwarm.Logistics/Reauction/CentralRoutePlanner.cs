@@ -47,7 +47,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         _routes.Clear();
         Holders.Clear();
         Unplaced.Clear();
-        foreach (var vehicle in vehicles)
+        foreach (int vehicle in vehicles)
         {
             Call(vehicle, new ReportRoute(Current));
         }
@@ -70,7 +70,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
     {
         var router = fleet.Router!;
-        var vehicles = _reports.Keys.ToArray();
+        int[] vehicles = _reports.Keys.ToArray();
         var problem = new RoutingProblem
         {
             Vehicles = [.. _reports.Select(r => r.Value with
@@ -90,7 +90,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
         var plan = router.Plan(problem, random);
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
-        for (var v = 0; v < vehicles.Length; v++)
+        for (int v = 0; v < vehicles.Length; v++)
         {
             if (!IsSame(plan.Routes[v], _reports[vehicles[v]].Stops))
             {
@@ -171,7 +171,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         IsKept = !_isRefused;
         NextStep();
         _phase = Phase.Settling;
-        foreach (var vehicle in _routes.Keys)
+        foreach (int vehicle in _routes.Keys)
         {
             Call(vehicle, new SettleRound(Current, IsKept));
         }

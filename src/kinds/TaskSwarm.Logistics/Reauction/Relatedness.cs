@@ -14,7 +14,7 @@ internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int 
     public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
     {
         var place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
-        if (!_near.TryGetValue((request.Id, place), out var found))
+        if (!_near.TryGetValue((request.Id, place), out int[]? found))
         {
             _near[(request.Id, place)] = found =
             [
@@ -28,7 +28,7 @@ internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int 
 
     private static long NearestStop(TransportRequest request, Vec3 place)
     {
-        var delivery = VehicleSpec.StraightWay(place, request.Delivery.Place);
+        long delivery = VehicleSpec.StraightWay(place, request.Delivery.Place);
         return request.Pickup is null
             ? delivery
             : Math.Min(delivery, VehicleSpec.StraightWay(place, request.Pickup.Place));

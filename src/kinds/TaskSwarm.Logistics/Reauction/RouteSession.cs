@@ -247,7 +247,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     {
         foreach (var (id, held) in _holders.ToArray())
         {
-            var holder = _auction.State.HolderOf(id);
+            int holder = _auction.State.HolderOf(id);
             if (holder != AuctionState.Nobody && holder != held)
             {
                 moves.Add(Move(id, held, holder));
@@ -358,9 +358,9 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
 
     private void PlanRoutes(AgentContext context)
     {
-        var now = context.Now.Micros;
-        var reply = Plan.ContractNet.ReplyWithin.Micros;
-        var step = Plan.ThinkingStep.Micros;
+        long now = context.Now.Micros;
+        long reply = Plan.ContractNet.ReplyWithin.Micros;
+        long step = Plan.ThinkingStep.Micros;
         var (from, effort) = now < Plan.PlanningEndMicros
             ? (Plan.PlanningEndMicros, step == 0 ? long.MaxValue : (Plan.PlanningEndMicros - now) / step)
             : (now + (2 * DayThinkingReplies * reply),
@@ -395,8 +395,8 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
     {
         foreach (var (id, held) in _holders)
         {
-            var isUnplaced = _planner.Unplaced.Contains(id);
-            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out var vehicle))
+            bool isUnplaced = _planner.Unplaced.Contains(id);
+            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle))
             {
                 if (vehicle != held)
                 {

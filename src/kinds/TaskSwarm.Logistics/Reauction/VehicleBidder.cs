@@ -106,13 +106,13 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// <returns>The awarded requests that have had no stop for <paramref name="patience"/> microseconds.</returns>
     public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long patience)
     {
-        var missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
-        foreach (var id in _unplanned.Keys.Except(missing).ToArray())
+        int[] missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
+        foreach (int id in _unplanned.Keys.Except(missing).ToArray())
         {
             _unplanned.Remove(id);
         }
 
-        foreach (var id in missing)
+        foreach (int id in missing)
         {
             _unplanned.TryAdd(id, now);
         }
@@ -173,11 +173,11 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             return new LoadsOffered(offer.At, Version, Route.Cost, []);
         }
 
-        var seed = SeedStop(offer.Request, random);
+        int seed = SeedStop(offer.Request, random);
         OpenFor(offer.At.Round, offer.Epoch);
-        var length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
+        int length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
         var offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
-        var isRemoved = Route.TryRemoveAll(offered.Contains);
+        bool isRemoved = Route.TryRemoveAll(offered.Contains);
         NextVersion();
         return new LoadsOffered(offer.At, Version, Route.Cost, isRemoved ? offered : []);
     }
@@ -185,23 +185,23 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// <summary>The pickup or the delivery of a request, drawn at random.</summary>
     private int SeedStop(int request, RandomStream random)
     {
-        var first = Route.IndexOf(request);
-        var second = Route.IndexOf(request, first + 1);
+        int first = Route.IndexOf(request);
+        int second = Route.IndexOf(request, first + 1);
         return second >= 0 && random.NextInt(2) == 1 ? second : first;
     }
 
     /// <summary>The requests of a string of stops that can be released.</summary>
     private List<int> StringAround(int seed, int length, VehicleState state, RandomStream random)
     {
-        var earliest = Math.Max(0, seed - length + 1);
-        var last = Math.Min(seed, Route.Count - length);
-        var from = earliest + random.NextInt(last - earliest + 1);
+        int earliest = Math.Max(0, seed - length + 1);
+        int last = Math.Min(seed, Route.Count - length);
+        int from = earliest + random.NextInt(last - earliest + 1);
         return [.. Route.Stops.Skip(from).Take(length).Select(s => s.Request.Id).Distinct().Where(state.IsOpen)];
     }
 
     private AwardAnswered Take(AwardOnCondition award)
     {
-        var isOpen = !IsClosed && Route.IndexOf(award.Request.Id) < 0;
+        bool isOpen = !IsClosed && Route.IndexOf(award.Request.Id) < 0;
         var at = isOpen ? Route.BestInsertion(award.Request) : Insertion.None;
         if (at.IsFeasible)
         {
@@ -216,7 +216,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     private InsertionQuote[] QuotesFor(IReadOnlyList<TransportRequest> requests)
     {
         var quotes = new InsertionQuote[requests.Count];
-        for (var i = 0; i < quotes.Length; i++)
+        for (int i = 0; i < quotes.Length; i++)
         {
             quotes[i] = new InsertionQuote(
                 requests[i].Id, IsClosed ? Insertion.Impossible : Route.BestInsertion(requests[i]).Cost);
@@ -249,7 +249,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         }
 
         _best = null;
-        var held = Route.Stops.Select(s => s.Request.Id).Distinct().ToArray();
+        int[] held = Route.Stops.Select(s => s.Request.Id).Distinct().ToArray();
         return new Reverted(revert.At, Version, Route.Cost, held);
     }
 
@@ -264,7 +264,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// </summary>
     private RouteFollowed Follow(FollowRoute follow)
     {
-        var isTaken = !IsClosed && OpenRound == 0 && CentralRoutePlanner.IsSame(Route.Stops, follow.Before);
+        bool isTaken = !IsClosed && OpenRound == 0 && CentralRoutePlanner.IsSame(Route.Stops, follow.Before);
         if (isTaken)
         {
             OpenFor(follow.At.Round, epoch: 0);

@@ -37,7 +37,7 @@ internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
             .. scenario.Sections.Vehicles!.SelectMany(g => g.Skills ?? []).Select(s => s.Value)
                 .Distinct(StringComparer.Ordinal),
         ];
-        var isGood = true;
+        bool isGood = true;
         foreach (var required in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? []))
         {
             // Numbered skills differ by one character on purpose.

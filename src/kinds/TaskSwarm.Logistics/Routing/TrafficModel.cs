@@ -17,7 +17,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     /// <summary>Arrival time of a vehicle, microseconds; never earlier than on a free road.</summary>
     public long Arrival(in RoadLeg leg)
     {
-        var free = leg.FreeMicros;
+        long free = leg.FreeMicros;
         var concerned = Concerned(leg);
         if (concerned.Count == 0 || leg.Millimetres == 0)
         {
@@ -27,10 +27,10 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         var (time, done) = ((double)leg.DepartMicros, 0.0);
         while (done < 1)
         {
-            var factor = FactorAt(concerned, leg, time, done + Nudge);
-            var next = NextCut(concerned, leg, done);
-            var reachedAt = time + ((next - done) * free / factor);
-            var change = NextChange(concerned, time);
+            double factor = FactorAt(concerned, leg, time, done + Nudge);
+            double next = NextCut(concerned, leg, done);
+            double reachedAt = time + ((next - done) * free / factor);
+            double change = NextChange(concerned, time);
             if (change < reachedAt)
             {
                 done += (change - time) * factor / free;
@@ -54,13 +54,13 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
 
     private static double FactorAt(List<TrafficJam> jams, in RoadLeg leg, double time, double done)
     {
-        var factor = 1.0;
-        var x = leg.From.X + (done * (leg.To.X - leg.From.X));
-        var y = leg.From.Y + (done * (leg.To.Y - leg.From.Y));
+        double factor = 1.0;
+        double x = leg.From.X + (done * (leg.To.X - leg.From.X));
+        double y = leg.From.Y + (done * (leg.To.Y - leg.From.Y));
         foreach (var jam in jams)
         {
             var (dx, dy) = (x - (jam.Centre?.X ?? x), y - (jam.Centre?.Y ?? y));
-            var isInside = jam.Centre is null || (dx * dx) + (dy * dy) <= jam.RadiusMetres * jam.RadiusMetres;
+            bool isInside = jam.Centre is null || (dx * dx) + (dy * dy) <= jam.RadiusMetres * jam.RadiusMetres;
             if (isInside && time >= jam.FromMicros && time < jam.UntilMicros)
             {
                 factor = Math.Min(factor, jam.Factor);
@@ -72,7 +72,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
 
     private static double NextChange(List<TrafficJam> jams, double time)
     {
-        var next = double.PositiveInfinity;
+        double next = double.PositiveInfinity;
         foreach (var jam in jams)
         {
             next = jam.FromMicros > time ? Math.Min(next, jam.FromMicros) : next;
@@ -85,9 +85,9 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     /// <summary>The next fraction of the leg at which a circle is entered or left, or 1.</summary>
     private static double NextCut(List<TrafficJam> jams, in RoadLeg leg, double done)
     {
-        var next = 1.0;
+        double next = 1.0;
         var (dx, dy) = (leg.To.X - leg.From.X, leg.To.Y - leg.From.Y);
-        var a = (dx * dx) + (dy * dy);
+        double a = (dx * dx) + (dy * dy);
         foreach (var jam in jams)
         {
             if (jam.Centre is not { } centre || a == 0)
@@ -96,14 +96,14 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
             }
 
             var (fx, fy) = (leg.From.X - centre.X, leg.From.Y - centre.Y);
-            var b = (fx * dx) + (fy * dy);
-            var root = (b * b) - (a * ((fx * fx) + (fy * fy) - (jam.RadiusMetres * jam.RadiusMetres)));
+            double b = (fx * dx) + (fy * dy);
+            double root = (b * b) - (a * ((fx * fx) + (fy * fy) - (jam.RadiusMetres * jam.RadiusMetres)));
             if (root <= 0)
             {
                 continue;
             }
 
-            var half = Math.Sqrt(root);
+            double half = Math.Sqrt(root);
             next = Later(next, (-b - half) / a, done);
             next = Later(next, (-b + half) / a, done);
         }

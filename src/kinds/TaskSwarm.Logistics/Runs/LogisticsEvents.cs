@@ -27,7 +27,7 @@ internal sealed record StopServed(
     public EventExplanation Explain()
     {
         var late = new SimDuration(LateMicros);
-        var what = Kind switch
+        string what = Kind switch
         {
             StopKind.Pickup => "has the load aboard",
             StopKind.Collection => "has been there",

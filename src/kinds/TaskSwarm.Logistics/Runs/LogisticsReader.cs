@@ -53,7 +53,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     public void OnEvent(in EventRecord record)
     {
-        var vehicle = FleetDirectory.IndexOf(record.Agent);
+        int vehicle = FleetDirectory.IndexOf(record.Agent);
         switch (record.Event)
         {
             case LegDriven leg:
@@ -105,8 +105,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     public void Report(MetricSet metrics)
     {
-        var kilometres = _logs.Sum(l => l.Millimetres) / 1e6;
-        var used = _logs.Count(l => l.Tours.Count > 0);
+        double kilometres = _logs.Sum(l => l.Millimetres) / 1e6;
+        int used = _logs.Count(l => l.Tours.Count > 0);
         metrics.Set("distance.km", kilometres);
         metrics.Set("vehicles.used", used);
         metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
@@ -174,11 +174,11 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     /// took in this run.</summary>
     private double PlanningForAllRounds()
     {
-        var held = plan.Reauction.Rounds - _missedRounds;
-        var call = (double)_lastCallMicros / Math.Max(1, _calls);
-        var known = plan.Requests.Count(r => r.ReleaseMicros < plan.PlanningEndMicros);
-        var round = held > 0 ? (plan.PlanningEndMicros - _lastCallMicros) / (double)held : StepsOfRound * call;
-        var answers = 20 * plan.ContractNet.ReplyWithin.Micros;
+        long held = plan.Reauction.Rounds - _missedRounds;
+        double call = (double)_lastCallMicros / Math.Max(1, _calls);
+        int known = plan.Requests.Count(r => r.ReleaseMicros < plan.PlanningEndMicros);
+        double round = held > 0 ? (plan.PlanningEndMicros - _lastCallMicros) / (double)held : StepsOfRound * call;
+        long answers = 20 * plan.ContractNet.ReplyWithin.Micros;
         return (known * call) + (plan.Reauction.Rounds * round) + answers;
     }
 

@@ -22,7 +22,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         get
         {
-            var names = Dimensions();
+            string[] names = Dimensions();
             var orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
             var tours = _diaries.SelectMany((diary, v) => diary.Tours(
                 _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
@@ -32,7 +32,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
     public void OnEvent(in EventRecord record)
     {
-        var vehicle = FleetDirectory.IndexOf(record.Agent);
+        int vehicle = FleetDirectory.IndexOf(record.Agent);
         if ((uint)vehicle >= (uint)_diaries.Length)
         {
             return;
@@ -54,7 +54,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             case StopServed { Kind: StopKind.Pickup } stop when diary.IsLoading && LiesInDepot(stop.Request):
                 break;
             case StopServed stop:
-                var isPickup = stop.Kind == StopKind.Pickup || plan.Requests[stop.Request].IsReturn;
+                bool isPickup = stop.Kind == StopKind.Pickup || plan.Requests[stop.Request].IsReturn;
                 if (isPickup)
                 {
                     Load(stop.Request, vehicle);
@@ -69,15 +69,15 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Serve(stop, record.Time, kind);
                 break;
             case BreakBegan rest:
-                var id = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
+                long id = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
                 diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(id, null));
                 break;
             case VehicleCharged charge:
-                var charger = sections.Chargers?.FirstOrDefault(c => c.Value == charge.At).Key;
+                string? charger = sections.Chargers?.FirstOrDefault(c => c.Value == charge.At).Key;
                 diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
                 break;
             case TourEnded:
-                for (var request = 0; request < _carriers.Length; request++)
+                for (int request = 0; request < _carriers.Length; request++)
                 {
                     if (_carriers[request] == vehicle && plan.Requests[request].IsReturn)
                     {
@@ -169,7 +169,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             return [.. DeclaredFleet.Dimensions(sections)];
         }
 
-        var used = Enumerable.Range(0, LoadVector.MaxDimensions)
+        int used = Enumerable.Range(0, LoadVector.MaxDimensions)
             .Where(d => plan.Fleet.Any(v => v.Capacity[d] > 0) || plan.Requests.Any(r => r.Load[d] > 0))
             .Select(d => d + 1).LastOrDefault();
         return [.. Enumerable.Range(1, used).Select(d => d.ToString(CultureInfo.InvariantCulture))];

@@ -82,7 +82,7 @@ internal static class StoredMatrix
 
     private static float[] Row(BinaryReader reader, int places)
     {
-        var row = new float[places];
+        float[] row = new float[places];
         reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(row.AsSpan()));
         return row;
     }

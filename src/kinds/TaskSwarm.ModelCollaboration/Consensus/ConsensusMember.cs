@@ -165,7 +165,7 @@ internal static class ConsensusStep
     public static ImmutableArray<float> Plain(
         ImmutableArray<float> own, IEnumerable<ImmutableArray<float>> others, double step)
     {
-        var sum = new double[own.Length];
+        double[] sum = new double[own.Length];
         foreach (ImmutableArray<float> other in others)
         {
             for (int i = 0; i < sum.Length; i++)
@@ -188,8 +188,8 @@ internal static class ConsensusStep
     public static ImmutableArray<float> Trimmed(
         ImmutableArray<float> own, IReadOnlyList<ImmutableArray<float>> others, double step, int trim)
     {
-        var sums = new double[own.Length];
-        var away = new double[others.Count];
+        double[] sums = new double[own.Length];
+        double[] away = new double[others.Count];
         for (int i = 0; i < sums.Length; i++)
         {
             for (int other = 0; other < away.Length; other++)
@@ -211,7 +211,7 @@ internal static class ConsensusStep
 
     private static ImmutableArray<float> Moved(ImmutableArray<float> own, double[] sums, double step)
     {
-        var moved = new float[own.Length];
+        float[] moved = new float[own.Length];
         for (int i = 0; i < moved.Length; i++)
         {
             moved[i] = (float)(own[i] + (step * sums[i]));

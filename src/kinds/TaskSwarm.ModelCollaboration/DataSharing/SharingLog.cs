@@ -150,7 +150,7 @@ internal sealed class RecordLedger(SharingPlan plan)
     /// <summary>Number of records of each class that a member has taken, duplicates included.</summary>
     public int[] PerClass(int member)
     {
-        var counts = new int[plan.Shape.Classes];
+        int[] counts = new int[plan.Shape.Classes];
         for (int origin = 0; origin < plan.Shards.Count; origin++)
         {
             foreach ((int record, int image) in plan.Shards[origin].Index())

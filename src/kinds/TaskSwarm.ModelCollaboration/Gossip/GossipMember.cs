@@ -197,7 +197,7 @@ internal sealed class GossipMember(PeerPlan plan, GossipSection options, int num
 
     private ImmutableArray<float> MeanWith(ImmutableArray<float> other)
     {
-        var mean = new float[_model.Length];
+        float[] mean = new float[_model.Length];
         for (int i = 0; i < mean.Length; i++)
         {
             mean[i] = (float)(((double)_model[i] + other[i]) / 2);

@@ -84,7 +84,7 @@ internal sealed class InferenceWorker : IParticipantHost
 
         bool isOwn = call.Conversation.Initiator == context.Self;
         SimDuration service = ServiceTime(context, 1);
-        SimTime start = SimTime.Max(_freeAt, context.Now);
+        var start = SimTime.Max(_freeAt, context.Now);
         // The image and the answer take as long as the call did.
         SimDuration way = context.Now - (call.ReplyBy - _plan.Net.ReplyWithin);
         SimTime end = start + service + (isOwn ? SimDuration.Zero : (way * 2) + _plan.TransferTime);
@@ -184,7 +184,7 @@ internal sealed class InferenceWorker : IParticipantHost
         int classes = _plan.Shape.Classes;
         float[] blurred = [.. outputs];
         poison.Blur(context, blurred, classes);
-        var said = new float[blurred.Length];
+        float[] said = new float[blurred.Length];
         for (int i = 0; i < said.Length; i++)
         {
             int c = i % classes;

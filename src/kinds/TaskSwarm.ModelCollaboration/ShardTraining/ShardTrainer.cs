@@ -114,7 +114,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
         }
 
         SimTime here = context.Now + (bytes == 0 ? SimDuration.Zero : _plan.TransferTime(bytes) + (_plan.TalkTime * 2));
-        SimTime start = SimTime.Max(free, here);
+        var start = SimTime.Max(free, here);
         SimTime end = start + Expected(context, shard);
         return BidDecision.Propose((end - context.Now).Seconds, new BidTerms
         {

@@ -92,7 +92,7 @@ internal static class StepTimeFit
         double[][] rows = [.. steps.Select(s => RowOf(s, largeFrom))];
         double[] scale = [.. Enumerable.Range(0, Columns).Select(c => Math.Sqrt(rows.Sum(r => r[c] * r[c])))];
         int n = used.Count;
-        var matrix = new double[n, n + 1];
+        double[,] matrix = new double[n, n + 1];
         for (int i = 0; i < n; i++)
         {
             for (int j = 0; j < n; j++)
@@ -104,7 +104,7 @@ internal static class StepTimeFit
             matrix[i, n] = rows.Sum(r => r[used[i]]) / Math.Max(1e-300, scale[used[i]]);
         }
 
-        var solution = new double[Columns];
+        double[] solution = new double[Columns];
         bool[] isDetermined = Eliminate(matrix, n);
         for (int i = 0; i < n; i++)
         {
@@ -118,7 +118,7 @@ internal static class StepTimeFit
     /// as pivots.</summary>
     private static bool[] Eliminate(double[,] matrix, int n)
     {
-        var isDetermined = new bool[n];
+        bool[] isDetermined = new bool[n];
         for (int pivot = 0; pivot < n; pivot++)
         {
             isDetermined[pivot] = matrix[pivot, pivot] > 1e-9;

@@ -137,7 +137,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
 
         void Report(string name, IEnumerable<double> samples)
         {
-            Distribution distribution = samples.ToDistribution();
+            var distribution = samples.ToDistribution();
             distribution.Report(metrics, name);
             metrics.Set(name + ".p99", distribution.Percentile(0.99));
         }

@@ -321,7 +321,7 @@ internal sealed class RoadsAgent : Agent
 
         foreach (PassedCar passed in border.Cars)
         {
-            Car car = passed.ToCar(_plan.TypeOf(passed.Vehicle), border.Second);
+            var car = passed.ToCar(_plan.TypeOf(passed.Vehicle), border.Second);
             _traffic.Add(car, neighbour.Entrances[passed.Lane]);
             Enter(context, car);
         }
@@ -339,7 +339,7 @@ internal sealed class RoadsAgent : Agent
         }
 
         double factor = _plan.DetectorFactor(_section.Crossing.Junction.Number, _second);
-        var vehicles = new int[_section.LaneCount];
+        int[] vehicles = new int[_section.LaneCount];
         for (int lane = 0; lane < vehicles.Length; lane++)
         {
             vehicles[lane] = lane >= _section.OwnLanes ? _ahead[lane] : (int)(_traffic.On(lane).Count * factor);

@@ -114,7 +114,7 @@ internal sealed class CityFlowNetwork
         // intersection without a signal virtual.
         bool IsExit(Intersection at) => !passed.Contains(at.Id) && (at.IsVirtual
             || at.Links.Count == 0 || (!hasGaps && at.Links is [{ IsWayBack: true }] && at.Phases.Count <= 1));
-        Dictionary<string, double> widths =
+        var widths =
             file.Intersections.ToDictionary(i => i.Id, i => IsExit(i) ? 0 : WidthOf(i));
         foreach (RoadnetRoad road in file.Roads)
         {

@@ -70,7 +70,7 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
             Add(Invariant($"north-{column}"), Place(column, grid.Rows + 1), 0);
         }
 
-        Dictionary<Vec3, Junction> places = _junctions.ToDictionary(j => j.At);
+        var places = _junctions.ToDictionary(j => j.At);
         RoadShape shape = grid.Lanes.ToShape([]);
         foreach ((int column, int row) in Cells(grid))
         {

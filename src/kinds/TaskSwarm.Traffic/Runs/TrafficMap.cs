@@ -52,7 +52,7 @@ internal sealed class Corridor
     public Corridor(TrafficPlan plan)
     {
         _plan = plan;
-        var uses = new int[plan.Network.Roads.Count];
+        int[] uses = new int[plan.Network.Roads.Count];
         foreach (int road in plan.Trips.SelectMany(t => t.Route))
         {
             uses[road]++;

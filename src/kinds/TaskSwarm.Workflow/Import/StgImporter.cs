@@ -21,7 +21,7 @@ internal sealed class StgImporter : IScenarioImporter
 
     public ImportResult Import(string text, string file)
     {
-        InstanceText lines = InstanceText.SplitAll(file, text);
+        var lines = InstanceText.SplitAll(file, text);
         if (lines.Rows.Count == 0)
         {
             lines.AddForFile("instance", "an empty file", "the number of tasks, then a node a line");

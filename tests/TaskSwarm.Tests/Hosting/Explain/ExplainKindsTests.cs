@@ -21,7 +21,7 @@ public sealed class ExplainKindsTests
                 continue;
             }
 
-            LiveHistory history = LiveHistory.Of(simulation);
+            var history = LiveHistory.Of(simulation);
             foreach (TaskRecord task in history.Result.Ledger.Tasks.Take(40))
             {
                 Explanation found = Explainer.Task(history, task.Name);

@@ -131,7 +131,7 @@ public sealed class ExplainTests
         AgentId best = LiveHistory.Of(shop.Build()).Result.Ledger.Find(new(0))!.Holder;
         LinkCut cut = new(
             Stage.At(0.51), Stage.At(0.53), new HashSet<AgentId> { Foreman }, new HashSet<AgentId> { best });
-        LiveHistory history = LiveHistory.Of((shop with { Cuts = [cut] }).Build());
+        var history = LiveHistory.Of((shop with { Cuts = [cut] }).Build());
 
         Explanation found = Explainer.Task(history, "job-0");
         AgentId second = history.Result.Ledger.Find(new(0))!.Holder;
@@ -245,7 +245,7 @@ public sealed class ExplainTests
     [Fact]
     public void An_agent_that_is_outbid_loses_to_a_named_rival_by_a_margin()
     {
-        LiveHistory history = LiveHistory.Of(Load("contract-net", """
+        var history = LiveHistory.Of(Load("contract-net", """
             agents: [{ name: slow }, { name: fast }]
             tasks: [{ name: job, duration: [20s, 10s] }]
             """));
@@ -260,7 +260,7 @@ public sealed class ExplainTests
     [Fact]
     public void What_the_run_does_not_know_is_said_to_be_unknown()
     {
-        LiveHistory history = LiveHistory.Of(new Workshop { EndSeconds = 1 }.Build());
+        var history = LiveHistory.Of(new Workshop { EndSeconds = 1 }.Build());
         Explainer.Task(history, "nothing").Conclusion.Outcome.ShouldBe(ExplanationOutcome.Unknown);
         Explainer.Agent(history, "nobody").Conclusion.Outcome.ShouldBe(ExplanationOutcome.Unknown);
     }
@@ -269,7 +269,7 @@ public sealed class ExplainTests
     public void What_a_strangers_event_tells_of_itself_is_part_of_the_history_and_of_the_working_time()
     {
         var job = new TaskId(0);
-        LiveHistory history = LiveHistory.Of(new Stage
+        var history = LiveHistory.Of(new Stage
         {
             EndSeconds = 10,
             Agents =

@@ -102,7 +102,7 @@ public sealed class TimeDivisionTests
     {
         Simulation simulation = Shipped.Loader.LoadFile(
             WorkingCopy.PathOf("scenarios", scenario), ScenarioOverrides.None).Simulation!;
-        LiveHistory history = LiveHistory.Of(simulation with { End = SimTime.Min(end, simulation.End) });
+        var history = LiveHistory.Of(simulation with { End = SimTime.Min(end, simulation.End) });
         var account = new RunAccount();
         var times = new RunTimes(history.Facts, account);
         foreach (EventRecord record in history.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events))

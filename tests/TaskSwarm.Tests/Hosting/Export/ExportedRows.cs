@@ -139,7 +139,7 @@ internal static class ExportedRows
 
         if (column.Type == typeof(string))
         {
-            var texts = new string?[group.RowCount];
+            string?[] texts = new string?[group.RowCount];
             await group.ReadAsync(field, texts.AsMemory()!);
             return texts;
         }

@@ -36,7 +36,7 @@ public sealed class RunTraceTests(StoredRun store) : IClassFixture<StoredRun>
     {
         IReadOnlyList<TraceEvent> trace = Trace();
         ILookup<TraceTrack, TraceEvent> slices = Slices(trace).SelectMany(s => s).ToLookup(s => s.Track);
-        Dictionary<long, TraceEvent> starts = trace.Where(e => e.Phase == "s").ToDictionary(e => e.Id);
+        var starts = trace.Where(e => e.Phase == "s").ToDictionary(e => e.Id);
         TraceEvent[] ends = [.. trace.Where(e => e.Phase == "f")];
 
         ends.Length.ShouldBe(Windows().Sum(w => w.Messages.Count(m => !m.IsSent)));
@@ -70,7 +70,7 @@ public sealed class RunTraceTests(StoredRun store) : IClassFixture<StoredRun>
     {
         TraceEvent[] slices = [.. Slices(Trace()).SelectMany(s => s)];
         EventRecord[] events = [.. Windows().SelectMany(w => w.Events)];
-        Dictionary<TaskId, string> names = events.Select(e => e.Event).OfType<TaskAnnounced>()
+        var names = events.Select(e => e.Event).OfType<TaskAnnounced>()
             .ToDictionary(e => e.Task, e => e.TaskName);
 
         foreach (TaskCompleted done in events.Select(e => e.Event).OfType<TaskCompleted>())

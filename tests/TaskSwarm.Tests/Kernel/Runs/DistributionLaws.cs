@@ -146,7 +146,7 @@ internal sealed class Distributed
         var state = new StateWriter { PieceBytes = PieceBytes };
         whole.CaptureShare(here, state);
         var reader = StateReader.Of(state.Content);
-        RunCore share = RunCore.ShareOf(_simulation, _regions, here, reader);
+        var share = RunCore.ShareOf(_simulation, _regions, here, reader);
         reader.AtEnd.ShouldBe(true);
         return share;
     }

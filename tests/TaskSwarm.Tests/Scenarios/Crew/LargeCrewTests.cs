@@ -139,7 +139,7 @@ public sealed class LargeCrewTests
             return (agent % 3) + (10 * task);
         }
 
-        PairTable table = PairTable.Computed(10_000, 1000, Value, agent => agent % 3);
+        var table = PairTable.Computed(10_000, 1000, Value, agent => agent % 3);
 
         (table[9_998, 999], table[9_999, 7], calls).ShouldBe((9_992, 70, 3000));
     }

@@ -64,7 +64,7 @@ public sealed class ReauctionTests
     {
         // The silence starts after the calls for proposals and ends before a failure is detected.
         CrewPlan plan = Tight("contract-net");
-        SimTime from = SimTime.FromSeconds(0.065);
+        var from = SimTime.FromSeconds(0.065);
         Fault[] faults = [new Fault.Silence(new AgentId(1), from, from + SimDuration.FromSeconds(1.2))];
 
         RunResult result = SequentialHost.Run(SomeCrews.Run(plan, faults: faults));
@@ -78,7 +78,7 @@ public sealed class ReauctionTests
     [Fact]
     public void New_tasks_are_called_for_at_once_whatever_is_thought_about()
     {
-        SimTime known = SimTime.FromSeconds(10);
+        var known = SimTime.FromSeconds(10);
         CrewPlan graph = SomeCrews.RandomGraph("contract-net", 3, 4, 20);
         CrewPlan plan = graph with
         {

@@ -42,7 +42,7 @@ public sealed class FieldStateTests
             state.IsOver.ShouldBe(row[7] == "1", where);
             for (int player = 0; player < rules.Players; player++)
             {
-                var seen = new float[rules.Inputs];
+                float[] seen = new float[rules.Inputs];
                 state.Observe(player).CopyTo(seen);
                 seen.ShouldBe([.. NumbersOf(row[8].Split(';')[player]).Select(n => (float)n)], where);
             }

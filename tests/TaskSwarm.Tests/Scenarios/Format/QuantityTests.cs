@@ -34,10 +34,10 @@ public class QuantityTests
     [Property]
     public void Times_written_as_decimals_of_any_unit_are_read_back_exactly(PositiveInt count)
     {
-        var micros = (decimal)count.Get * 7919;
+        decimal micros = (decimal)count.Get * 7919;
         foreach (var (unit, size) in new (string, decimal)[] { ("us", 1), ("ms", 1_000), ("s", 1_000_000) })
         {
-            var text = (micros / size).ToString(CultureInfo.InvariantCulture) + unit;
+            string text = (micros / size).ToString(CultureInfo.InvariantCulture) + unit;
 
             Parse(Shape.Duration(), text).Micros.ShouldBe((long)micros, text);
         }

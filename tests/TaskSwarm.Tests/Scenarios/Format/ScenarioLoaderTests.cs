@@ -181,17 +181,17 @@ public class ScenarioLoaderTests
     public void A_pipe_as_an_instance_is_refused_and_not_waited_for()
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "mkfifo is needed");
-        var folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;
-        var pipe = Path.Combine(folder, "pipe");
+        string folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;
+        string pipe = Path.Combine(folder, "pipe");
         using (var make = Process.Start("mkfifo", [pipe]))
         {
             make.WaitForExit();
         }
-        var link = File.CreateSymbolicLink(Path.Combine(folder, "link"), pipe).FullName;
+        string link = File.CreateSymbolicLink(Path.Combine(folder, "link"), pipe).FullName;
 
-        foreach (var instance in new[] { pipe, link, "/dev/zero" })
+        foreach (string? instance in new[] { pipe, link, "/dev/zero" })
         {
-            var text = $"taskswarm: 1\nkind: logistics\nname: piped\nduration: 1h\ninstance: {instance}\n";
+            string text = $"taskswarm: 1\nkind: logistics\nname: piped\nduration: 1h\ninstance: {instance}\n";
             Shipped.Loader.LoadText("f", text, ScenarioOverrides.None).Problems.Single().ToString()
                 .ShouldContain("an empty file, a pipe or a device); expected a regular file");
         }
@@ -278,7 +278,7 @@ public class ScenarioLoaderTests
     {
         string Hash(string text) => Loader.LoadText("s.yaml", text, ScenarioOverrides.None).Hash;
 
-        var hash = Hash(Head);
+        string hash = Hash(Head);
 
         hash.Length.ShouldBe(64);
         Hash("""

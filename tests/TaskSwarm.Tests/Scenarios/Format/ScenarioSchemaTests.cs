@@ -68,11 +68,11 @@ public class ScenarioSchemaTests
     {
         var random = new Random(seed.Item);
         var document = JsonNode.Parse(Everything)!;
-        for (var changes = random.Next(1, 4); changes > 0; changes--)
+        for (int changes = random.Next(1, 4); changes > 0; changes--)
         {
             Change(document, random);
         }
-        var text = document.ToJsonString();
+        string text = document.ToJsonString();
 
         var (refusals, errors) = (Refusals(text), Schema.Validate(text));
 
@@ -106,7 +106,7 @@ public class ScenarioSchemaTests
 
     private static void ShouldRefuseEmptyTextAt(IScenarioKind kind, string path, string text)
     {
-        var lines = text.Split('\n');
+        string[] lines = text.Split('\n');
         var problems = new Problems();
         var map = (MapNode)YamlReader.Read(new SourceText("f", text), problems)!;
         IScenarioFields.Of(kind, Shipped.Strategies).TryRead(map, NodePath.Root, problems, _ => false, out _);
@@ -150,7 +150,7 @@ public class ScenarioSchemaTests
     private static JsonObject With(JsonNode schema, string name, JsonNode? value)
     {
         var document = new JsonObject();
-        foreach (var required in schema["required"]!.AsArray().Select(node => node!.GetValue<string>()))
+        foreach (string? required in schema["required"]!.AsArray().Select(node => node!.GetValue<string>()))
         {
             var words = schema["properties"]![required]!["enum"];
             document[required] = words is JsonArray { Count: 1 } ? words[0]!.DeepClone() : 0;
@@ -181,7 +181,7 @@ public class ScenarioSchemaTests
             return;
         }
         var map = holder.AsObject();
-        var key = map.ElementAt(random.Next(map.Count)).Key;
+        string key = map.ElementAt(random.Next(map.Count)).Key;
         switch (random.Next(4))
         {
             case 0:

@@ -22,7 +22,7 @@ public class YamlReaderTests
     [Fact]
     public void Merge_keys_give_way_to_own_keys_and_earlier_maps_win()
     {
-        var text = """
+        string text = """
             - &a {x: 1, y: 1}
             - &b {x: 2, y: 2, z: 2}
             - {<<: [*a, *b], y: 9}
@@ -61,7 +61,7 @@ public class YamlReaderTests
         var lines = Enumerable.Range(1, 12).Select(i => string.Create(
             CultureInfo.InvariantCulture,
             $"a{i}: &a{i} [{string.Join(", ", Enumerable.Repeat($"*a{i - 1}", 10))}]"));
-        var text = "a0: &a0 [lol, lol]\n" + string.Join('\n', lines);
+        string text = "a0: &a0 [lol, lol]\n" + string.Join('\n', lines);
 
         var problems = new Problems();
 
@@ -87,7 +87,7 @@ public class YamlReaderTests
     [InlineData('-')]
     public void Endless_nesting_is_refused(char open)
     {
-        var text = open == '-' ? string.Concat(Enumerable.Repeat("- ", 100_000)) : new string(open, 200_000);
+        string text = open == '-' ? string.Concat(Enumerable.Repeat("- ", 100_000)) : new string(open, 200_000);
         var problems = new Problems();
 
         YamlReader.Read(new SourceText("f", text), problems).ShouldBeNull();

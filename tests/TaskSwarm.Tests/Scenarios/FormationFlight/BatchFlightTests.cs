@@ -40,7 +40,7 @@ public sealed class BatchFlightTests
     public void The_run_is_the_same_on_any_number_of_workers(string strategy, int workers)
     {
         string[] set = ["allocation.strategy=" + strategy, Crash];
-        var digest = SequentialHost.Run(SomeFlight.Of(SomeFlight.Small, set)).Digest;
+        string digest = SequentialHost.Run(SomeFlight.Of(SomeFlight.Small, set)).Digest;
 
         ActorHost.Run(
             new RunCore(SomeFlight.Of(SomeFlight.Small, set), workers + 1), new ActorHostOptions { Workers = workers })
@@ -62,7 +62,7 @@ public sealed class BatchFlightTests
     {
         var flight = SomeFlight.Of(
             SomeFlight.Small, "allocation.strategy=adaptive", "allocation.arms=[static, edd, lp]", Crash);
-        var digest = SequentialHost.Run(flight).Digest;
+        string digest = SequentialHost.Run(flight).Digest;
 
         SequentialHost.Run(flight).Digest.ShouldBe(digest, "learnt nothing from the run before");
         SequentialHost.Run(Forgetful.Of(flight)).Digest.ShouldBe(digest, "captured whole");

@@ -9,8 +9,8 @@ internal static class ConsensusSimulation
     /// <summary>One step of x - step L x.</summary>
     public static double[] DiscreteStep(InteractionGraph graph, double[] x, double step)
     {
-        var next = new double[x.Length];
-        for (var i = 0; i < x.Length; i++)
+        double[] next = new double[x.Length];
+        for (int i = 0; i < x.Length; i++)
         {
             next[i] = x[i] - (step * Disagreement(graph, x, i));
         }
@@ -21,15 +21,15 @@ internal static class ConsensusSimulation
     /// <summary>State of dx/dt = -gain L x after <paramref name="seconds"/> (Runge-Kutta of fourth order).</summary>
     public static double[] Continuous(InteractionGraph graph, double[] x, double seconds, int steps, double gain = 1)
     {
-        var h = seconds / steps;
-        var state = (double[])x.Clone();
-        for (var k = 0; k < steps; k++)
+        double h = seconds / steps;
+        double[] state = (double[])x.Clone();
+        for (int k = 0; k < steps; k++)
         {
-            var k1 = Slope(graph, state, gain);
-            var k2 = Slope(graph, Added(state, k1, h / 2), gain);
-            var k3 = Slope(graph, Added(state, k2, h / 2), gain);
-            var k4 = Slope(graph, Added(state, k3, h), gain);
-            for (var i = 0; i < state.Length; i++)
+            double[] k1 = Slope(graph, state, gain);
+            double[] k2 = Slope(graph, Added(state, k1, h / 2), gain);
+            double[] k3 = Slope(graph, Added(state, k2, h / 2), gain);
+            double[] k4 = Slope(graph, Added(state, k3, h), gain);
+            for (int i = 0; i < state.Length; i++)
             {
                 state[i] += h / 6 * (k1[i] + (2 * k2[i]) + (2 * k3[i]) + k4[i]);
             }
@@ -45,12 +45,12 @@ internal static class ConsensusSimulation
     public static double[] Delayed(
         InteractionGraph graph, double[] x, double delay, double seconds, int stepsPerDelay, double gain = 1)
     {
-        var h = delay / stepsPerDelay;
-        var state = (double[])x.Clone();
+        double h = delay / stepsPerDelay;
+        double[] state = (double[])x.Clone();
         var past = new Queue<double[]>(Enumerable.Repeat((double[])x.Clone(), stepsPerDelay));
-        for (var t = 0.0; t < seconds; t += h)
+        for (double t = 0.0; t < seconds; t += h)
         {
-            var slope = Slope(graph, past.Dequeue(), gain);
+            double[] slope = Slope(graph, past.Dequeue(), gain);
             past.Enqueue(state);
             state = Added(state, slope, h);
         }
@@ -70,12 +70,12 @@ internal static class ConsensusSimulation
         double seconds,
         int steps)
     {
-        var h = seconds / steps;
+        double h = seconds / steps;
         var (position, velocity) = ((double[])x.Clone(), (double[])v.Clone());
-        for (var k = 0; k < steps; k++)
+        for (int k = 0; k < steps; k++)
         {
-            var pull = Slope(graph, position, gains.Stiffness);
-            var brake = Slope(graph, velocity, gains.Damping);
+            double[] pull = Slope(graph, position, gains.Stiffness);
+            double[] brake = Slope(graph, velocity, gains.Damping);
             velocity = Added(Added(velocity, pull, h), brake, h);
             position = Added(position, velocity, h);
         }
@@ -86,14 +86,14 @@ internal static class ConsensusSimulation
     /// <summary>Euclidean distance from agreement: the norm of x minus its mean.</summary>
     public static double DisagreementNorm(IReadOnlyList<double> x)
     {
-        var mean = x.Sum() / x.Count;
+        double mean = x.Sum() / x.Count;
         return Math.Sqrt(x.Sum(value => (value - mean) * (value - mean)));
     }
 
     private static double[] Slope(InteractionGraph graph, double[] x, double gain)
     {
-        var slope = new double[x.Length];
-        for (var i = 0; i < x.Length; i++)
+        double[] slope = new double[x.Length];
+        for (int i = 0; i < x.Length; i++)
         {
             slope[i] = -gain * Disagreement(graph, x, i);
         }
@@ -103,8 +103,8 @@ internal static class ConsensusSimulation
 
     private static double Disagreement(InteractionGraph graph, double[] x, int i)
     {
-        var sum = 0.0;
-        foreach (var j in graph.Neighbours(i))
+        double sum = 0.0;
+        foreach (int j in graph.Neighbours(i))
         {
             sum += x[i] - x[j];
         }
@@ -114,8 +114,8 @@ internal static class ConsensusSimulation
 
     private static double[] Added(double[] x, double[] slope, double h)
     {
-        var sum = new double[x.Length];
-        for (var i = 0; i < x.Length; i++)
+        double[] sum = new double[x.Length];
+        for (int i = 0; i < x.Length; i++)
         {
             sum[i] = x[i] + (h * slope[i]);
         }
@@ -150,7 +150,7 @@ internal static class MoreConsensusTheory
     // The roots are those of s^2 + b s + c.
     private static double LargestRealPart(double b, double c)
     {
-        var discriminant = (b * b) - (4 * c);
+        double discriminant = (b * b) - (4 * c);
         return discriminant <= 0 ? -b / 2 : (-b + Math.Sqrt(discriminant)) / 2;
     }
 }

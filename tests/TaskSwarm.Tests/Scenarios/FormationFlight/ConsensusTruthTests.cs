@@ -36,8 +36,8 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void The_second_eigenvalue_follows_its_formula(string name)
     {
-        var n = Named(name).Count;
-        var expected = Truths.Graph(name).GetProperty("lambda2_formula").GetString() switch
+        int n = Named(name).Count;
+        double expected = Truths.Graph(name).GetProperty("lambda2_formula").GetString() switch
         {
             "2-2cos(pi/n)" => 2 - (2 * Math.Cos(Math.PI / n)),
             "2-2cos(2pi/n)" => 2 - (2 * Math.Cos(2 * Math.PI / n)),
@@ -73,8 +73,8 @@ public sealed partial class ConsensusTruthTests
         foreach (var entry in Truths.Graph(name).GetProperty("second_order").EnumerateObject())
         {
             var gains = Gains().Match(entry.Name);
-            var k = double.Parse(gains.Groups[1].Value, CultureInfo.InvariantCulture);
-            var gamma = double.Parse(gains.Groups[2].Value, CultureInfo.InvariantCulture);
+            double k = double.Parse(gains.Groups[1].Value, CultureInfo.InvariantCulture);
+            double gamma = double.Parse(gains.Groups[2].Value, CultureInfo.InvariantCulture);
 
             Assert.Equal(entry.Value.GetDouble(), theory.SecondOrderAbscissa(k, gamma), 1e-9);
         }
@@ -86,8 +86,8 @@ public sealed partial class ConsensusTruthTests
         foreach (var truth in Truths.Section("worked_iterations"))
         {
             var graph = Truths.GraphOf(truth, truth.GetProperty("n").GetInt32());
-            var x = truth.Numbers("x0");
-            foreach (var expected in truth.Rows("x_k"))
+            double[] x = truth.Numbers("x0");
+            foreach (double[] expected in truth.Rows("x_k"))
             {
                 AssertNear(expected, x, 1e-11);
                 Assert.Equal(truth.Number("average"), x.Average(), 1e-12);
@@ -103,14 +103,14 @@ public sealed partial class ConsensusTruthTests
         var graph = Named(name);
         var theory = new ConsensusTheory(graph);
         // Wait until only the slowest mode is left, then compare two instants.
-        var third = theory.Spectrum.FirstOrDefault(l => l > theory.Lambda2 + 1e-6, double.PositiveInfinity);
-        var start = 0.1 + (Math.Log(1e4) / (third - theory.Lambda2));
-        var span = Math.Log(100) / theory.Lambda2;
-        var steps = (int)Math.Ceiling((start + span) * 50 * theory.LambdaMax);
-        var early = ConsensusSimulation.Continuous(graph, Uneven(graph.Count), start, steps);
-        var late = ConsensusSimulation.Continuous(graph, early, span, steps);
+        double third = theory.Spectrum.FirstOrDefault(l => l > theory.Lambda2 + 1e-6, double.PositiveInfinity);
+        double start = 0.1 + (Math.Log(1e4) / (third - theory.Lambda2));
+        double span = Math.Log(100) / theory.Lambda2;
+        int steps = (int)Math.Ceiling((start + span) * 50 * theory.LambdaMax);
+        double[] early = ConsensusSimulation.Continuous(graph, Uneven(graph.Count), start, steps);
+        double[] late = ConsensusSimulation.Continuous(graph, early, span, steps);
 
-        var rate = Math.Log(
+        double rate = Math.Log(
             ConsensusSimulation.DisagreementNorm(early) / ConsensusSimulation.DisagreementNorm(late)) / span;
 
         Assert.Equal(theory.Lambda2, rate, theory.Lambda2 * 1e-3);
@@ -122,10 +122,10 @@ public sealed partial class ConsensusTruthTests
     {
         var graph = Named(name);
         var theory = new ConsensusTheory(graph);
-        var x0 = Uneven(graph.Count);
-        foreach (var share in new[] { 0.5, 0.1, 0.01 })
+        double[] x0 = Uneven(graph.Count);
+        foreach (double share in new[] { 0.5, 0.1, 0.01 })
         {
-            var x = ConsensusSimulation.Continuous(graph, x0, theory.TimeToShare(share), 4000);
+            double[] x = ConsensusSimulation.Continuous(graph, x0, theory.TimeToShare(share), 4000);
 
             Assert.True(ConsensusSimulation.DisagreementNorm(x)
                 <= share * ConsensusSimulation.DisagreementNorm(x0) * (1 + 1e-9));
@@ -137,7 +137,7 @@ public sealed partial class ConsensusTruthTests
     public void Discrete_steps_converge_below_the_limit_and_diverge_above(string name)
     {
         var graph = Named(name);
-        var limit = new ConsensusTheory(graph).StepLimit;
+        double limit = new ConsensusTheory(graph).StepLimit;
 
         Assert.True(AfterSteps(graph, limit * 0.98, 2000) < 1e-2);
         Assert.True(AfterSteps(graph, limit * 1.02, 2000) > 1e3);
@@ -148,14 +148,14 @@ public sealed partial class ConsensusTruthTests
     public void Delay_is_harmless_just_below_the_margin_and_fatal_just_above(string name)
     {
         var graph = Named(name);
-        var margin = new ConsensusTheory(graph).DelayMargin();
-        var x0 = Uneven(graph.Count);
-        var start = ConsensusSimulation.DisagreementNorm(x0);
+        double margin = new ConsensusTheory(graph).DelayMargin();
+        double[] x0 = Uneven(graph.Count);
+        double start = ConsensusSimulation.DisagreementNorm(x0);
         // Long enough for the slow modes too; the fast mode grows or decays with the distance from the margin.
-        var seconds = 300 * margin;
+        double seconds = 300 * margin;
 
-        var below = ConsensusSimulation.Delayed(graph, FastestMode(graph), margin * 0.93, seconds, 200);
-        var above = ConsensusSimulation.Delayed(graph, FastestMode(graph), margin * 1.07, seconds, 200);
+        double[] below = ConsensusSimulation.Delayed(graph, FastestMode(graph), margin * 0.93, seconds, 200);
+        double[] above = ConsensusSimulation.Delayed(graph, FastestMode(graph), margin * 1.07, seconds, 200);
 
         Assert.True(start > 0);
         Assert.True(ConsensusSimulation.DisagreementNorm(below) < 0.1);
@@ -166,11 +166,11 @@ public sealed partial class ConsensusTruthTests
     public void Second_order_agreement_decays_at_its_abscissa()
     {
         var graph = GraphShapes.Star(6);
-        var abscissa = new ConsensusTheory(graph).SecondOrderAbscissa(1, 2);
+        double abscissa = new ConsensusTheory(graph).SecondOrderAbscissa(1, 2);
         var (x1, v1) = ConsensusSimulation.SecondOrder(graph, Uneven(6), new double[6], (1, 2), 20, 400_000);
         var (x2, _) = ConsensusSimulation.SecondOrder(graph, x1, v1, (1, 2), 10, 200_000);
 
-        var rate = Math.Log(
+        double rate = Math.Log(
             ConsensusSimulation.DisagreementNorm(x2) / ConsensusSimulation.DisagreementNorm(x1)) / 10;
 
         Assert.Equal(abscissa, rate, Math.Abs(abscissa) * 0.01);
@@ -214,8 +214,8 @@ public sealed partial class ConsensusTruthTests
 
     private static double AfterSteps(InteractionGraph graph, double step, int steps)
     {
-        var x = FastestMode(graph);
-        for (var k = 0; k < steps; k++)
+        double[] x = FastestMode(graph);
+        for (int k = 0; k < steps; k++)
         {
             x = ConsensusSimulation.DiscreteStep(graph, x, step);
         }
@@ -226,13 +226,13 @@ public sealed partial class ConsensusTruthTests
     /// <summary>The mode of the largest eigenvalue, by power iteration: it decides stability.</summary>
     private static double[] FastestMode(InteractionGraph graph)
     {
-        var x = Uneven(graph.Count);
-        for (var k = 0; k < 2000; k++)
+        double[] x = Uneven(graph.Count);
+        for (int k = 0; k < 2000; k++)
         {
             // x - L x would keep the mean; L x removes it and favours the largest eigenvalue.
-            var next = ConsensusSimulation.DiscreteStep(graph, x, 1);
+            double[] next = ConsensusSimulation.DiscreteStep(graph, x, 1);
             x = [.. x.Zip(next, (a, b) => a - b)];
-            var norm = ConsensusSimulation.DisagreementNorm(x);
+            double norm = ConsensusSimulation.DisagreementNorm(x);
             x = [.. x.Select(v => v / norm)];
         }
 
@@ -242,7 +242,7 @@ public sealed partial class ConsensusTruthTests
     private static void AssertNear(double[] expected, IReadOnlyList<double> actual, double tolerance)
     {
         Assert.Equal(expected.Length, actual.Count);
-        for (var i = 0; i < expected.Length; i++)
+        for (int i = 0; i < expected.Length; i++)
         {
             Assert.Equal(expected[i], actual[i], tolerance);
         }

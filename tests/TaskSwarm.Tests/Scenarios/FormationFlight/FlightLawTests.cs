@@ -21,7 +21,7 @@ public sealed class FlightLawTests
     public bool Commands_keep_the_limits_of_speed_climb_descent_and_acceleration(int seed)
     {
         var state = new DroneState(new Vec3(0, 0, 500), Vec3.Zero, Model.Battery);
-        for (var k = 0; k < 200; k++)
+        for (int k = 0; k < 200; k++)
         {
             var next = Tracked(state, Wild(seed, k / 50, 40), Vec3.Zero);
             if (next.Velocity.Length > 12 + 1e-9 || next.Velocity.Z is > 10 + 1e-9 or < -4 - 1e-9
@@ -40,7 +40,7 @@ public sealed class FlightLawTests
     public void A_storm_carries_a_drone_off_at_its_speed_less_the_top_airspeed()
     {
         var state = new DroneState(new Vec3(0, 0, 30), Vec3.Zero, Model.Battery);
-        for (var k = 0; k < 400; k++)
+        for (int k = 0; k < 400; k++)
         {
             state = Tracked(state, Vec3.Zero, new Vec3(60, 0, 0));
         }
@@ -53,7 +53,7 @@ public sealed class FlightLawTests
     public bool Energy_never_grows_and_never_falls_below_zero(int seed)
     {
         var state = new DroneState(new Vec3(0, 0, 20), Vec3.Zero, 2_000);
-        for (var k = 0; k < 400; k++)
+        for (int k = 0; k < 400; k++)
         {
             var next = DroneDynamics.Step(Model, state, Wild(seed, k, 10), Vec3.Zero, Tick);
             if (next.EnergyJoules > state.EnergyJoules || next.EnergyJoules < 0)
@@ -71,7 +71,7 @@ public sealed class FlightLawTests
     public bool Nobody_sinks_into_the_ground(int seed)
     {
         var state = new DroneState(new Vec3(0, 0, 1), Vec3.Zero, Model.Battery);
-        for (var k = 0; k < 200; k++)
+        for (int k = 0; k < 200; k++)
         {
             state = DroneDynamics.Step(Model, state, Wild(seed, k, 20) - new Vec3(0, 0, 5), Vec3.Zero, Tick);
             if (state.Position.Z < 0)
@@ -108,7 +108,7 @@ public sealed class FlightLawTests
     public void Wind_has_no_jumps()
     {
         var field = new WindField(new Vec3(5, 0, 0), 3, 40, 8, 3);
-        for (var k = 0; k < 2000; k++)
+        for (int k = 0; k < 2000; k++)
         {
             var here = field.At(new Vec3(k * 0.1, 0, 20), k * 0.01);
             var there = field.At(new Vec3((k + 1) * 0.1, 0, 20), (k + 1) * 0.01);
@@ -135,7 +135,7 @@ public sealed class FlightLawTests
     public void An_empty_battery_ends_on_the_ground()
     {
         var state = new DroneState(new Vec3(0, 0, 20), new Vec3(3, 0, 0), 0);
-        for (var k = 0; k < 200; k++)
+        for (int k = 0; k < 200; k++)
         {
             state = DroneDynamics.Step(Model, state, new Vec3(0, 0, 5), Vec3.Zero, Tick);
         }
@@ -150,7 +150,7 @@ public sealed class FlightLawTests
         var wind = new Vec3(5, 2, 0);
         var wanted = new Vec3(-6, 0, 1);
         var state = new DroneState(new Vec3(0, 0, 50), Vec3.Zero, Model.Battery);
-        for (var k = 0; k < 200; k++)
+        for (int k = 0; k < 200; k++)
         {
             state = Tracked(state, wanted, wind);
         }

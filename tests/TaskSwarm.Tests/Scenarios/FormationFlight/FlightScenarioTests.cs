@@ -62,7 +62,7 @@ public sealed class FlightScenarioTests
     public void Consensus_decays_at_the_second_eigenvalue(string graph)
     {
         // The complete graph converges fast: a smaller gain leaves enough samples to fit.
-        var gain = graph == "complete" ? "control.gain=0.05" : "control.gain=1";
+        string gain = graph == "complete" ? "control.gain=0.05" : "control.gain=1";
         var run = SequentialHost.Run(
             SomeFlight.Shipped("consensus-ring", $"control.graph={graph}", gain, "duration=400s",
                 "mission.legs[0].hold=300s"));
@@ -157,7 +157,7 @@ public sealed class FlightScenarioTests
     [Property(MaxTest = 15)]
     public bool No_task_is_lost_or_done_twice_whatever_fails(PositiveInt seed, PositiveInt mtbf)
     {
-        var faults = $"faults=[{{mtbf: {20 + (mtbf.Get % 100)}s, mttr: 4s, agents: 'drone-*'}}, "
+        string faults = $"faults=[{{mtbf: {20 + (mtbf.Get % 100)}s, mttr: 4s, agents: 'drone-*'}}, "
             + $"{{at: {5 + (seed.Get % 40)}s, crash: ground}}, {{at: {10 + (seed.Get % 30)}s, "
             + "partition: [[drone-01, drone-02, drone-03], [drone-06, ground]], for: 6s}]";
         var simulation = SomeFlight.Of(

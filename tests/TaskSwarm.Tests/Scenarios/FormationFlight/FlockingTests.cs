@@ -26,7 +26,7 @@ public sealed class FlockingTests
     [Property]
     public bool Braking_distance_is_the_inverse_of_braking_speed(PositiveInt r)
     {
-        var distance = (r.Get % 5000) * 0.1;
+        double distance = (r.Get % 5000) * 0.1;
         return Math.Abs(BrakingCurve.Distance(BrakingCurve.Speed(distance, 2.5, 0.4), 2.5, 0.4) - distance) < 1e-9;
     }
 
@@ -114,7 +114,7 @@ public sealed class FlockingTests
             new Vec3((i % 6 * 28) - 80, (i / 6 * 28) - 60, 20),
             new Vec3(Math.Sin(i * 2.4), Math.Cos(i * 2.4), 0))).ToArray();
         const double Tick = 0.1;
-        for (var k = 0; k < 1200; k++)
+        for (int k = 0; k < 1200; k++)
         {
             flock = [.. flock.Select((self, i) => Fly(self, [.. flock.Where((_, j) => j != i)], arena, Tick))];
         }

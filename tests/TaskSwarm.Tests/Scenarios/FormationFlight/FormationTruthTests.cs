@@ -18,7 +18,7 @@ public sealed class FormationTruthTests
     {
         var truth = Shape(shape);
         var (graph, offsets, x) = Set(truth);
-        for (var step = 0; step < 400; step++)
+        for (int step = 0; step < 400; step++)
         {
             x = Step(graph, offsets, x, truth.Number("eps"));
         }
@@ -39,10 +39,10 @@ public sealed class FormationTruthTests
         var final = Points(truth, "final_positions");
         var at = truth.GetProperty("rms_error_at_step").EnumerateObject()
             .ToDictionary(e => int.Parse(e.Name, CultureInfo.InvariantCulture), e => e.Value.GetDouble());
-        var checkedSteps = 0;
-        for (var step = 0; step <= 200; step++)
+        int checkedSteps = 0;
+        for (int step = 0; step <= 200; step++)
         {
-            if (at.TryGetValue(step, out var expected))
+            if (at.TryGetValue(step, out double expected))
             {
                 Assert.Equal(expected, FormationError.Rms(x, final), expected * 1e-6);
                 Assert.Equal(expected, FormationError.ShapeRms(x, offsets), expected * 1e-6);
@@ -74,9 +74,9 @@ public sealed class FormationTruthTests
         foreach (var truth in Truths.Section("leader_lag"))
         {
             var (gain, speed) = (truth.Number("gain"), truth.Number("leader_speed"));
-            var expected = truth.Numbers("values");
-            var lags = SimulatedLags(truth.GetProperty("followers").GetInt32(), gain, speed);
-            for (var i = 0; i < expected.Length; i++)
+            double[] expected = truth.Numbers("values");
+            double[] lags = SimulatedLags(truth.GetProperty("followers").GetInt32(), gain, speed);
+            for (int i = 0; i < expected.Length; i++)
             {
                 Assert.Equal(expected[i], (i + 1) * speed / gain, 1e-12);
                 Assert.Equal(expected[i], lags[i], 1e-6);
@@ -132,7 +132,7 @@ public sealed class FormationTruthTests
         const double Step = 0.001;
         var behind = new Vec3(-10, 0, 0);
         var x = Enumerable.Range(0, followers + 1).Select(i => behind * i).ToArray();
-        for (var t = 0; t < 60_000; t++)
+        for (int t = 0; t < 60_000; t++)
         {
             var velocity = x.Select((p, i) => i == 0
                 ? new Vec3(speed, 0, 0)

@@ -56,7 +56,7 @@ public sealed class SeparationGuardTests
     public void A_drone_that_flies_at_a_wall_stops_at_the_clearance()
     {
         var wall = new Hazard(new BoxObstacle(new Vec3(100, -50, 0), new Vec3(100.1, 50, 90)) { Name = "wall" }, 3);
-        Body drone = Body.At(new Vec3(0, 0, 20));
+        var drone = Body.At(new Vec3(0, 0, 20));
         double farthest = 0;
 
         for (int k = 0; k < 800; k++)

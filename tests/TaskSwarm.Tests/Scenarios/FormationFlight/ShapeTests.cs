@@ -12,7 +12,7 @@ public sealed class ShapeTests
     [Property]
     public bool Every_shape_keeps_its_spacing_and_size(PositiveInt count)
     {
-        var n = 2 + (count.Get % 40);
+        int n = 2 + (count.Get % 40);
         return new[]
         {
             Vee(n, 8), new LinePlan(8).Make(n), new ColumnPlan(8).Make(n), new CirclePlan(8).Make(n),

@@ -32,7 +32,7 @@ internal static class Truths
 
     private static JsonElement Load()
     {
-        var file = WorkingCopy.PathOf(
+        string file = WorkingCopy.PathOf(
             "tests", "TaskSwarm.Tests", "Scenarios", "FormationFlight", "Data", "truths.json");
         return JsonDocument.Parse(File.ReadAllText(file)).RootElement.Clone();
     }

@@ -174,7 +174,7 @@ public sealed class InstanceReaderTests
     [Fact]
     public void All_errors_are_told_at_once()
     {
-        var text = With("2 200 1", "2 200 7").Replace("45 68 10 912 967", "45 6? 10 912 9..", StringComparison.Ordinal);
+        string text = With("2 200 1", "2 200 7").Replace("45 68 10 912 967", "45 6? 10 912 9..", StringComparison.Ordinal);
 
         LiLimReader.Read(text, "i.txt").Errors.Select(e => e.Path).ShouldBe(["speed", "y", "due time"]);
     }
@@ -182,7 +182,7 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_file_with_too_many_lines_is_refused_before_its_nodes_are_kept()
     {
-        var text = LiLim + "\n" + string.Concat(Enumerable.Repeat("9 9 9 9 9 9 9 9 9\n", InstanceLimits.MaxNodes + 50));
+        string text = LiLim + "\n" + string.Concat(Enumerable.Repeat("9 9 9 9 9 9 9 9 9\n", InstanceLimits.MaxNodes + 50));
 
         LiLimReader.Read(text, "i.txt").Errors[0].ToString()
             .ShouldBe("i.txt:20003:1: nodes: found more lines; expected at most 20001 nodes");
@@ -191,8 +191,8 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_packed_file_is_read_and_a_damaged_one_is_refused()
     {
-        var folder = Directory.CreateTempSubdirectory("instances").FullName;
-        var path = Path.Combine(folder, "lc1.txt.gz");
+        string folder = Directory.CreateTempSubdirectory("instances").FullName;
+        string path = Path.Combine(folder, "lc1.txt.gz");
         WritePacked(path, Encoding.UTF8.GetBytes(LiLim));
 
         ReadFile(path).Instance!.Name.ShouldBe("lc1");
@@ -208,8 +208,8 @@ public sealed class InstanceReaderTests
     [InlineData(40)]
     public void A_packed_file_that_was_cut_off_is_refused(int kept)
     {
-        var folder = Directory.CreateTempSubdirectory("instances").FullName;
-        var path = Path.Combine(folder, "lc1.txt.gz");
+        string folder = Directory.CreateTempSubdirectory("instances").FullName;
+        string path = Path.Combine(folder, "lc1.txt.gz");
         WritePacked(path, Encoding.UTF8.GetBytes(LiLim));
         File.WriteAllBytes(path, File.ReadAllBytes(path)[..kept]);
 
@@ -221,8 +221,8 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_packed_file_that_unpacks_without_end_is_stopped_at_the_limit()
     {
-        var folder = Directory.CreateTempSubdirectory("instances").FullName;
-        var path = Path.Combine(folder, "bomb.gz");
+        string folder = Directory.CreateTempSubdirectory("instances").FullName;
+        string path = Path.Combine(folder, "bomb.gz");
         WritePacked(path, new byte[ScenarioLimits.FileBytes + 1]);
 
         ReadFile(path).Errors.ShouldHaveSingleItem()
@@ -252,7 +252,7 @@ public sealed class InstanceReaderTests
 
     private static string Replaced(string text, string old, string by)
     {
-        var at = text.IndexOf(old, StringComparison.Ordinal);
+        int at = text.IndexOf(old, StringComparison.Ordinal);
         return string.Concat(text.AsSpan(0, at), by, text.AsSpan(at + old.Length));
     }
 }

@@ -14,9 +14,9 @@ public sealed class ScenarioImporterTests
     [InlineData("solomon", "c101", 100)]
     public void An_imported_instance_is_a_scenario_that_needs_no_other_file(string format, string name, int requests)
     {
-        var path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "instances", name + ".txt");
+        string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "instances", name + ".txt");
 
-        var text = Shipped.Importer(format).ImportFile(path).Scenario.ShouldNotBeNull();
+        string text = Shipped.Importer(format).ImportFile(path).Scenario.ShouldNotBeNull();
         var loaded = Shipped.Loader.LoadText("elsewhere.yaml", text, new ScenarioOverrides());
 
         loaded.Problems.ShouldBeEmpty();
@@ -29,7 +29,7 @@ public sealed class ScenarioImporterTests
     {
         const string instance = "2 9 1\n0 0 0 0 0 90 0 0 0\n1 3 4 5 6 50.5 8 0 2\n2 0 7.25 -5 1 80 2 1 0\n";
 
-        var text = Shipped.Importer("li-lim").Import(instance, "tiny.txt").Scenario.ShouldNotBeNull();
+        string text = Shipped.Importer("li-lim").Import(instance, "tiny.txt").Scenario.ShouldNotBeNull();
         var result = SequentialHost.Run(SomeTown.Load(text));
 
         result.Ledger.Done.ShouldBe(1);

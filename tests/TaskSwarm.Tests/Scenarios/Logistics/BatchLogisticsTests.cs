@@ -18,7 +18,7 @@ public sealed class BatchLogisticsTests
     [MemberData(nameof(Offered))]
     public void No_load_is_lost_or_doubled_under_random_faults(string strategy)
     {
-        for (var seed = 1; seed <= 4; seed++)
+        for (int seed = 1; seed <= 4; seed++)
         {
             FaultyTown.AssertNothingIsLostOrDoubled(FaultyTown.Of(seed, strategy));
         }
@@ -32,8 +32,8 @@ public sealed class BatchLogisticsTests
     [InlineData("adaptive", 3)]
     public void The_run_is_the_same_on_any_number_of_workers(string strategy, int workers)
     {
-        var town = FaultyTown.Of(5, strategy);
-        var digest = SequentialHost.Run(SomeTown.Load(town)).Digest;
+        string town = FaultyTown.Of(5, strategy);
+        string digest = SequentialHost.Run(SomeTown.Load(town)).Digest;
 
         ActorHost.Run(new RunCore(SomeTown.Load(town), workers + 1), new ActorHostOptions { Workers = workers })
             .Digest.ShouldBe(digest);
@@ -42,10 +42,10 @@ public sealed class BatchLogisticsTests
     [Fact]
     public void What_a_dispatcher_learns_is_its_own_and_survives_it()
     {
-        for (var seed = 1; seed <= 4; seed++)
+        for (int seed = 1; seed <= 4; seed++)
         {
             var simulation = SomeTown.Load(FaultyTown.Of(seed, "adaptive"));
-            var digest = SequentialHost.Run(simulation).Digest;
+            string digest = SequentialHost.Run(simulation).Digest;
 
             SequentialHost.Run(simulation).Digest.ShouldBe(digest, "learnt nothing from the run before");
             SequentialHost.Run(Forgetful.Of(simulation)).Digest.ShouldBe(digest, "captured whole");
@@ -61,7 +61,7 @@ public sealed class BatchLogisticsTests
     [Fact]
     public void What_cannot_decide_over_bids_is_refused_with_the_reason()
     {
-        var problem = SomeTown.ProblemsOf(FaultyTown.Of(1, "heft")).ShouldHaveSingleItem();
+        string problem = SomeTown.ProblemsOf(FaultyTown.Of(1, "heft")).ShouldHaveSingleItem();
 
         problem.ShouldContain("heft orders the tasks of a graph");
     }

@@ -12,7 +12,7 @@ public sealed class BreakTests
     /// <summary>A van at 60 km/h with a load for each place and window.</summary>
     private static (double[] Began, double Back) Day(string strategy, params (int Km, string Window)[] stops)
     {
-        var requests = string.Join("\n", stops.Select((s, n) =>
+        string requests = string.Join("\n", stops.Select((s, n) =>
             $"  - {{ name: s-{n}, load: {{ kg: 1 }}, delivery: {{ at: [{s.Km}km, 0km], window: {s.Window} }} }}"));
         var (result, events) = SomeTown.Watch(SomeTown.With(requests)
             .Replace("count: 2, depot: home, ", $"depot: home, {Break}, ", StringComparison.Ordinal)

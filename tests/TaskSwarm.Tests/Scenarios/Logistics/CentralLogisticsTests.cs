@@ -124,8 +124,8 @@ public sealed class CentralLogisticsTests
     [InlineData(4)]
     public void The_run_is_the_same_on_any_number_of_workers(int workers)
     {
-        var text = FaultyTown.Of(11, Strategy, Quick);
-        var digest = SequentialHost.Run(SomeTown.Load(text)).Digest;
+        string text = FaultyTown.Of(11, Strategy, Quick);
+        string digest = SequentialHost.Run(SomeTown.Load(text)).Digest;
 
         ActorHost.Run(new RunCore(SomeTown.Load(text), workers + 1), new ActorHostOptions { Workers = workers })
             .Digest.ShouldBe(digest);

@@ -38,7 +38,7 @@ public sealed class DepotLoadTests
     public void A_load_is_taken_aboard_when_the_vehicle_leaves_its_depot()
     {
         // Both loads lie in the hub, and the vans start there: the day's second request still fits into the first tour.
-        var town = Town
+        string town = Town
             .Replace("at: [21km, 0km]", "at: [0km, 10km], window: [3h, 4h]", StringComparison.Ordinal)
             + "\n  - { name: late, load: { kg: 5 }, release: 1h, delivery: { at: [0km, 12km], window: [3h, 4h] } }\n";
 

@@ -32,7 +32,7 @@ public sealed class DutyTests
     [Fact]
     public void A_stop_that_a_breakdown_prevents_does_not_count()
     {
-        var visits = string.Join("\n", Enumerable.Range(1, 3).Select(n =>
+        string visits = string.Join("\n", Enumerable.Range(1, 3).Select(n =>
             $"  - {{ name: visit-{n}, delivery: {{ at: [{30 * n}km, 0km] }} }}"));
 
         SomeTown.Run(Town("maxStops: 2", visits + "\nfaults: [ { at: 20min, crash: van, repair: 5min } ]"))
@@ -69,7 +69,7 @@ public sealed class DutyTests
         var rules = new DutyRules { MaxDutyMicros = 120 * SomeLogistics.Minute, MaxStops = 1 + random.NextInt(9) };
         var vehicle = SomeLogistics.Vehicle() with { Duty = rules };
         var route = new Route(vehicle);
-        for (var id = 0; id < 12; id++)
+        for (int id = 0; id < 12; id++)
         {
             var request = SomeLogistics.RandomRequest(id, random);
             if (route.BestInsertion(request) is { IsFeasible: true } insertion)

@@ -30,7 +30,7 @@ public sealed class EndTests
     [Fact]
     public void A_vehicle_reloads_in_its_depot_before_its_last_tour()
     {
-        var other = Parcel.Replace("parcel", "other", StringComparison.Ordinal);
+        string other = Parcel.Replace("parcel", "other", StringComparison.Ordinal);
         var (result, events) = SomeTown.Watch(Town(Parcel + other));
 
         result.Ledger.Done.ShouldBe(2);
@@ -75,7 +75,7 @@ public sealed class EndTests
         var random = Stream(seed);
         var vehicle = Vehicle(range: 80_000_000, fixedCost: 1_000_000) with { End = RandomPlace(random) };
         var route = new Route(vehicle);
-        for (var id = 0; id < 6; id++)
+        for (int id = 0; id < 6; id++)
         {
             var request = RandomRequest(id, random);
             var insertion = route.BestInsertion(request);

@@ -21,21 +21,21 @@ internal static class FaultyTown
     {
         var random = new RandomStream((ulong)seed, "town", "faults");
         var requests = new StringBuilder();
-        var vans = 2 + random.NextInt(2);
-        for (var r = 4 + random.NextInt(8); r > 0; r--)
+        int vans = 2 + random.NextInt(2);
+        for (int r = 4 + random.NextInt(8); r > 0; r--)
         {
-            var release = random.NextInt(2) == 0 ? "" : $"release: {random.NextInt(180)}min, ";
-            var pickup = random.NextInt(3) == 0 ? "" : $"pickup: {{ at: {Place(random)} }}, ";
-            var load = 1 + random.NextInt(5);
+            string release = random.NextInt(2) == 0 ? "" : $"release: {random.NextInt(180)}min, ";
+            string pickup = random.NextInt(3) == 0 ? "" : $"pickup: {{ at: {Place(random)} }}, ";
+            int load = 1 + random.NextInt(5);
             requests.Append(CultureInfo.InvariantCulture, $"  - {{ name: r{r}, load: {{ kg: {load} }}, ")
                 .Append(release).Append(pickup)
                 .Append(CultureInfo.InvariantCulture, $"delivery: {{ at: {Place(random)}, service: 2min }} }}\n");
         }
 
-        var faults = string.Join(
+        string faults = string.Join(
             ", ", Enumerable.Range(0, 4 + random.NextInt(3)).Select(f => Crash(random, f == 3 ? 0 : vans)));
-        var reauction = random.NextInt(2) == 0 ? "rounds: 30, dayRounds: 10" : "enabled: false";
-        var loss = random.NextInt(3) switch { 0 => "0%", 1 => "2%", _ => "5%" };
+        string reauction = random.NextInt(2) == 0 ? "rounds: 30, dayRounds: 10" : "enabled: false";
+        string loss = random.NextInt(3) switch { 0 => "0%", 1 => "2%", _ => "5%" };
         return SomeTown.With(
                 requests.ToString(),
                 $"network: {{ latency: 20ms, loss: {loss} }}\nfaults: [ {faults} ]\nseed: {seed}")
@@ -75,9 +75,9 @@ internal static class FaultyTown
     /// <summary>The crash of a random van, or of the dispatcher if there are no vans.</summary>
     private static string Crash(RandomStream random, int vans)
     {
-        var at = 6 + random.NextInt(240);
-        var who = vans == 0 ? "dispatcher" : $"van-{1 + random.NextInt(vans)}";
-        var repair = random.NextInt(3) == 0 ? $"{5 + random.NextInt(50)}s" : $"{5 + random.NextInt(40)}min";
+        int at = 6 + random.NextInt(240);
+        string who = vans == 0 ? "dispatcher" : $"van-{1 + random.NextInt(vans)}";
+        string repair = random.NextInt(3) == 0 ? $"{5 + random.NextInt(50)}s" : $"{5 + random.NextInt(40)}min";
         return $"{{ at: {at}min, crash: {who}, repair: {repair} }}";
     }
 

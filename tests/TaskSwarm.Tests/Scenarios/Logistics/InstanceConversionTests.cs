@@ -17,7 +17,7 @@ public sealed class InstanceConversionTests
         var request = InstanceConversion.Requests(instance, planningMicros: 1_000_000).ShouldHaveSingleItem();
 
         fleet.Select(v => v.Name).ShouldBe(["truck-1", "truck-2", "truck-3"]);
-        var way = fleet[0].Way(fleet[0].Depot, request.Pickup!.Place);
+        long way = fleet[0].Way(fleet[0].Depot, request.Pickup!.Place);
         way.ShouldBe(5_000_000);
         fleet[0].TravelMicros(way).ShouldBe(5 * SomeLogistics.Minute);
         fleet[0].FixedCost.ShouldBe(2_000_000_000);

@@ -133,10 +133,10 @@ public sealed class LogisticsRunTests
     [Fact]
     public void The_same_seed_gives_the_same_run_and_another_seed_another()
     {
-        var path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "city-couriers.yaml");
-        var text = File.ReadAllText(path);
+        string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "city-couriers.yaml");
+        string text = File.ReadAllText(path);
 
-        var first = SequentialHost.Run(SomeTown.Load(text)).Digest;
+        string first = SequentialHost.Run(SomeTown.Load(text)).Digest;
 
         SequentialHost.Run(SomeTown.Load(text)).Digest.ShouldBe(first);
         ActorHost.Run(new RunCore(SomeTown.Load(text), 3), new ActorHostOptions { Workers = 2 }).Digest.ShouldBe(first);
@@ -151,7 +151,7 @@ public sealed class LogisticsRunTests
     [InlineData("c101")]
     public void Every_shipped_scenario_serves_all_and_recovers_from_every_failure(string name)
     {
-        var path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", name + ".yaml");
+        string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", name + ".yaml");
         var loaded = Shipped.Loader.LoadFile(path, new ScenarioOverrides());
         loaded.Problems.ShouldBeEmpty();
 
@@ -171,7 +171,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void States_of_agents_are_captured_and_restored_completely()
     {
-        var text = SomeTown.With(SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, repair: 10min } ]");
+        string text = SomeTown.With(SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, repair: 10min } ]");
         var simulation = SomeTown.Load(text);
         var used = new List<Agent>();
         SequentialHost.Run(simulation with
@@ -192,7 +192,7 @@ public sealed class LogisticsRunTests
         foreach (var agent in used)
         {
             var blueprint = simulation.Agents[agent is FleetDispatcher ? 0 : 1];
-            var captured = Captured(agent);
+            byte[] captured = Captured(agent);
             var copy = blueprint.Create();
             AgentState.Read(new StateReader(captured), copy);
             Captured(copy).ShouldBe(captured);

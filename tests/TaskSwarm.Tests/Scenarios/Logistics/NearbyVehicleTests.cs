@@ -81,7 +81,7 @@ public sealed class NearbyVehicleTests
               - { name: west, delivery: { at: [-30km, 0km], window: [2h, 2h] } }
               - { name: east, release: 10min, priority: high, delivery: { at: [30km, 0km], window: [2h, 2h] } }
             """;
-        var text = Towns(1, 1, ", directory: { first: 4 }", Rivals, "lateService: false")
+        string text = Towns(1, 1, ", directory: { first: 4 }", Rivals, "lateService: false")
             .Replace("dayRounds: 3", "dayRounds: 0", StringComparison.Ordinal);
 
         SomeTown.Watch(text).Events.Of<TaskCompleted>().Select(done => done.Task.Number).ShouldBe([1]);

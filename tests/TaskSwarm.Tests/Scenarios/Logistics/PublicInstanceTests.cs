@@ -15,19 +15,19 @@ public sealed class PublicInstanceTests
     [InlineData("lc1_2_4")]
     public void A_public_instance_is_served_whole_and_within_ten_percent_of_the_best_known(string name)
     {
-        var folder = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks", "pdptw-lilim");
+        string folder = Path.Combine(WorkingCopy.Root, "..", "shared", "benchmarks", "pdptw-lilim");
         Skip.IfNot(Directory.Exists(folder), "The public benchmark instances do not lie beside the repository.");
-        var path = Path.Combine(folder, "instances", name + ".txt");
-        var best = File.ReadLines(Path.Combine(folder, "best_known.csv"))
+        string path = Path.Combine(folder, "instances", name + ".txt");
+        string[] best = File.ReadLines(Path.Combine(folder, "best_known.csv"))
             .Select(line => line.Split(',')).First(row => row[0] == name);
         var instance = InstanceReader.ReadFile(path).Instance.ShouldNotBeNull();
 
-        var scenario = Shipped.Importer("li-lim").ImportFile(path).Scenario!;
+        string scenario = Shipped.Importer("li-lim").ImportFile(path).Scenario!;
         var result = SequentialHost.Run(SomeTown.Load(scenario));
 
         result.Ledger.Done.ShouldBe(instance.Requests.Count());
         result.Metrics.Find("stops.late").ShouldBe(0);
-        var distance = result.Metrics.Find("distance.km")!.Value;
+        double distance = result.Metrics.Find("distance.km")!.Value;
         (distance / double.Parse(best[7], CultureInfo.InvariantCulture)).ShouldBeLessThanOrEqualTo(1.10);
         result.Metrics.Find("vehicles.used")!.Value.ShouldBeLessThanOrEqualTo(instance.Vehicles);
     }

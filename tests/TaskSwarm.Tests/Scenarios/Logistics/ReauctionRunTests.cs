@@ -28,7 +28,7 @@ public sealed class ReauctionRunTests
         result.Ledger.Tasks.ShouldAllBe(t => t.State == TaskState.Done);
 
         // There and back twice: once over both small loads, once for the big one.
-        var small = Math.Sqrt(101) + 1 + Math.Sqrt(104);
+        double small = Math.Sqrt(101) + 1 + Math.Sqrt(104);
         result.Metrics.Find("distance.km")!.Value.ShouldBe(small + 20, tolerance: 0.001);
     }
 
@@ -36,7 +36,7 @@ public sealed class ReauctionRunTests
     public void Rounds_that_the_planning_time_has_no_room_for_are_counted_and_explained()
     {
         // A round takes at least an offer, a bid and an outcome with their answers, 1 s each: at most 100 in 5 minutes.
-        var slow = SomeTown.With(SomeTown.OneLoad, "network: { latency: 500ms }")
+        string slow = SomeTown.With(SomeTown.OneLoad, "network: { latency: 500ms }")
             .Replace("heartbeat: 10s", "heartbeat: 10s, replyWithin: 2s", StringComparison.Ordinal)
             .Replace("rounds: 30", "rounds: 300", StringComparison.Ordinal);
 
@@ -49,10 +49,10 @@ public sealed class ReauctionRunTests
     [Fact]
     public void The_planning_time_of_the_advice_has_room_for_all_rounds()
     {
-        var slow = SomeTown.With(SomeTown.OneLoad, "network: { latency: 500ms }")
+        string slow = SomeTown.With(SomeTown.OneLoad, "network: { latency: 500ms }")
             .Replace("heartbeat: 10s", "heartbeat: 10s, replyWithin: 2s", StringComparison.Ordinal)
             .Replace("rounds: 30", "rounds: 300", StringComparison.Ordinal);
-        var advice = SomeTown.ReaderOf(SomeTown.Run(slow)).Advice[0];
+        string advice = SomeTown.ReaderOf(SomeTown.Run(slow)).Advice[0];
 
         var result = SomeTown.Run(slow.Replace("planning: 5min", advice.Split('"')[1], StringComparison.Ordinal));
 

@@ -31,14 +31,14 @@ public sealed class ReauctioneerTests
         var (market, planners) = Planned(seed, vehicles: 3, requests: 9);
         var random = SomeLogistics.Stream(seed, "market");
         market.BeginPlanning(40);
-        for (var round = 0; round < 40; round++)
+        for (int round = 0; round < 40; round++)
         {
             market.BeginRound(random);
             SomeLogistics.Settle(market, planners, random);
 
             market.IsIdle.ShouldBeTrue();
             market.State.TotalCost.ShouldBe(planners.Sum(p => p.Route.Cost));
-            for (var v = 0; v < planners.Length; v++)
+            for (int v = 0; v < planners.Length; v++)
             {
                 planners[v].OpenRound.ShouldBe(0);
                 planners[v].Route.IsFeasible.ShouldBeTrue();
@@ -74,7 +74,7 @@ public sealed class ReauctioneerTests
 
         Replan(market, planners, seed, rounds: 150);
 
-        var optimum = Optimum(fleet[0], all, 0, [], []);
+        long optimum = Optimum(fleet[0], all, 0, [], []);
         market.State.OpenCount.ShouldBe(0);
         market.State.TotalCost.ShouldBeGreaterThanOrEqualTo(optimum);
         ((double)market.State.TotalCost).ShouldBeLessThanOrEqualTo(1.05 * optimum);
@@ -114,7 +114,7 @@ public sealed class ReauctioneerTests
     {
         var random = SomeLogistics.Stream(seed, "market");
         market.BeginPlanning(rounds);
-        for (var round = 0; round < rounds; round++)
+        for (int round = 0; round < rounds; round++)
         {
             market.BeginRound(random);
             SomeLogistics.Settle(market, planners, random, copies);
@@ -141,7 +141,7 @@ public sealed class ReauctioneerTests
         foreach (var request in requests)
         {
             book.Add(request);
-            var taker = take is null
+            int taker = take is null
                 ? Array.FindIndex(planners, p => p.TryTake(request))
                 : planners[take[request.Id]].TryTake(request) ? take[request.Id] : -1;
             if (taker >= 0)
@@ -168,12 +168,12 @@ public sealed class ReauctioneerTests
             return one.Feasible && other.Feasible ? one.Cost + other.Cost : long.MaxValue;
         }
 
-        var best = long.MaxValue;
+        long best = long.MaxValue;
         foreach (var route in new[] { first, second })
         {
-            for (var i = 0; i <= route.Count; i++)
+            for (int i = 0; i <= route.Count; i++)
             {
-                for (var j = i; j <= route.Count; j++)
+                for (int j = i; j <= route.Count; j++)
                 {
                     route.Insert(j, new Route(vehicle).DeliveryOf(requests[next]));
                     route.Insert(i, new Route(vehicle).PickupOf(requests[next]));

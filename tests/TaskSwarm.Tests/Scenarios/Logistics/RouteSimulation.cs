@@ -36,7 +36,7 @@ internal static class RouteSimulation
         var fetched = state.Aboard.ToHashSet();
         var collected = state.Start.Collected;
         var (tourFrom, tours) = (0L, 1);
-        for (var k = 0; k < stops.Count; k++)
+        for (int k = 0; k < stops.Count; k++)
         {
             var stop = stops[k];
             var (id, way) = (stop.Request.Id, vehicle.Way(at, stop.Place));
@@ -69,14 +69,14 @@ internal static class RouteSimulation
             at = stop.Place;
         }
 
-        var home = vehicle.Way(at, vehicle.LastPlace);
+        long home = vehicle.Way(at, vehicle.LastPlace);
         length += home;
-        var isInRange = length - tourFrom <= vehicle.RangeMillimetres;
+        bool isInRange = length - tourFrom <= vehicle.RangeMillimetres;
         Require(
             state.Aboard.Count > 0 || stops.Count == 0
             || (time + vehicle.TravelMicros(home) <= vehicle.Shift.Due && isInRange),
             $"{vehicle.Name} comes home too late or goes too far");
-        var wages = vehicle.Duty?.CostOf(tours == 1 ? ShortestTour(vehicle, state.Start, stops) : 0) ?? 0;
+        long wages = vehicle.Duty?.CostOf(tours == 1 ? ShortestTour(vehicle, state.Start, stops) : 0) ?? 0;
         return (wrong, (length * vehicle.CostPerMillimetre) + (tours * vehicle.FixedCost) + wages);
     }
 
@@ -109,7 +109,7 @@ internal static class RouteSimulation
         var (good, bad) = (start.Time, back + 1);
         while (bad - good > 1)
         {
-            var middle = good + ((bad - good) / 2);
+            long middle = good + ((bad - good) / 2);
             (good, bad) = BackAt(middle) == back ? (middle, bad) : (good, middle);
         }
 
@@ -124,8 +124,8 @@ internal static class RouteSimulation
     public static IReadOnlyList<string> Check(RoutingProblem problem, RoutingPlan plan)
     {
         var wrong = new List<string>();
-        var cost = 0L;
-        for (var v = 0; v < problem.Vehicles.Count; v++)
+        long cost = 0L;
+        for (int v = 0; v < problem.Vehicles.Count; v++)
         {
             var (state, route) = (problem.Vehicles[v], plan.Routes[v]);
             var (violations, costHere) = Drive(state, route);
@@ -148,11 +148,11 @@ internal static class RouteSimulation
     public static long? CheapestInsertion(Route route, TransportRequest request)
     {
         var (vehicle, stops) = (route.Vehicle, route.Stops);
-        var before = Drive(vehicle, stops).Cost;
+        long before = Drive(vehicle, stops).Cost;
         long? best = null;
-        for (var i = 0; i <= stops.Count; i++)
+        for (int i = 0; i <= stops.Count; i++)
         {
-            for (var j = request.Pickup is null ? stops.Count : i; j <= stops.Count; j++)
+            for (int j = request.Pickup is null ? stops.Count : i; j <= stops.Count; j++)
             {
                 var tried = stops.ToList();
                 tried.Insert(request.Pickup is null ? i : j, route.DeliveryOf(request));

@@ -15,7 +15,7 @@ public sealed class RouteTests
 
         var insertion = route.BestInsertion(request);
 
-        var expected = RouteSimulation.CheapestInsertion(route, request);
+        long? expected = RouteSimulation.CheapestInsertion(route, request);
         (insertion.IsFeasible ? insertion.Cost : (long?)null).ShouldBe(expected);
     }
 
@@ -24,7 +24,7 @@ public sealed class RouteTests
     {
         var (route, random) = RandomRoute(seed);
         var request = SomeLogistics.RandomRequest(1000, random);
-        var before = route.Cost;
+        long before = route.Cost;
         var insertion = route.BestInsertion(request);
         if (insertion.IsFeasible)
         {
@@ -42,7 +42,7 @@ public sealed class RouteTests
         var vehicle = SomeLogistics.Vehicle(capacity: 8, range: 60_000_000, shiftEnd: 400 * SomeLogistics.Minute);
         var empty = new Route(vehicle);
         var stops = new List<Stop>();
-        for (var id = 0; id < random.NextInt(4); id++)
+        for (int id = 0; id < random.NextInt(4); id++)
         {
             var request = SomeLogistics.RandomRequest(id, random);
             if (request.Pickup is not null)
@@ -56,7 +56,7 @@ public sealed class RouteTests
         var route = new Route(vehicle, Route.StartInDepot(vehicle, 0), stops);
 
         // Route detects a delivery before its pickup only if the load becomes negative; insertion guarantees the order.
-        var ordered = stops.TrueForAll(s => s.Kind != StopKind.Delivery
+        bool ordered = stops.TrueForAll(s => s.Kind != StopKind.Delivery
             || stops.FindIndex(p => p.Request == s.Request && p.Kind == StopKind.Pickup) < stops.IndexOf(s));
         if (ordered)
         {
@@ -70,7 +70,7 @@ public sealed class RouteTests
         var (route, _) = RandomRoute(seed);
 
         route.InitialLoad.FitsIn(route.Vehicle.Capacity).ShouldBeTrue();
-        for (var i = 0; i < route.Count; i++)
+        for (int i = 0; i < route.Count; i++)
         {
             route.LoadAfter(i).FitsIn(route.Vehicle.Capacity).ShouldBeTrue();
             route.LoadAfter(i).IsNonNegative.ShouldBeTrue();
@@ -103,7 +103,7 @@ public sealed class RouteTests
             return;
         }
 
-        var index = random.NextInt(route.Count);
+        int index = random.NextInt(route.Count);
         IsFeasibleFrom(route, index, route.LatestOf(index)).ShouldBeTrue();
         IsFeasibleFrom(route, index, route.LatestOf(index) + 1).ShouldBeFalse();
     }
@@ -158,7 +158,7 @@ public sealed class RouteTests
     private static bool IsFeasibleFrom(Route route, int index, long time)
     {
         var vehicle = route.Vehicle;
-        for (var k = index; k < route.Count; k++)
+        for (int k = index; k < route.Count; k++)
         {
             time = Math.Max(time, route.Stops[k].Window.Ready);
             if (time > route.Stops[k].Window.Due)
@@ -181,7 +181,7 @@ public sealed class RouteTests
             shiftEnd: (200 + random.NextInt(400)) * SomeLogistics.Minute,
             detour: random.NextInt(2) == 0 ? 1000 : 1250);
         var route = new Route(vehicle);
-        for (var id = 0; id < 7; id++)
+        for (int id = 0; id < 7; id++)
         {
             var request = SomeLogistics.RandomRequest(id, random);
             var insertion = route.BestInsertion(request);

@@ -26,7 +26,7 @@ public sealed class RoutingLaws
     [Fact]
     public void The_same_problem_and_stream_give_the_same_plan()
     {
-        for (var seed = 0; seed < 10; seed++)
+        for (int seed = 0; seed < 10; seed++)
         {
             Told(Search(Some(seed), seed)).ShouldBe(Told(Search(Some(seed), seed)));
         }
@@ -35,11 +35,11 @@ public sealed class RoutingLaws
     [Fact]
     public void What_is_aboard_is_delivered_by_its_vehicle_even_late()
     {
-        for (var seed = 0; seed < 40; seed++)
+        for (int seed = 0; seed < 40; seed++)
         {
             var problem = Some(seed);
             var plan = Search(problem, seed);
-            for (var v = 0; v < problem.Vehicles.Count; v++)
+            for (int v = 0; v < problem.Vehicles.Count; v++)
             {
                 plan.Routes[v].Where(s => s.Request.Id >= FirstAboard).ShouldBe(problem.Vehicles[v].Stops);
             }
@@ -50,7 +50,7 @@ public sealed class RoutingLaws
     public void More_effort_never_costs_more_on_average()
     {
         double little = 0, much = 0;
-        for (var seed = 0; seed < 10; seed++)
+        for (int seed = 0; seed < 10; seed++)
         {
             var problem = Some(seed, requests: 30);
             var a = new LargeNeighbourhoodSearch(0.001).Plan(problem, Stream(seed));
@@ -99,7 +99,7 @@ public sealed class RoutingLaws
         };
         var (measured, tabulated) = (new Route(vehicle), new RoutingModel(problem));
         var route = tabulated.InitialRoutes().Single();
-        for (var id = 0; id < requests.Length; id++)
+        for (int id = 0; id < requests.Length; id++)
         {
             var insertion = measured.BestInsertion(requests[id]);
             route.BestInsertion(tabulated.Requests[id]).ShouldBe(insertion);
@@ -122,7 +122,7 @@ public sealed class RoutingLaws
     private static RoutingProblem Some(int seed, int requests = 0)
     {
         var random = SomeLogistics.Stream(seed);
-        var count = requests == 0 ? random.NextInt(25) : requests;
+        int count = requests == 0 ? random.NextInt(25) : requests;
         return new RoutingProblem
         {
             // Numbers need not be consecutive.

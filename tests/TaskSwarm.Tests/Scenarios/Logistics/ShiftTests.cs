@@ -77,7 +77,7 @@ public sealed class ShiftTests
     [InlineData(", maxReannouncements: 10", 0)]
     public void Requests_wait_for_their_only_van_unless_the_user_limits_the_announcements(string limit, int done)
     {
-        var text = OneVan("capacity: { kg: 20 }", """
+        string text = OneVan("capacity: { kg: 20 }", """
               - { name: soon, load: { kg: 1 }, delivery: { at: [10km, 0km], window: [1h, 2h] } }
               - { name: later, load: { kg: 1 }, delivery: { at: [0km, 10km], window: [3h, 12h] } }
             """, "faults: [ { at: 30min, crash: van, repair: 45min } ]");
@@ -121,7 +121,7 @@ public sealed class ShiftTests
             fixedCost: 1_000_000) with
         { TurnaroundMicros = random.NextInt(30) * Minute };
         var route = new Route(vehicle);
-        for (var id = 0; id < 9; id++)
+        for (int id = 0; id < 9; id++)
         {
             var request = RandomRequest(id, random);
             var at = route.BestInsertion(request);

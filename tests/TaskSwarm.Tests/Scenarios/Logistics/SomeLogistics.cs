@@ -59,7 +59,7 @@ internal static class SomeLogistics
             market.Outbox.Clear();
             foreach (var post in posts)
             {
-                for (var copy = 0; copy < copies; copy++)
+                for (int copy = 0; copy < copies; copy++)
                 {
                     if (planners[post.Vehicle].Answer(post.Call, random) is { } answer)
                     {
@@ -75,8 +75,8 @@ internal static class SomeLogistics
 
     private static ServiceSite RandomSite(RandomStream random)
     {
-        var ready = random.NextInt(120) * Minute;
-        var width = random.NextInt(3) == 0 ? 1000 * Minute : random.NextInt(60) * Minute;
+        long ready = random.NextInt(120) * Minute;
+        long width = random.NextInt(3) == 0 ? 1000 * Minute : random.NextInt(60) * Minute;
         return new ServiceSite(RandomPlace(random), new TimeWindow(ready, ready + width), random.NextInt(10) * Minute);
     }
 }

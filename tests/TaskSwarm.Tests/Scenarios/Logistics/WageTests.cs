@@ -41,7 +41,7 @@ public sealed class WageTests
     [InlineData(200, 2)]
     public void Plans_trade_waiting_for_driving_by_what_an_hour_costs(int wage, int vans)
     {
-        var requests = TwoStops.Replace("4h", "2h", StringComparison.Ordinal);
+        string requests = TwoStops.Replace("4h", "2h", StringComparison.Ordinal);
         var result = SomeTown.Run(Town(requests, $"costPerHour: {wage}"));
 
         result.Ledger.Done.ShouldBe(2);
@@ -54,7 +54,7 @@ public sealed class WageTests
         var (result, events) = SomeTown.Watch(Town(TwoStops).Replace(
             "allocation: {", "allocation: { strategy: large-neighbourhood-search,", StringComparison.Ordinal));
 
-        var planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem().Cost / 1e9;
+        double planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem().Cost / 1e9;
         result.Metrics.Find("cost.total")!.Value.ShouldBe(planned, tolerance: 0.001);
     }
 
@@ -67,17 +67,17 @@ public sealed class WageTests
             Duty = new DutyRules { CostPerSecond = random.NextInt(40_000) },
         };
         var route = new Route(vehicle);
-        for (var id = 0; id < 7; id++)
+        for (int id = 0; id < 7; id++)
         {
             var request = RandomRequest(id, random);
             var insertion = route.BestInsertion(request);
-            var expected = RouteSimulation.CheapestInsertion(route, request);
+            long? expected = RouteSimulation.CheapestInsertion(route, request);
             insertion.IsFeasible.ShouldBe(expected is not null);
             if (insertion.IsFeasible)
             {
                 // Ways are rounded up, so a detour can seem shorter by some millimetres.
                 insertion.Cost.ShouldBeInRange(expected!.Value, expected.Value + 100);
-                var before = route.Cost;
+                long before = route.Cost;
                 route.Insert(request, insertion);
                 route.Cost.ShouldBe(before + insertion.Cost);
                 route.Cost.ShouldBe(RouteSimulation.Drive(vehicle, route.Stops).Cost);

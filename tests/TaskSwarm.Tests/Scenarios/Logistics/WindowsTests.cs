@@ -50,10 +50,10 @@ public sealed class WindowsTests
     {
         var random = Stream(seed);
         var route = new Route(Vehicle(shiftEnd: 500 * Minute));
-        for (var id = 0; id < 7; id++)
+        for (int id = 0; id < 7; id++)
         {
             var request = RandomRequest(id, random);
-            var ready = random.NextInt(200) * Minute;
+            long ready = random.NextInt(200) * Minute;
             if (random.NextInt(2) == 0)
             {
                 TimeWindow[] windows =

@@ -23,7 +23,7 @@ public sealed class CompressedUpdateTests
     public void Bytes_up_are_those_of_the_messages(string compression, double bytesEach)
     {
         var recorder = new MessageRecorder("server");
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Ten, $"rounds: 2, share: 1, compression: {compression}", change: recorder.On);
 
         IModelUpdate[] updates = [.. recorder.Heard.Select(h => h.Message).OfType<IModelUpdate>()];
@@ -39,7 +39,7 @@ public sealed class CompressedUpdateTests
     [InlineData("{ top: 10% }")]
     public void Members_that_shorten_their_updates_still_learn(string compression)
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Ten, $"rounds: 25, share: 1, rate: 0.1, epochs: 2, compression: {compression}");
 
         run.Metric("model.accuracy.best").ShouldBeGreaterThan(0.78);
@@ -59,13 +59,13 @@ public sealed class CompressedUpdateTests
     [Fact]
     public void The_rest_of_an_update_is_remembered_for_the_next_round()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client }]", "rounds: 2, share: 1, rate: 0.1, compression: { top: 10% }");
 
         LabelledImages images = DataSets.Open(DataSets.Subset).Training;
         int[] shard = DataSplit.Identical(images, 1, new RandomStream(1, "data", "split"))[0];
         float[] model = Perceptron.Draw(Shape, new RandomStream(1, "server", "model"));
-        var memory = new float[model.Length];
+        float[] memory = new float[model.Length];
         var order = new RandomStream(1, "client", "training");
         var sparsification = new TopSparsification(0.1);
         foreach (RoundJudged judged in run.Of<RoundJudged>())
@@ -92,7 +92,7 @@ public sealed class CompressedUpdateTests
     [Fact]
     public void An_update_that_is_not_finite_is_refused_and_does_not_spoil_what_is_remembered()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 4 }]",
             "rounds: 3, share: 1, rate: 1000, proximal: 1000, compression: { top: 10% }");
 

@@ -13,7 +13,7 @@ public sealed class ConsensusTests
     [InlineData("ring-of-models", 0.8535533905932737)]
     public void Disagreement_shrinks_by_the_factor_of_the_laplacian(string scenario, double factor)
     {
-        CollaborationRun run = CollaborationRun.RunShipped(scenario);
+        var run = CollaborationRun.RunShipped(scenario);
 
         run.Metric("consensus.factor.theory").ShouldBe(factor, 1e-9);
         run.Metric("consensus.factor").ShouldBe(factor, 0.02 * factor);
@@ -23,7 +23,7 @@ public sealed class ConsensusTests
     [Fact]
     public void The_mean_of_all_models_stays_where_it_was()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("ring-of-models");
+        var run = CollaborationRun.RunShipped("ring-of-models");
 
         double[] means =
         [
@@ -36,7 +36,7 @@ public sealed class ConsensusTests
     [Fact]
     public void Two_models_that_agree_know_more_than_each_of_them()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("two-models");
+        var run = CollaborationRun.RunShipped("two-models");
 
         run.Metric("model.accuracy.mean").ShouldBeGreaterThan(run.Metric("model.accuracy.alone.mean"));
         run.Of<ModelMoved>().Where(m => m.Step == 60).Select(m => m.First).Distinct().Count()
@@ -46,7 +46,7 @@ public sealed class ConsensusTests
     [Fact]
     public void Lost_messages_and_a_crashed_member_do_not_keep_the_others_from_agreeing()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(
+        var run = CollaborationRun.RunShipped(
             "ring-of-models", "network.loss=10%",
             "faults=[{ at: 30s, crash: model-3, repair: 10s }]");
 
@@ -80,7 +80,7 @@ public sealed class ConsensusTests
     [Fact]
     public void Members_that_leave_steps_out_or_learn_for_longer_still_agree_in_the_end()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "consensus",
             "[{ name: model, count: 6, dropOut: 20%, speed: 0.01, stragglers: { share: 50%, factor: [20, 40] } }]",
             "graph: ring, step: 0.25, steps: 120, every: 1s");
@@ -111,7 +111,7 @@ public sealed class ConsensusTests
     public void The_loss_of_a_member_cuts_others_apart_unless_its_neighbours_take_its_place(
         int heal, double least, double most)
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "consensus", "[{ name: model, count: 5 }]", $"graph: path, step: 0.3, steps: 80, heal: {heal}",
             "faults: [{ at: 3500ms, crash: model-3, permanent: true }]", "by-class");
 
@@ -126,7 +126,7 @@ public sealed class ConsensusTests
     [Fact]
     public void A_member_that_is_back_gets_its_place_back()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "consensus", "[{ name: model, count: 5 }]", "graph: ring, step: 0.3, steps: 60, heal: 4",
             "faults: [{ at: 5s, crash: model-3, repair: 10s }]");
 

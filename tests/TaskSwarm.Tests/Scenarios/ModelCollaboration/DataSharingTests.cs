@@ -35,7 +35,7 @@ public sealed class DataSharingTests
     public void Everybody_ends_with_the_union_and_nothing_twice(string graph, int seed)
     {
         int from = 5 + (7 * seed);
-        CollaborationRun run = CollaborationRun.RunShipped(
+        var run = CollaborationRun.RunShipped(
             Stations, Quick, $"seed={seed}", $"collaboration.graph={graph}", $"network.loss={5 * seed}%",
             "network.jitter=450ms", "collaboration.perMessage=13",
             $"faults=[{{ at: {from}s, partition: [[north, south], [south-east, north-west]], for: 10s }},"
@@ -63,7 +63,7 @@ public sealed class DataSharingTests
     [Fact]
     public void Members_that_share_their_data_know_more_than_alone()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Stations);
+        var run = CollaborationRun.RunShipped(Stations);
 
         run.Metric("model.accuracy.mean").ShouldBeGreaterThan(run.Metric("model.accuracy.alone.best") + 0.3);
         run.Metric("failures.total").ShouldBe(1);
@@ -77,7 +77,7 @@ public sealed class DataSharingTests
     [Fact]
     public void An_older_reader_refuses_newer_records_once_and_a_newer_one_takes_older_ones()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Stations, Quick, Schemas(olderMayRead: false));
+        var run = CollaborationRun.RunShipped(Stations, Quick, Schemas(olderMayRead: false));
 
         // The three southern stations have the older schema; two of them have northern neighbours.
         run.Of<RecordsRefused>().Count().ShouldBeLessThanOrEqualTo(9);
@@ -93,7 +93,7 @@ public sealed class DataSharingTests
     [Fact]
     public void Who_may_not_wait_learns_from_what_there_is()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Stations, Quick, "collaboration.learnAt=30s");
+        var run = CollaborationRun.RunShipped(Stations, Quick, "collaboration.learnAt=30s");
 
         run.Of<RecordsCounted>().Count().ShouldBe(6);
         run.Of<RecordsCounted>().ShouldAllBe(c => c.Records < 1000);
@@ -104,7 +104,7 @@ public sealed class DataSharingTests
     [Fact]
     public void Records_of_one_that_is_gone_for_good_are_the_only_ones_that_are_not_there()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(
+        var run = CollaborationRun.RunShipped(
             Stations, Quick, "duration=3min", "collaboration.learnAt=2min",
             "faults=[{ at: 20s, crash: south, permanent: true }]");
 
@@ -116,8 +116,8 @@ public sealed class DataSharingTests
     [Fact]
     public void False_labels_of_one_station_mislead_all()
     {
-        CollaborationRun honest = CollaborationRun.RunShipped(Stations);
-        CollaborationRun misled = CollaborationRun.RunShipped(Stations, Members("poison: { labels: 1 }"));
+        var honest = CollaborationRun.RunShipped(Stations);
+        var misled = CollaborationRun.RunShipped(Stations, Members("poison: { labels: 1 }"));
 
         misled.Metric("model.accuracy.mean").ShouldBeLessThan(honest.Metric("model.accuracy.mean") - 0.03);
         AllIsWell(misled);
@@ -162,7 +162,7 @@ public sealed class DataSharingTests
     [Fact]
     public void Members_that_leave_synchronisations_out_have_everything_in_the_end()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "data-sharing", "[{ name: station, count: 5, dropOut: 50% }]", "graph: ring, perSecond: 100");
 
         run.Of<MemberDroppedOut>().ShouldNotBeEmpty();

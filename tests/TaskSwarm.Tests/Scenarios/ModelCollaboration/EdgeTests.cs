@@ -21,7 +21,7 @@ public sealed class EdgeTests
     [Fact]
     public void The_cloud_averages_what_edges_have_averaged()
     {
-        CollaborationRun run = CollaborationRun.Run(Eight, "rounds: 2, share: 1, edges: { count: 3, rounds: 2 }");
+        var run = CollaborationRun.Run(Eight, "rounds: 2, share: 1, edges: { count: 3, rounds: 2 }");
 
         LabelledImages images = DataSets.Open(DataSets.Subset).Training;
         IReadOnlyList<int[]> shards = DataSplit.Identical(images, 8, new RandomStream(1, "data", "split"));
@@ -58,7 +58,7 @@ public sealed class EdgeTests
     [Fact]
     public void A_lost_edge_is_noticed_by_the_cloud_and_the_others_go_on()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 6, share: 1, heartbeat: 100ms, edges: { count: 4, rounds: 2 }",
             "faults: [{ at: 500ms, crash: edge-2, permanent: true }]");
@@ -71,7 +71,7 @@ public sealed class EdgeTests
     [Fact]
     public void Members_of_a_lost_edge_learn_with_the_others_until_it_is_back()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 8, share: 1, heartbeat: 100ms, edges: { count: 4 }",
             "faults: [{ at: 100ms, crash: edge-2, repair: 30s }]");
@@ -88,7 +88,7 @@ public sealed class EdgeTests
     [InlineData("repair: 20s", 2)]
     public void Without_any_edge_left_members_hand_in_to_the_cloud(string fault, int last)
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 6, share: 1, heartbeat: 100ms, edges: { count: 2, rounds: 3 }",
             $"faults: [{{ at: 100ms, crash: edge-*, {fault} }}]");
@@ -101,7 +101,7 @@ public sealed class EdgeTests
     [Fact]
     public void An_edge_that_comes_back_is_asked_again()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 6, share: 1, heartbeat: 100ms, edges: { count: 4, rounds: 2 }",
             "faults: [{ at: 500ms, crash: edge-2, repair: 2s }]");
@@ -113,7 +113,7 @@ public sealed class EdgeTests
     [Fact]
     public void A_lost_member_is_noticed_by_its_edge()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 4, share: 1, heartbeat: 100ms, edges: { count: 4, rounds: 2 }",
             "faults: [{ at: 500ms, crash: client-3, permanent: true }]");
@@ -127,7 +127,7 @@ public sealed class EdgeTests
     [Fact]
     public void An_edge_without_updates_has_no_weight()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 2 }, { name: gone, count: 2, dropOut: 100% }]",
             "rounds: 2, share: 1, deadline: 2s, edges: { count: 4 }");
 

@@ -17,7 +17,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void All_members_with_one_pass_over_all_their_images_take_a_step_of_the_pooled_gradient()
     {
-        CollaborationRun run = CollaborationRun.Run(Twenty, "rounds: 3, share: 1, batch: 0, rate: 0.5");
+        var run = CollaborationRun.Run(Twenty, "rounds: 3, share: 1, batch: 0, rate: 0.5");
 
         LabelledImages images = DataSets.Open(DataSets.Subset).Training;
         var shape = new PerceptronShape(784, 16, 10);
@@ -40,7 +40,7 @@ public sealed class FederatedAveragingTests
     [InlineData("by-class", 0.6)]
     public void Members_learn_together_what_none_of_them_knows(string split, double accuracy)
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Twenty, "rounds: 30, share: 30%, rate: 0.1, epochs: 2", split: split);
 
         run.Metric("model.accuracy.best").ShouldBeGreaterThan(accuracy);
@@ -50,7 +50,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void A_collaboration_ends_when_its_model_is_good_enough()
     {
-        CollaborationRun run = CollaborationRun.Run(Twenty, "rounds: 50, share: 50%, target: 70%");
+        var run = CollaborationRun.Run(Twenty, "rounds: 50, share: 50%, target: 70%");
 
         run.Of<RoundJudged>().Last().Accuracy.ShouldBeGreaterThanOrEqualTo(0.7);
         run.Of<RoundJudged>().SkipLast(1).ShouldAllBe(r => r.Accuracy < 0.7);
@@ -60,7 +60,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void Terms_change_when_accuracy_no_longer_rises_and_in_the_end_it_is_over()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Twenty, "rounds: 500, share: 10%, rate: 1e-6, adjust: { after: 2, rate: 0.5, share: 2, atMost: 2 }");
 
         TermsAdjusted[] adjusted = [.. run.Of<TermsAdjusted>()];
@@ -73,7 +73,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void Who_drops_out_or_comes_late_does_not_hold_a_round_up()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: quick, count: 10, dropOut: 30% }, { name: slow, count: 10, speed: 0.0001 }]",
             "rounds: 12, share: 50%, deadline: 10s, heartbeat: 10h");
 
@@ -91,7 +91,7 @@ public sealed class FederatedAveragingTests
     [InlineData(3)]
     public void Every_order_is_accounted_for(int seed)
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 20, dropOut: 20%, stragglers: { share: 30%, factor: [2, 5] } }]",
             "rounds: 8, share: 40%, deadline: 30s", seed: seed);
 
@@ -104,7 +104,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void A_lost_member_is_noticed_by_its_silence_and_no_longer_asked()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 4, speed: 0.001 }]", "rounds: 10, share: 1, deadline: 1h, heartbeat: 100ms",
             "faults: [{ at: 500ms, crash: client-2, permanent: true }]");
 
@@ -117,7 +117,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void A_member_that_comes_back_is_asked_again()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 4, speed: 0.001 }]", "rounds: 10, share: 1, deadline: 1h, heartbeat: 100ms",
             "faults: [{ at: 500ms, crash: client-2, repair: 30s }]");
 
@@ -129,7 +129,7 @@ public sealed class FederatedAveragingTests
     [Fact]
     public void A_model_that_has_come_apart_is_refused()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 4 }]", "rounds: 6, share: 1, rate: 1000, proximal: 1000");
 
         run.Of<UpdateRefused>().ShouldNotBeEmpty();

@@ -17,7 +17,7 @@ public sealed class FusionTests
     [InlineData("stacking")]
     public void Two_that_know_half_of_the_digits_each_know_more_together(string rule)
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion", Halves, $"rule: {rule}, rounds: 4, patience: 4, epochs: 3");
 
         run.Of<OpinionJudged>().ShouldAllBe(o => o.Accuracy < 0.51);
@@ -31,7 +31,7 @@ public sealed class FusionTests
     [InlineData(8)]
     public void Opinions_of_the_shipped_ensemble_beat_its_best_member_with_weights_that_are_optimal(int seed)
     {
-        CollaborationRun run = CollaborationRun.RunShipped("fusion", $"seed={seed}");
+        var run = CollaborationRun.RunShipped("fusion", $"seed={seed}");
 
         run.Metric("fusion.gain.points").ShouldBeGreaterThan(5);
         run.Metric("fusion.kkt.residual").ShouldBeLessThan(1e-6);
@@ -42,7 +42,7 @@ public sealed class FusionTests
     [Fact]
     public void A_liar_gets_no_weight()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion", "[{ name: honest, count: 3 }, { name: liar, poison: { labels: 1 } }]",
             "rounds: 3, patience: 3, epochs: 3");
 
@@ -52,7 +52,7 @@ public sealed class FusionTests
     [Fact]
     public void The_next_rule_is_tried_when_one_no_longer_helps()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion", Halves,
             "rule: soft-vote, otherwise: [least-squares, stacking], rate: 1e-9, patience: 2, rounds: 99");
 
@@ -64,7 +64,7 @@ public sealed class FusionTests
     [Fact]
     public void Models_of_unlike_shapes_are_fused()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion", "[{ name: flat, hidden: [] }, { name: deep, hidden: [20, 20] }, { name: wide }]",
             "rounds: 5, epochs: 3, patience: 9");
 
@@ -75,7 +75,7 @@ public sealed class FusionTests
     [Fact]
     public void A_lost_member_is_noticed_and_those_who_are_left_go_on()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion", "[{ name: model, count: 3, speed: 0.01 }]", "rounds: 6, patience: 9, heartbeat: 100ms",
             "faults: [{ at: 3s, crash: model-2, permanent: true }]");
 
@@ -88,7 +88,7 @@ public sealed class FusionTests
     [Fact]
     public void Every_order_is_carried_out_or_dropped()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "fusion",
             "[{ name: model, count: 8, dropOut: 30%, stragglers: { share: 30%, factor: [5, 9] }, speed: 0.01 }]",
             "rounds: 6, patience: 9, deadline: 10s");

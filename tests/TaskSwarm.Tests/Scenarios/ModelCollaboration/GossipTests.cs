@@ -25,7 +25,7 @@ public sealed class GossipTests
     [InlineData("collaboration.timeout=165ms")]
     public void The_sum_of_all_models_stays_whatever_is_lost_or_asked_twice(string troubles)
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Ring, NoFaults, troubles);
+        var run = CollaborationRun.RunShipped(Ring, NoFaults, troubles);
 
         run.Metric("gossip.abandoned").ShouldBe(0);
         run.Metric("gossip.exchanges").ShouldBeGreaterThan(300);
@@ -42,7 +42,7 @@ public sealed class GossipTests
     [Fact]
     public void Both_ends_of_every_exchange_have_the_same_bits()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Ring, NoFaults);
+        var run = CollaborationRun.RunShipped(Ring, NoFaults);
 
         Dictionary<(SimTime, AgentId), long> asked = [];
         foreach (EventRecord record in run.Events)
@@ -70,7 +70,7 @@ public sealed class GossipTests
     [InlineData("3")]
     public void Mean_square_disagreement_shrinks_as_the_expected_matrix_promises(string seed)
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Ring, NoFaults, $"seed={seed}");
+        var run = CollaborationRun.RunShipped(Ring, NoFaults, $"seed={seed}");
 
         run.Metric("gossip.factor.theory").ShouldBe(1 - ((2 - Math.Sqrt(3)) / 24), 1e-9);
         run.Metric("gossip.factor").ShouldBe(run.Metric("gossip.factor.expected"), 0.01);
@@ -163,7 +163,7 @@ public sealed class GossipTests
     [Fact]
     public void Members_that_gossip_know_more_than_alone_although_messages_are_lost_and_one_crashes()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(Ring);
+        var run = CollaborationRun.RunShipped(Ring);
 
         run.Metric("model.accuracy.mean").ShouldBeGreaterThan(run.Metric("model.accuracy.alone.mean") + 0.1);
         run.Metric("failures.total").ShouldBe(1);
@@ -177,7 +177,7 @@ public sealed class GossipTests
     [InlineData("faults=[{ mtbf: 20s, mttr: 2s, agents: model-05 }]", 12)]
     public void Nobody_waits_for_ever_for_one_that_has_crashed(string faults, int left)
     {
-        CollaborationRun run = CollaborationRun.RunShipped(
+        var run = CollaborationRun.RunShipped(
             Ring, faults, "supervision={ state: empty }");
 
         run.Events.Where(e => e.Event is ModelJudged { IsFinal: true }).Select(e => e.Agent).Distinct().Count()
@@ -189,7 +189,7 @@ public sealed class GossipTests
     [Fact]
     public void A_run_that_is_too_short_for_all_exchanges_is_judged_as_well()
     {
-        CollaborationRun run = CollaborationRun.RunShipped(
+        var run = CollaborationRun.RunShipped(
             Ring, NoFaults, "duration=30s", "collaboration.exchanges=1000");
 
         run.Events.Where(e => e.Event is ModelJudged { IsFinal: true }).Select(e => e.Agent).Distinct().Count()
@@ -237,7 +237,7 @@ public sealed class GossipTests
     [Fact]
     public void Members_that_sleep_on_now_and_then_agree_all_the_same()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "gossip", "[{ name: model, count: 6, dropOut: 40% }]", "graph: ring, exchanges: 40");
 
         run.Of<MemberDroppedOut>().Count().ShouldBeGreaterThan(40);

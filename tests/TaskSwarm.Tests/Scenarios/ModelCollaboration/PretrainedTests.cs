@@ -69,7 +69,7 @@ public sealed class PretrainedTests
             + "{ name: deep, hidden: [8], onnx: { file: digits.onnx, output: features } }]";
         ScenarioResult loaded = Load(members, Folder, new Dictionary<string, string>(), protocol);
 
-        CollaborationRun run = CollaborationRun.Run(loaded);
+        var run = CollaborationRun.Run(loaded);
 
         // The model itself tells 80 % of all digits, so at most 24 % with three of the ten classes.
         run.Metric("member.accuracy.best").ShouldBeGreaterThan(0.7);

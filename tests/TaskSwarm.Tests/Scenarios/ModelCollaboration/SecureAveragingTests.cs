@@ -29,7 +29,7 @@ public sealed class SecureAveragingTests
     [InlineData(4)]
     public void The_model_is_the_fixed_point_average_of_those_who_survived(int seed)
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, dropOut: 15% }]",
             "rounds: 6, share: 1, deadline: 5s, secure: { threshold: 51%, step: 2s, resend: 200ms }", Lossy,
             seed: seed);
@@ -46,7 +46,7 @@ public sealed class SecureAveragingTests
             ModelUpdate[] updates = [.. trained.Select(m => clients.Train(m, model))];
             if (run.Of<SumUnmasked>().SingleOrDefault(s => s.Round == judged.Round) is { } sum)
             {
-                var total = new ulong[Shape.ParameterCount + 1];
+                ulong[] total = new ulong[Shape.ParameterCount + 1];
                 foreach (int member in sum.Members)
                 {
                     FixedPoint.Add(total, Numbers.EncodeWeighted(updates[Array.IndexOf(trained, member)]));
@@ -68,7 +68,7 @@ public sealed class SecureAveragingTests
     public void No_message_to_the_server_holds_a_single_update()
     {
         var recorder = new MessageRecorder("server");
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Eight, "rounds: 1, share: 1, secure: { threshold: 60% }", change: recorder.On);
 
         float[] model = Perceptron.Draw(Shape, new RandomStream(1, "server", "model"));
@@ -112,7 +112,7 @@ public sealed class SecureAveragingTests
     [Fact]
     public void A_round_with_too_few_survivors_is_void_and_leaves_the_model_as_it_was()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, dropOut: 50% }]",
             "rounds: 8, share: 1, deadline: 5s, secure: { threshold: 90%, step: 2s }");
 
@@ -137,7 +137,7 @@ public sealed class SecureAveragingTests
     [Fact]
     public void Lost_messages_are_sent_again_until_the_deadline()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             Eight, "rounds: 5, share: 1, secure: { threshold: 60%, step: 5s, resend: 100ms }",
             "network: { latency: 10ms, loss: 20%, links: [{ from: server, to: client-*, oneWay: true, loss: 0% }] }");
 
@@ -148,7 +148,7 @@ public sealed class SecureAveragingTests
     [Fact]
     public void A_member_that_crashes_in_a_round_is_left_out_of_it_and_takes_part_in_the_next()
     {
-        CollaborationRun run = CollaborationRun.Run(
+        var run = CollaborationRun.Run(
             "[{ name: client, count: 8, speed: 0.001 }]",
             "rounds: 3, share: 1, heartbeat: 200ms, secure: { threshold: 60%, step: 2s }",
             "faults: [{ at: 500ms, crash: client-2, repair: 1s }]");

@@ -19,7 +19,7 @@ public sealed class ServingTests
     [InlineData("price: 100, accuracy: 1", 0)]
     public void A_case_goes_to_whom_the_weights_prefer(string weights, double offloaded)
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "serving", Pair, $"weights: {{ latency: 0, {weights} }}, epochs: 5", split: "whole");
 
         run.Metric("serving.cases.decided").ShouldBe(60);
@@ -36,7 +36,7 @@ public sealed class ServingTests
         const string members = "[{ name: desk, count: 12, hidden: [], images: 10, cases: { count: 3, rate: 5 } },"
             + " { name: server, count: 24, hidden: [], images: 10 }]";
 
-        CollaborationRun run = CollaborationRun.RunProtocol("serving", members, opinions, more);
+        var run = CollaborationRun.RunProtocol("serving", members, opinions, more);
 
         run.Metric("serving.cases.decided").ShouldBe(36);
         run.Metric("failures.false.alarms").ShouldBe(0);
@@ -79,7 +79,7 @@ public sealed class ServingTests
         const string members = "[{ name: desk, hidden: [], images: 10, price: 9, cases: { count: 60, rate: 5 } },"
             + " { name: far, count: 2, hidden: [], images: 10 }]";
 
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "serving", members, $"opinions: {opinions}, weights: {{ price: 9 }}, patience: 150ms, deadline: 2s",
             "network: { latency: 50ms, jitter: 50ms, loss: 20% }");
 
@@ -93,7 +93,7 @@ public sealed class ServingTests
             "[{ name: desk, hidden: [], speed: 0.00001, cases: { count: 60, rate: 50 } },"
             + " { name: fast, count: 1, speed: 0.0005 }, { name: slow, count: 2, speed: 0.0002 }]";
 
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "serving", servers, "weights: { latency: 1, accuracy: 0 }, patience: 1h, deadline: 1h", split: "whole");
 
         int[] winners = [.. run.Of<OpinionGiven>().GroupBy(o => o.Task).Select(g => g.Count())];
@@ -108,7 +108,7 @@ public sealed class ServingTests
     [InlineData(10)]
     public void The_team_of_the_clinic_beats_its_best_member(int seed)
     {
-        CollaborationRun run = CollaborationRun.RunShipped("clinic", $"seed={seed}");
+        var run = CollaborationRun.RunShipped("clinic", $"seed={seed}");
 
         run.Metric("serving.gain.points").ShouldBeGreaterThan(0);
         run.Metric("serving.cases.undecided").ShouldBe(0);
@@ -121,7 +121,7 @@ public sealed class ServingTests
     [InlineData(3)]
     public void Every_case_is_decided_once_although_messages_are_lost_and_members_drop_out(int seed)
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "serving",
             "[{ name: desk, count: 2, cases: { count: 40, rate: 2 } }, { name: model, count: 3, dropOut: 20% }]",
             "opinions: 3, confidence: 99%, patience: 2s, deadline: 30s",
@@ -137,7 +137,7 @@ public sealed class ServingTests
     [Fact]
     public void Work_of_a_crashed_server_is_given_to_another()
     {
-        CollaborationRun run = CollaborationRun.RunProtocol(
+        var run = CollaborationRun.RunProtocol(
             "serving",
             "[{ name: desk, hidden: [], speed: 1e-6, cases: { count: 50, rate: 20 } },"
             + " { name: model, count: 2, speed: 0.0002 }]",
@@ -156,7 +156,7 @@ public sealed class ServingTests
     [InlineData("allocation.directory.first=3")]
     public void A_lost_message_does_not_cost_an_opinion_that_somebody_can_give(string change)
     {
-        CollaborationRun run = CollaborationRun.RunShipped("clinic", change);
+        var run = CollaborationRun.RunShipped("clinic", change);
 
         run.Of<TaskReannounced>().ShouldNotBeEmpty();
         run.Of<TaskFailed>().ShouldBeEmpty();
@@ -166,7 +166,7 @@ public sealed class ServingTests
     [Fact]
     public void Who_disagrees_too_often_is_no_longer_asked()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("clinic");
+        var run = CollaborationRun.RunShipped("clinic");
 
         MemberDistrusted distrusted = run.Of<MemberDistrusted>().First();
         distrusted.Member.Index.ShouldBe(6, "the quack");
@@ -176,7 +176,7 @@ public sealed class ServingTests
     [Fact]
     public void Opinions_are_negotiated_by_contract_net()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("edge-cloud");
+        var run = CollaborationRun.RunShipped("edge-cloud");
 
         run.Of<TaskAnnounced>().Count().ShouldBe(480);
         run.Of<TaskCompleted>().Count().ShouldBe(480);
@@ -187,7 +187,7 @@ public sealed class ServingTests
     [Fact]
     public void A_model_of_others_answers_where_that_costs_least()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("on-hold");
+        var run = CollaborationRun.RunShipped("on-hold");
 
         double[] accuracies = [.. run.Of<ServerReady>().Select(ready => ready.Accuracy)];
         accuracies.Count(accuracy => accuracy > 0.95).ShouldBe(5);

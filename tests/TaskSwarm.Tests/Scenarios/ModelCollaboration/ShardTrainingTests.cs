@@ -79,7 +79,7 @@ public sealed class ShardTrainingTests
     [Fact]
     public void Failures_of_holders_are_detected_and_recovered()
     {
-        CollaborationRun run = CollaborationRun.RunShipped("shards");
+        var run = CollaborationRun.RunShipped("shards");
 
         run.Of<FailureDetected>().Count().ShouldBe(1);
         run.Of<FailureRecovered>().Count().ShouldBe(1);

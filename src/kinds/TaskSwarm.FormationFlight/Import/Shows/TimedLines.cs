@@ -15,7 +15,7 @@ internal static class TimedLines
 
     public static IReadOnlyList<TimedPath> Read(FlightFile file, MapSite site)
     {
-        JsonPart root = JsonPart.Of(file);
+        var root = JsonPart.Of(file);
         (JsonPart Properties, GeoPlace[] Places)[] lines = [.. root["features"].Items.Select(
             line => (line["properties"], line["geometry"]["coordinates"].Items.Select(GeoJsonFile.PlaceOf).ToArray()))];
         GeoPlace? origin = GeoJsonFile.OriginOf(root);
