@@ -11,8 +11,8 @@ namespace TaskSwarm.Hosting.Export;
 /// <summary>The exported tables: the only place that defines their columns.</summary>
 internal static class ExportTables
 {
-    private const string TaskIs = "The number of the task that it is about, if it is about one.";
-    private const string TaskNameIs = "That task's name.";
+    private const string TaskIs = "Number of the task concerned, if any.";
+    private const string TaskNameIs = "Name of that task.";
     private const string NumberIs = "The agent's number.";
     private const string AllFields = "All fields, as a JSON object.";
 
@@ -20,43 +20,43 @@ internal static class ExportTables
     public static IReadOnlyList<TableSchema> All => [Events, Messages, Trajectories, Metrics, Agents, Tasks];
 
     public static ExportTable<ExportRow<EventRecord>> Events { get; } =
-        new ExportTable<ExportRow<EventRecord>>("events", "A domain event, in the order of the run.")
-            .Column("time_s", "Simulated time at which it happened.", r => r.Value.Time.Seconds, "s")
-            .Column("window", "The number of the window in which it was committed.", r => r.Window.Number)
-            .Column("agent", "The agent that it happened to.", r => r.Run.NameOf(r.Value.Agent))
+        new ExportTable<ExportRow<EventRecord>>("events", "One row per domain event, in run order.")
+            .Column("time_s", "Simulated time of the event.", r => r.Value.Time.Seconds, "s")
+            .Column("window", "Number of the window in which it was committed.", r => r.Window.Number)
+            .Column("agent", "Name of the event's agent.", r => r.Run.NameOf(r.Value.Agent))
             .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
-            .Column("ordinal", "Which of the agent's events it is, from 0.", r => r.Value.Ordinal)
-            .Column("event", "What happened, such as TaskAwarded.", r => FormerRecord.NameOf(r.Value.Event))
+            .Column("ordinal", "Index among the agent's events, from 0.", r => r.Value.Ordinal)
+            .Column("event", "Event type, such as TaskAwarded.", r => FormerRecord.NameOf(r.Value.Event))
             .Optional("task", TaskIs, r => ExportedRun.SubjectOf(r.Value.Event)?.Number)
             .Optional("task_name", TaskNameIs, r => r.Run.NameOf(ExportedRun.SubjectOf(r.Value.Event)))
             .Column("data", AllFields, r => r.Run.JsonOf(r.Value.Event));
 
     public static ExportTable<ExportRow<MessageRecord>> Messages { get; } =
         new ExportTable<ExportRow<MessageRecord>>(
-            "messages", "A message of a negotiation that was sent, or one that was received: one that arrives is two "
-            + "rows, one that is lost is one.")
-            .Column("time_s", "Simulated time at which it was sent or reacted to.", r => r.Value.Time.Seconds, "s")
-            .Column("window", "The number of the window in which that was.", r => r.Window.Number)
+            "messages", "One row per negotiation message sent, and one per message received: a delivered message has "
+            + "two rows, a lost message has one.")
+            .Column("time_s", "Simulated time at which it was sent or handled.", r => r.Value.Time.Seconds, "s")
+            .Column("window", "Number of the window of that time.", r => r.Window.Number)
             .Column("agent", "The agent that sent or received it.", r => r.Run.NameOf(r.Value.Agent))
             .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
             .Column("direction", "sent or received.", r => r.Value.IsSent ? "sent" : "received")
             .Column(
-                "peer", "The receiver of what was sent, the sender of what was received.",
+                "peer", "The receiver of a sent message, or the sender of a received one.",
                 r => r.Run.NameOf(r.Value.Peer))
             .Column("peer_id", "The peer's number.", r => r.Value.Peer.Index)
-            .Column("message", "What it is, such as Propose.", r => FormerRecord.NameOf(r.Value.Message))
+            .Column("message", "Message type, such as Propose.", r => FormerRecord.NameOf(r.Value.Message))
             .Optional("task", TaskIs, r => ExportedRun.ConversationOf(r.Value)?.Task.Number)
             .Optional("task_name", TaskNameIs, r => r.Run.NameOf(ExportedRun.ConversationOf(r.Value)?.Task))
             .Optional(
-                "conversation", "Which conversation it belongs to: number of the initiator, number of the task, "
-                + "announcement of it.", r => ExportedRun.ConversationOf(r.Value)?.ToString())
+                "conversation", "Conversation id: the number of the initiator, the number of the task, and that of "
+                + "the announcement.", r => ExportedRun.ConversationOf(r.Value)?.ToString())
             .Optional(
-                "round", "Which round of the conversation or auction.",
+                "round", "Round of the conversation or auction.",
                 r => RecordProperty.Find(r.Value.Message, "Round") as int?)
             .Column("data", AllFields, r => r.Run.JsonOf(r.Value.Message));
 
     public static ExportTable<ExportRow<BodySample>> Trajectories { get; } =
-        new ExportTable<ExportRow<BodySample>>("trajectories", "Where an agent was when positions were sampled.")
+        new ExportTable<ExportRow<BodySample>>("trajectories", "One row per sampled position of an agent.")
             .Column("time_s", "Simulated time.", r => r.Window.End.Seconds, "s")
             .Column("agent", "The agent.", r => r.Run.NameOf(r.Value.Agent))
             .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
@@ -65,43 +65,43 @@ internal static class ExportTables
             .Column("z_m", "Position along z, to the millimetre.", r => r.Value.Position.Z, "m");
 
     public static ExportTable<ExportRow<KeyValuePair<string, double>>> Metrics { get; } =
-        new ExportTable<ExportRow<KeyValuePair<string, double>>>("metrics", "A figure of the whole run.")
-            .Column("name", "The figure's name, such as tasks.response.seconds.p95.", r => r.Value.Key)
-            .Column("value", "Its value, in the unit of the next column.", r => r.Value.Value)
+        new ExportTable<ExportRow<KeyValuePair<string, double>>>("metrics", "One row per metric of the run.")
+            .Column("name", "Metric name, such as tasks.response.seconds.p95.", r => r.Value.Key)
+            .Column("value", "Value, in the unit of the next column.", r => r.Value.Value)
             .Optional(
-                "unit", "Its unit; 1 for shares of one; nothing for counts and numbers in the scenario's own unit.",
+                "unit", "Unit; 1 for fractions; missing for counts and for values in the scenario's own unit.",
                 r => MetricUnit.Of(r.Value.Key));
 
     public static ExportTable<ExportRow<AgentId>> Agents { get; } =
-        new ExportTable<ExportRow<AgentId>>("agents", "An agent that ever was.")
-            .Column("agent_id", "Its number, from 0.", r => r.Value.Index)
-            .Column("agent", "Its name, unique in the run.", r => r.Run.NameOf(r.Value))
+        new ExportTable<ExportRow<AgentId>>("agents", "One row per agent that existed during the run.")
+            .Column("agent_id", "Agent number, from 0.", r => r.Value.Index)
+            .Column("agent", "Agent name, unique in the run.", r => r.Run.NameOf(r.Value))
             .Optional(
-                "squad", "The squad that supervises it; nothing for agents that were spawned.",
+                "squad", "The squad that supervises it; missing for spawned agents.",
                 r => r.Run.SquadOf(r.Value));
 
     public static ExportTable<ExportRow<TaskRecord>> Tasks { get; } =
-        new ExportTable<ExportRow<TaskRecord>>("tasks", "A task as the ledger has it at the end of the run.")
-            .Column("task", "Its number.", r => r.Value.Id.Number)
-            .Column("task_name", "Its name, unique in the run.", r => r.Value.Name)
-            .Column("state", "How it ended, or where it stood: " + States() + ".", r => r.Value.State.Word())
+        new ExportTable<ExportRow<TaskRecord>>("tasks", "One row per task, with its state at the end of the run.")
+            .Column("task", "Task number.", r => r.Value.Id.Number)
+            .Column("task_name", "Task name, unique in the run.", r => r.Value.Name)
+            .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.State.Word())
             .Column("release_s", "When it became known.", r => r.Value.Release.Seconds, "s")
             .Column("announced_s", "When it was first announced.", r => r.Value.AnnouncedAt.Seconds, "s")
             .Optional("awarded_s", "When it was first awarded.", r => Seconds(r.Value.FirstAwardAt), "s")
             .Optional("started_s", "When the last attempt began.", r => Seconds(r.Value.StartedAt), "s")
             .Optional(
-                "ended_s", "When it came to a final state; of a done task, when the work ended.",
+                "ended_s", "When it reached a final state; for a done task, when the work ended.",
                 r => Seconds(r.Value.EndedAt), "s")
-            .Optional("due_s", "When it should be done.", r => Seconds(r.Value.Due), "s")
+            .Optional("due_s", "Due time.", r => Seconds(r.Value.Due), "s")
             .Optional(
-                "agent", "Who did it, or held it at the end.",
+                "agent", "The agent that did it, or held it at the end.",
                 r => r.Value.Holder == AgentId.None ? null : r.Run.NameOf(r.Value.Holder))
             .Optional("agent_id", NumberIs, r => r.Value.Holder == AgentId.None ? null : (int?)r.Value.Holder.Index)
-            .Column("attempts", "Awards.", r => r.Value.Attempts)
-            .Column("reannouncements", "How often an agent was sought again.", r => r.Value.Reannouncements)
+            .Column("attempts", "Number of awards.", r => r.Value.Attempts)
+            .Column("reannouncements", "Number of re-announcements.", r => r.Value.Reannouncements)
             .Optional(
-                "reason", "Why the last attempt, or the task, came to nothing; of a done task, why an earlier attempt "
-                + "did.", r => r.Value.Reason);
+                "reason", "Why the last attempt or the task did not succeed; for a done task, why an earlier attempt "
+                + "did not.", r => r.Value.Reason);
 
     private static string States() => string.Join(", ", Enum.GetValues<TaskState>().Select(s => s.Word()));
 

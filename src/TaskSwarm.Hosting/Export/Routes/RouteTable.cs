@@ -19,28 +19,28 @@ internal static class RouteTable
     /// <param name="map">Where on the Earth the positions are; null: positions are in metres.</param>
     public static ExportTable<RouteRow> Of(IReadOnlyList<string> dimensions, MapProjection? map)
     {
-        ExportTable<RouteRow> table = new ExportTable<RouteRow>("routes", "A stop of a vehicle, or an order not done.")
+        ExportTable<RouteRow> table = new ExportTable<RouteRow>("routes", "One row per stop or unserved order.")
             .Optional("vehicle", "The vehicle.", r => r.Tour?.Vehicle)
-            .Optional("tour", "Which of the vehicle's tours it is, from 1.", r => r.Tour?.Tour)
-            .Optional("stop", "Which stop of the tour it is; the start is 0.", r => r.Number)
+            .Optional("tour", "Number of the vehicle's tour, from 1.", r => r.Tour?.Tour)
+            .Optional("stop", "Number of the stop in the tour; the start is 0.", r => r.Number)
             .Column("what", $"start, pickup, delivery, visit, break, charge, end, or {Undone}.", r => r.What)
             .Optional("order", "The order's name.", r => r.Order?.Name)
             .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
             .Optional("begin", "When service began.", r => r.IsServed ? r.Stop?.Began : null)
             .Optional("departure", "When the vehicle left.", r => r.Stop?.Left)
-            .Optional("window_from", "When service was allowed to begin.", r => r.Stop?.Opens)
-            .Optional("window_to", "When service had to begin at the latest.", r => r.Stop?.Closes)
-            .Optional("late_min", "By how much it began too late.", r => r.LateMinutes, "min");
+            .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
+            .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
+            .Optional("late_min", "Lateness of the start of service.", r => r.LateMinutes, "min");
         for (int d = 0; d < dimensions.Count; d++)
         {
             int dimension = d;
             table.Optional(
-                "load_" + dimensions[d], "What is aboard after the stop, a column for each dimension of loads.",
+                "load_" + dimensions[d], "Load aboard after the stop; one column per load dimension.",
                 r => r.Stop?.Aboard[dimension]);
         }
 
-        table.Optional("leg_km", "Way since the stop before.", r => Kilometres(r.Stop?.Metres), "km")
-            .Optional("total_km", "Way of the vehicle so far.", r => Kilometres(r.Metres), "km");
+        table.Optional("leg_km", "Distance from the previous stop.", r => Kilometres(r.Stop?.Metres), "km")
+            .Optional("total_km", "Distance driven by the vehicle so far.", r => Kilometres(r.Metres), "km");
         return (map is null
             ? table.Column("x_m", "Position: metres east.", r => Math.Round(r.Place.X, MetreDigits), "m")
                 .Column("y_m", "Position: metres north.", r => Math.Round(r.Place.Y, MetreDigits), "m")
