@@ -167,12 +167,12 @@ public sealed record DivisibleTask(int Task, int LeastParts, int GreatestParts, 
 /// </summary>
 [Section("stragglers")]
 public sealed record StragglerModel(
-    [Field("share of tasks that take longer than they should", Unit = "%")] double Share,
+    [Field("share of tasks that take longer than expected", Unit = "%")] double Share,
     [Field(
-        "how many times longer, from and to", Min = 1, Max = 1000, MinItems = 2, MaxItems = 2, Default = "[2, 4]")]
+        "range of the slowdown factor", Min = 1, Max = 1000, MinItems = 2, MaxItems = 2, Default = "[2, 4]")]
     IReadOnlyList<double> Factor,
     [Field(
-        "a task that has run for so many times its expected duration is taken back when another unit is idle; 0: never",
+        "multiple of its expected duration after which a task is taken back if another unit is idle; 0: never",
         Min = 0, Max = 1000, Default = 0)]
     double TakeBackAfter) : ICheckedSection
 {

@@ -6,27 +6,27 @@ namespace TaskSwarm.Policies;
 /// </summary>
 [Section("the learning")]
 public sealed record LearningSection(
-    [Field("how agents learn", Default = "ppo")] LearningAlgorithm Algorithm,
-    [Field("whether they learn in this run", Default = false)] bool Train,
-    [Field("episodes of a run in which they learn", Min = 1, Max = 100_000_000, Default = 100)] int Episodes,
+    [Field("learning algorithm", Default = "ppo")] LearningAlgorithm Algorithm,
+    [Field("whether agents train in this run", Default = false)] bool Train,
+    [Field("number of training episodes in a run", Min = 1, Max = 100_000_000, Default = 100)] int Episodes,
     [Field(
-        "an ONNX file from an observation to the probabilities, logits or values of actions, relative to the scenario; "
-        + "{agent} in it stands for the agent's name")]
+        "ONNX file that maps an observation to action probabilities, logits or values, relative to the scenario; "
+        + "{agent} stands for the agent's name")]
     Located<string>? Policy,
-    [Field("how actions follow from the policy; sampled with ppo, otherwise best")] ActionSelection? Actions,
+    [Field("action selection (default: sampled with ppo, otherwise best)")] ActionSelection? Actions,
     [Field(
-        "units of each hidden layer; with ppo 64, 64, with dqn 20, 20", Min = 1, Max = 10_000, MaxItems = 10)]
+        "units per hidden layer (default: 64, 64 with ppo; 20, 20 with dqn)", Min = 1, Max = 10_000, MaxItems = 10)]
     IReadOnlyList<int>? Hidden,
-    [Field("learning rate; with ppo 0.0005, with dqn 0.001, with q-learning 0.1", Above = 0, Max = 1)] double? Rate,
-    [Field("how much a reward counts one decision later; with ppo 0.99, otherwise 0.95", Min = 0, Max = 1)]
+    [Field("learning rate (default: ppo 0.0005, dqn 0.001, q-learning 0.1)", Above = 0, Max = 1)] double? Rate,
+    [Field("discount factor per decision (default: 0.99 with ppo, otherwise 0.95)", Min = 0, Max = 1)]
     double? Discount,
-    [Field("decisions in a gradient step; with ppo 1024, with dqn 64", Min = 1, Max = 1_000_000)] int? Batch,
-    [Field("the greatest length of a gradient; with ppo 0.5, with dqn 5", Above = 0, Max = 1e9)] double? GradientNorm,
-    [Field("what only ppo has")] PpoSection? Ppo,
-    [Field("what only dqn has")] DqnSection? Dqn,
-    [Field("when to try random actions; for dqn and q-learning")] ExplorationSection? Exploration,
+    [Field("decisions per gradient step (default: 1024 with ppo, 64 with dqn)", Min = 1, Max = 1_000_000)] int? Batch,
+    [Field("maximum gradient norm (default: 0.5 with ppo, 5 with dqn)", Above = 0, Max = 1e9)] double? GradientNorm,
+    [Field("settings for ppo only")] PpoSection? Ppo,
+    [Field("settings for dqn only")] DqnSection? Dqn,
+    [Field("schedule of random actions, for dqn and q-learning")] ExplorationSection? Exploration,
     [Field(
-        "with q-learning, observations that are rounded to the same multiple of it are the same state", Above = 0,
+        "for q-learning: observations that round to the same multiple of this are one state", Above = 0,
         Max = 1e9, Default = 1)]
     double Resolution) : ICheckedSection
 {
@@ -131,27 +131,27 @@ public enum ActionSelection
 [Section("the settings of ppo")]
 public sealed record PpoSection(
     [Field("decisions of each agent between updates", Min = 1, Max = 1_000_000, Default = 64)] int Steps,
-    [Field("passes over them in an update", Min = 1, Max = 1000, Default = 4)] int Epochs,
-    [Field("range of the probability ratio around 1 that counts", Above = 0, Max = 10, Default = 0.2)] double Clip,
+    [Field("passes over the decisions per update", Min = 1, Max = 1000, Default = 4)] int Epochs,
+    [Field("clipping range of the probability ratio around 1", Above = 0, Max = 10, Default = 0.2)] double Clip,
     [Field("lambda of generalised advantage estimation", Min = 0, Max = 1, Default = 0.95)] double Lambda,
-    [Field("weight of the entropy at the start", Min = 0, Max = 10, Default = 0.03)] double Entropy,
-    [Field("weight of the entropy in the end", Min = 0, Max = 10, Default = 0.001)] double FinalEntropy,
-    [Field("part of the training in which it falls", Unit = "%", Above = 0, Default = 0.6)] double EntropyUntil,
-    [Field("share of the learning rate that is left in the end", Unit = "%", Default = 0.05)] double FinalRate);
+    [Field("initial entropy weight", Min = 0, Max = 10, Default = 0.03)] double Entropy,
+    [Field("final entropy weight", Min = 0, Max = 10, Default = 0.001)] double FinalEntropy,
+    [Field("share of training with falling entropy weight", Unit = "%", Above = 0, Default = 0.6)] double EntropyUntil,
+    [Field("final learning rate, as a share of the initial one", Unit = "%", Default = 0.05)] double FinalRate);
 
 /// <summary>The section <c>dqn</c>.</summary>
 [Section("the settings of dqn")]
 public sealed record DqnSection(
-    [Field("decisions that an agent remembers", Min = 2, Max = 10_000_000, Default = 5000)] int Memory,
+    [Field("size of an agent's replay buffer, in decisions", Min = 2, Max = 10_000_000, Default = 5000)] int Memory,
     [Field("updates after which the target network is replaced", Min = 1, Max = 1_000_000, Default = 10)]
     int TargetEvery,
-    [Field("share of the mean square of gradients that RMSprop keeps", Unit = "%", Max = 0.9999, Default = 0.9)]
+    [Field("RMSprop's decay factor for the mean square of gradients", Unit = "%", Max = 0.9999, Default = 0.9)]
     double SquareDecay);
 
 /// <summary>The section <c>exploration</c>.</summary>
 [Section("the exploration")]
 public sealed record ExplorationSection(
     [Field("random decisions at the start", Min = 0, Max = 100_000_000, Default = 1000)] int WarmUp,
-    [Field("probability of a random action after them", Unit = "%", Default = 0.1)] double First,
-    [Field("factor on it at each decision", Above = 0, Max = 1, Default = 0.995)] double Decay,
-    [Field("its minimum", Unit = "%", Default = 0.01)] double Last);
+    [Field("probability of a random action after the warm-up", Unit = "%", Default = 0.1)] double First,
+    [Field("factor on that probability per decision", Above = 0, Max = 1, Default = 0.995)] double Decay,
+    [Field("minimum probability of a random action", Unit = "%", Default = 0.01)] double Last);

@@ -13,30 +13,30 @@ namespace TaskSwarm.Crews;
 public sealed record ConditionModel(
     [Agents("the machines")] IReadOnlyList<Located<string>> On,
     [Field(
-        "mean work until a machine is worn out: then its degradation is 100%", Above = "0s", Max = "3650d")]
+        "mean operating time until a machine is worn out (100% degradation)", Above = "0s", Max = "3650d")]
     SimDuration Life,
-    [Field("mean work between two breakdowns of a new machine", Above = "0s", Max = "3650d")] SimDuration Mtbf,
+    [Field("mean operating time between failures of a new machine", Above = "0s", Max = "3650d")] SimDuration Mtbf,
     [Field(
-        "mean time of a repair, exponentially distributed; each takes at least a heartbeat", Above = "0s",
+        "mean time to repair, exponentially distributed; at least one heartbeat each", Above = "0s",
         Max = "365d")]
     SimDuration Mttr,
-    [Field("how long maintenance takes; then the machine is as new", Above = "0s", Max = "365d")] SimDuration Takes,
+    [Field("duration of maintenance, which leaves the machine as new", Above = "0s", Max = "365d")] SimDuration Takes,
     [Field(
-        "maintenance follows when the measured degradation has reached this; never if left out", Above = 0,
+        "measured degradation that triggers maintenance (default: never)", Above = 0,
         Max = "1000%")]
     double? Threshold,
     [Field(
-        "how many times more often a worn-out machine breaks down than a new one", Min = 1, Max = 1_000_000,
+        "failure rate of a worn-out machine relative to a new one", Min = 1, Max = 1_000_000,
         Default = 20)]
     double Risk,
-    [Field("standard deviation of the degradation after a life", Min = "1%", Max = "300%", Default = "30%")]
+    [Field("standard deviation of the degradation after one life", Min = "1%", Max = "300%", Default = "30%")]
     double Spread,
     [Field("standard deviation of a measurement", Max = "100%", Default = "0%")] double Noise,
     [Field(
-        "after how much work the condition is measured; after each operation if left out", Max = "3650d",
+        "operating time between measurements (default: after each operation)", Max = "3650d",
         Default = "0s")]
     SimDuration Every,
-    [Field("how long a measurement stops the machine", Max = "365d", Default = "0s")] SimDuration Inspection)
+    [Field("downtime per measurement", Max = "365d", Default = "0s")] SimDuration Inspection)
 {
     // The rate doubles again and again beyond the end of a life; a bound keeps times positive.
     private const double MostDegradation = 10;

@@ -37,15 +37,15 @@ public sealed partial record CrewPlan
 /// </summary>
 [Section("the buffers")]
 public sealed record OutputBuffer(
-    [Field("how many finished parts can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
+    [Field("number of finished parts that can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
     int Size,
     [Field(
-        "after so long a waiting part is set aside, so that machines that wait for each other go on", Above = "0s",
+        "waiting time after which a part is set aside, to resolve deadlocks between machines", Above = "0s",
         Max = "3650d", Default = "1h")]
     SimDuration Longest);
 
 /// <summary>The section <c>wear</c>: an agent that has worked for some time is maintained before it goes on.</summary>
 [Section("the wear")]
 public sealed record WearModel(
-    [Field("after how much work a machine is maintained", Above = "0s", Max = "3650d")] SimDuration After,
-    [Field("how long that takes", Above = "0s", Max = "365d")] SimDuration Takes);
+    [Field("operating time between maintenance stops", Above = "0s", Max = "3650d")] SimDuration After,
+    [Field("duration of maintenance", Above = "0s", Max = "365d")] SimDuration Takes);

@@ -8,8 +8,8 @@ namespace TaskSwarm.Crews;
 /// </summary>
 [Section("the shifts")]
 public sealed record ShiftCalendar(
-    [Field("after how long the shifts repeat", Above = "0s", Max = "3650d", Default = "1d")] SimDuration Every,
-    [Field("when work may begin, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
+    [Field("period with which the shifts repeat", Above = "0s", Max = "3650d", Default = "1d")] SimDuration Every,
+    [Field("shifts in which work may start, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
     : ICheckedSection
 {
     /// <summary>The first time at or after another that is in a shift.</summary>
@@ -82,5 +82,5 @@ public sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
 /// <summary>An entry of <c>shifts.open</c>.</summary>
 [Section("a shift")]
 public sealed record Shift(
-    [Field("its beginning, from the opening", Max = "3650d")] SimDuration From,
-    [Field("how long it lasts", Above = "0s", Max = "3650d")] SimDuration For);
+    [Field("start of the shift, from the opening", Max = "3650d")] SimDuration From,
+    [Field("length of the shift", Above = "0s", Max = "3650d")] SimDuration For);

@@ -10,9 +10,9 @@ namespace TaskSwarm.Scenarios.Format;
 /// <example><code>
 /// [Section("the couriers")]
 /// public sealed record CourierSection(
-///     [Field("how many start here", Min = 1, Max = 10_000)] int Count,
-///     [Field("how fast they drive", Above = "0m/s", Default = "20km/h")] double Speed,
-///     [Field("when they go home; never if left out")] SimDuration? Until);
+///     [Field("number of couriers", Min = 1, Max = 10_000)] int Count,
+///     [Field("driving speed", Above = "0m/s", Default = "20km/h")] double Speed,
+///     [Field("end of their shift (default: never)")] SimDuration? Until);
 /// </code></example>
 /// <param name="description">One sentence for users; editors show it.</param>
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]

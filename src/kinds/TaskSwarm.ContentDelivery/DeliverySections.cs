@@ -53,7 +53,7 @@ internal sealed record DeliverySection(
 /// <remarks>Measured Zipf exponents of web caches are 0.64 to 0.83 (Breslau et al., INFOCOM 1999).</remarks>
 [Section("the contents")]
 internal sealed record ContentSection(
-    [Field("how many contents there are", Min = 1, Max = 1_000_000, Default = 100)] int Count,
+    [Field("number of contents", Min = 1, Max = 1_000_000, Default = 100)] int Count,
     [Field("size of each content", Default = "1MB")] ContentSize Size,
     [Field(
         "exponent of Zipf's law: the content of rank r is asked for in proportion to 1 / r^exponent", Min = 0, Max = 10,
@@ -63,9 +63,9 @@ internal sealed record ContentSection(
 /// <summary>The field <c>contents.size</c>: one size, or minimum and maximum.</summary>
 [Section("sizes")]
 internal sealed record ContentSize(
-    [Field("size of the smallest", Above = "0B", Max = ContentSize.Largest)] long From,
+    [Field("size of the smallest content", Above = "0B", Max = ContentSize.Largest)] long From,
     [Field(
-        "size of the largest; sizes are evenly distributed between", Above = "0B", Max = ContentSize.Largest)]
+        "size of the largest content; sizes are uniformly distributed", Above = "0B", Max = ContentSize.Largest)]
     long To) : IShaped<ContentSize>, ICheckedSection
 {
     /// <summary>The size of a message, header included, is a 31-bit number.</summary>

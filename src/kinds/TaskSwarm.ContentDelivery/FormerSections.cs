@@ -24,6 +24,6 @@ internal sealed record FormerMembers(
     [Ignored] object? Power,
     [Ignored] object? Price);
 
-[Variants("a collaboration", typeof(FormerCollaboration), Key = "protocol", Description = "which protocol")]
+[Variants("a collaboration", typeof(FormerCollaboration), Key = "protocol", Description = "collaboration protocol")]
 [Section("content delivery", Word = "content-delivery")]
 internal sealed record FormerCollaboration([Inline] DeliverySection Delivery);

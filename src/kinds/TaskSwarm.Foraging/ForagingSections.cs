@@ -7,22 +7,22 @@ public sealed record ForagingSections(
     [Field("cells along each side of a field", Min = 5, Max = Percept.LargestField, Default = 8)] int Size,
     [Field("players on a field", Min = 1, Max = 8, Default = 2)] int Players,
     [Field("loads on a field at the start of an episode", Min = 1, Max = 8, Default = 2)] int Foods,
-    [Field("cells that a player sees in each direction; the whole field if left out", Min = 1, Max = 60)] int? Sight,
-    [Field("whether each load takes all players, or three if there are more", Default = false)] bool Coop,
+    [Field("sight range in cells, in each direction (default: the whole field)", Min = 1, Max = 60)] int? Sight,
+    [Field("whether each load needs all players, or three if there are more", Default = false)] bool Coop,
     [Field(
         "the highest level of a load without coop: the sum of the three lowest player levels, or one less as in most "
         + "publications", Default = "sum")]
     HighestLevel Levels,
-    [Field("what a player loses by lifting a load with too little help", Min = 0, Max = 1000, Default = 0)]
+    [Field("penalty for lifting a load with too little help", Min = 0, Max = 1000, Default = 0)]
     double Penalty,
-    [Field("fields, on which episodes take place at the same time", Min = 1, Max = 10_000, Default = 1)] int Fields,
-    [Field("episodes in all, if nobody learns", Min = 1, Max = 100_000_000, Default = 1)] int Episodes,
-    [Field("time of a step; while players learn, steps follow at once", Above = "0s", Max = "1h", Default = "1s")]
+    [Field("number of fields, which run episodes in parallel", Min = 1, Max = 10_000, Default = 1)] int Fields,
+    [Field("total number of episodes, without learning", Min = 1, Max = 100_000_000, Default = 1)] int Episodes,
+    [Field("duration of a step; during training, steps follow without delay", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration Step,
-    [Field("how long a field waits for the players; the silent ones then do nothing", Above = "0s", Max = "1h",
+    [Field("timeout for the players' actions; those that miss it do nothing", Above = "0s", Max = "1h",
         Default = "500ms")]
     SimDuration Patience,
-    [Field("how players learn, with the strategy learned", Default = "{}")] LearningSection Learning)
+    [Field("training settings for the strategy learned", Default = "{}")] LearningSection Learning)
     : ICheckedSection
 {
     internal FieldRules Rules => new(

@@ -5,39 +5,39 @@ namespace TaskSwarm.FormationFlight;
 internal sealed record FormationFlightSections(
     [Field("the drones")] DronesSection Drones,
     [Field("the wind", Default = "{}")] WindSection Wind,
-    [Field("what must not be touched", MaxItems = 10_000, Default = "[]")] IReadOnlyList<SolidObstacle> Obstacles,
+    [Field("obstacles to avoid", MaxItems = 10_000, Default = "[]")] IReadOnlyList<SolidObstacle> Obstacles,
     [Field("formations by name", MaxItems = 1000, Default = "{}")]
     IReadOnlyList<KeyValuePair<string, FormationPlan>> Formations,
-    [Field("how drones fly", Default = "{}")] ControlSection Control,
+    [Field("flight control", Default = "{}")] ControlSection Control,
     [Field("parameters of the control law flocking", Default = "{}")] FlockingParameters Flock,
-    [Field("what is flown; needed unless there is a search, a show or a flock")] MissionSection? Mission,
-    [Field("an area that is searched, before the mission's landing")] SearchSection? Search,
-    [Field("where drones may fly")] FenceSection? Fence,
+    [Field("mission to fly; required unless there is a search, a show or a flock")] MissionSection? Mission,
+    [Field("area to search before the mission's landing")] SearchSection? Search,
+    [Field("geofence: where drones may fly")] FenceSection? Fence,
     [Field("the ground station", Default = "{}")] GroundSection Ground);
 
 /// <summary>The section <c>ground</c>.</summary>
 [Section("the ground station")]
 internal sealed record GroundSection(
-    [Place("where it stands, for the range of the radio; among the pads if left out")] Vec3? At);
+    [Place("position, for the radio range (default: among the pads)")] Vec3? At);
 
 /// <summary>The section <c>drones</c>: number, flight performance and start positions.</summary>
 [Section("the drones")]
 internal sealed record DronesSection(
     [Field(
-        "how many drones there are, drone-01, drone-02, ...; one for each pad or path if left out", Min = 1,
+        "number of drones, named drone-01, drone-02, ... (default: one per pad or path)", Min = 1,
         Max = 100_000)]
     int? Count,
     [Field(
-        "places in a formation; drones beyond are spare. All drones have one if left out", Min = 1, Max = 100_000)]
+        "slots in a formation; further drones are spares (default: one per drone)", Min = 1, Max = 100_000)]
     int? Slots,
     [Field(
-        "full: mass, drag, limits and wind; ideal: drones move exactly as told, as linear theory has it",
+        "full: mass, drag, limits and wind; ideal: drones follow commands exactly, as in linear theory",
         Default = "full")]
     Dynamics Dynamics,
     [Inline] DroneModel Model,
-    [Field("how well drones know where they are: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
-    [Field("where the drones are at the start", Default = "{}")] StartSection Start,
-    [Field("a file with a show: a timed path for each drone, instead of a mission")] Located<string>? Paths)
+    [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
+    [Field("start positions", Default = "{}")] StartSection Start,
+    [Field("show file with a timed path for each drone, instead of a mission")] Located<string>? Paths)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -72,7 +72,7 @@ internal enum Dynamics
 /// <summary>Where the drones start: on a grid of pads, or scattered.</summary>
 [Section("the start")]
 internal sealed record StartSection(
-    [Place("middle of the pads; with a height above zero the drones start in the air", Default = "[0, 0, 0]")] Vec3 At,
+    [Place("centre of the pads; with a height above zero the drones start in the air", Default = "[0, 0, 0]")] Vec3 At,
     [Field(
         "distance between pads; when scattered, the smallest distance", Above = "0m", Max = "10km", Default = "6m")]
     double Spacing,
@@ -80,7 +80,7 @@ internal sealed record StartSection(
         "side of the square in which the drones are scattered at random; 0 for a grid of pads", Min = "0m",
         Max = "1000km", Default = "0m")]
     double Scatter,
-    [Place("the place of each drone, instead of a grid", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<Vec3>? Pads)
+    [Place("position of each drone, instead of a grid", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<Vec3>? Pads)
 {
     private const int MostTries = 1000;
 
@@ -138,10 +138,10 @@ internal sealed record StartSection(
 /// <summary>The section <c>wind</c>.</summary>
 [Section("the wind")]
 internal sealed record WindSection(
-    [Field("the steady wind: where to, and how fast", Min = "-60m/s", Max = "60m/s", Default = "[0, 0, 0]")] Vec3 Mean,
-    [Field("largest deviation on each level axis", Min = "0m/s", Max = "60m/s", Default = "0m/s")] double Gust,
+    [Field("velocity of the steady wind", Min = "-60m/s", Max = "60m/s", Default = "[0, 0, 0]")] Vec3 Mean,
+    [Field("maximum deviation on each horizontal axis", Min = "0m/s", Max = "60m/s", Default = "0m/s")] double Gust,
     [Field("size of a gust", Above = "0m", Max = "100km", Default = "40m")] double Scale,
-    [Field("time in which gusts change by themselves", Above = "0s", Default = "8s")] SimDuration Persistence)
+    [Field("time scale on which gusts change", Above = "0s", Default = "8s")] SimDuration Persistence)
 {
     public WindField Make(ulong seed) => new(
         Mean, Gust, Scale, Persistence.Seconds, StableHash.Combine(seed, StableHash.Of("wind")));
@@ -150,47 +150,47 @@ internal sealed record WindSection(
 /// <summary>The section <c>control</c>: control law, gains, periods and separation.</summary>
 [Section("the control")]
 internal sealed record ControlSection(
-    [Field("how formation is kept", Default = "virtual-structure")] ControlLaw Law,
+    [Field("control law for keeping formation", Default = "virtual-structure")] ControlLaw Law,
     [Field(
         "approach speed for each metre from the slot; in consensus the gain on each neighbour; 1/s", Above = 0,
         Max = 1000, Default = 0.9)]
     Located<double> Gain,
     [Field(
-        "in consensus, the gain on the planned way of drones that hear the leader, 1/s", Min = 0, Max = 1000,
+        "in consensus, the gain on the planned path for drones that hear the leader, 1/s", Min = 0, Max = 1000,
         Default = 0)]
     double Pin,
-    [Field("braking that approaches count on", Above = "0m/s2", Default = "2m/s2")] double Deceleration,
+    [Field("deceleration assumed for approaches", Above = "0m/s2", Default = "2m/s2")] double Deceleration,
     [Field(
         "in consensus, which slots listen to each other: a named graph, or a list of pairs of slots",
         Default = "ring")]
     Located<GraphSection> Graph,
     [Field("control period", Above = "0s", Max = "10s", Default = "50ms")] Located<SimDuration> Tick,
     [Field(
-        "how often a drone's state is recorded: a multiple of the control period", Above = "0s", Max = "1h",
+        "interval at which a drone's state is recorded: a multiple of the control period", Above = "0s", Max = "1h",
         Default = "200ms")]
     SimDuration Sample,
-    [Field("how often the leader tells where the formation is", Above = "0s", Max = "1h", Default = "200ms")]
+    [Field("interval between the leader's formation position beacons", Above = "0s", Max = "1h", Default = "200ms")]
     SimDuration Beacon,
-    [Field("after this silence the leader is taken to be lost", Above = "0s", Max = "1h", Default = "1s")]
+    [Field("silence after which the leader counts as lost", Above = "0s", Max = "1h", Default = "1s")]
     SimDuration LeaderTimeout,
-    [Field("a drone that does not hear the ground station for so long flies home", Above = "0s", Default = "10s")]
+    [Field("time without contact to the ground station after which a drone flies home", Above = "0s", Default = "10s")]
     SimDuration LinkTimeout,
     [Field(
         "distance that drones keep from each other; 0 switches avoidance off", Min = "0m", Max = "1km",
         Default = "3m")]
     double Separation,
     [Field(
-        "distance that drones keep above and below each other; if left out 1.5 separations, or what the slots allow",
+        "vertical distance that drones keep from each other (default: 1.5 separations, or what the slots allow)",
         Min = "0m", Max = "1km")]
     double? Downwash,
     [Field("distance that drones keep from obstacles", Min = "0m", Max = "1km", Default = "3m")] double Clearance,
     [Field(
-        "how far drones sense each other; farther where braking needs it", Above = "0m", Max = "10km", Default = "25m")]
+        "sensing range between drones; extended where braking needs it", Above = "0m", Max = "10km", Default = "25m")]
     double Sensing,
-    [Field("closer than this is a collision", Above = "0m", Max = "100m", Default = "0.6m")] double Collision,
-    [Field("a drone this close to its slot is in it", Above = "0m", Max = "1km", Default = "1m")] double Tolerance,
-    [Field("what a bid for a slot counts", Default = "time")] BidMeasure Bid,
-    [Field("who is called for a slot; if left out, all in a small fleet and the matched drone in a large one")]
+    [Field("distance below which drones collide", Above = "0m", Max = "100m", Default = "0.6m")] double Collision,
+    [Field("position tolerance for being in a slot", Above = "0m", Max = "1km", Default = "1m")] double Tolerance,
+    [Field("cost measure of a bid for a slot", Default = "time")] BidMeasure Bid,
+    [Field("drones called for a slot (default: all in a small fleet, the matched drone in a large one)")]
     SlotCall? Call) : ICheckedSection
 {
     public void Check(SectionProblems problems)

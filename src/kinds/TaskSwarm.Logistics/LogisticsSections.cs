@@ -4,33 +4,33 @@ namespace TaskSwarm.Logistics;
 
 /// <summary>The scenario fields of this kind.</summary>
 internal sealed record LogisticsSections(
-    [Field("how long before the day the run begins; all times of the day count from its end", Default = "10min")]
+    [Field("planning time before the day starts; all times of the day count from its end", Default = "10min")]
     SimDuration Planning,
-    [Field("a Li-Lim or Solomon file with vehicles and requests, packed (.gz) or not")] string? Instance,
+    [Field("Li-Lim or Solomon file with vehicles and requests, plain or compressed (.gz)")] string? Instance,
     [Field(
         "cost of using a vehicle of the instance, in its units of length", Min = 0, Max = 1_000_000, Default = 1000)]
     double InstanceFixedCost,
     [Field(
-        "names and places of depots", MinItems = 1, MaxItems = 10_000, Min = "-20000km", Max = "20000km",
+        "names and locations of depots", MinItems = 1, MaxItems = 10_000, Min = "-20000km", Max = "20000km",
         Dimensions = 2)]
     IReadOnlyList<KeyValuePair<string, Vec3>>? Depots,
-    [Field("groups of vehicles that are alike", MinItems = 1, MaxItems = 10_000)]
+    [Field("groups of identical vehicles", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<VehicleGroup>? Vehicles,
-    [Field("what is to be moved", MinItems = 1)] IReadOnlyList<RequestDeclaration>? Requests,
+    [Field("transport requests", MinItems = 1)] IReadOnlyList<RequestDeclaration>? Requests,
     [Field("where and when vehicles are slower", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<JamDeclaration> Traffic,
-    [Field("how loads that are not picked up yet change hands", Default = "{}")] ReauctionSection Reauction,
+    [Field("re-auction of loads that have not been picked up yet", Default = "{}")] ReauctionSection Reauction,
     [Field("the best known plan, for comparison")] BestKnown? BestKnown,
-    [Field("travel times on roads, by profile and hour; straight lines if left out")] TravelSection? Travel,
-    [Field("as travel.matrix, but the day is planned on straight lines while the file is not there")]
+    [Field("travel times on roads, by profile and hour (default: straight lines)")] TravelSection? Travel,
+    [Field("like travel.matrix, but straight lines are used while the file is missing")]
     Located<string>? Matrix,
     [Field(
-        "names and places where vehicles with a chargeTime can charge on their way", MaxItems = 1000, Min = "-20000km",
+        "names and locations of chargers, for vehicles with a chargeTime", MaxItems = 1000, Min = "-20000km",
         Max = "20000km", Dimensions = 2)]
     IReadOnlyList<KeyValuePair<string, Vec3>>? Chargers,
-    [Field("on how many days in a row vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
-    [Field("false: a request that nobody can serve in its window stays undone", Default = true)] bool LateService,
-    [Field("a picture or GeoJSON below the map on which a run is watched; it changes no result")]
+    [Field("number of consecutive days on which vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
+    [Field("false: a request that cannot be served in its window stays unserved", Default = true)] bool LateService,
+    [Field("picture or GeoJSON shown below the map of a run; does not affect results")]
     BackgroundSection? Background)
     : ICheckedSection
 {
@@ -70,19 +70,19 @@ internal sealed record LogisticsSections(
 internal sealed record RequestDeclaration(
     [Name("name of the request")] Located<string> Name,
     [Field(
-        "how much is moved, dimension by dimension; nothing if left out", Min = 0, Max = 1_000_000_000, MinItems = 1,
+        "size of the load in each dimension (default: none)", Min = 0, Max = 1_000_000_000, MinItems = 1,
         MaxItems = LoadVector.MaxDimensions)]
     Located<Amounts>? Load,
-    [Field("where it is fetched; left out if it lies in a depot")] SiteDeclaration? Pickup,
-    [Field("where it goes; left out if it goes to a depot")] SiteDeclaration? Delivery,
-    [Field("when it becomes known, a time of the day; before the day if left out")] SimDuration? Release,
+    [Field("pickup stop; omit it if the load is in a depot")] SiteDeclaration? Pickup,
+    [Field("delivery stop; omit it if the load goes to a depot")] SiteDeclaration? Delivery,
+    [Field("time of day at which it becomes known (default: before the day)")] SimDuration? Release,
     [Name(
-        "without a pickup, the depot where it lies, or any: the first one where vehicles start if left out; without "
-        + "a delivery, the depot where it goes: that of its vehicle if left out")]
+        "without a pickup: the load's depot, or any (default: the first where vehicles start); without a delivery: the "
+        + "destination depot (default: that of its vehicle)")]
     Located<string>? Depot,
-    [Name("skills that its vehicle must have, all of them", OrSingle = true, MaxItems = 100)]
+    [Name("skills that its vehicle must all have", OrSingle = true, MaxItems = 100)]
     IReadOnlyList<Located<string>>? Requires,
-    [Field("less important requests give way to more important ones if not all fit", Default = "normal")]
+    [Field("priority; less important requests give way if not all fit", Default = "normal")]
     RequestPriority Priority) : ICheckedSection
 {
     /// <summary>Whether nothing is moved: a vehicle only visits the place.</summary>
@@ -114,17 +114,17 @@ internal enum RequestPriority
 /// <summary>A place of a request.</summary>
 [Section("a place of a request")]
 internal sealed record SiteDeclaration(
-    [Field("where: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
-    [Field("when service may begin, times of the day")] DayWindow? Window,
-    [Field("how long service takes", Max = "3650d", Default = "0s")] SimDuration Service,
+    [Field("location: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
+    [Field("time window for the start of service, as times of day")] DayWindow? Window,
+    [Field("service time", Max = "3650d", Default = "0s")] SimDuration Service,
     [Field("number in the plan that is written with --plan", Min = 1, Max = 10_000_000)] int? Node,
-    [Field("instead of window: several, of which service may begin in any", MinItems = 1, MaxItems = 100)]
+    [Field("several time windows, instead of window; service may start in any", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<DayWindow>? Windows,
-    [Field("time to park and get in, once for stops in a row at one place", Max = "1d", Default = "0s")]
+    [Field("time to park and get in, once for consecutive stops at one place", Max = "1d", Default = "0s")]
     SimDuration Setup,
-    [Field("whether its windows hold on each of the days", Default = false)] bool Daily,
+    [Field("whether its windows repeat every day", Default = false)] bool Daily,
     [Field("customer and address, for route sheets")] string? Address,
-    [Field("its number in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
+    [Field("id in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {
@@ -163,10 +163,10 @@ internal sealed record SiteDeclaration(
 /// <summary>An entry of <c>traffic</c>.</summary>
 [Section("a slow-down of traffic")]
 internal sealed record JamDeclaration(
-    [Field("from when to when, times of the day")] DayWindow During,
-    [Field("speeds are multiplied by it", Min = 0.01, Max = 1)] double Factor,
-    [Field("where it holds; everywhere if left out")] JamArea? Area,
-    [Agents("whom it slows: a name or pattern, or a list of them; all if left out")]
+    [Field("start and end, as times of day")] DayWindow During,
+    [Field("factor on speeds", Min = 0.01, Max = 1)] double Factor,
+    [Field("affected area (default: everywhere)")] JamArea? Area,
+    [Agents("affected vehicles: a name or pattern, or a list of them (default: all)")]
     IReadOnlyList<Located<string>>? Vehicles) : ICheckedSection
 {
     public void Check(SectionProblems problems) => During.Check(problems, nameof(During));
@@ -223,5 +223,5 @@ internal sealed record ReauctionSection(
 /// <summary>The best known solution of a scenario.</summary>
 [Section("the best known plan")]
 internal sealed record BestKnown(
-    [Field("how many vehicles the best known plan uses", Min = 1, Max = 1_000_000)] int Vehicles,
+    [Field("number of vehicles in the best known plan", Min = 1, Max = 1_000_000)] int Vehicles,
     [Field("length of the best known plan, in kilometres", Above = 0)] double Distance);

@@ -5,44 +5,44 @@ namespace TaskSwarm.Logistics;
 /// <summary>An entry of <c>vehicles</c>: a group of identical vehicles.</summary>
 [Section("a group of vehicles")]
 internal sealed record VehicleGroup(
-    [Name("name of the vehicle; with a count, what the numbered names begin with")] Located<string> Name,
-    [Field("how many there are", Min = 1, Max = 100_000, Default = 1)] int Count,
-    [Field("where they start, and end if no other end is given: the name of a depot, or a place")]
+    [Name("name of the vehicle; with a count, the prefix of numbered names")] Located<string> Name,
+    [Field("number of vehicles", Min = 1, Max = 100_000, Default = 1)] int Count,
+    [Field("start location, and the default end: the name of a depot, or a place")]
     Located<VehiclePlace> Depot,
     [Field(
-        "how fast they are on a free road; with a matrix only for estimates, and 40km/h if left out", Min = "0.01m/s",
+        "speed on a free road; with a matrix, only for estimates and 40km/h by default", Min = "0.01m/s",
         Max = "1000m/s")]
     double? Speed,
-    [Field("length of their way over the straight line; 1 for drones", Min = 1, Max = 10, Default = 1)] double Detour,
+    [Field("route length over straight-line distance; 1 for drones", Min = 1, Max = 10, Default = 1)] double Detour,
     [Field(
-        "what each can carry, dimension by dimension; everything if left out", Min = 0, Max = 1_000_000_000,
+        "capacity per vehicle in each dimension (default: unlimited)", Min = 0, Max = 1_000_000_000,
         MinItems = 1, MaxItems = LoadVector.MaxDimensions)]
     Located<Amounts>? Capacity,
-    [Field("how far each gets before it must be back", Above = "0m")] double? Range,
-    [Field("when they leave at the earliest and are back at the latest, times of the day")] DayWindow? Shift,
+    [Field("maximum distance before a vehicle must be back", Above = "0m")] double? Range,
+    [Field("earliest departure and latest return, as times of day")] DayWindow? Shift,
     [Field("time between two tours", Default = "0s")] SimDuration Turnaround,
-    [Field("cost of a kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
+    [Field("cost per kilometre", Min = 0.001, Max = 1_000_000, Default = 1)] double CostPerKm,
     [Field("cost of leaving the depot", Min = 0, Max = 1_000_000, Default = 0)] double FixedCost,
-    [Name("what it has or its driver can, for requests that require it", OrSingle = true, MaxItems = 1000)]
+    [Name("equipment and driver skills that requests can require", OrSingle = true, MaxItems = 1000)]
     IReadOnlyList<Located<string>>? Skills,
-    [Field("where their last tour ends: the name of a depot, a place, or last-stop; their depot if left out")]
+    [Field("end of the last tour: the name of a depot, a place, or last-stop (default: their depot)")]
     Located<VehiclePlace>? End,
     [Field(
         "wages for each hour from leaving the depot to the end of the tour, waiting included", Min = 0, Max = 1_000_000,
         Default = 0)]
     double CostPerHour,
-    [Field("most stops of each in its whole shift; loading in its own depot is none", Min = 1, Max = 1_000_000)]
+    [Field("maximum stops per vehicle and shift, not counting loading at its own depot", Min = 1, Max = 1_000_000)]
     int? MaxStops,
-    [Field("longest time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
+    [Field("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
     SimDuration? MaxDuty,
     [Field("breaks of their drivers", MinItems = 1, MaxItems = 10)] IReadOnlyList<BreakDeclaration>? Breaks,
-    [Name("which of the travel times are theirs, such as truck or bike")] Located<string>? Profile,
-    [Field("their speeds over those of the matrix", Min = 0.01, Max = 10, Default = 1)] double SpeedFactor,
-    [Field("cost of each hour of driving, beside wages", Min = 0, Max = 1_000_000, Default = 0)]
+    [Name("travel time profile, such as truck or bike")] Located<string>? Profile,
+    [Field("factor on the speeds of the matrix", Min = 0.01, Max = 10, Default = 1)] double SpeedFactor,
+    [Field("cost per hour of driving, in addition to wages", Min = 0, Max = 1_000_000, Default = 0)]
     double CostPerDrivingHour,
     [Field("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]
     SimDuration? ChargeTime,
-    [Field("number of the first of them in plans for VROOM", Min = 0)] long? Id)
+    [Field("id of the first vehicle in plans for VROOM", Min = 0)] long? Id)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
@@ -107,9 +107,9 @@ internal sealed record VehicleGroup(
 /// <summary>An entry of <c>breaks</c>.</summary>
 [Section("a break")]
 internal sealed record BreakDeclaration(
-    [Field("when it may begin, times of the day")] DayWindow Window,
-    [Field("how long it lasts", Above = "0s", Max = "1d")] SimDuration Duration,
-    [Field("its number in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
+    [Field("time window for the start of the break, as times of day")] DayWindow Window,
+    [Field("duration of the break", Above = "0s", Max = "1d")] SimDuration Duration,
+    [Field("id in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
 {
     public void Check(SectionProblems problems) => Window.Check(problems, nameof(Window));
 }

@@ -25,7 +25,7 @@ internal sealed record CollaborationSections(
 [Variants(
     "a collaboration", typeof(FederatedSection), typeof(ConsensusSection), typeof(FusionSection),
     typeof(ServingSection), typeof(ShardTrainingSection), typeof(GossipSection), typeof(DataSharingSection),
-    Key = "protocol", Description = "which protocol")]
+    Key = "protocol", Description = "collaboration protocol")]
 internal abstract record ProtocolSection
 {
     /// <summary>Names of the protocol's agents other than members.</summary>

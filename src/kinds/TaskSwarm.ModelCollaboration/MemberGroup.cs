@@ -18,14 +18,14 @@ internal sealed record MemberGroup(
     [Field("probability that it silently ignores a request", Default = "0%")] double DropOut,
     [Field("requests that take longer than expected")] StragglerModel? Stragglers,
     [Field("a poisoning attack by these members")] PoisoningAttack? Poison,
-    [Layers("units of each hidden layer of its own model; default: those of model")] IReadOnlyList<int>? Hidden,
+    [Layers("units per hidden layer of its own model (default: those of model)")] IReadOnlyList<int>? Hidden,
     [Field(
-        "the classes that it trains on; default: all", Min = 0, Max = 255, MinItems = 1,
+        "the classes that it trains on (default: all)", Min = 0, Max = 255, MinItems = 1,
         MaxItems = 256)]
     IReadOnlyList<int>? Classes,
     [Field("a pretrained ONNX model, used as it is or as a feature extractor")]
     Located<OnnxSection>? Onnx,
-    [Field("maximum number of training images; default: its whole share", Min = 1, Max = 1_000_000)] int? Images,
+    [Field("maximum number of training images (default: its whole share)", Min = 1, Max = 1_000_000)] int? Images,
     [Field("inference requests that arrive at it; protocol serving")] RequestSection? Cases,
     [Field("power draw while it computes, watts; protocol serving", Min = 0, Max = 1e9, Default = 0)]
     double Power,
@@ -182,20 +182,20 @@ internal sealed record OnnxSection(
         "meaning of its output; default: probabilities if its last operator is Softmax or Sigmoid, or else logits. "
         + "With features each member trains a classifier on the output")]
     OnnxOutput? Output = null,
-    [Field("name of the output to use; default: the first floating-point one")] string? Result = null,
+    [Field("name of the output to use (default: the first floating-point one)")] string? Result = null,
     [Field("values of its other inputs, such as a sample rate", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<KeyValuePair<string, double>>? Inputs = null,
     [Field(
-        "height and width to which images are scaled, if it takes any size; default: their own", Min = 1, Max = 4096,
+        "height and width to which images are scaled, if it takes any size (default: their own)", Min = 1, Max = 4096,
         MinItems = 2, MaxItems = 2)]
     IReadOnlyList<int>? Size = null,
     [Field("the value of a white pixel", Above = 0, Max = 1e6, Default = 1)] double White = 1,
     [Field(
-        "subtracted from pixels, one number or one for each colour; default: 0", Min = -1e6, Max = 1e6, MinItems = 1,
+        "subtracted from pixels, one number or one for each colour (default: 0)", Min = -1e6, Max = 1e6, MinItems = 1,
         MaxItems = 3, OrSingle = true)]
     IReadOnlyList<double>? Mean = null,
     [Field(
-        "then divides pixels, one number or one for each colour; default: 1", Above = 0, Max = 1e6,
+        "then divides pixels, one number or one for each colour (default: 1)", Above = 0, Max = 1e6,
         MinItems = 1, MaxItems = 3, OrSingle = true)]
     IReadOnlyList<double>? Deviation = null,
     [Field(
@@ -204,7 +204,7 @@ internal sealed record OnnxSection(
     int? Window = null,
     [Field("numbers before each window that are passed again", Min = 0, Max = 10_000_000, Default = 0)] int Overlap = 0,
     [Field(
-        "floating-point operations per example; default: two per weight", Min = 1,
+        "floating-point operations per example (default: two per weight)", Min = 1,
         Max = 1e15)]
     double? Operations = null) : IShaped<OnnxSection>
 {

@@ -10,17 +10,17 @@ internal sealed record TrafficSections(
     [Field("roads, each in one direction; traffic keeps to the right", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<RoadSection> Roads,
     [Field("the signals", Default = "{}")] SignalSection Signals,
-    [Field("types of vehicles beside car", MaxItems = 1000, Default = "[]")] IReadOnlyList<VehicleType> Types,
-    [Field("vehicles and where they drive", MinItems = 1, MaxItems = 200_000)] IReadOnlyList<VehicleSection> Vehicles,
-    [Field("when the last vehicles may start; the end of the run if left out", Max = "3650d")] SimDuration? Until,
+    [Field("vehicle types other than car", MaxItems = 1000, Default = "[]")] IReadOnlyList<VehicleType> Types,
+    [Field("vehicles and their routes", MinItems = 1, MaxItems = 200_000)] IReadOnlyList<VehicleSection> Vehicles,
+    [Field("latest departure time (default: the end of the run)", Max = "3650d")] SimDuration? Until,
     [Field(
-        "how drivers choose their way: given by the scenario; shortest on empty roads; current: again at each road, by "
-        + "the present travel times; booked: so that crossings expect them, and by what others have booked",
+        "route choice: given by the scenario; shortest on empty roads; current: replanned at each road by current "
+        + "travel times; booked: announced to crossings, allowing for others' bookings",
         Default = "given")]
     RouteChoice Routes,
-    [Field("what goes wrong on roads and at signals; crashes and cuts are faults", MaxItems = 10_000, Default = "[]")]
+    [Field("incidents on roads and at signals; crashes and cuts are faults", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<IncidentSection> Incidents,
-    [Field("how signals learn, with the strategy learned; an episode is as long as the run", Default = "{}")]
+    [Field("training of signals for the strategy learned; an episode is as long as the run", Default = "{}")]
     LearningSection Learning) : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -58,22 +58,22 @@ internal sealed record GridSection(
 /// <summary>An entry of <c>crossings</c>.</summary>
 [Section("a crossing")]
 internal sealed record CrossingSection(
-    [Name("its name")] Located<string> Name,
-    [Field("its centre", Dimensions = 2, Unit = "m")] Vec3 At,
+    [Name("name of the crossing")] Located<string> Name,
+    [Field("centre of the crossing", Dimensions = 2, Unit = "m")] Vec3 At,
     [Field("distance from its centre to the stop lines", Above = "0m", Max = "1km", Default = "30m")] double Width,
     [Field(
-        "its phases, each with the green turns of roads by their names; if left out: opposite roads straight on, then "
-        + "left, then each road by itself", MaxItems = 100, Default = "[]")]
+        "phases, each with its green turns by road name (default: opposite roads straight on, then left, then each "
+        + "road by itself)", MaxItems = 100, Default = "[]")]
     IReadOnlyList<IReadOnlyList<KeyValuePair<string, IReadOnlyList<Turn>>>> Phases,
-    [Field("how many of the phases, from the first, the fixed program shows in turn; all if left out", Min = 1,
+    [Field("number of phases, from the first, that the fixed program cycles through (default: all)", Min = 1,
         Max = 100)]
     int? Cycle,
     [Field(
-        "the ways through it; if left out: from each road to all others but the one back, in the order of roads",
+        "permitted turns (default: from each road to all others except back, in the order of roads)",
         MaxItems = 1000, Default = "[]")]
     IReadOnlyList<TurnSection> Turns,
     [Field(
-        "what its signal shows in turn, instead of phases; one step with green for all is a crossing without a signal",
+        "signal program, instead of phases; a single step with green for all is a crossing without a signal",
         MaxItems = 100, Default = "[]")]
     IReadOnlyList<StepSection> Program) : ICheckedSection
 {
@@ -93,31 +93,31 @@ internal sealed record CrossingSection(
 /// <summary>An entry of <c>turns</c>.</summary>
 [Section("a turn")]
 internal sealed record TurnSection(
-    [Name("the road before the crossing")] Located<string> From,
-    [Name("the road behind it")] Located<string> To,
-    [Field("its direction, for the right of way; a U-turn is left")] Turn Turn,
-    [Field("the lanes from which it is taken, from the left; those for its direction if left out", Min = 1, Max = 20,
+    [Name("incoming road")] Located<string> From,
+    [Name("outgoing road")] Located<string> To,
+    [Field("direction, for the right of way; a U-turn counts as left")] Turn Turn,
+    [Field("lanes that it starts from, counted from the left (default: those for its direction)", Min = 1, Max = 20,
         MaxItems = 20, Default = "[]")]
     IReadOnlyList<int> Lanes);
 
 /// <summary>An entry of <c>program</c>.</summary>
 [Section("a step of a program")]
 internal sealed record StepSection(
-    [Field("how long it is shown", Max = "3650d")] SimDuration For,
+    [Field("duration of the step", Max = "3650d")] SimDuration For,
     [Field("the turns that have green, by their numbers from 1", Min = 1, Max = 1000, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<int> Green,
-    [Field("whether it only clears the crossing; controllers choose among the other steps", Default = false)]
+    [Field("whether it is a clearance step; controllers choose among the other steps", Default = false)]
     bool Clearing);
 
 /// <summary>An entry of <c>exits</c>.</summary>
 [Section("an exit")]
 internal sealed record ExitSection(
-    [Name("its name")] string Name, [Field("its place", Dimensions = 2, Unit = "m")] Vec3 At);
+    [Name("name of the exit")] string Name, [Field("position of the exit", Dimensions = 2, Unit = "m")] Vec3 At);
 
 /// <summary>An entry of <c>roads</c>.</summary>
 [Section("a road")]
 internal sealed record RoadSection(
-    [Name("its name; FROM.TO if left out")] string? Name,
+    [Name("name of the road (default: FROM.TO)")] string? Name,
     [Name("the crossing or exit where it begins")] Located<string> From,
     [Name("the crossing or exit where it ends")] Located<string> To,
     [Field("points between its ends", Dimensions = 2, Unit = "m", MaxItems = 1000, Default = "[]")]
@@ -126,7 +126,7 @@ internal sealed record RoadSection(
 
 [Section("lanes")]
 internal sealed record LaneSection(
-    [Field("its lanes from left to right, each by the turns that it serves", MinItems = 1, MaxItems = 20,
+    [Field("lanes from left to right, each with the turns that it serves", MinItems = 1, MaxItems = 20,
         Default = "[left, straight, right]")]
     IReadOnlyList<LaneUse> Lanes,
     [Field("width of a lane", Above = "0m", Max = "10m", Default = "4m")] double LaneWidth,
@@ -139,8 +139,8 @@ internal sealed record LaneSection(
 [Section("the signals")]
 internal sealed record SignalSection(
     [Field("green time of the fixed program", Min = "1s", Max = "1h", Default = "30s")] SimDuration Green,
-    [Field("yellow before each change", Min = "1s", Max = "1min", Default = "5s")] SimDuration Yellow,
-    [Field("how often max-pressure and learned control decide", Min = "1s", Max = "1h", Default = "10s")]
+    [Field("yellow time before each change", Min = "1s", Max = "1min", Default = "5s")] SimDuration Yellow,
+    [Field("decision interval of max-pressure and learned control", Min = "1s", Max = "1h", Default = "10s")]
     SimDuration Every,
     [Field("whether vehicles may always turn right where a crossing has no program", Default = true)]
     bool RightOnRed,
@@ -149,16 +149,16 @@ internal sealed record SignalSection(
 /// <summary>An entry of <c>vehicles</c>.</summary>
 [Section("vehicles")]
 internal sealed record VehicleSection(
-    [Name("what their names begin with", Default = "vehicle")] Located<string> Name,
-    [Name("their type", Default = VehicleType.Car)] Located<string> Type,
+    [Name("prefix of the vehicles' names", Default = "vehicle")] Located<string> Name,
+    [Name("vehicle type", Default = VehicleType.Car)] Located<string> Type,
     [Name("the exit or crossing where they start, instead of a route")] Located<string>? From,
-    [Name("the exit or crossing where they go")] Located<string>? To,
-    [Name("the roads on their way; gaps are filled by the shortest way", MaxItems = 10_000, Default = "[]")]
+    [Name("destination exit or crossing")] Located<string>? To,
+    [Name("roads of the route; gaps are filled with the shortest path", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<Located<string>> Route,
-    [Field("when the first starts; whole seconds", Max = "3650d", Default = "0s")] SimDuration At,
-    [Field("time until the next one; there is only one if left out", Above = "0s", Max = "3650d")] SimDuration? Every,
-    [Field("mean number an hour, at random times, instead of every", Above = 0, Max = 1e6)] double? PerHour,
-    [Field("when the last one may start, instead of until of the scenario", Max = "3650d")] SimDuration? Until)
+    [Field("departure of the first vehicle, in whole seconds", Max = "3650d", Default = "0s")] SimDuration At,
+    [Field("time between departures (default: a single vehicle)", Above = "0s", Max = "3650d")] SimDuration? Every,
+    [Field("mean vehicles per hour, at random times, instead of every", Above = 0, Max = 1e6)] double? PerHour,
+    [Field("latest departure, instead of the scenario's until", Max = "3650d")] SimDuration? Until)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -181,22 +181,22 @@ internal abstract record IncidentSection(SimDuration At, SimDuration? For);
 
 [Section("a closed lane")]
 internal sealed record ClosedLaneSection(
-    [Field("when", Max = "3650d")] SimDuration At,
-    [Field("how long; to the end if left out", Above = "0s", Max = "3650d")] SimDuration? For,
-    [Name("the road")] Located<string> Close,
-    [Field("its lane, from the left", Min = 1, Max = 20, Default = 1)] int Lane) : IncidentSection(At, For);
+    [Field("start time", Max = "3650d")] SimDuration At,
+    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Name("road with the closed lane")] Located<string> Close,
+    [Field("closed lane, counted from the left", Min = 1, Max = 20, Default = 1)] int Lane) : IncidentSection(At, For);
 
 [Section("a dark signal")]
 internal sealed record DarkSignalSection(
-    [Field("when", Max = "3650d")] SimDuration At,
-    [Field("how long; to the end if left out", Above = "0s", Max = "3650d")] SimDuration? For,
-    [Name("the crossing whose signal is dark: everybody gives way as without signals")] Located<string> Dark)
+    [Field("start time", Max = "3650d")] SimDuration At,
+    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Name("crossing whose signal fails: vehicles give way as without signals")] Located<string> Dark)
     : IncidentSection(At, For);
 
 [Section("a lying detector")]
 internal sealed record LyingDetectorSection(
-    [Field("when", Max = "3650d")] SimDuration At,
-    [Field("how long; to the end if left out", Above = "0s", Max = "3650d")] SimDuration? For,
-    [Name("the crossing whose detectors count wrongly")] Located<string> Detectors,
-    [Field("how many times the vehicles they count", Min = 0, Max = 1000, Default = 0)] double Factor)
+    [Field("start time", Max = "3650d")] SimDuration At,
+    [Field("duration (default: until the end)", Above = "0s", Max = "3650d")] SimDuration? For,
+    [Name("crossing whose detectors miscount")] Located<string> Detectors,
+    [Field("factor on their vehicle counts", Min = 0, Max = 1000, Default = 0)] double Factor)
     : IncidentSection(At, For);

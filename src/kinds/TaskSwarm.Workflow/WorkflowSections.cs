@@ -3,28 +3,28 @@ namespace TaskSwarm.Workflow;
 /// <summary>The scenario fields of this kind.</summary>
 internal sealed record WorkflowSections(
     [Field(
-        "how long before the opening the run begins; all times of tasks count from its end", Above = "0s",
+        "planning time before the opening; all times of tasks count from its end", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Planning,
-    [Field("groups of processing units that are alike", MinItems = 1, MaxItems = 10_000)]
+    [Field("groups of identical processing units", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<UnitGroup> Units,
     [Field("the task graph", Default = "[]")] IReadOnlyList<WorkDeclaration> Tasks,
     [Field("task graphs that arrive while others run")] JobsSection? Jobs,
-    [Field("tasks that take longer than they should")] StragglerModel? Stragglers,
+    [Field("tasks that take longer than expected")] StragglerModel? Stragglers,
     [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown);
 
 /// <summary>An entry of <c>units</c>: a group of identical processing units.</summary>
 [Section("a group of units")]
 internal sealed record UnitGroup(
-    [Name("name of the unit; with a count, what the numbered names begin with")] Located<string> Name,
-    [Field("how many there are", Min = 1, Max = 10_000, Default = 1)] int Count,
-    [Field("units of work that it does in a second", Min = 0.001, Max = 1e6, Default = 1)] double Speed,
-    [Field("how many cores tasks can take at once", Min = 1, Max = 10_000, Default = 1)] int Cores,
-    [Field("the most that one task may store; no bound if left out", Above = "0B")] long? Storage,
-    [Field("at which it sends and receives inputs; transfers take no time if left out", Unit = "bit/s")]
+    [Name("name of the unit; with a count, the prefix of numbered names")] Located<string> Name,
+    [Field("number of units", Min = 1, Max = 10_000, Default = 1)] int Count,
+    [Field("units of work per second", Min = 0.001, Max = 1e6, Default = 1)] double Speed,
+    [Field("number of cores that tasks can use at once", Min = 1, Max = 10_000, Default = 1)] int Cores,
+    [Field("maximum storage per task (default: unlimited)", Above = "0B")] long? Storage,
+    [Field("bandwidth for sending and receiving inputs (default: transfers take no time)", Unit = "bit/s")]
     long? Bandwidth,
-    [Name("what it can do", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
-    [Field("cost of a second of work", Min = 0, Max = 1e9, Default = 0)] double Price)
+    [Name("skills of the unit", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
+    [Field("cost per second of work", Min = 0, Max = 1e9, Default = 0)] double Price)
 {
     public IEnumerable<string> Names => NumberedNames.Of(Name.Value, Count);
 }
@@ -35,21 +35,21 @@ internal sealed record UnitGroup(
 [Section("a task")]
 internal sealed record WorkDeclaration(
     [Name("name of the task")] Located<string> Name,
-    [Field("what it is called in the file that it comes from, for written plans; its name if left out")] string? Id,
-    [Field("how much work it is: seconds on a unit of speed 1", Min = 0, Max = 1e9)] double Work,
-    [Field("what it fetches from other tasks", MaxItems = 10_000, Default = "[]")]
+    [Field("id in the source file, for written plans (default: its name)")] string? Id,
+    [Field("amount of work: seconds on a unit of speed 1", Min = 0, Max = 1e9)] double Work,
+    [Field("data that it fetches from other tasks", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<InputDeclaration> Inputs,
-    [Name("tasks that must be done before", MaxItems = 10_000, Default = "[]")] IReadOnlyList<Located<string>> After,
-    [Name("the units that may do it; all if left out", MinItems = 1, MaxItems = 10_000)]
+    [Name("tasks that must be done first", MaxItems = 10_000, Default = "[]")] IReadOnlyList<Located<string>> After,
+    [Name("eligible units (default: all)", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<Located<string>>? Only,
-    [Name("skills that it needs", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
-    [Field("how many cores it takes", Min = 1, Max = 10_000, Default = 1)] int Cores,
-    [Field("how much it stores on its unit", Default = "0B")] long Storage,
-    [Field("must not start earlier", Max = "3650d", Default = "0s")] SimDuration Release,
-    [Field("when the dispatcher learns of it; during planning if left out", Max = "3650d")] SimDuration? Known,
-    [Field("later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Name("required skills", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
+    [Field("number of cores that it needs", Min = 1, Max = 10_000, Default = 1)] int Cores,
+    [Field("storage that it needs on its unit", Default = "0B")] long Storage,
+    [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
+    [Field("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
+    [Field("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Field("higher is more urgent", Min = -1000, Max = 1000, Default = 0)] int Priority,
-    [Field("into how many parts it may be split")] DivisionDeclaration? Divisible)
+    [Field("number of parts into which it may be split")] DivisionDeclaration? Divisible)
 {
     /// <summary>Its name without a trailing number: tasks of one family share what is learnt about splitting.</summary>
     public string Family => Name.Value.TrimEnd("0123456789".ToCharArray()).TrimEnd('-', '_', '.');
@@ -68,15 +68,15 @@ internal sealed record WorkDeclaration(
 /// units.</summary>
 [Section("an input")]
 internal sealed record InputDeclaration(
-    [Name("the task that makes it")] Located<string> From,
-    [Field("how much it is", Unit = "B")] long Bytes);
+    [Name("task that produces the input")] Located<string> From,
+    [Field("size of the input", Unit = "B")] long Bytes);
 
 /// <summary>The section <c>divisible</c> of a task.</summary>
 [Section("how a task is split")]
 internal sealed record DivisionDeclaration(
-    [Field("at least so many parts", Min = 1, Max = 1000, Default = 1)] int Least,
-    [Field("at most so many parts", Min = 1, Max = 1000)] int Greatest,
-    [Field("what each part takes beyond its share of the work", Max = "1d", Default = "0s")] SimDuration Overhead)
+    [Field("minimum number of parts", Min = 1, Max = 1000, Default = 1)] int Least,
+    [Field("maximum number of parts", Min = 1, Max = 1000)] int Greatest,
+    [Field("overhead per part, beyond its share of the work", Max = "1d", Default = "0s")] SimDuration Overhead)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -92,10 +92,10 @@ internal sealed record DivisionDeclaration(
 /// <summary>The section <c>jobs</c>: task graphs that arrive during the run.</summary>
 [Section("the jobs")]
 internal sealed record JobsSection(
-    [Field("more arrivals are an error", Min = 1, Max = 100_000, Default = 1000)] int Most,
+    [Field("maximum number of arrivals; more are an error", Min = 1, Max = 100_000, Default = 1000)] int Most,
     [Field("task graphs by name, of which any number may arrive", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<KeyValuePair<string, JobTemplate>> Templates,
-    [Field("spans of time, one after another, with arrivals of their own", MinItems = 1, MaxItems = 1000)]
+    [Field("consecutive periods, each with its own arrivals", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<PhaseDeclaration> Phases)
 {
     /// <summary>The phases, with their starts from the opening.</summary>
@@ -113,16 +113,16 @@ internal sealed record JobsSection(
 /// <summary>An entry of <c>jobs.templates</c>: a task graph that can arrive any number of times.</summary>
 [Section("a job")]
 internal sealed record JobTemplate(
-    [Field("later completion is tardy, from the arrival", Above = "0s", Max = "3650d")] SimDuration? Due,
+    [Field("due time, from the arrival; later completion is tardy", Above = "0s", Max = "3650d")] SimDuration? Due,
     [Field("the task graph; times count from the arrival", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<WorkDeclaration> Tasks);
 
 /// <summary>An entry of <c>jobs.phases</c>; phases are consecutive from the opening.</summary>
 [Section("a phase")]
 internal sealed record PhaseDeclaration(
-    [Name("its name, for figures")] Located<string> Name,
-    [Field("how long it lasts", Above = "0s", Max = "3650d")] SimDuration For,
-    [Field("which jobs arrive meanwhile", MaxItems = 1000, Default = "[]")]
+    [Name("name of the phase, for metrics")] Located<string> Name,
+    [Field("duration of the phase", Above = "0s", Max = "3650d")] SimDuration For,
+    [Field("job arrivals in this phase", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<ArrivalDeclaration> Arrivals);
 
 /// <summary>An entry of <c>jobs.phases[].arrivals</c>: a job and its arrival times.</summary>
@@ -140,15 +140,15 @@ internal abstract record ArrivalDeclaration(Located<string> Job, IReadOnlyList<d
 
 [Section("random arrivals")]
 internal sealed record RandomArrivals(
-    [Name("which template")] Located<string> Job,
-    [Field("mean time between arrivals, which are a Poisson process", Above = "0s", Max = "3650d")] SimDuration Every,
+    [Name("name of the template")] Located<string> Job,
+    [Field("mean time between arrivals (a Poisson process)", Above = "0s", Max = "3650d")] SimDuration Every,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 
 /// <summary>Arrivals at given times.</summary>
 [Section("stated arrivals")]
 internal sealed record StatedArrivals(
-    [Name("which template")] Located<string> Job,
-    [Field("when, from the beginning of the phase", Max = "3650d", OrSingle = true, MinItems = 1)]
+    [Name("name of the template")] Located<string> Job,
+    [Field("arrival times, from the start of the phase", Max = "3650d", OrSingle = true, MinItems = 1)]
     IReadOnlyList<Located<SimDuration>> At,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 
@@ -157,7 +157,7 @@ internal sealed record StatedArrivals(
 internal sealed class ScaleAttribute : FieldAttribute
 {
     public ScaleAttribute()
-        : base("the work of all tasks of a job is multiplied by a factor drawn evenly between these two")
+        : base("range of a uniformly drawn factor on the work of all tasks of a job")
     {
         (Min, Max, MinItems, MaxItems, Default) = (0.001, 1000, 2, 2, "[1, 1]");
     }

@@ -7,45 +7,45 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 /// <summary>The section <c>allocation</c>; its strategies depend on the kind.</summary>
 [Section("the allocation")]
 internal sealed record AllocationSection(
-    [Field("how tasks are given to agents")] Located<string> Strategy,
-    [Field("how long bids are waited for", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
-    [Field("how often an agent that holds tasks says that it is there", Above = "0s", Default = "1s")]
+    [Field("task allocation strategy")] Located<string> Strategy,
+    [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
+    [Field("heartbeat interval of agents that hold tasks", Above = "0s", Default = "1s")]
     SimDuration Heartbeat,
-    [Field("after so many missing heartbeats an agent is taken to have failed", Min = 1, Max = 1000, Default = 3)]
+    [Field("missed heartbeats after which an agent counts as failed", Min = 1, Max = 1000, Default = 3)]
     int MissedHeartbeats,
     [Field(
-        "how often one task is announced again before it fails; left out: as long as it can still be done", Min = 0,
+        "maximum re-announcements of a task before it fails (default: as long as it can still be done)", Min = 0,
         Max = 1_000_000)]
     int? MaxReannouncements,
     [Field(
         "contract nets call the agents that a directory recommends for the task; none: they call all agents; auto: "
         + "large fleets use a directory where it costs little", Default = "auto")]
     DirectoryChoice Directory,
-    [Field("simulated time that a central strategy takes to try one placement", Max = "1h", Default = "1us")]
+    [Field("simulated time that a central strategy needs per trial placement", Max = "1h", Default = "1us")]
     SimDuration Thinking,
-    [Field("what strategies minimise, instead of what the kind takes")] ObjectiveSection? Objective,
+    [Field("objective that strategies minimise (default: that of the kind)")] ObjectiveSection? Objective,
     [Field(
-        "who speaks with whom where agents agree among themselves (cbba): complete, ring, line, star, or a list of "
-        + "pairs of agents", Default = "complete")]
+        "communication graph for consensus (cbba): complete, ring, line, star, or a "
+        + "list of pairs of agents", Default = "complete")]
     Topology Topology,
-    [Field("the variant of a strategy that has some, such as round-robin")] Located<string>? Rule,
-    [Name("the fixed table of the strategy static: agents' names by tasks' names", Default = "{}")]
+    [Field("variant of the strategy, such as round-robin")] Located<string>? Rule,
+    [Name("assignment for the strategy static: agent names by task name", Default = "{}")]
     IReadOnlyList<KeyValuePair<string, Located<string>>> Table,
     [Field(
-        "rounds of one call in iterated strategies, and of improvement in auctions", Min = 1, Max = 1000, Default = 3)]
+        "maximum rounds of a call (iterated strategies) or improvement (auctions)", Min = 1, Max = 1000, Default = 3)]
     int MaxRounds,
     [Field(
-        "how long solvers and searches may go on: deterministic seconds of the solver, or a factor on the iterations "
-        + "of a search", Above = 0, Max = 10_000, Default = 1)]
+        "search budget: deterministic seconds of a solver, or a factor on the "
+        + "iterations of a search", Above = 0, Max = 10_000, Default = 1)]
     double Effort,
-    [Field("individuals of a population; 0 leaves it to the strategy", Min = 0, Max = 10_000, Default = 0)]
+    [Field("population size; 0: the strategy's default", Min = 0, Max = 10_000, Default = 0)]
     int Population,
-    [Field("generations or sweeps; 0 leaves it to the strategy", Min = 0, Max = 1_000_000, Default = 0)]
+    [Field("number of generations or sweeps; 0: the strategy's default", Min = 0, Max = 1_000_000, Default = 0)]
     int Generations,
-    [Field("the strategies among which an adaptive one chooses; empty for the usual ones", Default = "[]")]
+    [Field("strategies that an adaptive strategy chooses from; empty: the default set", Default = "[]")]
     IReadOnlyList<string> Arms,
     [Field(
-        "how many answers back an adaptive strategy looks; 0 leaves it to the strategy", Min = 0, Max = 1_000_000,
+        "number of past answers that an adaptive strategy considers; 0: its default", Min = 0, Max = 1_000_000,
         Default = 0)]
     int Window)
 {
@@ -145,28 +145,28 @@ internal sealed record DirectoryChoice(DirectoryOptions? Options, bool IsAutomat
 [Section("the directory")]
 internal sealed record DirectorySection(
     [Field(
-        "how many agents are called first; if no bid is acceptable, twice as many others follow, until all that could "
-        + "do the task have been called", Min = 1, Max = 1_000_000, Default = 8)]
+        "number of agents called first; without an acceptable bid, twice as many others follow, until all capable "
+        + "agents have been called", Min = 1, Max = 1_000_000, Default = 8)]
     int First,
     [Field(
-        "after which time an agent without tasks registers again; then after twice as long, and so on", Above = "0s",
+        "time after which an agent without tasks registers again; doubles each time", Above = "0s",
         Max = "3650d", Default = "5min")]
     SimDuration Renew);
 
 /// <summary>The section <c>allocation.objective</c>: what strategies minimise.</summary>
 [Section("the weights of an objective")]
 internal sealed record ObjectiveSection(
-    [Field("weight of the sum of all costs", Min = 0, Max = 1e9, Default = 0)] double Cost,
-    [Field("weight of the seconds until everything is done and everybody is home", Min = 0, Max = 1e9, Default = 0)]
+    [Field("weight of the total cost", Min = 0, Max = 1e9, Default = 0)] double Cost,
+    [Field("weight of the seconds until all tasks are done and all agents are home", Min = 0, Max = 1e9, Default = 0)]
     double Makespan,
-    [Field("weight of the seconds by which tasks are late", Min = 0, Max = 1e9, Default = 0)] double Tardiness,
+    [Field("weight of the total tardiness, in seconds", Min = 0, Max = 1e9, Default = 0)] double Tardiness,
     [Field("weight of the seconds from release to end, summed over all tasks", Min = 0, Max = 1e9, Default = 0)]
     double Response,
     [Field(
         "weight of the seconds of work by which the busiest agent exceeds the mean", Min = 0, Max = 1e9, Default = 0)]
     double Imbalance,
-    [Field("weight of what done tasks are worth, as negative cost", Min = 0, Max = 1e9, Default = 0)] double Worth,
-    [Field("what each task costs that nobody does; 0 where tasks are optional", Min = 0, Max = 1e12)] double? Unplaced)
+    [Field("weight of the value of completed tasks, as negative cost", Min = 0, Max = 1e9, Default = 0)] double Worth,
+    [Field("penalty per unassigned task; 0 if tasks are optional", Min = 0, Max = 1e12)] double? Unplaced)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

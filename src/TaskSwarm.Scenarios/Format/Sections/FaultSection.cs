@@ -18,10 +18,10 @@ internal abstract record FaultDeclaration
 
 [Section("a crash")]
 internal sealed record CrashFault(
-    [Field("when, since the start")] Located<SimDuration> At,
+    [Field("time of the crash")] Located<SimDuration> At,
     [Agents("agents that crash: a name or pattern, or a list of them")] Names Crash,
-    [Field("how long until it is up again, instead of the supervisor's back-off", Above = "0s")] SimDuration? Repair,
-    [Field("true: it never returns, whatever its supervisor's policy", Default = false)] bool Permanent)
+    [Field("time until the restart, instead of the supervisor's back-off", Above = "0s")] SimDuration? Repair,
+    [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent)
     : FaultDeclaration, ICheckedSection
 {
     public void Check(SectionProblems problems)
@@ -38,9 +38,9 @@ internal sealed record CrashFault(
 
 [Section("a cut")]
 internal sealed record CutFault(
-    [Field("when, since the start")] Located<SimDuration> At,
-    [Field("the links that carry nothing, in either direction")] CutSides Cut,
-    [Field("how long; to the end if left out", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Field("start time")] Located<SimDuration> At,
+    [Field("links that are cut, in both directions")] CutSides Cut,
+    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan)
     {
@@ -58,14 +58,14 @@ internal sealed record CutFault(
 [Section("the sides of a cut")]
 internal sealed record CutSides(
     [Agents("agents on one side")] Names Between,
-    [Agents("agents on the other side; all others if left out")] Names? And);
+    [Agents("agents on the other side (default: all others)")] Names? And);
 
 [Section("a partition")]
 internal sealed record PartitionFault(
-    [Field("when, since the start")] Located<SimDuration> At,
+    [Field("start time")] Located<SimDuration> At,
     [Agents("groups of agents that cannot reach one another", OrSingle = false, MinItems = 2, MaxItems = 20)]
     IReadOnlyList<Names> Partition,
-    [Field("how long; to the end if left out", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan)
     {
@@ -84,10 +84,10 @@ internal sealed record PartitionFault(
 
 [Section("a slow-down")]
 internal sealed record SlowFault(
-    [Field("when, since the start")] Located<SimDuration> At,
+    [Field("start time")] Located<SimDuration> At,
     [Agents("agents that move slower")] Names Slow,
-    [Field("their speed is multiplied by it", Above = 0, Max = 10)] double Factor,
-    [Field("how long; to the end if left out", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Field("factor on their speed", Above = 0, Max = 10)] double Factor,
+    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Slow, At, For, (id, from, until) => new Fault.SlowDown(id, from, until, Factor));
@@ -95,9 +95,9 @@ internal sealed record SlowFault(
 
 [Section("a silence")]
 internal sealed record SilenceFault(
-    [Field("when, since the start")] Located<SimDuration> At,
-    [Agents("agents that work but whose messages do not leave them")] Names Silence,
-    [Field("how long; to the end if left out", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Field("start time")] Located<SimDuration> At,
+    [Agents("agents that keep working but cannot send messages")] Names Silence,
+    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Silence, At, For, (id, from, until) => new Fault.Silence(id, from, until));
@@ -105,10 +105,10 @@ internal sealed record SilenceFault(
 
 [Section("a lie")]
 internal sealed record ByzantineFault(
-    [Field("when, since the start")] Located<SimDuration> At,
+    [Field("start time")] Located<SimDuration> At,
     [Agents("agents that bid wrong costs")] Names Lie,
-    [Field("their bids are multiplied by it", Above = 0, Max = 1000)] double Factor,
-    [Field("how long; to the end if left out", Above = "0s")] SimDuration? For) : FaultDeclaration
+    [Field("factor on their bids", Above = 0, Max = 1000)] double Factor,
+    [Field("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Lie, At, For, (id, from, until) => new Fault.Lie(id, from, until, Factor));

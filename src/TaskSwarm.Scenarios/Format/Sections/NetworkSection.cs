@@ -6,13 +6,13 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 /// <summary>The section <c>network</c>: a default link, and exceptions.</summary>
 [Section("the network")]
 internal sealed record NetworkSection(
-    [Field("least one-way delay of a message", Above = "0s", Default = "10ms", Reason = NetworkSection.Lookahead)]
+    [Field("minimum one-way delay of a message", Above = "0s", Default = "10ms", Reason = NetworkSection.Lookahead)]
     SimDuration Latency,
-    [Field("greatest extra delay of a message, evenly distributed from 0", Default = "0s")] SimDuration Jitter,
+    [Field("maximum extra delay of a message, uniformly distributed from 0", Default = "0s")] SimDuration Jitter,
     [Field("share of messages that are lost", Default = "0%")] double Loss,
-    [Field("what one agent can send; unlimited if left out", Unit = "bit/s")] long? Bandwidth,
-    [Field("greatest distance between sender and receiver; unlimited if left out", Above = "0m")] double? Range,
-    [Field("links between some agents that differ; the last one that fits wins", MaxItems = 100, Default = "[]")]
+    [Field("outgoing bandwidth per agent (default: unlimited)", Unit = "bit/s")] long? Bandwidth,
+    [Field("maximum distance between sender and receiver (default: unlimited)", Above = "0m")] double? Range,
+    [Field("overrides for links between particular agents; the last match wins", MaxItems = 100, Default = "[]")]
     IReadOnlyList<LinkDeclaration> Links)
 {
     /// <summary>Why a latency must be positive.</summary>
@@ -35,11 +35,11 @@ internal sealed record LinkDeclaration(
     [Agents("agents on one side: a name or pattern, or a list of them")] IReadOnlyList<Located<string>> From,
     [Agents("agents on the other side")] IReadOnlyList<Located<string>> To,
     [Field("true: only from the first side to the second", Default = false)] bool OneWay,
-    [Field("least one-way delay of a message", Above = "0s", Reason = NetworkSection.Lookahead)] SimDuration? Latency,
-    [Field("greatest extra delay, evenly distributed")] SimDuration? Jitter,
+    [Field("minimum one-way delay of a message", Above = "0s", Reason = NetworkSection.Lookahead)] SimDuration? Latency,
+    [Field("maximum extra delay, uniformly distributed")] SimDuration? Jitter,
     [Field("share of messages that are lost", Unit = "%")] double? Loss,
-    [Field("what a sender can send", Unit = "bit/s")] long? Bandwidth,
-    [Field("greatest distance", Above = "0m")] double? Range)
+    [Field("bandwidth per sender", Unit = "bit/s")] long? Bandwidth,
+    [Field("maximum distance", Above = "0m")] double? Range)
 {
     /// <summary>Applies the differences to the default link.</summary>
     public LinkSpec Change(LinkSpec link) => new(Latency ?? link.Latency)

@@ -20,41 +20,41 @@ internal sealed record KindName([Field("")] string Kind);
 /// <summary>The fields that are common to all kinds.</summary>
 internal sealed record CommonSections(
     [Name("the scenario's name")] string Name,
-    [Field("one sentence for people")] string? Description,
+    [Field("one-sentence description")] string? Description,
     // The largest integer that JSON represents exactly; seeds are transferred in JSON.
     [Field("the seed of every random stream", Min = 0, Max = 9_007_199_254_740_991, Default = 1)] long Seed,
     [Field("simulated time at which the run ends", Above = "0s", Max = "3650d")] SimDuration Duration,
-    [Field("the local date and time at which the day begins, such as 2026-03-02T06:00")] string? Start,
-    [Field("the time zone of clock times, such as Europe/Berlin; clocks are never changed if left out")]
+    [Field("local date and time at which the day begins, such as 2026-03-02T06:00")] string? Start,
+    [Field("time zone of clock times, such as Europe/Berlin (default: no clock changes)")]
     string? TimeZone,
-    [Field("the place on the Earth of [0m, 0m]; the middle of all places in degrees if left out")]
+    [Field("geographic location of [0m, 0m] (default: the centre of all places in degrees)")]
     OriginSection? Origin,
-    [Field("what a bug in an agent does: stop the run, restart the agent, or stop the agent", Default = "escalate")]
+    [Field("response to a bug in an agent: stop the run, restart the agent, or stop the agent", Default = "escalate")]
     ErrorPolicy OnError,
     [Field("the virtual network", Default = "{}")] NetworkSection Network,
-    [Field("squads of agents; those in none are in the squad 'swarm'", MaxItems = 1000, Default = "[]")]
+    [Field("squads of agents; all other agents are in the squad 'swarm'", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<SquadDeclaration> Squads,
-    [Field("what happens to agents that crash, unless their squad says otherwise", Default = "{}")]
+    [Field("supervision of crashed agents, unless their squad overrides it", Default = "{}")]
     SupervisionSection Supervision,
-    [Field("failures that happen in the run", MaxItems = 10_000, Default = "[]")]
+    [Field("faults injected into the run", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<FaultDeclaration> Faults,
     [Field(
-        "written by forks that add items to lists: how many each had when the run started", Min = 0, Default = "{}")]
+        "written by forks that add items to lists: their lengths at the start of the run", Min = 0, Default = "{}")]
     IReadOnlyList<KeyValuePair<string, int>> StartedWith);
 
 /// <summary>The <c>origin</c>: the one place that <see cref="EarthPlaces"/> does not convert to metres.</summary>
 [Section("a place on the Earth")]
 internal sealed record OriginSection(
-    [Field("degrees north", Min = -85, Max = 85)] double Lat,
-    [Field("degrees east", Min = -180, Max = 180)] double Lon,
-    [Field("the ground's height above sea level", Min = "-500m", Max = "9km")] double? Alt);
+    [Field("latitude, degrees north", Min = -85, Max = 85)] double Lat,
+    [Field("longitude, degrees east", Min = -180, Max = 180)] double Lon,
+    [Field("ground elevation above sea level", Min = "-500m", Max = "9km")] double? Alt);
 
 /// <summary>The head of a scenario of any kind.</summary>
 internal sealed record ScenarioHead(
     [Inline] FormatVersion Format,
     [Inline] KindName Kind,
     [Inline] CommonSections Common,
-    [Field("how tasks find agents")] AllocationSection Allocation);
+    [Field("task allocation")] AllocationSection Allocation);
 
 /// <summary>A whole scenario file.</summary>
 /// <typeparam name="TSections">The record of the kind's own fields.</typeparam>

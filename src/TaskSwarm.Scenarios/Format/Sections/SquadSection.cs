@@ -11,8 +11,8 @@ internal sealed record SquadDeclaration(
     [Name("the squad that supervises this one")] Located<string>? Parent,
     [Agents("the squad's agents: a name or pattern (truck-*), or a list of them", MinItems = 0, Default = "[]")]
     IReadOnlyList<Located<string>> Agents,
-    [Field("the squad's own policy instead of the scenario's")] SupervisionSection? Supervision,
-    [Field("what an escalated failure does to the whole squad")] SupervisionSection? OnEscalation);
+    [Field("supervision policy of the squad, instead of the scenario's")] SupervisionSection? Supervision,
+    [Field("effect of an escalated failure on the whole squad")] SupervisionSection? OnEscalation);
 
 /// <summary>Converts declared squads to the kernel's, and assigns agents to them.</summary>
 internal sealed class SquadPlan
@@ -118,15 +118,15 @@ internal sealed class SquadPlan
 internal sealed record SupervisionSection(
     [Field("restart the agent, stop it for good, or escalate: restart its whole squad", Default = "restart")]
     SupervisionDirective Policy,
-    [Field("a restarted agent has the state of its last checkpoint, or starts empty", Default = "checkpoint")]
+    [Field("state of a restarted agent: its last checkpoint, or empty", Default = "checkpoint")]
     RestartState State,
-    [Field("how often the state is saved for a restart", Above = "0s", Default = "5s")] SimDuration CheckpointEvery,
+    [Field("interval between checkpoints for restarts", Above = "0s", Default = "5s")] SimDuration CheckpointEvery,
     [Field("delay before the first restart", Above = "0s", Default = "1s")] SimDuration Backoff,
-    [Field("how many times longer each further restart waits", Min = 1, Max = 100, Default = 2)] double BackoffFactor,
-    [Field("no restart waits longer", Above = "0s", Default = "30s")] SimDuration MaxBackoff,
-    [Field("after this many restarts in the span the agent is stopped", Min = 0, Max = 1_000_000, Default = 3)]
+    [Field("factor on the delay for each further restart", Min = 1, Max = 100, Default = 2)] double BackoffFactor,
+    [Field("maximum delay before a restart", Above = "0s", Default = "30s")] SimDuration MaxBackoff,
+    [Field("maximum restarts within the time window; then the agent is stopped", Min = 0, Max = 1_000_000, Default = 3)]
     int MaxRestarts,
-    [Field("the span in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within)
+    [Field("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

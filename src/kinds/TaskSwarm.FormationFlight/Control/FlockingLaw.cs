@@ -110,12 +110,12 @@ internal sealed record FlockingParameters(
     [Field("gain of the wall's braking curve, 1/s", Above = 0, Max = 100, Default = 0.4)] double ShillGain,
     [Field("deceleration of the wall's braking curve", Above = "0m/s2", Default = "2.5m/s2")]
     double ShillDeceleration,
-    [Field("drones farther away are not noticed", Above = "0m", Max = "100km", Default = "100m")] double Range,
+    [Field("range within which other drones are noticed", Above = "0m", Max = "100km", Default = "100m")] double Range,
     [Field(
         "the square arena: its side, or { radius: ... } from the middle to a wall, as the model's authors give it; "
         + "0 for open space", Default = "230m")]
     Located<ArenaSize> Arena,
-    [Place("middle of the arena", Default = "[0, 0, 0]")] Vec3 Centre,
+    [Place("centre of the arena", Default = "[0, 0, 0]")] Vec3 Centre,
     [Field("height that the flock holds", Above = "0m", Max = "10km", Default = "50m")] double Height)
 {
     /// <summary>Distance up to which two drones count as one cluster: the repulsion range plus the braking distance

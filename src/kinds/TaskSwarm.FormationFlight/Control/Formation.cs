@@ -25,7 +25,7 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 /// <summary>An entry of the section <c>formations</c>: a shape for any number of slots.</summary>
 [Variants(
     "a formation", typeof(VeePlan), typeof(LinePlan), typeof(ColumnPlan), typeof(CirclePlan), typeof(GridPlan),
-    typeof(CustomPlan), typeof(TextPlan), typeof(PicturePlan), Key = "shape", Description = "how the slots lie")]
+    typeof(CustomPlan), typeof(TextPlan), typeof(PicturePlan), Key = "shape", Description = "shape of the formation")]
 internal abstract record FormationPlan
 {
     public virtual int MostSlots => int.MaxValue;
@@ -98,7 +98,7 @@ internal sealed record GridPlan([Spacing] double Spacing) : FormationPlan
 [Section("a custom formation", Word = "custom")]
 internal sealed record CustomPlan(
     [Place(
-        "place of each slot: ahead, to the left, up; the leader's first", MinItems = 1, MaxItems = 10_000)]
+        "offset of each slot: ahead, to the left, up; the leader's first", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<Vec3> Offsets) : FormationPlan
 {
     public override int MostSlots => Offsets.Count;

@@ -5,10 +5,10 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>The section <c>mission</c>: initial pose of the formation, and its legs.</summary>
 [Section("the mission")]
 internal sealed record MissionSection(
-    [Place("where the formation first stands: the place of its leader's slot")] Vec3 At,
-    [Field("the direction that is ahead at first", Min = -1e6, Max = 1e6, Dimensions = 2, Default = "[1, 0]")]
+    [Place("initial position of the formation: that of the leader's slot")] Vec3 At,
+    [Field("initial heading", Min = -1e6, Max = 1e6, Dimensions = 2, Default = "[1, 0]")]
     Vec3 Heading,
-    [Field("what is flown, leg after leg", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs)
+    [Field("legs of the mission, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<LegSection> Legs)
     : ICheckedSection
 {
     public void Check(SectionProblems problems) => RequireDirection(problems, nameof(Heading), Heading);
@@ -27,19 +27,19 @@ internal sealed record MissionSection(
 internal sealed record LegSection(
     [Name("name of a formation")] Located<string>? Formation,
     [Field("instead of a formation: all drones land, on their pads or where they are")] LandingPlace? Land,
-    [Place("points that the formation passes in order", MaxItems = 10_000, Default = "[]")]
+    [Place("waypoints of the formation, in order", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<Vec3> Waypoints,
     [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
     [Field(
-        "the direction that is ahead throughout; if left out the formation turns to where it flies", Min = -1e6,
+        "fixed heading for the whole leg (default: the direction of flight)", Min = -1e6,
         Max = 1e6, Dimensions = 2)]
     Vec3? Heading,
-    [Field("how long the formation is held at the end of the way", Default = "2s")] SimDuration Hold,
+    [Field("time for which the formation is held at the end of the leg", Default = "2s")] SimDuration Hold,
     [Field(
-        "after this time the leg goes on although not every drone is in its slot", Above = "0s", Default = "40s")]
+        "timeout for forming; then the leg continues even if slots are empty", Above = "0s", Default = "40s")]
     SimDuration FormWithin,
     [Field(
-        "how long after the formation a drone may arrive; if left out, for as long as it comes nearer", Above = "0s")]
+        "time allowed for a drone to arrive after the formation (default: as long as it gets closer)", Above = "0s")]
     SimDuration? ArriveWithin,
     [Field("whether the formation moves while it is still forming", Default = false)] bool OnTheWay,
     [Field("colour of the lights of drones with a slot: a name, or \"#rrggbb\"", Default = "off")] string Light)
@@ -96,20 +96,20 @@ internal sealed record SearchSection(
     [Place("corners of the area", Dimensions = 2, MinItems = 3, MaxItems = 10_000)] IReadOnlyList<Vec3> Area,
     [Field("width of the ground that a drone sees", Above = "0m", Max = "10km")] double Swath,
     [Field("share of the swath that neighbouring strips have in common", Max = "90%", Default = "10%")] double Overlap,
-    [Field("height of the flight", Above = "0m", Max = "10km", Default = "30m")] double Height,
+    [Field("flight height", Above = "0m", Max = "10km", Default = "30m")] double Height,
     [Field("speed along a strip", Above = "0m/s", Max = "100m/s", Default = "6m/s")] double Speed,
     [Field(
-        "what drones search with; those that carry none do not bid for strips", MinItems = 1, MaxItems = 100,
+        "sensors for the search; drones without one do not bid for strips", MinItems = 1, MaxItems = 100,
         Default = "[{ name: camera }]")]
     IReadOnlyList<SensorSection> Sensors,
-    [Place("where the things are that can be found", Dimensions = 2, MaxItems = 1000, Default = "[]")]
+    [Place("positions of the targets", Dimensions = 2, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<Vec3> Targets,
-    [Field("how many drones are called to a find", Min = 0, Max = 12, Default = 1)] int Call,
-    [Field("how long each of them stays there", Default = "10s")] SimDuration Inspect);
+    [Field("number of drones called to a find", Min = 0, Max = 12, Default = 1)] int Call,
+    [Field("time that each drone spends at a find", Default = "10s")] SimDuration Inspect);
 
 /// <summary>An entry of <c>search.sensors</c>.</summary>
 [Section("a sensor")]
 internal sealed record SensorSection(
     [Name("name of the sensor")] string Name,
     [Field("probability that it finds a target in one pass", Unit = "%", Default = "90%")] double Detection,
-    [Agents("the drones that carry it; all if left out")] IReadOnlyList<Located<string>>? Drones);
+    [Agents("drones that carry it (default: all)")] IReadOnlyList<Located<string>>? Drones);

@@ -5,11 +5,11 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// <summary>The section <c>fence</c>: where drones may fly.</summary>
 [Section("the fence")]
 internal sealed record FenceSection(
-    [Place("corners of the polygon that nobody leaves", Dimensions = 2, MinItems = 3, MaxItems = 10_000)]
+    [Place("corners of the permitted area", Dimensions = 2, MinItems = 3, MaxItems = 10_000)]
     IReadOnlyList<Vec3>? Area,
-    [Place("polygons that nobody enters", Dimensions = 2, MaxItems = 1000, Default = "[]")]
+    [Place("no-fly zones, as polygons", Dimensions = 2, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<IReadOnlyList<Vec3>> KeepOut,
-    [Field("height that nobody exceeds", Above = "0m", Max = "100km")] double? Ceiling) : ICheckedSection
+    [Field("maximum height", Above = "0m", Max = "100km")] double? Ceiling) : ICheckedSection
 {
     public IEnumerable<IReadOnlyList<Vec3>> Polygons => Area is null ? KeepOut : KeepOut.Prepend(Area);
 

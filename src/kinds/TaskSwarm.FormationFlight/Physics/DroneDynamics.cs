@@ -5,19 +5,19 @@ namespace TaskSwarm.FormationFlight.Physics;
 internal sealed record DroneModel(
     [Field("mass of one drone with its battery", Above = "0kg", Max = "1t", Default = "1.2kg")] double Mass,
     [Field("drag force divided by the square of the airspeed, kg/m", Min = 0, Max = 100, Default = 0.03)] double Drag,
-    [Field("highest speed over ground that is commanded", Above = "0m/s", Max = "200m/s", Default = "12m/s")]
+    [Field("maximum commanded ground speed", Above = "0m/s", Max = "200m/s", Default = "12m/s")]
     double MaxSpeed,
-    [Field("highest acceleration that is commanded", Above = "0m/s2", Max = "200m/s2", Default = "5m/s2")]
+    [Field("maximum commanded acceleration", Above = "0m/s2", Max = "200m/s2", Default = "5m/s2")]
     double MaxAcceleration,
-    [Field("highest rate of climb", Above = "0m/s", Max = "200m/s", Default = "10m/s")] double MaxClimb,
-    [Field("highest rate of descent", Above = "0m/s", Max = "200m/s", Default = "4m/s")] double MaxDescent,
-    [Field("largest angle between thrust and the vertical", Min = "5deg", Max = "85deg", Default = "45deg")]
+    [Field("maximum rate of climb", Above = "0m/s", Max = "200m/s", Default = "10m/s")] double MaxClimb,
+    [Field("maximum rate of descent", Above = "0m/s", Max = "200m/s", Default = "4m/s")] double MaxDescent,
+    [Field("maximum angle between thrust and the vertical", Min = "5deg", Max = "85deg", Default = "45deg")]
     double MaxTilt,
-    [Field("highest thrust over weight", Min = 1.05, Max = 30, Default = 2)] double ThrustToWeight,
+    [Field("maximum thrust-to-weight ratio", Min = 1.05, Max = 30, Default = 2)] double ThrustToWeight,
     [Field("energy of a full battery", Above = "0J", Default = "50Wh")] double Battery,
-    [Field("share of the battery that is to be left after the landing at home", Default = "10%")] double Reserve,
+    [Field("share of the battery that must remain after landing at home", Default = "10%")] double Reserve,
     [Field("area swept by all rotors, m^2", Above = 0, Max = 1000, Default = 0.2)] double RotorArea,
-    [Field("ideal over real hover power", Above = "0", Unit = "%", Default = 0.5)] double Efficiency,
+    [Field("ratio of ideal to real hover power", Above = "0", Unit = "%", Default = 0.5)] double Efficiency,
     [Field("constant power of computer and radio", Default = "8W")] double Avionics,
     [Field("time in which the inner loop closes a velocity error, s", Above = 0, Max = 60, Default = 0.4)]
     double TimeConstant)

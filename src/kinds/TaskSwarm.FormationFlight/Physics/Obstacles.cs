@@ -47,7 +47,7 @@ internal abstract record SolidObstacle
 
 [Section("a sphere")]
 internal sealed record SphereObstacle(
-    [Place("middle of a ball", Key = "sphere")] Vec3 Centre,
+    [Place("centre of a sphere", Key = "sphere")] Vec3 Centre,
     [Field("radius", Above = "0m", Max = "100km")] double Radius) : SolidObstacle
 {
     public override Vec3 Nearest(Vec3 position) => Centre + (position - Centre).ClampLength(Radius);
@@ -61,7 +61,7 @@ internal sealed record SphereObstacle(
 /// <summary>A vertical cylinder: a mast, a tree, a chimney.</summary>
 [Section("a cylinder")]
 internal sealed record CylinderObstacle(
-    [Place("middle of the base of an upright cylinder", Key = "cylinder")] Vec3 Base,
+    [Place("centre of the base of an upright cylinder", Key = "cylinder")] Vec3 Base,
     [Field("radius", Above = "0m", Max = "100km")] double Radius,
     [Field("height above the base", Above = "0m", Max = "100km")] double Height) : SolidObstacle
 {
@@ -80,7 +80,7 @@ internal sealed record CylinderObstacle(
 /// <summary>An axis-aligned box: a house, a wall.</summary>
 [Section("a box")]
 internal sealed record BoxObstacle(
-    [Place("one corner of a box along the axes")] Vec3 Box,
+    [Place("one corner of an axis-aligned box")] Vec3 Box,
     [Place("the opposite corner")] Vec3 To) : SolidObstacle
 {
     /// <summary>Corner with the smallest coordinates, m.</summary>

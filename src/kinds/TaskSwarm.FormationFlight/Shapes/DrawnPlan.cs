@@ -43,7 +43,7 @@ internal abstract record DrawnPlan(double Spacing, bool Upright) : FormationPlan
 /// <summary>Words in capital letters of single strokes.</summary>
 [Section("a text", Word = "text")]
 internal sealed record TextPlan(
-    [Field("what the drones write, in quotes; \\n begins another line")] string Text,
+    [Field("text that the drones form, in quotes; \\n starts a new line")] string Text,
     [DrawnSpacing] double Spacing,
     [Upright] bool Upright) : DrawnPlan(Spacing, Upright), ICheckedSection
 {
@@ -92,7 +92,7 @@ internal sealed record PicturePlan(
 internal sealed class DrawnSpacingAttribute : FieldAttribute
 {
     public DrawnSpacingAttribute()
-        : base("distance of the nearest slots; it sets the size") => (Above, Max, Default) = ("0m", "1km", "6m");
+        : base("distance between nearest slots; sets the size") => (Above, Max, Default) = ("0m", "1km", "6m");
 }
 
 /// <summary>The field <c>upright</c> of texts and pictures.</summary>
@@ -100,5 +100,5 @@ internal sealed class DrawnSpacingAttribute : FieldAttribute
 internal sealed class UprightAttribute : FieldAttribute
 {
     public UprightAttribute()
-        : base("whether it stands in the sky; otherwise it lies flat, with its top ahead") => Default = true;
+        : base("whether the shape is upright; otherwise it lies flat, with its top ahead") => Default = true;
 }

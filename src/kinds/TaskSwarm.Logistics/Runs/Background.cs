@@ -6,9 +6,9 @@ namespace TaskSwarm.Logistics.Runs;
 [Section("a background")]
 internal sealed record BackgroundSection(
     [Field("a PNG, JPEG or WebP file of at most 1 MB, with north at the top")] Located<string>? Picture,
-    [Field("place of the picture's lower left corner", Min = "-20000km", Max = "20000km", Dimensions = 2)]
+    [Field("location of the picture's lower left corner", Min = "-20000km", Max = "20000km", Dimensions = 2)]
     Vec3? SouthWest,
-    [Field("place of the picture's upper right corner", Min = "-20000km", Max = "20000km", Dimensions = 2)]
+    [Field("location of the picture's upper right corner", Min = "-20000km", Max = "20000km", Dimensions = 2)]
     Vec3? NorthEast,
     [Field("a GeoJSON file, whose lines and polygons are drawn")] Located<string>? Lines) : ICheckedSection
 {

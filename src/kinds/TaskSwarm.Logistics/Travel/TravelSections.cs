@@ -7,18 +7,18 @@ internal sealed record TravelSection(
     [Field("other travel times, for vehicles that name them as their profile", MaxItems = 100)]
     IReadOnlyList<KeyValuePair<string, TravelProfile>>? Profiles,
     [Field(
-        "the place of each row, for matrices that say neither names nor coordinates", Min = "-20000km",
+        "location of each row, for matrices without names or coordinates", Min = "-20000km",
         Max = "20000km", Dimensions = 2)]
     IReadOnlyList<Vec3>? Places,
-    [Field("what 1 stands for in travel times, if a file does not say", Above = "0s", Max = "1d")]
+    [Field("unit of travel times, if a file does not state it", Above = "0s", Max = "1d")]
     SimDuration? TimeUnit,
-    [Field("what 1 stands for in distances, if a file does not say", Above = "0m", Max = "1000km")]
+    [Field("unit of distances, if a file does not state it", Above = "0m", Max = "1000km")]
     double? LengthUnit);
 
 /// <summary>The travel times of one kind of vehicle.</summary>
 [Section("a profile")]
 internal sealed record TravelProfile(
-    [Field("a file of travel times: JSON of OSRM or VROOM, or CSV; straight lines if left out")]
+    [Field("a file of travel times: JSON of OSRM or VROOM, or CSV (default: straight lines)")]
     Located<string>? Matrix,
     [Field("a file of distances, if the matrix has none")] Located<string>? Distances,
     [Field("periods of each day with other travel times, which plans allow for", MaxItems = 100)]
@@ -38,9 +38,9 @@ internal sealed record TravelProfile(
 /// <summary>An entry of <c>hours</c>.</summary>
 [Section("a period of travel times")]
 internal sealed record TravelHours(
-    [Field("from when to when, times of the day")] Located<DayWindow> During,
-    [Field("its own travel times, with the rows of the usual matrix")] Located<string>? Matrix,
-    [Field("speeds are multiplied by it", Min = 0.01, Max = 10, Default = 1)] double Factor) : ICheckedSection
+    [Field("start and end, as times of day")] Located<DayWindow> During,
+    [Field("travel times in this period, with the rows of the main matrix")] Located<string>? Matrix,
+    [Field("factor on speeds", Min = 0.01, Max = 10, Default = 1)] double Factor) : ICheckedSection
 {
     public void Check(SectionProblems problems) => During.Value.Check(problems, nameof(During));
 }

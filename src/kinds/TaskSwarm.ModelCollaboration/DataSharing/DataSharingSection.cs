@@ -13,11 +13,11 @@ namespace TaskSwarm.ModelCollaboration.DataSharing;
 internal sealed record DataSharingSection(
     [Neighbours] Located<GraphSection> Graph,
     [Field(
-        "what records hold, version by version", MinItems = 1, MaxItems = 100,
+        "record schemas, one per version", MinItems = 1, MaxItems = 100,
         Default = "[{ version: 1, fields: { image: pixels, label: byte } }]")]
     Located<IReadOnlyList<RecordSchema>> Schemas,
     [Field(
-        "how many records a member collects in a second, until it has collected all its images", Above = 0, Max = 1e6,
+        "records that a member collects per second, until it has all its images", Above = 0, Max = 1e6,
         Default = 10)]
     double PerSecond,
     [Field(
@@ -25,7 +25,7 @@ internal sealed record DataSharingSection(
         Default = "1s")]
     Located<SimDuration> Every,
     [Field("maximum records per message", Min = 1, Max = 100_000, Default = 50)] int PerMessage,
-    [Field("latest start of training; default: when a member has all records", Above = "0s")]
+    [Field("latest start of training (default: when a member has all records)", Above = "0s")]
     Located<SimDuration>? LearnAt,
     [Inline] TrainingSection Training) : ProtocolSection
 {

@@ -5,16 +5,16 @@ namespace TaskSwarm.ModelCollaboration.DataSharing;
 /// <summary>An entry of <c>schemas</c>: the fields of records of one version.</summary>
 [Section("a schema")]
 internal sealed record RecordSchema(
-    [Field("its number; the higher, the newer", Min = 1, Max = 1_000_000)] int Version,
+    [Field("version number; higher is newer", Min = 1, Max = 1_000_000)] int Version,
     [Field(
-        "what a record holds: the name of each field with its type; image: pixels and label: byte are among them, and "
-        + "a newer version only adds to an older one", MinItems = 1, MaxItems = 100)]
+        "name and type of each field of a record, including image: pixels and label: byte; a newer version may only "
+        + "add fields", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<KeyValuePair<string, FieldType>> Fields,
     [Field(
         "true: members with an older schema accept such records and ignore the unknown fields; otherwise they "
         + "refuse them", Default = false)]
     bool OlderMayRead,
-    [Agents("who writes such records, by name or pattern; default: all others")]
+    [Agents("members that write such records, by name or pattern (default: all others)")]
     IReadOnlyList<Located<string>>? Members)
 {
     /// <summary>Whether a reader of this version can read records of another: older ones always, since versions only

@@ -20,7 +20,7 @@ internal sealed record FederatedSection(
     [Aggregation("how the models of a round are aggregated", Default = "average")]
     Located<IAggregationRule> Aggregation,
     [Inline] RoundSection Round,
-    [Field("what changes when accuracy no longer rises")] AdjustmentSection? Adjust,
+    [Field("adjustment when accuracy stops improving")] AdjustmentSection? Adjust,
     [Operations("the server", Default = 1000)] double ServerSpeed,
     [Field("how members compress their updates", Default = "none")] Located<CompressionSection> Compression,
     [Field("secure aggregation: the server sees no single update")] Located<SecureAggregationSection>? Secure,
@@ -92,8 +92,8 @@ internal sealed record AdjustmentSection(
     [Field(
         "number of rounds without a new best accuracy", Min = 1, Max = 1_000_000, Default = 10)]
     int After,
-    [Field("the learning rate is multiplied by this", Above = 0, Max = 10, Default = 0.5)] double Rate,
-    [Field("the share of members in a round is multiplied by this", Min = 0.01, Max = 100, Default = 1)] double Share,
+    [Field("factor on the learning rate", Above = 0, Max = 10, Default = 0.5)] double Rate,
+    [Field("factor on the share of members in a round", Min = 0.01, Max = 100, Default = 1)] double Share,
     [Field("maximum number of adjustments; then training ends", Min = 1, Max = 1000, Default = 3)] int AtMost);
 
 /// <summary>
@@ -102,11 +102,11 @@ internal sealed record AdjustmentSection(
 [Section("secure aggregation")]
 internal sealed record SecureAggregationSection(
     [Field(
-        "share of a round's members that must be left to take masks off; with half of them or fewer a server could ask "
-        + "one half for one secret of a member and the other half for the other", Above = "0.5", Default = "60%")]
+        "share of a round's members that must remain for unmasking; with half or fewer, a server could get one secret "
+        + "of a member from one half and the other secret from the other half", Above = "0.5", Default = "60%")]
     double Threshold,
     [Field(
-        "how long each step waits: shares, masked models, and shares that take masks off", Above = "0s",
+        "timeout of each step: key shares, masked models, and shares for unmasking", Above = "0s",
         Max = "3650d", Default = "10s")]
     SimDuration Step,
     [Field("interval at which unanswered requests are repeated", Above = "0s", Max = "3650d", Default = "1s")]
@@ -153,7 +153,7 @@ internal abstract record LossyCompression(int Bits = 0, double Top = 0) : Compre
 [Section("rounding")]
 internal sealed record QuantisationSection(
     [Field(
-        "bits of a number; it is rounded at random to one of the two levels around it", Min = 2, Max = 16)]
+        "bits per number; each is rounded at random to one of the two nearest levels", Min = 2, Max = 16)]
     int Bits) : LossyCompression(Bits);
 
 [Section("the largest numbers")]
@@ -189,7 +189,7 @@ internal sealed record KrumSection(
     [Field(
         "number of attackers to tolerate, f; a round needs 2 f + 3 members", Min = 0, Max = 10_000)]
     int Krum,
-    [Field("how many of the nearest models are averaged; 1 is Krum itself", Min = 1, Max = 100_000, Default = 1)]
+    [Field("number of nearest models that are averaged; 1 is plain Krum", Min = 1, Max = 100_000, Default = 1)]
     int Keep)
     : RobustAggregation(new Krum(Krum, Keep));
 

@@ -11,7 +11,7 @@ namespace TaskSwarm.ModelCollaboration.Fusion;
 internal sealed record FusionSection(
     [Field("how predictions are combined", Default = "least-squares")] FusionForm Rule,
     [Field(
-        "rules that are tried one after the other when accuracy no longer rises", MaxItems = 10, Default = "[]")]
+        "fallback rules, tried in order when accuracy stops improving", MaxItems = 10, Default = "[]")]
     IReadOnlyList<FusionForm> Otherwise,
     [Field(
         "rounds without a new best accuracy before the next rule is tried, or the run ends", Min = 1,

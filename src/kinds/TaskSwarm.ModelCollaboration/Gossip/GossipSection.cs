@@ -11,7 +11,7 @@ namespace TaskSwarm.ModelCollaboration.Gossip;
 internal sealed record GossipSection(
     [Neighbours] Located<GraphSection> Graph,
     [Field(
-        "how many exchanges each member begins, if the duration of the run leaves time for them", Min = 1,
+        "number of exchanges that each member starts, if the run lasts long enough", Min = 1,
         Max = 1_000_000, Default = 50)]
     int Exchanges,
     [Field(

@@ -17,7 +17,7 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 [Section("serving", Word = "serving")]
 internal sealed record ServingSection(
     [Field(
-        "who predicts first: the best bidder, or the member at which the case arrives", Default = "bids")]
+        "member that predicts first: the best bidder, or the one at which the case arrives", Default = "bids")]
     FirstPredictor First,
     [Field("maximum predictions per case", Min = 1, Max = 100, Default = 1)] int Opinions,
     [Field("class probability at which a case is decided", Above = "0", Default = "100%")] double Confidence,
@@ -32,9 +32,9 @@ internal sealed record ServingSection(
     SimDuration Patience,
     [Field("maximum queue length of a member; it refuses more cases", Min = 1, Max = 1_000_000, Default = 100)]
     int Queue,
-    [Field("bytes of a case that is sent", Min = 1, Max = 1_000_000_000, Default = 784)] int CaseBytes,
-    [Field("joules that sending a megabyte takes", Min = 0, Max = 1e9, Default = 0)] double RadioEnergy,
-    [Field("when a member is no longer asked")] DistrustSection? Distrust,
+    [Field("size of a case when sent, bytes", Min = 1, Max = 1_000_000_000, Default = 784)] int CaseBytes,
+    [Field("energy to send a megabyte, joules", Min = 0, Max = 1e9, Default = 0)] double RadioEnergy,
+    [Field("condition under which a member is no longer asked")] DistrustSection? Distrust,
     [Field(
         "share of the training images that is held out to measure confusion matrices",
         Above = "0", Max = "0.9", Default = "20%")]
@@ -113,7 +113,7 @@ internal enum FirstPredictor
 /// <summary>The field <c>weights</c>: the weights of a bid's cost terms.</summary>
 [Section("weights")]
 internal sealed record BidWeights(
-    [Field("cost of a second until the answer is there", Min = 0, Max = 1e9, Default = 1)] double Latency,
+    [Field("cost per second of latency", Min = 0, Max = 1e9, Default = 1)] double Latency,
     [Field("cost of a joule", Min = 0, Max = 1e9, Default = 0)] double Energy,
     [Field("cost of a unit of price", Min = 0, Max = 1e9, Default = 0)] double Price,
     [Field("cost of a wrong answer, times its probability", Min = 0, Max = 1e9, Default = 10)] double Accuracy);

@@ -10,14 +10,14 @@ namespace TaskSwarm.Serving.Engine;
 internal sealed record StepConstants(
     [Field("fixed time of a step, ms", Min = 0, Max = 10_000)] double Fixed,
     [Field("time to read the weights, ms", Min = 0, Max = 10_000)] double Weights,
-    [Field("computing, microseconds a token", Min = 0, Max = 10_000)] double Compute,
-    [Field("overhead of small steps, microseconds a token", Min = 0, Max = 10_000, Default = 10)] double Token,
-    [Field("traffic between accelerators, microseconds a token", Min = 0, Max = 10_000, Default = 0)] double Traffic,
-    [Field("reading the KV cache, microseconds a token of context", Min = 0, Max = 10)] double Context,
+    [Field("compute time, microseconds per token", Min = 0, Max = 10_000)] double Compute,
+    [Field("overhead of small steps, microseconds per token", Min = 0, Max = 10_000, Default = 10)] double Token,
+    [Field("traffic between accelerators, microseconds per token", Min = 0, Max = 10_000, Default = 0)] double Traffic,
+    [Field("reading the KV cache, microseconds per token of context", Min = 0, Max = 10)] double Context,
     [Field("share of the gap between mean and longest context that is read in addition", Min = 0, Max = 1, Default = 0)]
     double Skew,
     [Field("factor on context in steps that also compute prompts", Min = 1, Max = 100, Default = 1.2)] double Mixed,
-    [Field("attention of prompts, ns a pair of tokens", Min = 0, Max = 100)] double Attention);
+    [Field("attention of prompts, ns per pair of tokens", Min = 0, Max = 100)] double Attention);
 
 /// <summary>
 /// Time of one step in whole picoseconds, so that a sum over steps does not depend on how it is split. With n tokens,

@@ -6,10 +6,10 @@ namespace TaskSwarm.Serving.Fleet;
 /// </summary>
 [Section("the shape of a model")]
 internal sealed record ModelShape(
-    [Field("layers", Min = 1, Max = 1000)] int Layers,
+    [Field("number of layers", Min = 1, Max = 1000)] int Layers,
     [Field("hidden size", Min = 1, Max = 1_000_000)] int Width,
     [Field("width of the feed-forward layers", Min = 1, Max = 10_000_000)] int FeedForward,
-    [Field("words of the vocabulary", Min = 1, Max = 10_000_000)] int Vocabulary,
+    [Field("vocabulary size", Min = 1, Max = 10_000_000)] int Vocabulary,
     [Field("attention heads", Min = 1, Max = 10_000)] int Heads,
     [Field("key and value heads", Min = 1, Max = 10_000)] int KeyValueHeads,
     [Field("size of a head", Min = 1, Max = 10_000, Default = 128)] int HeadSize)
@@ -68,14 +68,14 @@ internal sealed record ModelShape(
 /// <summary>An entry of <c>accelerators</c>.</summary>
 [Section("an accelerator")]
 internal sealed record AcceleratorSection(
-    [Name("its name")] string Name,
+    [Name("name of the accelerator")] string Name,
     [Field("usable memory, GiB", Above = 0, Max = 100_000)] double Memory,
     [Field("memory bandwidth, TB/s", Above = 0, Max = 10_000)] double Bandwidth,
-    [Field("computing in bf16, TFLOP/s", Above = 0, Max = 1_000_000)] double Compute,
-    [Field("share of the bandwidth that reading weights reaches", Above = 0, Max = 1, Default = 0.85)] double Reads,
-    [Field("share of the computing speed that is reached", Above = 0, Max = 1, Default = 0.6)] double Computes,
-    [Field("power while it works", Max = "100kW", Default = "0W")] double Power,
-    [Field("power while it waits", Max = "100kW", Default = "0W")] double IdlePower)
+    [Field("bf16 performance, TFLOP/s", Above = 0, Max = 1_000_000)] double Compute,
+    [Field("share of the bandwidth reached when reading weights", Above = 0, Max = 1, Default = 0.85)] double Reads,
+    [Field("share of the peak performance that is reached", Above = 0, Max = 1, Default = 0.6)] double Computes,
+    [Field("power draw under load", Max = "100kW", Default = "0W")] double Power,
+    [Field("power draw when idle", Max = "100kW", Default = "0W")] double IdlePower)
 {
     /// <summary>Accelerators that need no entry. Power while working is the maker's limit; while waiting, assumed.
     /// </summary>

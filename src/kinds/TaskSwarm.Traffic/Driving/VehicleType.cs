@@ -3,21 +3,21 @@ namespace TaskSwarm.Traffic.Driving;
 /// <summary>An entry of <c>types</c>: how vehicles of a type drive, and what they are worth.</summary>
 [Section("a type of vehicles")]
 internal sealed record VehicleType(
-    [Name("its name")] string Name,
-    [Field("length", Above = "0m", Max = "50m", Default = "5m")] double Length,
-    [Field("gap to the vehicle ahead when both stand", Above = "0m", Max = "50m", Default = "2.5m")] double Gap,
-    [Field("highest speed", Above = "0m/s", Max = "100m/s", Default = "60km/h")] double Speed,
-    [Field("greatest acceleration", Above = "0m/s2", Max = "20m/s2", Default = "2m/s2")] double Acceleration,
-    [Field("hardest braking", Above = "0m/s2", Max = "20m/s2", Default = "4.5m/s2")] double Braking,
-    [Field("usual acceleration; the greatest if left out", Above = "0m/s2", Max = "20m/s2")] double? UsualAcceleration,
-    [Field("usual braking; the hardest if left out", Above = "0m/s2", Max = "20m/s2")] double? UsualBraking,
-    [Field("time that it stays behind the vehicle ahead", Above = "0s", Max = "1min", Default = "1.5s")]
+    [Name("name of the type")] string Name,
+    [Field("vehicle length", Above = "0m", Max = "50m", Default = "5m")] double Length,
+    [Field("gap to the vehicle ahead at standstill", Above = "0m", Max = "50m", Default = "2.5m")] double Gap,
+    [Field("maximum speed", Above = "0m/s", Max = "100m/s", Default = "60km/h")] double Speed,
+    [Field("maximum acceleration", Above = "0m/s2", Max = "20m/s2", Default = "2m/s2")] double Acceleration,
+    [Field("maximum deceleration", Above = "0m/s2", Max = "20m/s2", Default = "4.5m/s2")] double Braking,
+    [Field("usual acceleration (default: the maximum)", Above = "0m/s2", Max = "20m/s2")] double? UsualAcceleration,
+    [Field("usual deceleration (default: the maximum)", Above = "0m/s2", Max = "20m/s2")] double? UsualBraking,
+    [Field("time headway to the vehicle ahead", Above = "0s", Max = "1min", Default = "1.5s")]
     SimDuration Headway,
-    [Field("mass, for its emissions", Above = "0kg", Max = "100t", Default = "1.4t")] double Mass,
-    [Field("how much a second of its time is worth where signals are auctioned; that of a car is 1", Min = 0,
+    [Field("mass, for emissions", Above = "0kg", Max = "100t", Default = "1.4t")] double Mass,
+    [Field("value of a second of its time in signal auctions; a car has 1", Min = 0,
         Max = 1e6, Default = 1)]
     double Priority,
-    [Field("what it can pay for green on its way; then it bids as a car. Without a budget it pays nothing", Min = 0,
+    [Field("budget for green on its trip; once it is spent, it bids as a car. Without one it pays nothing", Min = 0,
         Max = 1e9)]
     double? Budget)
 {
