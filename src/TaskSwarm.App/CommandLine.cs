@@ -231,7 +231,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
 
         // The library shows the executable's name, which is not the command that users type.
         InvocationConfiguration configuration = parseResult.InvocationConfiguration;
-        (TextWriter output, var text) = (configuration.Output, new StringWriter());
+        (TextWriter output, StringWriter text) = (configuration.Output, new StringWriter());
         configuration.Output = text;
         int code = help.Invoke(parseResult);
         configuration.Output = output;

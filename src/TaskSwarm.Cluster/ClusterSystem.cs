@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Actor;
@@ -197,7 +198,7 @@ internal static class ClusterSystem
             using var limit = new CancellationTokenSource(ConnectTime);
             await using NetworkStream connection = await seed.ConnectAsync(limit.Token);
             limit.CancelAfter(HandshakeTime);
-            await using var stream = await credentials.ConnectAsync(connection, seed.Host, limit.Token);
+            await using SslStream stream = await credentials.ConnectAsync(connection, seed.Host, limit.Token);
             return null;
         }
         catch (AuthenticationException e)

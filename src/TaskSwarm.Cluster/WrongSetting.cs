@@ -29,7 +29,7 @@ internal static class WrongSetting
             [$"'{word}'", $"[{word}]", $"\"{word}\"", $".{word}", $"{word} must"],
             quoted => complaint.Contains(quoted, StringComparison.OrdinalIgnoreCase));
 
-        var suspects =
+        IEnumerable<string> suspects =
             from setting in ValuesOf(HoconReader.Parse(text).Root, "")
             let found = setting.Value.GetString() ?? ""
             let expected = Expected(setting.Value, defaults.GetValue(setting.Key))

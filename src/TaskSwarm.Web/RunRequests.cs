@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Store;
@@ -95,7 +96,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
                     ($"api/scenarios/{{scenario}}/{question}", request with { Scenario = name }),
                 _ => (path, request),
             };
-            await (Answers.TryGetValue($"{method} /{route}", out var answer)
+            await (Answers.TryGetValue($"{method} /{route}", out Func<RunRequests, Request, Task>? answer)
                 ? answer(this, request)
                 : throw new RequestException(StatusCodes.Status404NotFound, "Not found."));
         }
@@ -182,7 +183,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
 
         /// <summary>A text; null if it is not given.</summary>
         public string? Text(string name) =>
-            Context.Request.Query.TryGetValue(name, out var found) ? found.ToString() : null;
+            Context.Request.Query.TryGetValue(name, out StringValues found) ? found.ToString() : null;
 
         /// <summary>The size of a screen, within the sizes that screens have.</summary>
         public int Pixels(string name) => (int)Math.Clamp(Number(name), 100, 10_000);

@@ -34,7 +34,7 @@ public static class LiLimWorkload
             }
 
             string path = Directory.GetFiles(Path.Combine(folder, "instances"), row[0] + ".txt*").Single();
-            var result = SequentialHost.Run(Load(path, args));
+            RunResult result = SequentialHost.Run(Load(path, args));
             double vehicles = result.Metrics.Find("vehicles.used")!.Value - Number(row[6]);
             double distance = 100 * ((result.Metrics.Find("distance.km")!.Value / Number(row[7])) - 1);
             isComplete &= result.Ledger.Done == result.Ledger.Count && result.Metrics.Find("stops.late") == 0;
@@ -44,7 +44,7 @@ public static class LiLimWorkload
             Print($"           vehicles {vehicles:+0;-0;0}  distance {distance:+0.00;-0.00}%");
         }
 
-        var (vehicleGap, distanceGap) = (gaps.Average(g => g.Vehicles), gaps.Average(g => g.Distance));
+        (double vehicleGap, double distanceGap) = (gaps.Average(g => g.Vehicles), gaps.Average(g => g.Distance));
         Print($"mean of {gaps.Count}: vehicles {vehicleGap:+0.00;-0.00}  distance {distanceGap:+0.00;-0.00}%");
         Print($"worst distance {gaps.Max(g => g.Distance):+0.00;-0.00}%");
         Print($"{(isComplete ? "every request was served in time" : "NOT every request was served in time")}");
@@ -65,7 +65,7 @@ public static class LiLimWorkload
             ? scenario.Replace("reauction: { rounds", "reauction: { enabled: false, rounds", StringComparison.Ordinal)
             : scenario;
         scenario = scenario.Replace("seed: 1\n", $"seed: {Option(args, "--seed") ?? "1"}\n", StringComparison.Ordinal);
-        var loaded = Shipped.Loader.LoadText(path, scenario, new ScenarioOverrides());
+        ScenarioResult loaded = Shipped.Loader.LoadText(path, scenario, new ScenarioOverrides());
         return loaded.Simulation ?? throw new InvalidDataException(loaded.Problems[0].ToString());
     }
 

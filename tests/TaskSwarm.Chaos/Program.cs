@@ -54,7 +54,7 @@ catch (OperationCanceledException)
 
 async Task<int> StormAsync()
 {
-    var until = DateTime.UtcNow + options.Time;
+    DateTime until = DateTime.UtcNow + options.Time;
     (string Digest, long Events) right = RunReport.Read(launcher.Say(
         ["run", .. options.Scenario, "--host", "sequential", "--store", "none", "--format", "json"]));
     int good = 0;

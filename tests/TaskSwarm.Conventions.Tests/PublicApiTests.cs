@@ -22,7 +22,7 @@ public sealed class PublicApiTests
     public void What_a_release_offers_to_programs_is_still_there()
     {
         var now = Source.Packaged.ToDictionary(a => a.GetName().Name!, ApiSurface.Of);
-        foreach ((string assembly, var api) in now)
+        foreach ((string assembly, SortedDictionary<string, SortedSet<string>> api) in now)
         {
             Release.New?.Write(assembly, api);
         }

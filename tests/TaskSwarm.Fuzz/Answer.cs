@@ -33,7 +33,7 @@ internal sealed partial record Answer(IReadOnlyList<string> Args, int Code, stri
     {
         // Printed first, so that the command is known if it crashes this process.
         Console.WriteLine(Line(args));
-        (var output, var error) = (new StringWriter(), new StringWriter());
+        (StringWriter output, StringWriter error) = (new StringWriter(), new StringWriter());
         var terminal = new Terminal
         {
             Out = TextWriter.Synchronized(output),

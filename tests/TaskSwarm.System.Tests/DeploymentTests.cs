@@ -145,7 +145,7 @@ public sealed class DeploymentTests : IDisposable
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, args)
+            using Process process = Process.Start(new ProcessStartInfo(program, args)
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,

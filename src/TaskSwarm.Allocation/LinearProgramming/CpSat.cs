@@ -70,7 +70,7 @@ internal sealed class IntegerObjective
         double most = Math.Pow(10, Math.Floor(Math.Log10(Largest / size)));
         double? exact = IntegerScaling.Factor([.. _terms.Select(t => t.Weight)]);
         _factor = exact is double f && f <= most ? f : Math.Min(most, 1e12);
-        var sum = LinearExpr.NewBuilder();
+        LinearExprBuilder sum = LinearExpr.NewBuilder();
         foreach ((double weight, LinearExpr term, double least, double highest) in _terms)
         {
             double whole = Math.Round(weight * _factor);

@@ -66,7 +66,7 @@ internal static class ComparisonText
 
     private static void WriteEffects(IAnsiConsole console, ComparisonResult result)
     {
-        var table = new Table().Border(TableBorder.None);
+        Table table = new Table().Border(TableBorder.None);
         foreach ((int i, string head) in EffectSummary.Heads.Index())
         {
             var column = new TableColumn($"[grey]{head}[/]") { Padding = new Padding(0, 0, Gap, 0) };
@@ -101,7 +101,7 @@ internal static class ComparisonText
 
         string[] numbers = [.. names.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"({i + 1})"))];
         console.WriteLine();
-        var grid = new Grid().AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
+        Grid grid = new Grid().AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
             .AddColumn(new GridColumn().PadLeft(0).PadRight(0));
         foreach ((string number, string name) in numbers.Zip(names))
         {
@@ -122,7 +122,7 @@ internal static class ComparisonText
 
         console.WriteLine();
         console.MarkupLine($"[bold]{Markup.Escape(title)}[/]");
-        var grid = new Grid().AddColumn(new GridColumn().PadLeft(2).PadRight(0));
+        Grid grid = new Grid().AddColumn(new GridColumn().PadLeft(2).PadRight(0));
         foreach (string line in all)
         {
             grid.AddRow(new Text(line));
@@ -166,7 +166,7 @@ internal static class ComparisonText
     private static Table TableOf(
         string[] labels, ComparisonResult result, IReadOnlyList<MetricComparison> page, int room)
     {
-        var table = new Table().Border(TableBorder.None);
+        Table table = new Table().Border(TableBorder.None);
         table.AddColumn(new TableColumn($"[grey]{result.Plan.ColumnWord}[/]").NoWrap().PadLeft(0).PadRight(Gap));
         foreach (MetricComparison metric in page)
         {

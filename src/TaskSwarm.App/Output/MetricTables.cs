@@ -103,7 +103,7 @@ internal static class MetricTables
             return;
         }
 
-        var table = new Table().Border(TableBorder.None);
+        Table table = new Table().Border(TableBorder.None);
         table.AddColumn(new TableColumn("").Width(nameWidth));
         foreach ((string header, int width) in headers.Zip(widths))
         {

@@ -29,7 +29,8 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
     /// <param name="next">For each run, a time before which all of its events have been added.</param>
     public void Compare(SimTime[] next)
     {
-        while (Difference is null && _events[0].TryPeek(out var one) && _events[1].TryPeek(out var other))
+        while (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) one)
+            && _events[1].TryPeek(out (long Window, EventRecord Record) other))
         {
             if (AreEqual(one.Record, other.Record))
             {
@@ -42,11 +43,13 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
             }
         }
 
-        if (Difference is null && _events[0].TryPeek(out var left) && left.Record.Time < next[1])
+        if (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) left)
+            && left.Record.Time < next[1])
         {
             Differ(left, null);
         }
-        else if (Difference is null && _events[1].TryPeek(out var right) && right.Record.Time < next[0])
+        else if (Difference is null && _events[1].TryPeek(out (long Window, EventRecord Record) right)
+            && right.Record.Time < next[0])
         {
             Differ(null, right);
         }

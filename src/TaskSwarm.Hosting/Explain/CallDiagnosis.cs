@@ -111,7 +111,8 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             : [];
         if (agents.Length > 0 && agents.All(a => a.Lack is not null))
         {
-            var most = agents.GroupBy(a => CauseOf(a.Lack!.Obstacle)).OrderByDescending(g => g.Count()).First();
+            IGrouping<Cause, (AgentId Agent, UnmetConstraint? Lack)> most =
+                agents.GroupBy(a => CauseOf(a.Lack!.Obstacle)).OrderByDescending(g => g.Count()).First();
             return new Diagnosis(
                 most.Key, $"no agent can: {Describe(most.Key)}; {facts.NameOf(most.First().Agent)} "
                 + most.First().Lack!.Detail);

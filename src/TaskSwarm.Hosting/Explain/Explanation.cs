@@ -13,7 +13,7 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
     public string ToText(RunClock? clock = null)
     {
         string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
-        var text = new StringBuilder(Subject).Append('\n');
+        StringBuilder text = new StringBuilder(Subject).Append('\n');
         int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
         foreach (HistoryEntry line in Lines)
         {

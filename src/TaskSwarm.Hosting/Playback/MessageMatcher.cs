@@ -47,7 +47,7 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The message that a receipt belongs to; null if it is unknown.</summary>
     public MatchedMessage? Receive(in MessageRecord record)
     {
-        (var key, SimTime at) = (Key.Of(record), record.Time);
+        (Key key, SimTime at) = (Key.Of(record), record.Time);
         List<MatchedMessage> sent = _open.GetValueOrDefault(key) ?? [];
         int index = sent.FindLastIndex(m => m.Sent + network.Lookahead <= at);
         if (index < 0)

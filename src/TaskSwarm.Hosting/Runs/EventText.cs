@@ -24,7 +24,7 @@ internal sealed class EventText(RunFacts facts, RunClock? clock = null)
     /// <summary>The event's name and fields, with rounded numbers.</summary>
     public string Briefly(DomainEvent e)
     {
-        var text = new StringBuilder(96).Append(FormerRecord.NameOf(e));
+        StringBuilder text = new StringBuilder(96).Append(FormerRecord.NameOf(e));
         string separator = "  ";
         foreach (RecordProperty property in RecordProperty.Of(e))
         {

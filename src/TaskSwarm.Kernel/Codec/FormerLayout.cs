@@ -78,7 +78,8 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
 
         if (shape is not null && reader.Objects!.TryAddPart(part))
         {
-            var fields = FieldTypes.FieldsOf(type).ToLookup(ObjectLayout.NameOf, StringComparer.Ordinal);
+            ILookup<string, FieldInfo> fields =
+                FieldTypes.FieldsOf(type).ToLookup(ObjectLayout.NameOf, StringComparer.Ordinal);
             foreach (FieldLayout field in shape.Fields)
             {
                 ReadField(reader, part, field, fields[field.Name].FirstOrDefault() ?? Renamed(type, field.Name));

@@ -142,7 +142,7 @@ internal sealed record OnnxGraph
             .Add(12, Outputs.Select(output => output.Write()));
 
         // The empty domain is that of the standard. No program version is written: the same model gives the same bytes.
-        var operators = new ProtoWriter().Add(1, "").Add(2, OperatorVersion);
+        ProtoWriter operators = new ProtoWriter().Add(1, "").Add(2, OperatorVersion);
         return new ProtoWriter().Add(1, FormatVersion).Add(2, "TaskSwarm").Add(7, graph).Add(8, operators)
             .Written.ToArray();
     }
@@ -210,7 +210,7 @@ internal sealed record OnnxValue(string Name, IReadOnlyList<int> Sizes, int Kind
     {
         ProtoWriter sizes = new ProtoWriter().Add(
             1, Sizes.Select(size => size == 0 ? new ProtoWriter().Add(2, "batch") : new ProtoWriter().Add(1, size)));
-        var tensor = new ProtoWriter().Add(1, Kind).Add(2, sizes);
+        ProtoWriter tensor = new ProtoWriter().Add(1, Kind).Add(2, sizes);
         return new ProtoWriter().Add(1, Name).Add(2, new ProtoWriter().Add(1, tensor));
     }
 }

@@ -66,7 +66,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         try
         {
             var named = new FileInfo(Resolve(path));
-            var file = named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named;
+            FileInfo file = named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? named;
             return file is { Exists: true, Length: 0 };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)

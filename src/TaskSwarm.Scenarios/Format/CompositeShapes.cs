@@ -41,7 +41,7 @@ internal sealed class ListShape<T>(Shape<T> item, int min, int max) : Shape<IRea
         var items = new List<T>(list.Items.Count);
         for (int i = 0; i < list.Items.Count; i++)
         {
-            if (item.TryRead(list.Items[i], path.Item(i), problems, out var read))
+            if (item.TryRead(list.Items[i], path.Item(i), problems, out T? read))
             {
                 items.Add(read);
             }
@@ -80,12 +80,12 @@ internal sealed class MapShape<T>(Shape<string> key, Shape<T> item, int min, int
             return Refuse(node, path, problems);
         }
         var items = new List<KeyValuePair<string, T>>(map.Entries.Count);
-        foreach (var entry in map.Entries)
+        foreach (MapEntry entry in map.Entries)
         {
             // Keys are read as if quoted, so that 7 is a valid name.
             var name = new ScalarNode(entry.Place, entry.Key, isQuoted: true);
             bool isNamed = key.TryRead(name, path.Field(entry.Key), problems, out _);
-            if (item.TryRead(entry.Value, path.Field(entry.Key), problems, out var read) && isNamed)
+            if (item.TryRead(entry.Value, path.Field(entry.Key), problems, out T? read) && isNamed)
             {
                 items.Add(KeyValuePair.Create(entry.Key, read));
             }
@@ -113,7 +113,8 @@ internal sealed class FormShape<T>(Shape<T>? scalar, Shape<T>? list, Shape<T>? m
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out T value)
     {
-        var form = node switch { ScalarNode { Period: null } => scalar, ScalarNode or ListNode => list, _ => map };
+        Shape<T>? form =
+            node switch { ScalarNode { Period: null } => scalar, ScalarNode or ListNode => list, _ => map };
         if (form is null)
         {
             value = default;
@@ -138,7 +139,7 @@ internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, SourceP
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out TOut value)
     {
-        if (!inner.TryRead(node, path, problems, out var read))
+        if (!inner.TryRead(node, path, problems, out TIn? read))
         {
             value = default;
             return false;

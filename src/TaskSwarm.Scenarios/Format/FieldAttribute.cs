@@ -164,7 +164,7 @@ public sealed class SectionProblems
     {
         string key = _section.KeyOf(member);
         // An omitted field is reported at the start of its section, where the user has to add it.
-        var place = _map.Find(key)?.Value.Place ?? _map.Place;
+        SourcePlace place = _map.Find(key)?.Value.Place ?? _map.Place;
         _problems.Add(place, _path.Field(key).ToString(), found, expected, hint);
     }
 }

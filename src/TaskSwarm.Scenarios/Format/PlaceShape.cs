@@ -39,7 +39,7 @@ internal sealed class PlaceShape(Shape<double> number, FieldAttribute field) : S
             return false;
         }
 
-        if (!_list.TryRead(node, path, problems, out var read))
+        if (!_list.TryRead(node, path, problems, out IReadOnlyList<double>? read))
         {
             return false;
         }

@@ -73,7 +73,7 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     /// <summary>Splits a value into its number and its unit; null if it has none.</summary>
     public (string Number, Unit? Unit) Split(string written)
     {
-        var (spelling, unit) = Array.Find(
+        (string spelling, Unit unit) = Array.Find(
             Spellings, candidate => written.EndsWith(candidate.Text, StringComparison.Ordinal));
         return (written[..^(spelling?.Length ?? 0)].TrimEnd(), unit);
     }
@@ -122,10 +122,10 @@ internal static class QuantityScale
     {
         int point = number.IndexOf('.', StringComparison.Ordinal);
         string digits = number.Replace(".", "", StringComparison.Ordinal);
-        var denominator = point < 0 ? BigInteger.One : BigInteger.Pow(10, number.Length - point - 1);
-        var scaled = BigInteger.Parse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture)
+        BigInteger denominator = point < 0 ? BigInteger.One : BigInteger.Pow(10, number.Length - point - 1);
+        BigInteger scaled = BigInteger.Parse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture)
             * new BigInteger(unit.Size);
-        var count = BigInteger.DivRem(scaled, denominator, out var rest);
+        var count = BigInteger.DivRem(scaled, denominator, out BigInteger rest);
         return rest.IsZero && count >= long.MinValue && count <= long.MaxValue ? (long)count : null;
     }
 
@@ -238,7 +238,7 @@ public static partial class TimeText
             return sum;
         }
 
-        var (number, unit) = Quantity.Time.Split(text);
+        (string number, Unit? unit) = Quantity.Time.Split(text);
         return decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal value)
             && (unit is not null || value == 0)
             && QuantityScale.Exact(number, unit ?? Quantity.Time.Units[0]) is { } micros

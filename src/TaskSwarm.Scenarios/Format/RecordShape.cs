@@ -24,7 +24,7 @@ internal sealed class Field(
     /// <summary>The JSON Schema of the field, with description and default.</summary>
     public JsonObject Schema()
     {
-        var schema = shape.Schema();
+        JsonObject schema = shape.Schema();
         schema["description"] = shape.Note is { } note ? $"{description}: {note}" : description;
         if (Default is not null)
         {
@@ -46,9 +46,9 @@ internal sealed class Field(
         {
             return true;
         }
-        var own = reason is null ? problems : new Problems();
+        Problems own = reason is null ? problems : new Problems();
         bool isGood = shape.TryReadAny(source, path, own, out value);
-        foreach (var problem in reason is null ? [] : own.InOrder())
+        foreach (Problem problem in reason is null ? [] : own.InOrder())
         {
             problems.Add(problem with { Hint = problem.Hint ?? reason });
         }
@@ -168,9 +168,9 @@ internal sealed class SectionFields
     {
         int before = problems.Count;
         var values = new Dictionary<Field, object?>(Fields.Count);
-        foreach (var field in Fields)
+        foreach (Field field in Fields)
         {
-            var node = map.Find(field.Name)?.Value;
+            SourceNode? node = map.Find(field.Name)?.Value;
             if (node is null && field.IsRequired)
             {
                 problems.Add(map.Place, path.Field(field.Name).ToString(), "nothing", field.Expected);
@@ -192,7 +192,7 @@ internal sealed class SectionFields
 
         object?[] arguments = [.. _members.Where(member => member.Property is null).Select(ValueOf)];
         object made = _constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
-        foreach (var member in _members.Where(member => member.Property is not null))
+        foreach (Member member in _members.Where(member => member.Property is not null))
         {
             member.Property!.SetValue(made, ValueOf(member));
         }
@@ -203,7 +203,7 @@ internal sealed class SectionFields
     private void RefuseUnknown(MapNode map, NodePath path, Problems problems, Predicate<string> isIgnored)
     {
         var names = Fields.Select(field => field.Name).ToList();
-        foreach (var entry in map.Entries.Where(entry => !names.Contains(entry.Key) && !isIgnored(entry.Key)))
+        foreach (MapEntry entry in map.Entries.Where(entry => !names.Contains(entry.Key) && !isIgnored(entry.Key)))
         {
             string shown = ScalarNode.Shorten(entry.Key);
             problems.Add(entry.Place, path.Field(shown).ToString(), $"the unknown field \"{shown}\"",
@@ -228,7 +228,7 @@ internal sealed class SectionFields
         string key = field.Key ?? JsonNamingPolicy.CamelCase.ConvertName(name);
         try
         {
-            var shape = TypeShapes.Of(type, field);
+            Shape shape = TypeShapes.Of(type, field);
             return new Member(name, new Field(key, field.Description, shape, isRequired, or, field.Reason), null);
         }
         catch (Exception e) when (e is ArgumentException or FormatException or InvalidOperationException)
@@ -306,7 +306,7 @@ internal sealed class VariantShape<T> : Shape<T>
         {
             return Refuse(node, path, problems);
         }
-        if (!TryChoose(map, path, problems, out var section)
+        if (!TryChoose(map, path, problems, out SectionFields? section)
             || !section.TryRead(map, path, problems, name => name == _declared.Key, out object? made))
         {
             return false;
@@ -317,7 +317,8 @@ internal sealed class VariantShape<T> : Shape<T>
 
     private static string OwnKeyOf(SectionFields section, IReadOnlyList<SectionFields> all)
     {
-        var others = all.Where(other => other != section).SelectMany(other => other.Fields, (_, field) => field.Name);
+        IEnumerable<string> others =
+            all.Where(other => other != section).SelectMany(other => other.Fields, (_, field) => field.Name);
         return section.Fields.First(field => field.IsRequired && !others.Contains(field.Name)).Name;
     }
 
@@ -348,7 +349,7 @@ internal sealed class VariantShape<T> : Shape<T>
 
     private JsonObject SchemaOf((string Word, SectionFields Fields) variant)
     {
-        var schema = variant.Fields.Schema();
+        JsonObject schema = variant.Fields.Schema();
         if (_declared.Key is { } key)
         {
             schema["properties"]!.AsObject().Insert(0, key, new JsonObject

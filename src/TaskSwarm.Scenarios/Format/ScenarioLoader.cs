@@ -31,7 +31,8 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     public ScenarioResult LoadFile(string path, ScenarioOverrides overrides)
     {
         var notes = new List<string>();
-        return TextOf(path, notes, out var problems) is { } text && LoadText(path, text, overrides) is var loaded
+        return TextOf(path, notes, out IReadOnlyList<Problem>? problems) is { } text
+            && LoadText(path, text, overrides) is var loaded
             ? loaded with { Notes = [.. notes, .. loaded.Notes] }
             : new ScenarioResult(null, problems, problems.Count, "", ResolvedScenario.Hash(""));
     }
@@ -62,7 +63,8 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
     private static string? Read(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
-        byte[]? bytes = InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out var error);
+        byte[]? bytes =
+            InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out Problem? error);
         problems = error is null ? [] : [error with { Path = "" }];
         return bytes is null ? null : TextBytes.Decode(bytes, path, notes);
     }
@@ -85,7 +87,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     {
         ArgumentNullException.ThrowIfNull(companions);
         var source = new SourceText(file, text);
-        var loaded = Load(source, overrides, companions);
+        ScenarioResult loaded = Load(source, overrides, companions);
 
         // Text copied from a page has no-break spaces for spaces. In a file that is good with them, they are meant.
         return loaded.ProblemCount > 0 && source.WithPlainSpaces() is { } plain
@@ -96,7 +98,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     private ScenarioResult Load(
         SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
     {
-        var (file, problems) = (source.File, new Problems());
+        (string file, Problems problems) = (source.File, new Problems());
         var files = new SortedDictionary<string, string>(companions.ToDictionary(), StringComparer.Ordinal);
 
         // An override may replace a list that is too long.
@@ -110,7 +112,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             root = TableSections.Read(raw, KindOf(raw)?.Tables ?? [], ScenarioFile.FolderOf(file), problems, added);
         }
 
-        var before = root;
+        SourceNode before = root;
         root = OverrideApplier.Apply(root, overrides, problems);
         var named = new CompanionFiles(file, files, added);
         if (root is MapNode changed && KindOf(changed)?.FileFields is [_, ..] fields)
@@ -123,14 +125,14 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             root = filled;
         }
 
-        var (calendar, projection, midnight) = ((RunCalendar?)null, (MapProjection?)null, (SimTime?)null);
+        (RunCalendar? calendar, MapProjection? projection, SimTime? midnight) = (null, null, null);
         if (root is MapNode written)
         {
             root = ClockTimes.Read(written, () => PlanningOf(written), problems, out calendar, out midnight);
             root = EarthPlaces.ToMetres((MapNode)root, problems, out projection);
         }
 
-        root = OverrideApplier.DropFaultsAfterEnd(root, out var notes);
+        root = OverrideApplier.DropFaultsAfterEnd(root, out IReadOnlyList<string>? notes);
         if (overrides.ForkedAt is { } fork)
         {
             PastFaults.Check(before, root, fork, problems);
@@ -142,13 +144,13 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             return Failed(problems, resolved);
         }
         var setting = new ScenarioSetting(calendar, projection, added, []);
-        var simulation = Build(map, problems, named, setting);
+        Simulation? simulation = Build(map, problems, named, setting);
         if (simulation is not null)
         {
             simulation = simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
         }
 
-        var readable = problems.Count == 0 ? simulation : null;
+        Simulation? readable = problems.Count == 0 ? simulation : null;
         setting.Lacks.ForEach(problems.Add);
         return simulation is not null && problems.Count == 0
             ? new ScenarioResult(simulation, [], 0, resolved, ResolvedScenario.Hash(resolved))
@@ -173,8 +175,8 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             _ = Has<FormatVersion>(map, problems) & Has<CommonSections>(map, problems);
             return null;
         }
-        var known = kind.CatalogFrom(strategies);
-        var fields = IScenarioFields.Of(kind, known);
+        StrategyCatalog known = kind.CatalogFrom(strategies);
+        SectionFields fields = IScenarioFields.Of(kind, known);
         if (!fields.TryRead(map, NodePath.Root, problems, ScenarioSchema.IsExtension, out object? read))
         {
             return null;

@@ -107,7 +107,7 @@ internal static partial class OverrideApplier
         var place = new SourcePlace("fork", 0, 0);
         int items = (map.Find(name)?.Value as ListNode)?.Items.Count ?? 0;
         string count = items.ToString(CultureInfo.InvariantCulture);
-        var known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
+        MapNode known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
         return known.Find(name) is not null ? root : new MapNode(map.Place,
         [
             .. map.Entries.Where(entry => entry.Key != StartedWith),
@@ -123,7 +123,7 @@ internal static partial class OverrideApplier
     private static SourceNode Apply(SourceNode root, string origin, string path, string text, Problems problems)
     {
         var source = new SourceText(origin, text, HasLines: false);
-        var value = text.Trim().Length == 0
+        SourceNode? value = text.Trim().Length == 0
             ? new ScalarNode(source.Start, "", isQuoted: false)
             : YamlReader.Read(source, problems);
         if (value is null)
@@ -131,7 +131,7 @@ internal static partial class OverrideApplier
             return root;
         }
         string[] steps = StepPattern().Matches(path).Select(match => match.Value).ToArray();
-        var changed = Replace(root, steps, NodePath.Root, value, problems) ?? root;
+        SourceNode changed = Replace(root, steps, NodePath.Root, value, problems) ?? root;
         if (changed.Height <= ScenarioLimits.Depth)
         {
             return changed;
@@ -163,8 +163,8 @@ internal static partial class OverrideApplier
         {
             return Refuse(node, path, value, $"a map with {step}", problems);
         }
-        var map = node as MapNode ?? new MapNode(node?.Place ?? value.Place, []);
-        var old = map.Find(step);
+        MapNode map = node as MapNode ?? new MapNode(node?.Place ?? value.Place, []);
+        MapEntry? old = map.Find(step);
         if (Replace(old?.Value, steps[1..], path.Field(step), value, problems) is not { } inner)
         {
             return null;
@@ -199,7 +199,7 @@ internal static partial class OverrideApplier
         {
             return null;
         }
-        var items = list.Items.ToArray();
+        SourceNode[] items = list.Items.ToArray();
         items[index] = inner;
         return new ListNode(list.Place, items);
     }

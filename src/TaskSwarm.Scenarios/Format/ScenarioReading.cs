@@ -93,7 +93,8 @@ public abstract class ScenarioReading
     {
         if (_allocation.Directory.IsAutomatic && IsByAwardRule && agents > directoryAbove)
         {
-            var directory = first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
+            DirectoryOptions directory =
+                first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
             Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Directory = directory } };
         }
         return Allocation;
@@ -220,19 +221,19 @@ public abstract class ScenarioReading
         var seen = new HashSet<string>(StringComparer.Ordinal);
         string?[] names = [.. agents.Select(a => !a.IsEnvironment && seen.Add(a.Name) ? a.Name : null)];
         var roster = new Roster(names, _problems);
-        var supervision = _common.Supervision.ToPolicy();
+        SupervisionPolicy supervision = _common.Supervision.ToPolicy();
         var squads = new SquadPlan(_common.Squads, supervision, _problems);
-        var members = squads.Assign(agents, roster);
+        IReadOnlyList<AgentBlueprint> members = squads.Assign(agents, roster);
         RequireDeclared(members, squads.Specs);
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
         _allocation.RequireTimeFor(Link.Latency, Place, _problems);
         var plan = new FaultPlan(roster, End, _problems);
-        foreach (var fault in _common.Faults)
+        foreach (FaultDeclaration fault in _common.Faults)
         {
             fault.AddTo(plan);
         }
-        int[] groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out var network);
+        int[] groups = NetworkPlan.Make(_common.Network, roster, agents.Count, plan.Cuts, out NetworkModel? network);
         return new Simulation
         {
             Name = Name,
@@ -267,7 +268,7 @@ public abstract class ScenarioReading
 
     private IAllocator NewBatchAllocator()
     {
-        var options = Allocation.Options;
+        StrategyOptions options = Allocation.Options;
         return Strategies.CreateAllocator(
             Allocation.Strategy.Name,
             options.Arms.Count > 0 ? options : options with { Arms = BatchStrategies.Arms });

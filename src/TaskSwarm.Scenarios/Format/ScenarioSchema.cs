@@ -37,7 +37,7 @@ internal static class ScenarioSchema
 
     private static JsonObject SchemaOf(IScenarioKind kind, StrategyCatalog strategies)
     {
-        var schema = IScenarioFields.Of(kind, strategies).Schema();
+        JsonObject schema = IScenarioFields.Of(kind, strategies).Schema();
         FileFields.AllowNames(schema, kind.FileFields);
         schema.Insert(0, "title", kind.Name);
         schema.Insert(1, "description", kind.Description);
@@ -78,7 +78,7 @@ internal static class ResolvedScenario
         {
             case MapNode map:
                 json.WriteStartObject();
-                foreach (var entry in sortsKeys
+                foreach (MapEntry entry in sortsKeys
                     ? map.Entries.OrderBy(entry => entry.Key, StringComparer.Ordinal)
                     : map.Entries.AsEnumerable())
                 {
@@ -89,7 +89,7 @@ internal static class ResolvedScenario
                 break;
             case ListNode list:
                 json.WriteStartArray();
-                foreach (var item in list.Items)
+                foreach (SourceNode item in list.Items)
                 {
                     Write(json, item, sortsKeys);
                 }

@@ -117,7 +117,7 @@ public abstract class Shape<T> : Shape
 
     internal sealed override bool TryReadAny(SourceNode node, NodePath path, Problems problems, out object? value)
     {
-        bool isGood = TryRead(node, path, problems, out var read);
+        bool isGood = TryRead(node, path, problems, out T? read);
         value = read;
         return isGood;
     }
@@ -130,7 +130,7 @@ public abstract class Shape<T> : Shape
     public bool TryParse(string file, string text, Problems problems, [MaybeNullWhen(false)] out T value)
     {
         int before = problems.Count;
-        var root = YamlReader.Read(new SourceText(file, text), problems);
+        SourceNode? root = YamlReader.Read(new SourceText(file, text), problems);
         value = default;
         return root is not null
             && TryRead(root, NodePath.Root, problems, out value)
@@ -193,7 +193,7 @@ internal static class TypeShapes
 
     private static Shape OfGeneric(Type type, FieldAttribute field, bool isItem)
     {
-        var (definition, item) = (type.GetGenericTypeDefinition(), type.GetGenericArguments()[0]);
+        (Type definition, Type item) = (type.GetGenericTypeDefinition(), type.GetGenericArguments()[0]);
         if (definition == typeof(Located<>))
         {
             return Call(nameof(Located), item, Of(item, field, isItem));

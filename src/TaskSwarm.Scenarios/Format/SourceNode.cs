@@ -236,7 +236,7 @@ internal sealed record SourceText(string File, string Text, bool HasLines = true
     /// <summary>The location of a character.</summary>
     public SourcePlace PlaceAt(int index)
     {
-        var before = Text.AsSpan(0, index);
+        ReadOnlySpan<char> before = Text.AsSpan(0, index);
         return PlaceAt(before.Count('\n') + 1, index - before.LastIndexOf('\n'));
     }
 

@@ -29,7 +29,8 @@ public sealed class Topology : IShaped<Topology>
     /// <param name="names">The agents' names by index.</param>
     public IReadOnlyList<(int From, int To)>? LinksOf(ScenarioReading scenario, IReadOnlyList<string> names)
     {
-        var places = names.Index().ToLookup(name => name.Item, name => name.Index, StringComparer.Ordinal);
+        ILookup<string, int> places =
+            names.Index().ToLookup(name => name.Item, name => name.Index, StringComparer.Ordinal);
         return _shape is null ? null : [.. _shape(names.Count), .. _pairs.Select(p => (Find(p[0]), Find(p[1])))];
 
         int Find(Located<string> name)

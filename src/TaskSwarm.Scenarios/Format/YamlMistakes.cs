@@ -28,10 +28,11 @@ internal static partial class YamlMistakes
         string reason = new string([.. error.Message.TrimEnd('.').Select(c => char.IsControl(c) ? ' ' : c)])
             .ToLowerInvariant();
         int line = (int)error.Start.Line;
-        var lines = Lines(source.Text).Where(one => one.Text.TrimStart() is [not '#', ..]);
+        IEnumerable<(int Number, string Text)> lines =
+            Lines(source.Text).Where(one => one.Text.TrimStart() is [not '#', ..]);
 
         // The parser reports the start of the structure that a tab breaks, and a colon only at the next field.
-        var suspects = reason.Contains(" tab ", StringComparison.Ordinal)
+        IEnumerable<(int Number, string Text)> suspects = reason.Contains(" tab ", StringComparison.Ordinal)
             ? lines.Where(one => one.Number >= line && IndentTab().IsMatch(one.Text)).Take(1)
             : lines.TakeWhile(one => one.Number <= line).TakeLast(2).Reverse();
         return suspects.Select(one => InLine(source, one.Number, one.Text)).FirstOrDefault(found => found is not null)
@@ -74,7 +75,7 @@ internal static partial class YamlMistakes
             if (items[i - 1] is ScalarNode whole && items[i] is ScalarNode rest && AreOneNumber(whole, rest)
                 && (rest.Kind == ScalarKind.Text || (hasSpaces ??= HasSpaces(items))))
             {
-                var (a, b) = (whole.Text, ScalarNode.Shorten(rest.Text));
+                (string a, string b) = (whole.Text, ScalarNode.Shorten(rest.Text));
                 return (whole, $"{a},{b} is read as two items; write {a}.{b} for one, or {a}, {b} for two");
             }
         }

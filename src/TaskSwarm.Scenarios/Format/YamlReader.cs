@@ -93,9 +93,9 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             return new ScalarNode(source.Start, "", isQuoted: false);
         }
         _parser.Consume<DocumentStart>();
-        var root = ReadNode(NodePath.Root, 1);
+        SourceNode root = ReadNode(NodePath.Root, 1);
         _parser.Consume<DocumentEnd>();
-        if (_parser.TryConsume<DocumentStart>(out var second))
+        if (_parser.TryConsume<DocumentStart>(out DocumentStart? second))
         {
             problems.Add(PlaceOf(second.Start), "", "a second document", "one document a file");
         }
@@ -105,12 +105,12 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     // Recursion is bounded by ScenarioLimits.Depth.
     private SourceNode ReadNode(NodePath path, int depth)
     {
-        if (_parser.TryConsume<AnchorAlias>(out var alias))
+        if (_parser.TryConsume<AnchorAlias>(out AnchorAlias? alias))
         {
             return Resolve(alias, depth);
         }
-        var start = _parser.Consume<NodeEvent>();
-        var place = PlaceOf(start.Start);
+        NodeEvent start = _parser.Consume<NodeEvent>();
+        SourcePlace place = PlaceOf(start.Start);
         CountNode(place);
         if (depth > ScenarioLimits.Depth)
         {
@@ -127,7 +127,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             // Null marks an anchor whose value is still being read: an alias to it would be recursive.
             _anchors[anchor] = null;
         }
-        var node = ReadValue(start, place, path, depth);
+        SourceNode node = ReadValue(start, place, path, depth);
         if (node.Weight > ScenarioLimits.Nodes)
         {
             throw TooManyNodes(place);
@@ -179,10 +179,10 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         var merged = new List<MapNode>();
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
-            var key = ReadNode(path, depth + 1);
+            SourceNode key = ReadNode(path, depth + 1);
             string name = key is ScalarNode named ? named.Text : "?";
-            var valuePath = path.Field(ScalarNode.Shorten(name));
-            var value = ReadNode(valuePath, depth + 1);
+            NodePath valuePath = path.Field(ScalarNode.Shorten(name));
+            SourceNode value = ReadNode(valuePath, depth + 1);
             _kind = depth == 1 && name == "kind" ? (value as ScalarNode)?.Text : _kind;
             if (key is not ScalarNode scalar)
             {
@@ -196,7 +196,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             {
                 throw new RefusedException(mistake);
             }
-            else if (seen.TryGetValue(name, out var first))
+            else if (seen.TryGetValue(name, out MapEntry? first))
             {
                 problems.Add(key.Place, valuePath.ToString(), "the same key again",
                     Invariant($"every key once; the first is at line {first.Place.Line}"));
@@ -219,7 +219,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private void CollectMerged(SourceNode value, NodePath path, List<MapNode> merged)
     {
-        foreach (var item in value is ListNode list ? list.Items : [value])
+        foreach (SourceNode item in value is ListNode list ? list.Items : [value])
         {
             if (item is MapNode map)
             {
@@ -242,13 +242,13 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private SourceNode Resolve(AnchorAlias alias, int depth)
     {
-        var place = PlaceOf(alias.Start);
+        SourcePlace place = PlaceOf(alias.Start);
         string name = alias.Value.Value;
         if (++_aliases > ScenarioLimits.Aliases)
         {
             throw Refuse(place, "more aliases than the limit", Invariant($"at most {ScenarioLimits.Aliases}"));
         }
-        if (!_anchors.TryGetValue(name, out var node))
+        if (!_anchors.TryGetValue(name, out SourceNode? node))
         {
             throw Refuse(place, $"*{ScalarNode.Shorten(name)}, an alias of nothing",
                 "the name of an anchor (&name) further up, or a pattern in quotes");
@@ -305,7 +305,7 @@ internal sealed class SafeYamlParser : IParser
         }
         catch (Exception e) when (e is not YamlException)
         {
-            var mark = _scanner.CurrentPosition;
+            Mark mark = _scanner.CurrentPosition;
             throw new YamlException(mark, mark, "a character that makes no sense at its place", e);
         }
     }

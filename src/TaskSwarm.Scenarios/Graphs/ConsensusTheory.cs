@@ -73,8 +73,9 @@ public static class DecayFit
     public static double Rate(IReadOnlyList<(double Seconds, double Value)> series, double upper, double lower)
     {
         double peak = series.Count == 0 ? 0 : series.Max(p => p.Value);
-        var after = series.SkipWhile(p => p.Value < peak).SkipWhile(p => p.Value > upper * peak);
-        var part = after.TakeWhile(p => p.Value > lower * peak).ToArray();
+        IEnumerable<(double Seconds, double Value)> after =
+            series.SkipWhile(p => p.Value < peak).SkipWhile(p => p.Value > upper * peak);
+        (double Seconds, double Value)[] part = after.TakeWhile(p => p.Value > lower * peak).ToArray();
         return part.Length < 10
             ? double.NaN
             : -SimpleRegression.Fit(part.Select(p => (p.Seconds, Math.Log(p.Value)))).B;

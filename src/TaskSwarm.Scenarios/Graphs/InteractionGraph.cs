@@ -20,14 +20,14 @@ public sealed class InteractionGraph
         [
             .. edges.Select(e => e.A < e.B ? e : (A: e.B, B: e.A)).Distinct().OrderBy(e => e.A).ThenBy(e => e.B),
         ];
-        foreach (var (a, b) in Edges.Where(e => e.A < 0 || e.B >= count || e.A == e.B))
+        foreach ((int a, int b) in Edges.Where(e => e.A < 0 || e.B >= count || e.A == e.B))
         {
             throw new ArgumentException(
                 $"Edge [{a}, {b}] does not join two different vertices of 0 to {count - 1}.", nameof(edges));
         }
 
-        var lists = Enumerable.Range(0, count).Select(_ => new List<int>()).ToArray();
-        foreach (var (a, b) in Edges)
+        List<int>[] lists = Enumerable.Range(0, count).Select(_ => new List<int>()).ToArray();
+        foreach ((int a, int b) in Edges)
         {
             lists[a].Add(b);
             lists[b].Add(a);
@@ -49,7 +49,7 @@ public sealed class InteractionGraph
     public double[,] Laplacian()
     {
         double[,] matrix = new double[Count, Count];
-        foreach (var (a, b) in Edges)
+        foreach ((int a, int b) in Edges)
         {
             matrix[a, b] = matrix[b, a] = -1;
             matrix[a, a]++;
@@ -196,7 +196,7 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
 
     private (InteractionGraph? Graph, string? Expected) FromEdges(int slots, string called)
     {
-        foreach (var (a, b) in Edges)
+        foreach ((int a, int b) in Edges)
         {
             if (a == b || a >= slots || b >= slots)
             {

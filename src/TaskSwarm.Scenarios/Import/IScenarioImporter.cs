@@ -49,7 +49,7 @@ public interface IScenarioImporter
     ImportResult ImportFile(string path, string? other = null)
     {
         var notes = new List<string>();
-        string? text = InstanceFile.ReadText(path, notes, out var error, MaxFileBytes);
+        string? text = InstanceFile.ReadText(path, notes, out Problem? error, MaxFileBytes);
         string? otherText = error is null && other is not null
             ? InstanceFile.ReadText(other, notes, out error, MaxFileBytes)
             : null;

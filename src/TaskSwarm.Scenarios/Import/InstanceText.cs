@@ -59,11 +59,11 @@ public sealed partial class InstanceText
         int line = 0;
 
         // Editors under DOS ended files with Ctrl-Z.
-        foreach (var raw in text.AsSpan().TrimStart('\uFEFF').TrimEnd('\u001A').EnumerateLines())
+        foreach (ReadOnlySpan<char> raw in text.AsSpan().TrimStart('\uFEFF').TrimEnd('\u001A').EnumerateLines())
         {
             line++;
-            var content = hasComments && raw.IndexOf('#') is >= 0 and var comment ? raw[..comment] : raw;
-            foreach (var word in WordPattern().EnumerateMatches(content))
+            ReadOnlySpan<char> content = hasComments && raw.IndexOf('#') is >= 0 and var comment ? raw[..comment] : raw;
+            foreach (ValueMatch word in WordPattern().EnumerateMatches(content))
             {
                 words.Add(new InstanceToken(content.Slice(word.Index, word.Length).ToString(), line, word.Index + 1));
             }

@@ -73,7 +73,7 @@ public sealed class JsonInstance(string file)
     /// <summary>The value of a key that may be left out; null if it is, if it is null, or if there is no object.
     /// </summary>
     public static JsonElement? Find(JsonElement of, string key) =>
-        of.ValueKind == JsonValueKind.Object && of.TryGetProperty(key, out var value)
+        of.ValueKind == JsonValueKind.Object && of.TryGetProperty(key, out JsonElement value)
         && value.ValueKind != JsonValueKind.Null
             ? value
             : null;
@@ -110,7 +110,7 @@ public sealed class JsonInstance(string file)
     /// <summary>A finite number within bounds, found by the last name of a path; if invalid, 0 and a problem.</summary>
     public double Number(JsonElement of, string field, double min, double max)
     {
-        if (of.ValueKind == JsonValueKind.Object && of.TryGetProperty(LastOf(field), out var value))
+        if (of.ValueKind == JsonValueKind.Object && of.TryGetProperty(LastOf(field), out JsonElement value))
         {
             return Value(value, field, min, max);
         }

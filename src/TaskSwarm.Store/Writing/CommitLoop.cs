@@ -121,7 +121,8 @@ internal sealed class CommitLoop
     private async Task WriteAsync(CancellationToken stop)
     {
         // An entry leaves the queue after its commit, so that it counts against the buffer until then.
-        while (await _queue.Reader.WaitToReadAsync(stop) && _queue.Reader.TryPeek(out var write))
+        while (await _queue.Reader.WaitToReadAsync(stop)
+            && _queue.Reader.TryPeek(out Func<CancellationToken, Task>? write))
         {
             await write(stop);
             _queue.Reader.TryRead(out _);

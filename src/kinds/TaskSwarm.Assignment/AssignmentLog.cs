@@ -42,12 +42,12 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     private string Table()
     {
         int?[] agents = new int?[_plan.Whole.Tasks.Count];
-        foreach (var done in log.Done)
+        foreach (CrewExecution done in log.Done)
         {
             agents[done.Task] = done.Agents[0];
         }
 
-        var entries = agents.Select(a => a?.ToString(CultureInfo.InvariantCulture) ?? "null");
+        IEnumerable<string> entries = agents.Select(a => a?.ToString(CultureInfo.InvariantCulture) ?? "null");
         return $"{{\"instance\": \"{log.Name}\", \"assignment\": [{string.Join(", ", entries)}]}}\n";
     }
 
@@ -55,11 +55,11 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     private string Schedules()
     {
         var text = new StringBuilder("{\"robot_schedules\": {");
-        var doneBy = CrewLog.ByAgent(log.Done);
+        ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(log.Done);
         for (int a = 0; a < _plan.Whole.Agents.Count; a++)
         {
             text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
-            var own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
+            IOrderedEnumerable<CrewExecution> own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
             text.AppendJoin(", ", own.Select(d => string.Create(
                 CultureInfo.InvariantCulture,
                 $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "

@@ -23,8 +23,9 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>The plan; null if problems were reported.</summary>
     public CrewPlan? Make()
     {
-        var inputs = new PrecedenceReader(scenario, [.. _tasks.Select(t => t.Name)]).Resolve(
-            _tasks.Select(t => t.After.DistinctBy(a => a.Value).Select(a => (a, 0.0))));
+        IReadOnlyList<IReadOnlyList<TaskInput>>? inputs =
+            new PrecedenceReader(scenario, [.. _tasks.Select(t => t.Name)])
+                .Resolve(_tasks.Select(t => t.After.DistinctBy(a => a.Value).Select(a => (a, 0.0))));
         bool areUnique = scenario.RequireUniqueNames(
             _agents.Select(a => (a.Name, NumberedNames.Of(a.Name.Value, 1))), CrewAgents.DispatcherName);
         if (!areUnique || inputs is null)
@@ -33,7 +34,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         }
 
         var names = _agents.Select(a => a.Name.Value).ToHashSet(StringComparer.Ordinal);
-        foreach (var task in _tasks)
+        foreach (TaskDeclaration task in _tasks)
         {
             Check(task, names);
         }
@@ -128,7 +129,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             CheckLength(cost);
         }
 
-        foreach (var name in task.Only ?? [])
+        foreach (Located<string> name in task.Only ?? [])
         {
             if (!names.Contains(name.Value))
             {

@@ -150,7 +150,7 @@ internal static class FlightPlanner
             return null;
         }
 
-        var (graph, expected) = control.Graph.Value.MakeForMessages(slots);
+        (InteractionGraph? graph, string? expected) = control.Graph.Value.MakeForMessages(slots);
         if (graph is null)
         {
             scenario.Problem(control.Graph.Problem($"a graph over {slots} slots", expected!));

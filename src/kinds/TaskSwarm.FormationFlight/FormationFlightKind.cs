@@ -97,7 +97,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         }
 
         // The station knows where every drone is, so a directory could only name worse ones.
-        var options = plan.Call == SlotCall.All && plan.Legs.All(leg => leg is FormationLeg)
+        ContractNetOptions options = plan.Call == SlotCall.All && plan.Legs.All(leg => leg is FormationLeg)
             ? scenario.Allocation.ContractNet
             : scenario.Allocation.ContractNet with { Directory = null };
         var agents = plan.Pads.Select((pad, i) => new AgentBlueprint(
@@ -111,7 +111,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
                 new AgentBlueprint("ground", GroundOf(scenario, plan, options)) { Body = Body.At(plan.Station) });
         }
 
-        var simulation = scenario.Assemble(agents);
+        Simulation simulation = scenario.Assemble(agents);
         return simulation with
         {
             // A directory that is not asked is not reported.
@@ -127,7 +127,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     {
         if (scenario.IsByAwardRule)
         {
-            var rule = scenario.AwardRule;
+            IAwardRule rule = scenario.AwardRule;
             return () => new GroundAgent(plan, options, rule);
         }
 

@@ -23,8 +23,9 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     /// </summary>
     public static List<string> Dimensions(LogisticsSections sections)
     {
-        var capacities = sections.Vehicles!.SelectMany(g => g.Capacity?.Value ?? []);
-        var loads = sections.Vehicles!.Any(g => g.Capacity is null)
+        IEnumerable<KeyValuePair<string, double>> capacities =
+            sections.Vehicles!.SelectMany(g => g.Capacity?.Value ?? []);
+        IEnumerable<KeyValuePair<string, double>> loads = sections.Vehicles!.Any(g => g.Capacity is null)
             ? sections.Requests!.SelectMany(r => r.Load?.Value ?? [])
             : [];
         return [.. capacities.Concat(loads).Select(c => c.Key).Distinct(StringComparer.Ordinal)];
@@ -113,9 +114,9 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     private TransportRequest RequestOf(
         RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends)
     {
-        var (first, second) = ((2 * id) + 1, (2 * id) + 2);
-        var pickup = declared.Pickup?.ToSite(_days, first);
-        var delivery = declared.Delivery?.ToSite(_days, second);
+        (int first, int second) = ((2 * id) + 1, (2 * id) + 2);
+        ServiceSite? pickup = declared.Pickup?.ToSite(_days, first);
+        ServiceSite? delivery = declared.Delivery?.ToSite(_days, second);
         bool isOneStop = declared.IsVisit || (delivery is null
             && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
         return new TransportRequest(
@@ -159,7 +160,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     private LoadVector LoadOf(Located<Amounts> amounts)
     {
         Span<long> load = stackalloc long[LoadVector.MaxDimensions];
-        foreach (var (name, amount) in amounts.Value)
+        foreach ((string name, double amount) in amounts.Value)
         {
             int dimension = _dimensions.IndexOf(name);
             if (dimension < 0)

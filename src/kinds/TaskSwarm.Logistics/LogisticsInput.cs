@@ -30,10 +30,10 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
 
     private static LogisticsInput? FromInstance(ScenarioReading<LogisticsSections> scenario, string path, long day)
     {
-        var result = scenario.ReadText(path, out var unread) is { } text
+        InstanceReadResult result = scenario.ReadText(path, out Problem? unread) is { } text
             ? InstanceReader.Read(text, scenario.Resolve(path))
             : new InstanceReadResult(null, [unread!]);
-        foreach (var error in result.Errors)
+        foreach (Problem error in result.Errors)
         {
             if (error.Place.Line == 0)
             {
@@ -66,10 +66,10 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
         var jams = new List<TrafficJam>();
         var byName = new Lazy<int[]>(
             () => [.. Enumerable.Range(0, fleet.Count).OrderBy(v => fleet[v].Name, StringComparer.Ordinal)]);
-        foreach (var declared in scenario.Sections.Traffic)
+        foreach (JamDeclaration declared in scenario.Sections.Traffic)
         {
             HashSet<int>? slowed = null;
-            foreach (var name in declared.Vehicles ?? [])
+            foreach (Located<string> name in declared.Vehicles ?? [])
             {
                 int[] matching = Matching(name.Value, fleet, byName.Value);
                 if (matching.Length == 0)

@@ -119,10 +119,10 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             return null;
         }
 
-        var settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
+        AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
             ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
             : scenario.Allocation;
-        var reauction = scenario.Sections.Reauction;
+        ReauctionSection reauction = scenario.Sections.Reauction;
         long day = scenario.Sections.Planning.Micros;
         bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
         var plan = new FleetPlan
@@ -159,13 +159,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
     private static IRouter? RouterOf(ScenarioReading scenario, LogisticsInput found)
     {
-        var settings = scenario.Allocation;
+        AllocationSettings settings = scenario.Allocation;
         if (settings.Strategy.Router is null)
         {
             return null;
         }
 
-        var router = scenario.Strategies.CreateRouter(settings.Strategy.Name, settings.Options);
+        IRouter router = scenario.Strategies.CreateRouter(settings.Strategy.Name, settings.Options);
         var whole = new RoutingProblem
         {
             Vehicles = [.. found.Fleet.Select(v => new VehicleState(v, Route.StartInDepot(v, 0), [], []))],

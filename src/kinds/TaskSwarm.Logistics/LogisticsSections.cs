@@ -151,7 +151,7 @@ internal sealed record SiteDeclaration(
     {
         TimeWindow[] windows = [.. Enumerable.Range(0, Daily ? days.Count : 1).SelectMany(
             day => (Windows ?? (Window is null ? [] : [Window])).Select(w => days.On(day, w))).OrderBy(w => w.Ready)];
-        var whole = windows.Length == 0 ? TimeWindow.Always : new TimeWindow(windows[0].Ready, windows[^1].Due);
+        TimeWindow whole = windows.Length == 0 ? TimeWindow.Always : new TimeWindow(windows[0].Ready, windows[^1].Due);
         return new ServiceSite(At, whole, Service.Micros, Node ?? node)
         {
             Windows = windows.Length > 1 ? windows : null,

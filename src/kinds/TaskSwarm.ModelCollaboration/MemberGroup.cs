@@ -291,7 +291,8 @@ public static class PretrainedModel
     /// <param name="problems">Collects the problems.</param>
     /// <returns>Null if there was a problem.</returns>
     public static OnnxSettings? ReadSettings(string source, string fields, Problems problems) =>
-        Shape.Fields<OnnxSection>().TryParse(source, $"{{ file: model.onnx, {fields} }}", problems, out var section)
+        Shape.Fields<OnnxSection>().TryParse(
+            source, $"{{ file: model.onnx, {fields} }}", problems, out OnnxSection? section)
             ? section.Settings
             : null;
 }

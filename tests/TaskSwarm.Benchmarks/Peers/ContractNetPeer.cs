@@ -32,7 +32,7 @@ internal sealed class ContractNetPeer(string[] names, int[] participants, int ro
 
     public void Start()
     {
-        var isParticipant = participants.ToHashSet();
+        HashSet<int> isParticipant = participants.ToHashSet();
         for (int i = 0; i < names.Length; i++)
         {
             _agents[i].Chain = Chain.Start(names[i]);

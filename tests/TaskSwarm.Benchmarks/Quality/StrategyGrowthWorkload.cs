@@ -1,4 +1,5 @@
 using ScottPlot;
+using ScottPlot.Plottables;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
 
@@ -97,7 +98,7 @@ public static class StrategyGrowthWorkload
             int style = drawn++ / 10 % marks.Length;
             if (known.Length > 0)
             {
-                var line = picture.Add.Scatter(
+                Scatter line = picture.Add.Scatter(
                     known.Select(i => (double)i).ToArray(),
                     known.Select(i => Math.Log10(Math.Max(0.01, seconds[i]))).ToArray());
                 line.LegendText = strategy;

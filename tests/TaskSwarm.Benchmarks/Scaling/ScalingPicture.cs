@@ -1,4 +1,5 @@
 using ScottPlot;
+using ScottPlot.Plottables;
 
 namespace TaskSwarm.Benchmarks.Scaling;
 
@@ -17,7 +18,7 @@ internal static class ScalingPicture
             Color colour = palette.GetColor(drawn++ % palette.Colors.Length);
             ScalingPoint first = load.First();
             double[] nodes = [.. Enumerable.Range(1, 8).Select(n => (double)n)];
-            var line = picture.Add.ScatterLine(
+            Scatter line = picture.Add.ScatterLine(
                 nodes,
                 [.. nodes.Select(n => Math.Log10(fit.At((first with { Nodes = (int)n }).Row).Value))]);
             line.Color = colour;
@@ -40,7 +41,7 @@ internal static class ScalingPicture
         ScalingPoint[] all = [.. points];
         if (all.Length > 0)
         {
-            var marks = picture.Add.ScatterPoints(
+            Scatter marks = picture.Add.ScatterPoints(
                 all.Select(p => (double)p.Nodes).ToArray(), all.Select(p => Math.Log10(p.Milliseconds)).ToArray());
             (marks.Color, marks.MarkerShape, marks.MarkerSize) = (colour, shape, 8);
         }

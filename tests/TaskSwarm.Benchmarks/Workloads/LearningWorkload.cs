@@ -25,8 +25,8 @@ internal static class LearningWorkload
         (string What, double OperationsEach, Action Once)[] parts = Parts();
         Console.WriteLine("| what | GFLOP/s | of the bound | slowest to fastest |");
         Console.WriteLine("|---|---:|---:|---:|");
-        var shares = parts.Select(_ => new List<double>()).ToArray();
-        var rates = parts.Select(_ => new List<double>()).ToArray();
+        List<double>[] shares = parts.Select(_ => new List<double>()).ToArray();
+        List<double>[] rates = parts.Select(_ => new List<double>()).ToArray();
         var bounds = new List<double>();
         foreach ((string _, double _, Action once) in parts)
         {

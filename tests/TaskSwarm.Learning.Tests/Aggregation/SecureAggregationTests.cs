@@ -227,7 +227,7 @@ internal sealed class SecureRound
     public SecureRound(ulong seed, int length, int threshold, int[] advertise, int[] deal)
     {
         _length = length;
-        var random = Updates.Stream(seed);
+        RandomStream random = Updates.Stream(seed);
         foreach (int id in advertise)
         {
             _secrets[id] = ClientSecrets.Draw(random);

@@ -132,7 +132,8 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     private static AllocationProblem Graph(string name, int processors)
     {
         double[] numbers = Numbers("dag-stg", name);
-        (var durations, var tasks, int at) = (new List<double>(), new List<AllocationTask>(), 1);
+        (List<double> durations, List<AllocationTask> tasks, int at) =
+            (new List<double>(), new List<AllocationTask>(), 1);
         while (tasks.Count < numbers[0] + 2)
         {
             int parents = (int)numbers[at + 2];

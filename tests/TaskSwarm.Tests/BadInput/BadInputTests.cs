@@ -1,7 +1,9 @@
 using Shouldly;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Tests.Scenarios.Format;
+using TaskSwarm.Tests.Scenarios.Import;
 using Xunit;
 
 namespace TaskSwarm.Tests.BadInput;
@@ -30,9 +32,9 @@ public class BadInputTests
     [MemberData(nameof(Scenarios))]
     public void A_broken_scenario_gets_exactly_its_messages(string file)
     {
-        var loader = file.StartsWith(FormatFolder, StringComparison.Ordinal) ? FormatLoader : Loader;
+        ScenarioLoader loader = file.StartsWith(FormatFolder, StringComparison.Ordinal) ? FormatLoader : Loader;
 
-        var result = loader.LoadFile(BrokenFiles.PathOf(file), ScenarioOverrides.None);
+        ScenarioResult result = loader.LoadFile(BrokenFiles.PathOf(file), ScenarioOverrides.None);
 
         result.Simulation.ShouldBeNull();
         BrokenFiles.ShouldMatchExpected(file, result.Problems.Select(problem => problem.ToString()));
@@ -42,7 +44,7 @@ public class BadInputTests
     [MemberData(nameof(Instances))]
     public void A_broken_instance_gets_exactly_its_messages(string file)
     {
-        var result = Scenarios.Import.InstanceReaderTests.ReadFile(BrokenFiles.PathOf(file));
+        InstanceReadResult result = InstanceReaderTests.ReadFile(BrokenFiles.PathOf(file));
 
         result.Instance.ShouldBeNull();
         BrokenFiles.ShouldMatchExpected(file, result.Errors.Select(error => error.ToString()));
@@ -54,7 +56,7 @@ public class BadInputTests
     {
         string format = file.EndsWith(".stg", StringComparison.Ordinal) ? "stg" : "wfformat";
 
-        var result = Shipped.Importer(format).ImportFile(BrokenFiles.PathOf(file));
+        ImportResult result = Shipped.Importer(format).ImportFile(BrokenFiles.PathOf(file));
 
         result.Scenario.ShouldBeNull();
         BrokenFiles.ShouldMatchExpected(file, result.Problems.Select(problem => problem.ToString()));

@@ -107,7 +107,8 @@ public class FuzzTests
     {
         string[] set = new[] { path ?? "", "a=" + path, Mutation.Of("faults[1].partition[0]=[guard-1]", seed.Item) };
 
-        var result = Loader.LoadText("f", Patrol, new ScenarioOverrides { Set = set, Duration = path, Seed = path });
+        ScenarioResult result =
+            Loader.LoadText("f", Patrol, new ScenarioOverrides { Set = set, Duration = path, Seed = path });
 
         (result.Simulation is null).ShouldBe(result.ProblemCount > 0);
     }
@@ -124,10 +125,10 @@ public class FuzzTests
 
     private static void ShouldBeInstanceOrRefused(string text)
     {
-        var result = InstanceReader.Read(text, "f");
+        InstanceReadResult result = InstanceReader.Read(text, "f");
 
         (result.Instance is null).ShouldBe(result.Errors.Count > 0);
-        foreach (var error in result.Errors)
+        foreach (Problem error in result.Errors)
         {
             error.ToString().ShouldStartWith("f:");
             error.ToString().ShouldNotContain("\n");
@@ -137,10 +138,10 @@ public class FuzzTests
 
     private static void ShouldBeReadOrRefused(string text)
     {
-        var result = Loader.LoadText("f", text, ScenarioOverrides.None);
+        ScenarioResult result = Loader.LoadText("f", text, ScenarioOverrides.None);
 
         (result.Simulation is null).ShouldBe(result.ProblemCount > 0);
-        foreach (var problem in result.Problems)
+        foreach (Problem problem in result.Problems)
         {
             problem.Place.Line.ShouldBeGreaterThan(0);
             problem.Place.Column.ShouldBeGreaterThan(0);

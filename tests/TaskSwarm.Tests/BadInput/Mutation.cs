@@ -26,8 +26,8 @@ internal static class Mutation
 
     private static string Change(string text, Random random)
     {
-        var lines = text.Split('\n').ToList();
-        var (line, other) = (random.Next(lines.Count), random.Next(lines.Count));
+        List<string> lines = text.Split('\n').ToList();
+        (int line, int other) = (random.Next(lines.Count), random.Next(lines.Count));
         int at = random.Next(text.Length + 1);
         switch (random.Next(8))
         {

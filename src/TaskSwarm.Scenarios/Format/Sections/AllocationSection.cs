@@ -57,7 +57,7 @@ internal sealed record AllocationSection(
             [.. suitable.Select(strategy => (strategy.Name, strategy.Name))],
             word => strategies.All.FirstOrDefault(known => known.Name == word) is { } known ? objection(known) : null);
 
-        var rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
+        IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
         return new RecordShape<AllocationSection>(SectionFields.Of(typeof(AllocationSection))
             .With(
                 "strategy", Among(kind.StrategiesFrom(strategies), kind.Objection).Located(), or: kind.DefaultStrategy)

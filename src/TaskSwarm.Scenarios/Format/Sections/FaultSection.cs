@@ -44,13 +44,13 @@ internal sealed record CutFault(
 {
     public override void AddTo(FaultPlan plan)
     {
-        var sideA = plan.Find(Cut.Between);
-        var sideB = Cut.And is null ? null : plan.Find(Cut.And);
+        IReadOnlyList<AgentId> sideA = plan.Find(Cut.Between);
+        IReadOnlyList<AgentId>? sideB = Cut.And is null ? null : plan.Find(Cut.And);
         if (sideB is not null)
         {
             plan.RequireApart(sideA, sideB, Cut.And!);
         }
-        var (from, until) = plan.Span(At, For);
+        (SimTime from, SimTime until) = plan.Span(At, For);
         plan.Cuts.Add(new LinkCut(from, until, sideA.ToHashSet(), sideB?.ToHashSet()));
     }
 }
@@ -69,7 +69,7 @@ internal sealed record PartitionFault(
 {
     public override void AddTo(FaultPlan plan)
     {
-        var (from, until) = plan.Span(At, For);
+        (SimTime from, SimTime until) = plan.Span(At, For);
         var groups = Partition.Select(names => (Names: names, Ids: plan.Find(names))).ToList();
         for (int i = 0; i < groups.Count; i++)
         {
@@ -122,9 +122,9 @@ internal sealed record RandomFault(
 {
     public override void AddTo(FaultPlan plan)
     {
-        foreach (var name in Agents)
+        foreach (Located<string> name in Agents)
         {
-            foreach (var id in plan.Find([name]))
+            foreach (AgentId id in plan.Find([name]))
             {
                 plan.RequireFirstRate(id, name);
                 plan.Faults.Add(new Fault.RandomCrashes(id, Mtbf, Mttr));
@@ -152,14 +152,14 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
         IReadOnlyList<Located<string>> names, Located<SimDuration> at, SimDuration? length,
         Func<AgentId, SimTime, SimTime, Fault> make)
     {
-        var (from, until) = Span(at, length);
+        (SimTime from, SimTime until) = Span(at, length);
         Faults.AddRange(Find(names).Select(id => make(id, from, until)));
     }
 
     /// <summary>The start of a fault, which must be within the run, and its end.</summary>
     public (SimTime From, SimTime Until) Span(Located<SimDuration> at, SimDuration? length)
     {
-        var from = SimTime.Zero + at.Value;
+        SimTime from = SimTime.Zero + at.Value;
         if (from > end)
         {
             problems.Add(at.Problem(at.Value.ToString(), $"a time up to the end of the run at {end}"));

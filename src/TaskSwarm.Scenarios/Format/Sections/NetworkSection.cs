@@ -82,7 +82,7 @@ internal static class NetworkPlan
         }
         for (int agent = 0; agent < groups.Length; agent++)
         {
-            var part = (groups[agent], from.Contains(agent), to.Contains(agent));
+            (int, bool, bool) part = (groups[agent], from.Contains(agent), to.Contains(agent));
             if (!parts.TryGetValue(part, out int number))
             {
                 number = sides.Count;
@@ -102,10 +102,11 @@ internal static class NetworkPlan
         {
             for (int receiver = 0; receiver < sides.Count; receiver++)
             {
-                var spec = section.Base;
+                LinkSpec spec = section.Base;
                 for (int link = 0; link < section.Links.Count; link++)
                 {
-                    var (a, b) = (sides[sender][link], sides[receiver][link]);
+                    ((bool IsFrom, bool IsTo) a, (bool IsFrom, bool IsTo) b) =
+                        (sides[sender][link], sides[receiver][link]);
                     bool isOnWay = a.IsFrom && b.IsTo;
                     bool isOnWayBack = !section.Links[link].OneWay && a.IsTo && b.IsFrom;
                     spec = isOnWay || isOnWayBack ? section.Links[link].Change(spec) : spec;

@@ -39,7 +39,7 @@ public sealed class Roster
     public IReadOnlyList<AgentId> Find(IReadOnlyList<Located<string>> patterns)
     {
         var found = new SortedSet<int>();
-        foreach (var pattern in patterns)
+        foreach (Located<string> pattern in patterns)
         {
             int[] matches = pattern.Value.AsSpan().ContainsAny('*', '?')
                 ? [.. Enumerable.Range(0, _names.Count)

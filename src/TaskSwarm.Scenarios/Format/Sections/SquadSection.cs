@@ -45,9 +45,9 @@ internal sealed class SquadPlan
     public IReadOnlyList<AgentBlueprint> Assign(IReadOnlyList<AgentBlueprint> agents, Roster roster)
     {
         string?[] squadOf = new string?[agents.Count];
-        foreach (var squad in _declared)
+        foreach (SquadDeclaration squad in _declared)
         {
-            foreach (var id in roster.Find(squad.Agents))
+            foreach (AgentId id in roster.Find(squad.Agents))
             {
                 if (squadOf[id.Index] is { } other && other != squad.Name.Value)
                 {
@@ -64,7 +64,7 @@ internal sealed class SquadPlan
     private void RefuseDuplicateNames()
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var squad in _declared.Where(squad => !seen.Add(squad.Name.Value)))
+        foreach (SquadDeclaration squad in _declared.Where(squad => !seen.Add(squad.Name.Value)))
         {
             _problems.Add(squad.Name.Problem(
                 $"\"{squad.Name.Value}\", the name of another squad", "a name of its own for every squad"));
@@ -74,11 +74,11 @@ internal sealed class SquadPlan
     private void RefuseBadParents()
     {
         var parents = new Dictionary<string, string?>(StringComparer.Ordinal) { [SquadSpec.DefaultName] = null };
-        foreach (var squad in _declared)
+        foreach (SquadDeclaration squad in _declared)
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
         }
-        foreach (var parent in _declared.Select(squad => squad.Parent).OfType<Located<string>>())
+        foreach (Located<string> parent in _declared.Select(squad => squad.Parent).OfType<Located<string>>())
         {
             if (_problems.IsFull)
             {

@@ -26,7 +26,8 @@ internal sealed class CbbaImporter : IScenarioImporter
             return new ImportResult(null, json.Problems);
         }
 
-        bool hasWindows = root.TryGetProperty("time_windows", out var flag) && flag.ValueKind == JsonValueKind.True;
+        bool hasWindows =
+            root.TryGetProperty("time_windows", out JsonElement flag) && flag.ValueKind == JsonValueKind.True;
         int most = (int)json.Number(root, "max_tasks_per_agent", 1, 100_000);
         Entry[] agents = [.. json.List(root, "agents", 1000).Select(a => Agent(json, a))];
         Entry[] tasks = [.. json.List(root, "tasks", 10_000).Select(t => Task(json, t))];

@@ -30,8 +30,8 @@ internal sealed class MrtaImporter : IScenarioImporter
             return new ImportResult(null, json.Problems);
         }
 
-        var needs = json.List(root, "R", MaxNodes);
-        var robots = json.List(root, "Q", MaxRobots);
+        IReadOnlyList<JsonElement> needs = json.List(root, "R", MaxNodes);
+        IReadOnlyList<JsonElement> robots = json.List(root, "Q", MaxRobots);
         if (needs.Count < 3 || robots.Count == 0)
         {
             json.Add("R", "fewer than three nodes, or no robot", "a start, at least one task, an end, and robots");
@@ -123,7 +123,7 @@ internal sealed class MrtaImporter : IScenarioImporter
         text.Append("tasks:\n");
         for (int t = 1; t < last; t++)
         {
-            var after = instance.Order.Where(o => (int)o[1] == t).Select(o => $"task-{(int)o[0]}");
+            IEnumerable<string> after = instance.Order.Where(o => (int)o[1] == t).Select(o => $"task-{(int)o[0]}");
             text.Append(
                 CultureInfo.InvariantCulture,
                 $"  - {{ name: task-{t}, skills: {Skills(instance.Needs[t])}, team: true, "

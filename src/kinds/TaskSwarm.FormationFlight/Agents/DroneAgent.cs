@@ -53,7 +53,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     public override void OnRestart(AgentContext context, bool restored)
     {
         double energy = restored ? _body.State.EnergyJoules : _plan.Model.Battery * 0.5;
-        var body = Surroundings.Locate(
+        Body body = Surroundings.Locate(
             _plan, context.World.BodyOf(context.Self), SimTime.Min(context.Now, context.World.DownSince(context.Self)),
             Ticks.After(context.Now, _plan.Tick));
         _body.Place(context, body, energy);
@@ -111,7 +111,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
-        var position = _body.Estimate.Position;
+        Vec3 position = _body.Estimate.Position;
         double needed = EnergyBudget.ForTask(_plan, call.Task, position, Pad, _pilot.Flown(context.Now));
         if (_withdrawal == Withdrawal.None && !_plan.Ideal && _body.State.EnergyJoules < needed)
         {
@@ -124,7 +124,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
                 _withdrawal.Text(), new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
         }
 
-        var nearest = call.Task.Locations.MinBy(position.DistanceTo);
+        Vec3 nearest = call.Task.Locations.MinBy(position.DistanceTo);
         return BidDecision.Propose(
             BidCost.Of(_plan.Control.Bid, _plan.Model, position, nearest),
             new BidTerms { Metres = position.DistanceTo(nearest) });
@@ -295,7 +295,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     private void Report(AgentContext context)
     {
-        var body = _body.Estimate;
+        Body body = _body.Estimate;
         if (ForcedLanding is null)
         {
             _pilot.Formation.Lead(context, body);

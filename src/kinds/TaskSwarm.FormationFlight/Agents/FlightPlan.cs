@@ -102,7 +102,7 @@ internal static class BidCost
     /// <summary>Cost in the unit of the measure: metres, seconds or joules.</summary>
     public static double Of(BidMeasure measure, DroneModel model, Vec3 from, Vec3 to)
     {
-        var way = to - from;
+        Vec3 way = to - from;
         double seconds = SpeedProfile.Of(way.Length, model.MaxSpeed, 0.5 * model.MaxAcceleration).Seconds;
         return measure switch
         {

@@ -59,7 +59,7 @@ internal static class SlotTracking
     public static Vec3 DesiredVelocity(
         Vec3 position, Vec3 target, Vec3 targetVelocity, double gain, double deceleration)
     {
-        var error = target - position;
+        Vec3 error = target - position;
         double distance = error.Length;
         double speed = BrakingCurve.Speed(distance, deceleration, gain);
         return targetVelocity + (VectorMath.DirectionOr(error, Vec3.Zero) * speed);
@@ -91,8 +91,8 @@ internal static class ConsensusLaw
     /// positions minus slot offsets (m), rotated into the world frame.</summary>
     public static Vec3 FirstOrder(Vec3 own, IReadOnlyList<Vec3> neighbours, double gain)
     {
-        var sum = Vec3.Zero;
-        foreach (var other in neighbours)
+        Vec3 sum = Vec3.Zero;
+        foreach (Vec3 other in neighbours)
         {
             sum += other - own;
         }

@@ -15,7 +15,7 @@ internal readonly record struct Reference(Vec3 Origin, Vec3 Velocity, Vec3 Headi
     /// <summary>Velocity of a slot with <paramref name="offset"/>, rotation included, m/s.</summary>
     public Vec3 VelocityAt(Vec3 offset)
     {
-        var arm = VectorMath.Turn(offset, Heading);
+        Vec3 arm = VectorMath.Turn(offset, Heading);
         return Velocity + new Vec3(-arm.Y * TurnRate, arm.X * TurnRate, 0);
     }
 }

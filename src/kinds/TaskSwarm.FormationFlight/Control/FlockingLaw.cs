@@ -17,8 +17,8 @@ internal static class FlockingLaw
         Arena? arena,
         IReadOnlyList<SolidObstacle> obstacles)
     {
-        var sum = VectorMath.DirectionOr(self.Velocity, Vec3.Zero) * p.Speed;
-        foreach (var other in neighbours)
+        Vec3 sum = VectorMath.DirectionOr(self.Velocity, Vec3.Zero) * p.Speed;
+        foreach (Body other in neighbours)
         {
             sum += Repulsion(p, self.Position, other.Position) + Friction(p, self, other);
         }
@@ -28,7 +28,7 @@ internal static class FlockingLaw
             sum += Walls(p, self, arena);
         }
 
-        foreach (var obstacle in obstacles)
+        foreach (SolidObstacle obstacle in obstacles)
         {
             sum += AwayFrom(p, self, obstacle);
         }
@@ -39,7 +39,7 @@ internal static class FlockingLaw
     /// <summary>Repulsion by one neighbour: grows linearly as the distance falls below the range, m/s.</summary>
     public static Vec3 Repulsion(FlockingParameters p, Vec3 self, Vec3 other)
     {
-        var apart = self - other;
+        Vec3 apart = self - other;
         double r = apart.Length;
         return r >= p.RepulsionRange || r < 1e-9
             ? Vec3.Zero
@@ -50,7 +50,7 @@ internal static class FlockingLaw
     /// allows at this distance, m/s.</summary>
     public static Vec3 Friction(FlockingParameters p, Body self, Body other)
     {
-        var difference = other.Velocity - self.Velocity;
+        Vec3 difference = other.Velocity - self.Velocity;
         double speed = difference.Length;
         double r = (self.Position - other.Position).Length;
         double braking = BrakingCurve.Speed(r - p.FrictionOffset, p.FrictionDeceleration, p.FrictionGain);
@@ -61,8 +61,8 @@ internal static class FlockingLaw
     /// <summary>Alignment with the virtual ("shill") agents on the four walls, which move inwards, m/s.</summary>
     public static Vec3 Walls(FlockingParameters p, Body self, Arena arena)
     {
-        var sum = Vec3.Zero;
-        foreach (var (inward, distance) in arena.Walls(self.Position))
+        Vec3 sum = Vec3.Zero;
+        foreach ((Vec3 inward, double distance) in arena.Walls(self.Position))
         {
             sum += Shill(p, self.Velocity, inward, distance);
         }
@@ -72,15 +72,15 @@ internal static class FlockingLaw
 
     private static Vec3 AwayFrom(FlockingParameters p, Body self, SolidObstacle obstacle)
     {
-        var away = self.Position - obstacle.Nearest(self.Position);
+        Vec3 away = self.Position - obstacle.Nearest(self.Position);
         double distance = away.Length;
-        var outward = VectorMath.DirectionOr(away, VectorMath.Up);
+        Vec3 outward = VectorMath.DirectionOr(away, VectorMath.Up);
         return distance > p.Range ? Vec3.Zero : Shill(p, self.Velocity, outward, distance);
     }
 
     private static Vec3 Shill(FlockingParameters p, Vec3 velocity, Vec3 direction, double distance)
     {
-        var difference = (direction * p.ShillSpeed) - velocity;
+        Vec3 difference = (direction * p.ShillSpeed) - velocity;
         double speed = difference.Length;
         double allowed = BrakingCurve.Speed(distance, p.ShillDeceleration, p.ShillGain);
         return speed <= allowed ? Vec3.Zero : difference * ((speed - allowed) / speed);
@@ -142,7 +142,7 @@ internal sealed record Arena(Vec3 Centre, double Side)
     public IEnumerable<(Vec3 Inward, double Distance)> Walls(Vec3 position)
     {
         double half = Side / 2;
-        var from = position - Centre;
+        Vec3 from = position - Centre;
         yield return (new Vec3(1, 0, 0), Math.Max(0, from.X + half));
         yield return (new Vec3(-1, 0, 0), Math.Max(0, half - from.X));
         yield return (new Vec3(0, 1, 0), Math.Max(0, from.Y + half));
@@ -152,7 +152,7 @@ internal sealed record Arena(Vec3 Centre, double Side)
     /// <summary>How far outside the arena a position is, m; zero inside.</summary>
     public double Penetration(Vec3 position)
     {
-        var from = position - Centre;
+        Vec3 from = position - Centre;
         var outside = new Vec3(
             Math.Max(0, Math.Abs(from.X) - (Side / 2)), Math.Max(0, Math.Abs(from.Y) - (Side / 2)), 0);
         return outside.Length;

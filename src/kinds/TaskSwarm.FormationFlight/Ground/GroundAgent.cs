@@ -76,7 +76,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     public override void OnStart(AgentContext context)
     {
-        foreach (var drone in _plan.Drones)
+        foreach (AgentId drone in _plan.Drones)
         {
             _contracts.Watch(context, drone);
         }

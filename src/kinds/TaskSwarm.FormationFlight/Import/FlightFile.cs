@@ -37,7 +37,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     {
         get
         {
-            using var reader = TextBytes.Reader(NotingGuess());
+            using StreamReader reader = TextBytes.Reader(NotingGuess());
             for (int number = 1; reader.ReadLine() is { } line; number++)
             {
                 if (!string.IsNullOrWhiteSpace(line))

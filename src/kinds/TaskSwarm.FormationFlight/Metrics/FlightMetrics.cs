@@ -37,8 +37,8 @@ internal static class FlightMetrics
         var all = new Distribution();
         var standing = new Distribution();
         var order = new Distribution();
-        var (stood, leg) = (false, -1);
-        foreach (var instant in reader.Instants.Where(i => i.Holders > 0))
+        (bool stood, int leg) = (false, -1);
+        foreach (FlightInstant instant in reader.Instants.Where(i => i.Holders > 0))
         {
             stood = instant.Leg == leg && stood;
             leg = instant.Leg;
@@ -70,7 +70,8 @@ internal static class FlightMetrics
             return;
         }
 
-        var pairs = ProximityPairs.Within([.. reader.LastFlying.Select(s => s.Position)], plan.Control.Sensing);
+        IReadOnlyList<(int A, int B, double Distance)> pairs =
+            ProximityPairs.Within([.. reader.LastFlying.Select(s => s.Position)], plan.Control.Sensing);
         var graph = new InteractionGraph(count, pairs.Select(p => (p.A, p.B)));
         metrics.Set(
             "order.final", SwarmMeasures.Order([.. reader.LastFlying.Select(s => s.Velocity)], graph));
@@ -82,7 +83,7 @@ internal static class FlightMetrics
     private static void Flocking(FlightReader reader, MetricSet metrics)
     {
         FlockSnapshot[] all = [.. reader.Instants.Select(i => i.Flock)];
-        var late = all[(all.Length / 2)..];
+        FlockSnapshot[] late = all[(all.Length / 2)..];
         metrics.Set("order.phi.corr", late.Sum(s => s.Correlation) / late.Length);
         metrics.Set("order.phi.vel", late.Sum(s => s.Speed) / late.Length);
         metrics.Set("order.phi.coll", all.Sum(s => s.CollidingShare) / all.Length);
@@ -97,10 +98,10 @@ internal static class FlightMetrics
     /// period.</summary>
     private static void Consensus(FlightPlan plan, FlightReader reader, MetricSet metrics)
     {
-        var series = reader.Instants.Where(i => i.Holders == i.Slots && i.Slots > 0)
+        (double Seconds, double ShapeError)[] series = reader.Instants.Where(i => i.Holders == i.Slots && i.Slots > 0)
             .Select(i => (i.At.Seconds, i.ShapeError)).ToArray();
         var theory = new ConsensusTheory(plan.Graph!);
-        var (gain, tick) = (plan.Control.Gain.Value, plan.Control.Tick.Value.Seconds);
+        (double gain, double tick) = (plan.Control.Gain.Value, plan.Control.Tick.Value.Seconds);
         double expected = gain * theory.Lambda2;
         double measured = DecayFit.Rate(series, FitFrom, FitTo);
         metrics.Set("consensus.lambda2", theory.Lambda2);

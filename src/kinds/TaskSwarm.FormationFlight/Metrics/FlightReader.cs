@@ -146,7 +146,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     /// <summary>Counts a loss only if the drone held a slot.</summary>
     private void LoseSlot(in EventRecord record)
     {
-        if (_last.TryGetValue(record.Agent.Index, out var sample) && sample.Slot >= 0 && sample.Leg == _leg)
+        if (_last.TryGetValue(record.Agent.Index, out DroneSampled? sample) && sample.Slot >= 0 && sample.Leg == _leg)
         {
             _losses.Add(record.Time);
         }
@@ -154,7 +154,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
 
     private void Follow(int drone, DroneSampled sample)
     {
-        if (_last.TryGetValue(drone, out var before))
+        if (_last.TryGetValue(drone, out DroneSampled? before))
         {
             _metres += (sample.Position - before.Position).Length;
         }
@@ -182,9 +182,9 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
             _lastTargets = targets;
         }
 
-        var flying = _open.Where(o => o.Sample.Position.Z > 0).Select(o => o.Sample).ToArray();
+        DroneSampled[] flying = _open.Where(o => o.Sample.Position.Z > 0).Select(o => o.Sample).ToArray();
         _lastFlying = flying.Length > 0 ? flying : _lastFlying;
-        var snapshot = FlockMeasures.Measure(
+        FlockSnapshot snapshot = FlockMeasures.Measure(
             [.. flying.Select(s => s.Position)], [.. flying.Select(s => s.Velocity)], plan.Flock, plan.Arena,
             plan.Control.Collision);
         double near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();

@@ -11,7 +11,7 @@ internal static class SwarmMeasures
     /// when none is left.</summary>
     public static double Order(IReadOnlyList<Vec3> velocities, InteractionGraph graph)
     {
-        var directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
+        Vec3[] directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
         return Enumerable.Range(0, directions.Length)
             .Where(i => graph.Neighbours(i).Count > 0 && directions[i] != Vec3.Zero)
             .Select(i => graph.Neighbours(i).Average(j => directions[i].Dot(directions[j])))
@@ -51,7 +51,8 @@ internal static class FlockMeasures
             return default;
         }
 
-        var (component, colliding, smallest) = Clusters(positions, parameters.ClusterRange, collisionDistance);
+        (int[] component, int colliding, double smallest) =
+            Clusters(positions, parameters.ClusterRange, collisionDistance);
         int[] sizes = new int[component.Max() + 1];
         foreach (int c in component)
         {
@@ -107,14 +108,14 @@ internal static class FlockMeasures
     /// </summary>
     private static double Correlation(IReadOnlyList<Vec3> velocities, int[] component, int[] sizes)
     {
-        var directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
+        Vec3[] directions = velocities.Select(v => VectorMath.DirectionOr(v, Vec3.Zero)).ToArray();
         var sums = new Vec3[sizes.Length];
         for (int i = 0; i < directions.Length; i++)
         {
             sums[component[i]] += directions[i];
         }
 
-        var (total, counted) = (0.0, 0);
+        (double total, int counted) = (0.0, 0);
         for (int i = 0; i < directions.Length; i++)
         {
             int others = sizes[component[i]] - 1;

@@ -148,7 +148,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         double[] missed = [.. names.Select(_ => 1.0)];
         foreach (SensorSection sensor in search.Sensors)
         {
-            var carriers = sensor.Drones is { } named ? scenario.Find(named, names) : Enumerable.Range(0, Drones);
+            IEnumerable<int> carriers =
+                sensor.Drones is { } named ? scenario.Find(named, names) : Enumerable.Range(0, Drones);
             foreach (int drone in carriers.Distinct())
             {
                 missed[drone] *= 1 - sensor.Detection;

@@ -89,7 +89,7 @@ internal static class DroneDynamics
     /// the speed of the <paramref name="wind"/>, so that long steps are stable.</summary>
     public static Vec3 DragAcceleration(DroneModel model, Vec3 velocity, Vec3 wind, double seconds)
     {
-        var air = wind - velocity;
+        Vec3 air = wind - velocity;
         return air * Math.Min(model.Drag * air.Length / model.Mass, 1 / seconds);
     }
 
@@ -109,9 +109,9 @@ internal static class DroneDynamics
     public static DroneState Step(DroneModel model, DroneState state, Vec3 thrust, Vec3 wind, double seconds)
     {
         thrust = state.EnergyJoules > 0 ? thrust : Vec3.Zero;
-        var acceleration = thrust - Weight + DragAcceleration(model, state.Velocity, wind, seconds);
-        var velocity = state.Velocity + (acceleration * seconds);
-        var position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
+        Vec3 acceleration = thrust - Weight + DragAcceleration(model, state.Velocity, wind, seconds);
+        Vec3 velocity = state.Velocity + (acceleration * seconds);
+        Vec3 position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
         if (position.Z <= 0)
         {
             (position, velocity) = (VectorMath.Horizontal(position), Vec3.Zero);

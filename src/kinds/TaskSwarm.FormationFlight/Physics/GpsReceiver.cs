@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The field <c>drones.gps</c>: how well drones know where they are.</summary>
@@ -61,7 +63,7 @@ internal sealed class GpsReceiver(GpsSection gps)
     {
         double since = _fixes.Count == 0 ? CorrelationSeconds : (context.Now - _fixes[^1].At).Seconds;
         double kept = Math.Max(0, 1 - (since / CorrelationSeconds));
-        var random = context.Stream(Stream);
+        RandomStream random = context.Stream(Stream);
         var draw = new Vec3(random.NextNormal(), random.NextNormal(), random.NextNormal());
         _error = (_error * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
         _fixes.Add((context.Now, truth with { Position = truth.Position + _error }));

@@ -67,7 +67,7 @@ internal sealed record CylinderObstacle(
 {
     public override Vec3 Nearest(Vec3 position)
     {
-        var level = Base + VectorMath.Horizontal(position - Base).ClampLength(Radius);
+        Vec3 level = Base + VectorMath.Horizontal(position - Base).ClampLength(Radius);
         return new Vec3(level.X, level.Y, Math.Clamp(position.Z, Base.Z, Base.Z + Height));
     }
 

@@ -32,24 +32,24 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
             return Mean;
         }
 
-        var carried = (position - (Mean * seconds)) * _perScale;
+        Vec3 carried = (position - (Mean * seconds)) * _perScale;
         double t = seconds * _perPersistence;
-        var coarse = Noise(carried, t, _seed);
-        var fine = Noise(carried * 2.7, t * 2.7, _seed ^ 0x9E3779B97F4A7C15UL);
-        var noise = (coarse * (2.0 / 3)) + (fine * (1.0 / 3));
+        Vec3 coarse = Noise(carried, t, _seed);
+        Vec3 fine = Noise(carried * 2.7, t * 2.7, _seed ^ 0x9E3779B97F4A7C15UL);
+        Vec3 noise = (coarse * (2.0 / 3)) + (fine * (1.0 / 3));
         return Mean + new Vec3(noise.X * Gust, noise.Y * Gust, noise.Z * 0.5 * Gust);
     }
 
     private static Vec3 Noise(Vec3 at, double t, ulong seed)
     {
-        var (x, fx) = Cell(at.X);
-        var (y, fy) = Cell(at.Y);
-        var (z, fz) = Cell(at.Z);
-        var (w, fw) = Cell(t);
-        var sum = Vec3.Zero;
+        (long x, double fx) = Cell(at.X);
+        (long y, double fy) = Cell(at.Y);
+        (long z, double fz) = Cell(at.Z);
+        (long w, double fw) = Cell(t);
+        Vec3 sum = Vec3.Zero;
         for (int corner = 0; corner < 16; corner++)
         {
-            var (bx, by, bz, bw) = (corner & 1, (corner >> 1) & 1, (corner >> 2) & 1, corner >> 3);
+            (int bx, int by, int bz, int bw) = (corner & 1, (corner >> 1) & 1, (corner >> 2) & 1, corner >> 3);
             double weight = Share(fx, bx) * Share(fy, by) * Share(fz, bz) * Share(fw, bw);
             sum += Lattice(x + bx, y + by, z + bz, w + bw, seed) * weight;
         }

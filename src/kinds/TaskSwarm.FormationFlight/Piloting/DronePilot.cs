@@ -135,7 +135,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     {
         Body self = body.State.Body;
         body.Around.Within(context, self.Position, plan.Flock.Range, _flock);
-        var wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
+        Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
         return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });
     }
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
@@ -77,7 +78,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         double left = Math.Max(level.Length, navigator.WayLeft(position)) + position.Z;
         if (_progress.StalledFor(context.Now, yields ? null : left) > PatienceSeconds)
         {
-            var random = context.Random;
+            RandomStream random = context.Random;
             var step = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
             IsStranded |= !IsDescending && Place == LandingPlace.Home;
             Choose((IsDescending ? _spot : position) + (step * Near), position);

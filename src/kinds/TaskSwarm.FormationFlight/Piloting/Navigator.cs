@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>A point that a drone follows.</summary>
@@ -166,7 +168,7 @@ internal sealed class Navigator(FlightPlan plan)
         _stalled += tick;
         if (_stalled > StalledSeconds)
         {
-            var random = context.Random;
+            RandomStream random = context.Random;
             _escape = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), random.NextUniform(-0.5, 1));
             _stalled = 0;
         }

@@ -71,7 +71,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private void AnnounceFrom(AgentContext context, int first)
     {
         var depots = _plan.Fleet.Select(v => v.Depot).ToHashSet();
-        foreach (var request in _plan.Requests.Skip(first)
+        foreach (TransportRequest request in _plan.Requests.Skip(first)
             .OrderByDescending(r => r.Priority)
             .ThenBy(r => Bearing(r, _plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id))
         {
@@ -115,7 +115,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
             && (!_session.IsOpen || _plan.Router is not null))
         {
             Note(AllocationChange.NewTasks);
-            var task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()]);
+            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[_waiting.Dequeue()]);
             ContractNet.Announce(context, task);
             _fleet.Track(task.Id);
         }
@@ -210,7 +210,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         // Late is better than never, as long as a shift lasts.
         _kept.Add(task.Id.Number);
-        var request = Late(_plan.RequestOf(task));
+        TransportRequest request = Late(_plan.RequestOf(task));
         return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
             || (_fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
                 && !context.World.HasLeft(FleetDirectory.Vehicle(v))));
@@ -218,7 +218,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private bool MayBeServedAfterRepair(AgentContext context, TaskSpec task)
     {
-        var request = _plan.RequestOf(task);
+        TransportRequest request = _plan.RequestOf(task);
         return Enumerable.Range(0, _plan.Fleet.Count)
             .Any(v => !_fleet.IsAvailable(v) && BeginOf(context, v, request) is not null);
     }
@@ -227,9 +227,9 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// in microseconds; null if it could not serve it in time.</summary>
     private long? BeginOf(AgentContext context, int vehicle, TransportRequest request)
     {
-        var spec = _plan.Fleet[vehicle];
+        VehicleSpec spec = _plan.Fleet[vehicle];
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
-        var at = route.BestInsertion(request);
+        Insertion at = route.BestInsertion(request);
         if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || !at.IsFeasible)
         {
             return null;
@@ -255,7 +255,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// serves it late.</summary>
     private TaskSpec AllowLateness(AgentContext context, TaskSpec task)
     {
-        var request = _plan.RequestOf(task);
+        TransportRequest request = _plan.RequestOf(task);
         long? Earliest(TransportRequest wanted) =>
             Enumerable.Range(0, _plan.Fleet.Count).Min(v => BeginOf(context, v, wanted));
         if (Earliest(request) is not null || Earliest(Late(request)) is not { } begin)
@@ -280,10 +280,10 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
         _replacing.Remove(task.Id.Number);
-        var revised = task;
+        TaskSpec revised = task;
         if (lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, task.Id.Number))
         {
-            var at = _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
+            Vec3 at = _fleet.PositionOf(FleetDirectory.IndexOf(lastHolder));
             revised = revised with { Locations = [at, task.Locations[^1]] };
             context.Emit(new LoadStranded(task.Id.Number, at));
         }
@@ -309,8 +309,8 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private static double Bearing(TransportRequest request, Vec3 depot, HashSet<Vec3> depots)
     {
         bool isFetched = request.Pickup is { } pickup && (depots.Count == 1 || !depots.Contains(pickup.Place));
-        var place = (isFetched ? request.Pickup! : request.Delivery).Place;
-        var (x, y) = (place.X - depot.X, place.Y - depot.Y);
+        Vec3 place = (isFetched ? request.Pickup! : request.Delivery).Place;
+        (double x, double y) = (place.X - depot.X, place.Y - depot.Y);
         double sum = Math.Abs(x) + Math.Abs(y);
         if (sum == 0)
         {
@@ -335,11 +335,11 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
             return; // Their reassignment may be under negotiation; the vehicle will ask again.
         }
 
-        var self = FleetDirectory.Vehicle(vehicle);
+        AgentId self = FleetDirectory.Vehicle(vehicle);
         bool isComplete = true;
         var fetched = new List<int>();
         var kept = new List<LoadAboard>();
-        foreach (var (id, _) in repaired.Aboard)
+        foreach ((int id, _) in repaired.Aboard)
         {
             if (!_fleet.IsOpen(id) || !_fleet.IsAboard(self, id))
             {
@@ -367,7 +367,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private bool Reclaim(AgentContext context, int id, AgentId carrier)
     {
         var task = new TaskId(id);
-        var holder = ContractNet.HolderOf(task);
+        AgentId holder = ContractNet.HolderOf(task);
         var award = new Bid(carrier, 0);
         if (holder == AgentId.None)
         {

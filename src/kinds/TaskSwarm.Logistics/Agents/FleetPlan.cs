@@ -50,8 +50,8 @@ internal sealed record FleetPlan
     /// window; a return, which ends in a depot, at no time.</summary>
     public static TaskSpec TaskOf(TransportRequest request)
     {
-        var delivery = request.Delivery;
-        var to = delivery.Place;
+        ServiceSite delivery = request.Delivery;
+        Vec3 to = delivery.Place;
         return new TaskSpec(new TaskId(request.Id), request.Name)
         {
             Demand = DemandOf(request.Load),
@@ -72,12 +72,12 @@ internal sealed record FleetPlan
     /// </summary>
     public TransportRequest RequestOf(TaskSpec task)
     {
-        var request = Requests[task.Id.Number];
+        TransportRequest request = Requests[task.Id.Number];
         long due = Math.Max(request.Delivery.Window.Due, task.WindowEnd.Micros);
-        var pickup = PickupOf(task, request);
+        ServiceSite? pickup = PickupOf(task, request);
         if (due > request.Delivery.Window.Due)
         {
-            var window = request.Delivery.Window with { Due = due };
+            TimeWindow window = request.Delivery.Window with { Due = due };
             request = request with { Delivery = request.Delivery with { Window = window } };
             pickup = pickup is null
                 ? null
@@ -96,7 +96,7 @@ internal sealed record FleetPlan
             return null;
         }
 
-        var place = task.Locations[0];
+        Vec3 place = task.Locations[0];
         return request.Pickup is not null && request.Pickup.Place == place
             ? request.Pickup
             : new ServiceSite(place, TimeWindow.Always, request.Pickup?.ServiceMicros ?? 0);

@@ -51,7 +51,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>The vehicles to call next for a task; they count as silent until they are heard.</summary>
     public List<int> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
     {
-        (var named, _nextBids[task.Id.Number]) = (_nearby ??= new NearbyVehicles(plan, this)).For(
+        (List<int> named, _nextBids[task.Id.Number]) = (_nearby ??= new NearbyVehicles(plan, this)).For(
             plan.RequestOf(task), context.Now.Micros, count,
             vehicle => Answers(vehicle) && isWanted(FleetDirectory.Vehicle(vehicle)));
         _silent.UnionWith(named);
@@ -98,11 +98,13 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     public Vec3 PositionOf(int vehicle) => _vehicles[vehicle].Position;
 
     public bool IsAboard(AgentId vehicle, int request) =>
-        _carriers.TryGetValue(request, out var carrier) && carrier.Vehicle == FleetDirectory.IndexOf(vehicle);
+        _carriers.TryGetValue(request, out (int Vehicle, int Attempt) carrier)
+            && carrier.Vehicle == FleetDirectory.IndexOf(vehicle);
 
     /// <summary>The working vehicle that has a load aboard, regardless of the award's holder; null for none.</summary>
     public int? CarrierOf(int request) =>
-        _carriers.TryGetValue(request, out var carrier) && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
+        _carriers.TryGetValue(request, out (int Vehicle, int Attempt) carrier)
+            && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
 
     public void Record(int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
     {
@@ -116,10 +118,11 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// </summary>
     public void RecordLoads(int vehicle, IReadOnlyList<LoadAboard> aboard)
     {
-        foreach (var load in aboard)
+        foreach (LoadAboard load in aboard)
         {
             if (IsOpen(load.Request)
-                && (!_carriers.TryGetValue(load.Request, out var known) || known.Attempt <= load.Attempt))
+                && (!_carriers.TryGetValue(load.Request, out (int Vehicle, int Attempt) known)
+                    || known.Attempt <= load.Attempt))
             {
                 _carriers[load.Request] = (vehicle, load.Attempt);
             }
@@ -137,7 +140,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     private Holdings IndexHoldings()
     {
         var index = new Holdings(plan);
-        foreach (var task in contractNet.OpenTasks)
+        foreach (TaskSpec task in contractNet.OpenTasks)
         {
             index.Set(task.Id.Number, FleetDirectory.IndexOf(contractNet.HolderOf(task.Id)));
         }

@@ -40,7 +40,7 @@ internal sealed class Holdings
         if (holder is { } vehicle)
         {
             _holders[request] = vehicle;
-            var held = _requests.GetValueOrDefault(vehicle) ?? (_requests[vehicle] = []);
+            List<int> held = _requests.GetValueOrDefault(vehicle) ?? (_requests[vehicle] = []);
             held.Insert(~held.BinarySearch(request), request);
         }
 

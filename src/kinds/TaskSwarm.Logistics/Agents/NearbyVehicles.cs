@@ -40,13 +40,13 @@ internal sealed class NearbyVehicles
     public (List<int> Vehicles, double NextBid) For(
         TransportRequest request, long now, int count, Predicate<int> isWanted)
     {
-        var first = request.Pickup ?? request.Delivery;
+        ServiceSite first = request.Pickup ?? request.Delivery;
         bool Suits(int vehicle) => _plan.Fleet[vehicle] is var spec && spec.IsSkilledFor(request)
             && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Window.Due
             && spec.Shift.Due >= Math.Max(now, request.Delivery.Window.Ready) && IsInRange(spec, request);
 
         int looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);
-        var passing = _fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
+        IEnumerable<int> passing = _fleet.Holdings.HoldersAround(request.Delivery.Place).Take(looked)
             .Concat(request.Pickup is null ? [] : _fleet.Holdings.HoldersAround(first.Place).Take(looked));
         (double Bid, int Vehicle)[] ranked =
         [
@@ -76,7 +76,7 @@ internal sealed class NearbyVehicles
 
     private double ExpectedBid(int vehicle, TransportRequest request)
     {
-        var spec = _plan.Fleet[vehicle];
+        VehicleSpec spec = _plan.Fleet[vehicle];
         double metres = DistanceTo(vehicle, request.Delivery.Place)
             + (request.Pickup is { } pickup ? DistanceTo(vehicle, pickup.Place) : 0);
         return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / CostOfBid;
@@ -89,7 +89,7 @@ internal sealed class NearbyVehicles
             (place - _fleet.PositionOf(vehicle)).LengthSquared, (place - _plan.Fleet[vehicle].LastPlace).LengthSquared);
         foreach (int id in _fleet.Holdings.Of(vehicle))
         {
-            var held = _plan.Requests[id];
+            TransportRequest held = _plan.Requests[id];
             squared = Math.Min(squared, (place - held.Delivery.Place).LengthSquared);
             if (held.Pickup is { } pickup && (place - pickup.Place).LengthSquared < squared
                 && _fleet.CarrierOf(id) is null)

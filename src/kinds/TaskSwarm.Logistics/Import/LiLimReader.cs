@@ -20,7 +20,7 @@ internal static class LiLimReader
             return new InstanceReadResult(null, lines.Errors);
         }
 
-        var header = ReadHeader(lines);
+        (int Vehicles, double Capacity)? header = ReadHeader(lines);
         List<RoutingNode> nodes = NodeColumns.ReadNodes(
             lines, HeaderRows, (3, "the depot and at least one pickup and delivery; is the file truncated?"),
             (row, number) => ReadNode(lines, row, number, header?.Capacity ?? InstanceLimits.MaxNumber));
@@ -34,13 +34,13 @@ internal static class LiLimReader
 
     private static (int Vehicles, double Capacity)? ReadHeader(InstanceText lines)
     {
-        var row = lines.Rows[0];
+        InstanceToken[] row = lines.Rows[0];
         if (!NodeColumns.Match(lines, row, "first line", 3, "vehicles, capacity, speed"))
         {
             return null;
         }
 
-        var fleet = NodeColumns.ReadFleet(lines, row);
+        (int Vehicles, double Capacity)? fleet = NodeColumns.ReadFleet(lines, row);
         return lines.Whole(row[2], "speed", 0, 1) is null ? null : fleet;
     }
 
@@ -52,7 +52,7 @@ internal static class LiLimReader
             return null;
         }
 
-        var site = NodeColumns.ReadSite(lines, row, number, -capacity, capacity);
+        RoutingNode? site = NodeColumns.ReadSite(lines, row, number, -capacity, capacity);
         int? pickup = lines.Whole(row[7], "pickup partner", 0, InstanceLimits.MaxNodes - 1);
         int? delivery = lines.Whole(row[8], "delivery partner", 0, InstanceLimits.MaxNodes - 1);
         return site is null || pickup is null || delivery is null
@@ -102,7 +102,7 @@ internal static class LiLimReader
     {
         bool isPickup = node.DeliveryPartner != 0;
         int partner = isPickup ? node.DeliveryPartner : node.PickupPartner;
-        var word = isPickup ? row[8] : row[7];
+        InstanceToken word = isPickup ? row[8] : row[7];
         string field = isPickup ? "delivery partner" : "pickup partner";
         if (partner >= nodes.Count || partner == node.Number)
         {

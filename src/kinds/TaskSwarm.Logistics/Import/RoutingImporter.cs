@@ -15,7 +15,7 @@ internal sealed class RoutingImporter(
 
     public ImportResult Import(string text, string file)
     {
-        var result = read(text, file);
+        InstanceReadResult result = read(text, file);
         if (result.Instance is { } instance)
         {
             return new ImportResult(Write(instance, file), [])

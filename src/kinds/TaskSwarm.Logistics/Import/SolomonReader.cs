@@ -32,8 +32,9 @@ internal static partial class SolomonReader
         int start = vehicle >= 0 ? vehicle : 1;
         InstanceToken[]? named = isTitled ? head.ElementAtOrDefault(start - 1) : head.Find(IsName);
         string name = named?[0].Text ?? InstanceFile.NameOf(file);
-        var fleet = isTitled ? ReadTitledHeader(lines, start) : ReadBareHeader(lines, head, name, notes);
-        var nodes = fleet is var (_, capacity)
+        (int Vehicles, double Capacity)? fleet =
+            isTitled ? ReadTitledHeader(lines, start) : ReadBareHeader(lines, head, name, notes);
+        List<RoutingNode> nodes = fleet is var (_, capacity)
             ? ReadNodes(lines, isTitled ? start + TitledRows : head.Count, capacity, notes)
             : [];
         return InstanceReadResult.Of(lines, name, RoutingFamily.DeliveryOnly, fleet, nodes) with { Notes = notes };
@@ -61,7 +62,7 @@ internal static partial class SolomonReader
         ExpectTitle(lines, start + 1, "NUMBER");
         ExpectTitle(lines, start + 3, "CUSTOMER");
         ExpectTitle(lines, start + 4, "CUST");
-        var row = lines.Rows[start + 2];
+        InstanceToken[] row = lines.Rows[start + 2];
         return NodeColumns.Match(lines, row, "vehicles", 2, "number of vehicles and capacity")
             ? NodeColumns.ReadFleet(lines, row)
             : null;

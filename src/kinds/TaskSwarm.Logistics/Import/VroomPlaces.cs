@@ -22,7 +22,7 @@ internal sealed class VroomPlaces
             return;
         }
 
-        var used = (from item in items
+        ILookup<int, GeoPoint?> used = (from item in items
                     from field in Fields
                     where item[field + "_index"] is not null
                     select (Row: (int)item[field + "_index"]!, At: PointOf(item[field])))

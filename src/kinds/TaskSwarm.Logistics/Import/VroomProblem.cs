@@ -49,13 +49,15 @@ internal sealed class VroomProblem
     {
         _scenario.Head["duration"] = Seconds(_horizon + Day);
         _scenario.Head["lateService"] = false;
-        Set(_scenario.Head, "start", _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}"));
+        string? start = _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}");
+        Set(_scenario.Head, "start", start);
         _scenario.Vehicles.AddRange(Items(_root, "vehicles").Select(VehicleOf));
         _scenario.Requests.AddRange(
             [.. Items(_root, "jobs").SelectMany(JobOf), .. Items(_root, "shipments").Select(ShipmentOf)]);
         if (_scenario.Vehicles.Count == 0 || _scenario.Requests.Count == 0)
         {
-            throw new InvalidDataException(_scenario.Vehicles.Count == 0 ? "no vehicles" : "neither jobs nor shipments");
+            throw new InvalidDataException(
+                _scenario.Vehicles.Count == 0 ? "no vehicles" : "neither jobs nor shipments");
         }
 
         string path = Path.GetFullPath(_file);
@@ -148,7 +150,8 @@ internal sealed class VroomProblem
 
     private JsonObject ShipmentOf(JsonObject shipment)
     {
-        var (pickup, delivery) = (shipment["pickup"] as JsonObject ?? [], shipment["delivery"] as JsonObject ?? []);
+        (JsonObject pickup, JsonObject delivery) =
+            (shipment["pickup"] as JsonObject ?? [], shipment["delivery"] as JsonObject ?? []);
         JsonObject made = RequestOf($"shipment-{pickup["id"]}-{delivery["id"]}", shipment, shipment["amount"]);
         (made["pickup"], made["delivery"]) = (SiteOf(pickup), SiteOf(delivery));
         return made;

@@ -84,7 +84,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
 
     public void Assign(int request, int vehicle)
     {
-        var entry = _entries[request];
+        Entry entry = _entries[request];
         OpenCount += (vehicle == Nobody ? 1 : 0) - (entry.Holder == Nobody ? 1 : 0);
         if (entry.Holder != Nobody)
         {
@@ -145,7 +145,7 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
     /// <summary>Invalidates all bids, because time has advanced.</summary>
     public void ForgetQuotes()
     {
-        foreach (var entry in _entries.Values)
+        foreach (Entry entry in _entries.Values)
         {
             Array.Fill(entry.Version, Entry.NoQuote);
         }
@@ -176,7 +176,8 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
         }
     }
 
-    private int SeatOf(int vehicle) => _members.Length == _cost.Length ? vehicle : Array.BinarySearch(_members, vehicle);
+    private int SeatOf(int vehicle) =>
+        _members.Length == _cost.Length ? vehicle : Array.BinarySearch(_members, vehicle);
 
     /// <summary>The bids on one request.</summary>
     internal readonly struct Quotes(AuctionState state, Entry entry)

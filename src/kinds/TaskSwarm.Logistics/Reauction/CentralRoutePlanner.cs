@@ -57,7 +57,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
     /// <summary>Whether a vehicle takes part and its route holds a request that can still be reassigned.</summary>
     public bool MayMove(int vehicle, int request) =>
-        _reports.TryGetValue(vehicle, out var report) && report.IsOpen(request);
+        _reports.TryGetValue(vehicle, out VehicleState? report) && report.IsOpen(request);
 
     /// <summary>Plans all routes; <see cref="SendRoutes"/> is due after the planning time.</summary>
     /// <param name="fleet">The strategy, and the roads of each vehicle, which its report does not carry.</param>
@@ -69,7 +69,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     public RoutingPlan? Plan(
         FleetPlan fleet, IReadOnlyList<TransportRequest> open, long fromMicros, long effortLimit, RandomStream random)
     {
-        var router = fleet.Router!;
+        IRouter router = fleet.Router!;
         int[] vehicles = _reports.Keys.ToArray();
         var problem = new RoutingProblem
         {
@@ -88,7 +88,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             return null;
         }
 
-        var plan = router.Plan(problem, random);
+        RoutingPlan plan = router.Plan(problem, random);
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
         for (int v = 0; v < vehicles.Length; v++)
         {
@@ -98,7 +98,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             }
         }
 
-        foreach (var (request, carrier) in open.Zip(plan.Carriers).Where(r => r.Second >= 0))
+        foreach ((TransportRequest request, int carrier) in open.Zip(plan.Carriers).Where(r => r.Second >= 0))
         {
             Holders[request.Id] = vehicles[carrier];
         }
@@ -117,7 +117,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
         NextStep();
         _phase = Phase.Following;
-        foreach (var (vehicle, stops) in _routes)
+        foreach ((int vehicle, IReadOnlyList<Stop> stops) in _routes)
         {
             Call(vehicle, new FollowRoute(Current, _reports[vehicle].Stops, stops));
         }

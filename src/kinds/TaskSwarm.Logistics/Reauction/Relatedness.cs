@@ -13,7 +13,7 @@ internal sealed class Relatedness(IReadOnlyList<TransportRequest> requests, int 
     /// <summary>The requests near the pickup or the delivery of a request, nearest first.</summary>
     public IReadOnlyList<int> Around(TransportRequest request, bool delivery)
     {
-        var place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
+        Vec3 place = (delivery ? request.Delivery : request.Pickup ?? request.Delivery).Place;
         if (!_near.TryGetValue((request.Id, place), out int[]? found))
         {
             _near[(request.Id, place)] = found =

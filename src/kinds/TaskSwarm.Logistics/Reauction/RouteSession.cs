@@ -81,7 +81,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     /// <remarks>A session is awaited if it is to begin as soon as it can.</remarks>
     public void SendCalls(AgentContext context, bool isAwaited)
     {
-        foreach (var (vehicle, call) in Rounds.Outbox)
+        foreach ((int vehicle, RoundCall call) in Rounds.Outbox)
         {
             context.Send(FleetDirectory.Vehicle(vehicle), call);
         }
@@ -183,12 +183,12 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     /// <summary>Collects the requests that can be reassigned: announced, and not aboard a working vehicle.</summary>
     private void CollectRequests()
     {
-        var state = _auction.State;
+        AuctionState state = _auction.State;
         int[] members = [.. Members()];
         state.Begin(members);
         _holders.Clear();
         Array.ForEach(members, vehicle => state.SetAway(vehicle, Fleet.IsAway(vehicle)));
-        foreach (var (request, holder) in Fleet.AssignableAmong(members))
+        foreach ((TransportRequest request, int holder) in Fleet.AssignableAmong(members))
         {
             _holders[request.Id] = holder;
             state.Add(request);
@@ -245,7 +245,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     /// <summary>Awards reassigned requests to their new holders and cancels the old awards.</summary>
     private void ConfirmMoves(List<Decision> moves)
     {
-        foreach (var (id, held) in _holders.ToArray())
+        foreach ((int id, int held) in _holders.ToArray())
         {
             int holder = _auction.State.HolderOf(id);
             if (holder != AuctionState.Nobody && holder != held)
@@ -361,11 +361,11 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         long now = context.Now.Micros;
         long reply = Plan.ContractNet.ReplyWithin.Micros;
         long step = Plan.ThinkingStep.Micros;
-        var (from, effort) = now < Plan.PlanningEndMicros
+        (long from, long effort) = now < Plan.PlanningEndMicros
             ? (Plan.PlanningEndMicros, step == 0 ? long.MaxValue : (Plan.PlanningEndMicros - now) / step)
             : (now + (2 * DayThinkingReplies * reply),
                 Math.Min(DayEffort, step == 0 ? DayEffort : DayThinkingReplies * reply / step));
-        var open = OpenRequests();
+        List<TransportRequest> open = OpenRequests();
         if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
@@ -378,7 +378,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
     {
         _holders.Clear();
         var open = new List<TransportRequest>();
-        foreach (var (request, holder) in Fleet.Assignable)
+        foreach ((TransportRequest request, int holder) in Fleet.Assignable)
         {
             if (holder == AuctionState.Nobody || _planner.MayMove(holder, request.Id))
             {
@@ -393,7 +393,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
     /// <summary>Awards reassigned requests to their new vehicles, and defers those that fit into no route.</summary>
     private IEnumerable<Decision> Result()
     {
-        foreach (var (id, held) in _holders)
+        foreach ((int id, int held) in _holders)
         {
             bool isUnplaced = _planner.Unplaced.Contains(id);
             if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle))

@@ -68,7 +68,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             return true;
         }
 
-        var at = Route.BestInsertion(request);
+        Insertion at = Route.BestInsertion(request);
         if (!at.IsFeasible)
         {
             return false;
@@ -167,7 +167,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     private LoadsOffered Offer(OfferLoads offer, RandomStream random)
     {
-        var state = State;
+        VehicleState state = State;
         if (IsClosed || !state.IsOpen(offer.Request))
         {
             return new LoadsOffered(offer.At, Version, Route.Cost, []);
@@ -176,7 +176,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         int seed = SeedStop(offer.Request, random);
         OpenFor(offer.At.Round, offer.Epoch);
         int length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
-        var offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
+        List<int> offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
         bool isRemoved = Route.TryRemoveAll(offered.Contains);
         NextVersion();
         return new LoadsOffered(offer.At, Version, Route.Cost, isRemoved ? offered : []);
@@ -202,7 +202,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     private AwardAnswered Take(AwardOnCondition award)
     {
         bool isOpen = !IsClosed && Route.IndexOf(award.Request.Id) < 0;
-        var at = isOpen ? Route.BestInsertion(award.Request) : Insertion.None;
+        Insertion at = isOpen ? Route.BestInsertion(award.Request) : Insertion.None;
         if (at.IsFeasible)
         {
             OpenFor(award.At.Round, award.Epoch);

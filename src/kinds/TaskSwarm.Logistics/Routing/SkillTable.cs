@@ -38,7 +38,7 @@ internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
                 .Distinct(StringComparer.Ordinal),
         ];
         bool isGood = true;
-        foreach (var required in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? []))
+        foreach (Located<string> required in scenario.Sections.Requests!.SelectMany(request => request.Requires ?? []))
         {
             // Numbered skills differ by one character on purpose.
             if (!known.Contains(required.Value) && !required.Value.Any(char.IsDigit)

@@ -18,13 +18,13 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     public long Arrival(in RoadLeg leg)
     {
         long free = leg.FreeMicros;
-        var concerned = Concerned(leg);
+        List<TrafficJam> concerned = Concerned(leg);
         if (concerned.Count == 0 || leg.Millimetres == 0)
         {
             return leg.DepartMicros + free;
         }
 
-        var (time, done) = ((double)leg.DepartMicros, 0.0);
+        (double time, double done) = ((double)leg.DepartMicros, 0.0);
         while (done < 1)
         {
             double factor = FactorAt(concerned, leg, time, done + Nudge);
@@ -57,9 +57,9 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
         double factor = 1.0;
         double x = leg.From.X + (done * (leg.To.X - leg.From.X));
         double y = leg.From.Y + (done * (leg.To.Y - leg.From.Y));
-        foreach (var jam in jams)
+        foreach (TrafficJam jam in jams)
         {
-            var (dx, dy) = (x - (jam.Centre?.X ?? x), y - (jam.Centre?.Y ?? y));
+            (double dx, double dy) = (x - (jam.Centre?.X ?? x), y - (jam.Centre?.Y ?? y));
             bool isInside = jam.Centre is null || (dx * dx) + (dy * dy) <= jam.RadiusMetres * jam.RadiusMetres;
             if (isInside && time >= jam.FromMicros && time < jam.UntilMicros)
             {
@@ -73,7 +73,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     private static double NextChange(List<TrafficJam> jams, double time)
     {
         double next = double.PositiveInfinity;
-        foreach (var jam in jams)
+        foreach (TrafficJam jam in jams)
         {
             next = jam.FromMicros > time ? Math.Min(next, jam.FromMicros) : next;
             next = jam.UntilMicros > time ? Math.Min(next, jam.UntilMicros) : next;
@@ -86,16 +86,16 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
     private static double NextCut(List<TrafficJam> jams, in RoadLeg leg, double done)
     {
         double next = 1.0;
-        var (dx, dy) = (leg.To.X - leg.From.X, leg.To.Y - leg.From.Y);
+        (double dx, double dy) = (leg.To.X - leg.From.X, leg.To.Y - leg.From.Y);
         double a = (dx * dx) + (dy * dy);
-        foreach (var jam in jams)
+        foreach (TrafficJam jam in jams)
         {
             if (jam.Centre is not { } centre || a == 0)
             {
                 continue;
             }
 
-            var (fx, fy) = (leg.From.X - centre.X, leg.From.Y - centre.Y);
+            (double fx, double fy) = (leg.From.X - centre.X, leg.From.Y - centre.Y);
             double b = (fx * dx) + (fy * dy);
             double root = (b * b) - (a * ((fx * fx) + (fy * fy) - (jam.RadiusMetres * jam.RadiusMetres)));
             if (root <= 0)

@@ -143,7 +143,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("requests.passed.on", _transfers);
         metrics.Set("breakdowns.loads.stranded", _strandedLoads);
         metrics.Set("breakdowns.loads.kept", _broughtOn);
-        foreach (var log in used <= MostVehicles ? _logs.Where(l => l.Tours.Count > 0) : [])
+        foreach (VehicleLog log in used <= MostVehicles ? _logs.Where(l => l.Tours.Count > 0) : [])
         {
             log.Report(metrics);
         }

@@ -23,8 +23,8 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         get
         {
             string[] names = Dimensions();
-            var orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
-            var tours = _diaries.SelectMany((diary, v) => diary.Tours(
+            RouteOrder[] orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
+            IEnumerable<DrivenTour> tours = _diaries.SelectMany((diary, v) => diary.Tours(
                 _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
             return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start));
         }
@@ -38,7 +38,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             return;
         }
 
-        var diary = _diaries[vehicle];
+        VehicleDiary diary = _diaries[vehicle];
         switch (record.Event)
         {
             case TourBegan:
@@ -64,7 +64,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                     Unload(stop.Request);
                 }
 
-                var kind = isPickup ? RouteStopKind.Pickup
+                RouteStopKind kind = isPickup ? RouteStopKind.Pickup
                     : stop.Kind == StopKind.Collection ? RouteStopKind.Visit : RouteStopKind.Delivery;
                 diary.Serve(stop, record.Time, kind);
                 break;
@@ -117,8 +117,8 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
     private RouteOrder OrderOf(TransportRequest request, int count)
     {
-        var written = sections.Requests?[request.Id];
-        var last = request.IsCollected ? written?.Pickup ?? written?.Delivery : written?.Delivery;
+        RequestDeclaration? written = sections.Requests?[request.Id];
+        SiteDeclaration? last = request.IsCollected ? written?.Pickup ?? written?.Delivery : written?.Delivery;
         return new RouteOrder(
             new TaskId(request.Id), request.Name, LiesInDepot(request.Id) ? null : request.Pickup?.Place,
             request.Delivery.Place, Amounts(request.Load, count))
@@ -144,12 +144,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         }
 
         // A load that is fetched from a broken vehicle has no window there.
-        var asked = plan.Requests[stop.Request];
-        var site = stop.Kind == RouteStopKind.Pickup && !asked.IsReturn ? asked.Pickup : asked.Delivery;
+        TransportRequest asked = plan.Requests[stop.Request];
+        ServiceSite? site = stop.Kind == RouteStopKind.Pickup && !asked.IsReturn ? asked.Pickup : asked.Delivery;
         site = site?.Place == stop.Place ? site : null;
-        var window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros, site.Window)
+        TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros, site.Window)
             ?? site?.Window ?? TimeWindow.Always;
-        var order = orders[stop.Request];
+        RouteOrder order = orders[stop.Request];
         return way with
         {
             Order = order,
@@ -232,7 +232,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     public void Drive(LegDriven leg, SimTime ended)
     {
         // The leg of a vehicle that breaks down is recorded when it is repaired.
-        var until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
+        SimTime until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         _millimetres += leg.Millimetres;
         _driving += until - leg.Departed;
         _position = leg.To;

@@ -61,7 +61,8 @@ internal static class CsvMatrices
 
     private static MatrixFile Pairs(MatrixText text, char separator, string[] head, int line)
     {
-        var (from, to, profile) = (Find(head, Origins), Find(head, Destinations), Find(head, ["profile", "profil"]));
+        (int from, int to, int profile) =
+            (Find(head, Origins), Find(head, Destinations), Find(head, ["profile", "profil"]));
         int time = Array.FindIndex(head, cell => Has(cell, Times) || SecondsIn(cell) is not null);
         int length = Array.FindIndex(head, cell => Has(cell, Lengths) || MetresIn(cell) is not null);
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);

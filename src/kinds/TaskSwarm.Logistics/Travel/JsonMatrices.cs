@@ -67,7 +67,8 @@ internal sealed partial class JsonMatrices
         float[][]? Marked(JsonNode? mark) =>
             (int?)(mark as JsonObject)?["number"] is { } number ? _matrices.ElementAtOrDefault(number) : null;
         JsonObject map = node as JsonObject ?? [];
-        var (durations, distances) = (Marked(map["durations"] ?? map["matrix"] ?? map), Marked(map["distances"]));
+        (float[][]? durations, float[][]? distances) =
+            (Marked(map["durations"] ?? map["matrix"] ?? map), Marked(map["distances"]));
         return (durations ?? distances) is null ? null : new TravelMatrix(profile, durations, distances);
     }
 

@@ -16,7 +16,7 @@ internal sealed class MatrixPlaces
     public MatrixPlaces(ScenarioReading<LogisticsSections> scenario)
     {
         _scenario = scenario;
-        var sections = scenario.Sections;
+        LogisticsSections sections = scenario.Sections;
         int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), sections.Requests!.Count);
         _places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. sections.Requests.Take(first).SelectMany(Of)];
         _depotsAndStops = _places.Length;
@@ -80,7 +80,7 @@ internal sealed class MatrixPlaces
 
         // Data frames number their rows if they have no names.
         bool isNumbered = file.Names.Index().All(n => n.Item == Invariant($"{n.Index}"));
-        var byName = file.Names.Index().ToLookup(n => n.Item, n => n.Index, StringComparer.Ordinal);
+        ILookup<string, int> byName = file.Names.Index().ToLookup(n => n.Item, n => n.Index, StringComparer.Ordinal);
         if (!isNumbered || _places.Take(_depotsAndStops).All(p => byName.Contains(p.Name)))
         {
             return _places.Concat(_added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At));

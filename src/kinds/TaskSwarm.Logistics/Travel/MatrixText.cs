@@ -198,7 +198,8 @@ internal sealed class MatrixText : IDisposable
         (_start, _end) = (0, _end - _start);
         if (_end == _buffer.Length)
         {
-            Array.Resize(ref _buffer, _end < MostBytes ? 2 * _end : throw new InvalidDataException("a row without end"));
+            Array.Resize(
+                ref _buffer, _end < MostBytes ? 2 * _end : throw new InvalidDataException("a row without end"));
         }
 
         int read = _stream.ReadAtLeast(_buffer.AsSpan(_end), _buffer.Length - _end, throwOnEndOfStream: false);

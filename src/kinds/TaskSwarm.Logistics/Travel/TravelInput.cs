@@ -73,7 +73,7 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     /// <summary>Warns if the ways from the first place are much too short for the straight lines.</summary>
     private void CheckUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, double most, string what, string remedy)
     {
-        var places = rows.OrderBy(r => r.Value).Take(100).ToArray();
+        KeyValuePair<Vec3, int>[] places = rows.OrderBy(r => r.Value).Take(100).ToArray();
         if (places.Count(p => 10 * p.Key.DistanceTo(places[0].Key) > most * matrix?.Tenths(places[0].Value, p.Value))
             > (places.Length - 1) / 2)
         {
@@ -85,7 +85,8 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
         TravelProfile profile, ScaledMatrix? usual, Func<Located<string>, ScaledMatrix?> read)
     {
         List<TravelPeriod> periods = [new(long.MinValue, usual)];
-        var all = (profile.Hours ?? []).Select(h => (Hours: h, Matrix: h.Matrix is { } path ? read(path) : null))
+        IEnumerable<(TravelHours Hours, ScaledMatrix? Matrix, TimeWindow At)> all = (profile.Hours ?? [])
+            .Select(h => (Hours: h, Matrix: h.Matrix is { } path ? read(path) : null))
             .SelectMany(h => days.UntilTheEnd(h.Hours.During.Value).Select(at => (h.Hours, h.Matrix, At: at)));
         foreach ((TravelHours hours, ScaledMatrix? matrix, TimeWindow at) in all.OrderBy(h => h.At.Ready))
         {
@@ -142,11 +143,11 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
     }
 
     private MatrixFile? Open(Located<string> path) =>
-        _files.TryGetValue(path.Value, out var known) ? known : _files[path.Value] = Read(path);
+        _files.TryGetValue(path.Value, out MatrixFile? known) ? known : _files[path.Value] = Read(path);
 
     private MatrixFile? Read(Located<string> path)
     {
-        var (file, isStored) = ((MatrixFile?)null, true);
+        (MatrixFile? file, bool isStored) = (null, true);
         try
         {
             // That the file was missing is stored too: the run must be repeated without it.

@@ -72,7 +72,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
-        var apart = _points.Where(p => p.Distance > 0).ToArray();
+        (double Seconds, double Exchange, double Distance)[] apart = _points.Where(p => p.Distance > 0).ToArray();
         double factor = GossipTheory.FactorOf(plan.Graph);
         Series distance = apart.AsSeries("from the mean model", p => (p.Seconds, Math.Log10(p.Distance)));
         Series bound = apart.AsSeries(

@@ -90,7 +90,7 @@ public sealed class OtherProgramsTests(StoredRun store) : IClassFixture<StoredRu
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, args)
+            using Process process = Process.Start(new ProcessStartInfo(program, args)
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,

@@ -34,13 +34,13 @@ public sealed class StateCodecTests
         fields =>
         {
             var writer = new StateWriter();
-            foreach (var field in fields)
+            foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
             {
                 field.Write(writer);
             }
 
             var reader = new StateReader(writer.ToArray());
-            foreach (var field in fields)
+            foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
             {
                 field.Read(reader).ShouldBe(field.Value);
             }
@@ -56,7 +56,7 @@ public sealed class StateCodecTests
         (fields, written, read) =>
         {
             (StateWriter one, StateWriter many) = (new(), new() { PieceBytes = written });
-            foreach (var field in fields)
+            foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
             {
                 field.Write(one);
                 field.Write(many);
@@ -65,7 +65,7 @@ public sealed class StateCodecTests
             many.ToArray().AsSpan().SequenceEqual(one.Written.Span).ShouldBeTrue();
             var reader = StateReader.Of(BytePieces.Join(
                 one.ToArray().Chunk(read).SelectMany(piece => (ReadOnlyMemory<byte>[])[piece, default])));
-            foreach (var field in fields)
+            foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
             {
                 field.Read(reader).ShouldBe(field.Value);
             }
@@ -109,7 +109,7 @@ public sealed class StateCodecTests
         (fields, cut) =>
         {
             var writer = new StateWriter();
-            foreach (var field in fields)
+            foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
             {
                 field.Write(writer);
             }
@@ -118,7 +118,7 @@ public sealed class StateCodecTests
             var reader = new StateReader(whole.AsMemory(0, cut % whole.Length));
             Should.Throw<InvalidOperationException>(() =>
             {
-                foreach (var field in fields)
+                foreach ((Action<StateWriter> Write, Func<StateReader, object?> Read, object? Value) field in fields)
                 {
                     field.Read(reader);
                 }

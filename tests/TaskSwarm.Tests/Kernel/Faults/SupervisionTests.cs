@@ -286,7 +286,7 @@ public sealed class SupervisionTests
             ],
             Agents = [.. Enumerable.Range(0, 10).Select(i => Stage.Actor($"a{i}", () => new Scripted()))],
         }.Run();
-        var crashes = run.When<AgentCrashed>();
+        IReadOnlyList<(double Seconds, int Agent, AgentCrashed Event)> crashes = run.When<AgentCrashed>();
         crashes.Average(c => c.Event.UpAt.Seconds - c.Seconds).ShouldBe(10, 0.8);
 
         // One failure every 100 s on average: 4000 in all, standard deviation about 60.

@@ -94,7 +94,7 @@ public sealed class ConversationLaws
                     case TaskReannounced again:
                         givenUp[again.Task] = (attempts.GetValueOrDefault(again.Task), record.Time);
                         break;
-                    case TaskStarted started when givenUp.TryGetValue(started.Task, out var end):
+                    case TaskStarted started when givenUp.TryGetValue(started.Task, out (int Attempt, SimTime At) end):
                         started.Attempt.ShouldBeGreaterThan(
                             end.Attempt, $"{started.Task} begun at {record.Time}, given up at {end.At}");
                         break;

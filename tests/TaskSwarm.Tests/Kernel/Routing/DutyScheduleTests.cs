@@ -37,7 +37,7 @@ public sealed class DutyScheduleTests
         for (int stop = 0; stop < stops; stop++)
         {
             long ready = random.NextInt(300) * Minute;
-            var window = random.NextInt(3) == 0
+            TimeWindow window = random.NextInt(3) == 0
                 ? TimeWindow.Always
                 : new TimeWindow(ready, ready + ((60 + random.NextInt(240)) * Minute));
             schedule.Add(

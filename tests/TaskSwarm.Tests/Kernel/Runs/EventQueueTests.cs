@@ -59,7 +59,7 @@ public sealed class EventQueueTests
         int[] agents = [.. region.Due.Agents];
         agents.ShouldBe([.. run.Cells.Select(c => c.Id).Where(
             agent => model.Exists(e => e.Time < end && e.Receiver == agent)).Select(agent => agent.Index)]);
-        foreach (var agent in agents.Select(agent => new AgentId(agent)))
+        foreach (AgentId agent in agents.Select(agent => new AgentId(agent)))
         {
             var got = new List<Envelope>();
             region.Due.BeginTurn(agent);

@@ -80,7 +80,7 @@ public sealed class NetworkModelTests
     public void A_cut_shifts_no_later_draw()
     {
         LinkSpec link = Link(20) with { Jitter = SimDuration.FromMillis(10), Loss = 0.3 };
-        var (open, cut) = (new NetworkModel(link), new NetworkModel(link, [Cut(500, 600, 1)]));
+        (NetworkModel open, NetworkModel cut) = (new NetworkModel(link), new NetworkModel(link, [Cut(500, 600, 1)]));
         RandomStream a = new(9, 9), b = new(9, 9);
         for (int at = 0; at < 1000; at++)
         {

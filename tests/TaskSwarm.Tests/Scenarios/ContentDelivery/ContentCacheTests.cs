@@ -3,7 +3,6 @@ using TaskSwarm.ContentDelivery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.ModelCollaboration.ContentDelivery;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.ContentDelivery;

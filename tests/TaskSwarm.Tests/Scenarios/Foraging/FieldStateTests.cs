@@ -21,7 +21,7 @@ public sealed class FieldStateTests
     {
         string[][] rows = [.. Rows().Where(row => row[0] == task)];
         rows.Length.ShouldBe(steps);
-        var rules = RulesOf(task);
+        FieldRules rules = RulesOf(task);
         var state = new FieldState(rules);
         double[] rewards = new double[rules.Players];
         foreach (string[] row in rows)
@@ -82,7 +82,7 @@ public sealed class FieldStateTests
     public void Random_players_gain_as_much_as_on_fields_of_the_original(string task, double expected)
     {
         const int episodes = 10_000;
-        var rules = RulesOf(task);
+        FieldRules rules = RulesOf(task);
         var state = new FieldState(rules);
         var random = new RandomStream(1, "field", "test");
         var actions = new PlayerAction[rules.Players];

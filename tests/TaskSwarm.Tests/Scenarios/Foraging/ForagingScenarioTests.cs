@@ -57,7 +57,7 @@ public sealed class ForagingScenarioTests
         Piece[] players = [new(0, 2, 1), new(4, 2, 2)];
         Piece[] loads = [new(2, 2, 3)];
 
-        var plan = new JointSearch(5, players, loads).Solve();
+        IReadOnlyList<(long State, PlayerAction[] Actions)> plan = new JointSearch(5, players, loads).Solve();
 
         plan.Select(step => step.Actions).ShouldBe(
             [[PlayerAction.South, PlayerAction.North], [PlayerAction.Lift, PlayerAction.Lift]]);

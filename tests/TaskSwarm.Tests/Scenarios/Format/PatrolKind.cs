@@ -57,8 +57,9 @@ internal sealed class PatrolKind : IScenarioKind<Patrol>
 
     public Simulation Build(ScenarioReading<Patrol> scenario)
     {
-        var (count, squad) = (scenario.Sections.Guards.Count, scenario.Sections.Guards.Squad);
-        var agents = Enumerable.Range(1, count).Select(i => new AgentBlueprint($"guard-{i}", () => new Guard()));
+        (int count, string? squad) = (scenario.Sections.Guards.Count, scenario.Sections.Guards.Squad);
+        IEnumerable<AgentBlueprint> agents =
+            Enumerable.Range(1, count).Select(i => new AgentBlueprint($"guard-{i}", () => new Guard()));
         return scenario.Assemble([.. agents.Select(agent => squad is null ? agent : agent with { Squad = squad })]);
     }
 

@@ -35,7 +35,7 @@ public class QuantityTests
     public void Times_written_as_decimals_of_any_unit_are_read_back_exactly(PositiveInt count)
     {
         decimal micros = (decimal)count.Get * 7919;
-        foreach (var (unit, size) in new (string, decimal)[] { ("us", 1), ("ms", 1_000), ("s", 1_000_000) })
+        foreach ((string unit, decimal size) in new (string, decimal)[] { ("us", 1), ("ms", 1_000), ("s", 1_000_000) })
         {
             string text = (micros / size).ToString(CultureInfo.InvariantCulture) + unit;
 
@@ -143,7 +143,7 @@ public class QuantityTests
     private static T Parse<T>(Shape<T> shape, string text)
     {
         var problems = new Problems();
-        shape.TryParse("f", text, problems, out var value);
+        shape.TryParse("f", text, problems, out T? value);
         problems.InOrder().ShouldBeEmpty();
         return value!;
     }

@@ -125,7 +125,7 @@ public class RecordShapeTests
     private static T Read<T>(string text)
     {
         var problems = new Problems();
-        Shape.Of<T>().TryParse("f", text, problems, out var value);
+        Shape.Of<T>().TryParse("f", text, problems, out T? value);
         problems.InOrder().ShouldBeEmpty();
         return value!;
     }

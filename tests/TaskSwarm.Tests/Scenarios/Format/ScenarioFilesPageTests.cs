@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Shouldly;
+using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
 using TaskSwarm.Tests.BadInput;
@@ -17,7 +18,7 @@ public class ScenarioFilesPageTests
     [Fact]
     public void Every_example_on_the_page_loads()
     {
-        var examples = Regex.Matches(Page, "```yaml\n(.*?)```", RegexOptions.Singleline);
+        MatchCollection examples = Regex.Matches(Page, "```yaml\n(.*?)```", RegexOptions.Singleline);
 
         examples.Count.ShouldBeGreaterThan(1);
         foreach (Match example in examples)
@@ -30,7 +31,7 @@ public class ScenarioFilesPageTests
     [Fact]
     public void Every_common_field_is_on_the_page()
     {
-        var schema = Shape.Of<CommonSections>().Schema();
+        JsonObject schema = Shape.Of<CommonSections>().Schema();
 
         NamesIn(schema).Distinct().Where(name => !Regex.IsMatch(Page, $@"\b{name}\b")).ShouldBeEmpty();
     }
@@ -38,9 +39,9 @@ public class ScenarioFilesPageTests
     [Fact]
     public void Every_kinds_template_loads()
     {
-        foreach (var kind in Shipped.Kinds)
+        foreach (IScenarioKind kind in Shipped.Kinds)
         {
-            var result = Shipped.Loader.LoadText(kind.Name, kind.Template, ScenarioOverrides.None);
+            ScenarioResult result = Shipped.Loader.LoadText(kind.Name, kind.Template, ScenarioOverrides.None);
 
             result.Problems.ShouldBeEmpty();
             result.Simulation.ShouldNotBeNull().Kind.ShouldBe(kind.Name);
@@ -50,7 +51,7 @@ public class ScenarioFilesPageTests
     [Fact]
     public void No_kind_takes_the_name_of_a_common_field()
     {
-        foreach (var kind in Shipped.Kinds)
+        foreach (IScenarioKind kind in Shipped.Kinds)
         {
             IScenarioFields.Of(kind, Shipped.Strategies).Fields.Select(field => field.Name).ShouldBeUnique();
         }

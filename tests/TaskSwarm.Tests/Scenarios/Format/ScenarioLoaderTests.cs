@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
 using TaskSwarm.Tests.Cli;
@@ -46,10 +47,10 @@ public class ScenarioLoaderTests
         var problems = new Problems();
 
         AllocationSection.ShapedFor(new DrillKind(), Shipped.Strategies)
-            .TryParse("f", text, problems, out var read).ShouldBeTrue();
+            .TryParse("f", text, problems, out AllocationSection? read).ShouldBeTrue();
 
-        var settings = read.ToSettings(Shipped.Strategies);
-        var options = settings.Options;
+        AllocationSettings settings = read.ToSettings(Shipped.Strategies);
+        StrategyOptions options = settings.Options;
         (options.Rule, options.Effort, options.Population).ShouldBe(("plain", 2.5, 40));
         (options.Generations, options.Window, options.MaxRounds).ShouldBe((9, 12, 4));
         options.Arms.ShouldBe(["contract-net"]);
@@ -61,7 +62,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void A_small_scenario_has_the_documented_defaults()
     {
-        var simulation = Load(Head);
+        Simulation simulation = Load(Head);
 
         simulation.Name.ShouldBe("by-night");
         simulation.Kind.ShouldBe("patrol");
@@ -77,7 +78,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void Supervision_is_read_and_given_to_every_squad_without_its_own()
     {
-        var simulation = Load(Head + """
+        Simulation simulation = Load(Head + """
             supervision: {policy: stop, state: empty, backoff: 2s, backoffFactor: 3, maxBackoff: 1m, maxRestarts: 7,
               within: 2m, checkpointEvery: 10s}
             squads:
@@ -85,7 +86,7 @@ public class ScenarioLoaderTests
               - {name: beta, parent: alpha, supervision: {policy: escalate}, onEscalation: {policy: stop}}
             """);
 
-        var policy = simulation.Squads[0].Policy;
+        SupervisionPolicy policy = simulation.Squads[0].Policy;
         policy.ShouldBe(new SupervisionPolicy
         {
             Directive = SupervisionDirective.Stop,
@@ -108,7 +109,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void Links_split_the_agents_into_groups_and_the_last_one_wins()
     {
-        var simulation = Load(Head + """
+        Simulation simulation = Load(Head + """
             network:
               latency: 20ms
               loss: 1%
@@ -117,7 +118,7 @@ public class ScenarioLoaderTests
                 - {from: guard-1, to: [guard-2], latency: 5ms, loss: 50%}
             """);
 
-        var network = simulation.Network;
+        NetworkModel network = simulation.Network;
         int Group(int agent) => simulation.Agents[agent].NetworkGroup;
         network.Lookahead.ShouldBe(SimDuration.FromMillis(5));
         Group(2).ShouldBe(Group(3));
@@ -132,7 +133,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void Faults_become_the_kernels()
     {
-        var simulation = Load(Head + """
+        Simulation simulation = Load(Head + """
             faults:
               - {at: 10s, crash: [guard-1, "guard-?"], repair: 5s}
               - {at: 11s, crash: guard-2, permanent: true}
@@ -162,7 +163,7 @@ public class ScenarioLoaderTests
         const string faults = "faults: [{at: 10s, crash: guard-1}, {at: 20s, crash: guard-2}]";
         var overrides = new ScenarioOverrides { Set = set is null ? [] : [set], Duration = set is null ? "15s" : null };
 
-        var result = Loader.LoadText("f", Head + faults, overrides);
+        ScenarioResult result = Loader.LoadText("f", Head + faults, overrides);
 
         result.Simulation!.Faults.OfType<Fault.Crash>().Single().Agent.ShouldBe(new AgentId(0));
         result.Notes.ShouldBe([$"{option}: left out faults[1] at 20s, after the end of the run"]);
@@ -209,7 +210,7 @@ public class ScenarioLoaderTests
             Strategy = "iterated-contract-net",
         };
 
-        var simulation = Load(Head, overrides);
+        Simulation simulation = Load(Head, overrides);
 
         simulation.Agents.Count.ShouldBe(2);
         simulation.Network.Lookahead.ShouldBe(SimDuration.FromMillis(7));
@@ -264,7 +265,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void An_override_does_not_reach_other_uses_of_an_anchor()
     {
-        var result = Loader.LoadText("s.yaml", Head + """
+        ScenarioResult result = Loader.LoadText("s.yaml", Head + """
             x-crash: &c {at: 1s, crash: guard-1}
             faults: [*c, *c]
             """, new ScenarioOverrides { Set = ["faults[1].at=2s"] });
@@ -302,8 +303,8 @@ public class ScenarioLoaderTests
     [Fact]
     public void Line_breaks_of_Windows_change_nothing()
     {
-        var unix = Loader.LoadText("s.yaml", Head, ScenarioOverrides.None);
-        var windows = Loader.LoadText("s.yaml", Head.ReplaceLineEndings("\r\n"), ScenarioOverrides.None);
+        ScenarioResult unix = Loader.LoadText("s.yaml", Head, ScenarioOverrides.None);
+        ScenarioResult windows = Loader.LoadText("s.yaml", Head.ReplaceLineEndings("\r\n"), ScenarioOverrides.None);
 
         windows.Hash.ShouldBe(unix.Hash);
         Loader.LoadText("s.yaml", (Head + "seed: x").ReplaceLineEndings("\r\n"), ScenarioOverrides.None).Problems
@@ -326,7 +327,7 @@ public class ScenarioLoaderTests
     [Fact]
     public void Files_are_found_beside_the_scenario()
     {
-        var missing = Loader.LoadFile(Path.Combine("no", "such.yaml"), ScenarioOverrides.None);
+        ScenarioResult missing = Loader.LoadFile(Path.Combine("no", "such.yaml"), ScenarioOverrides.None);
 
         missing.Problems.ShouldHaveSingleItem().Found.ShouldBe("no such file");
     }
@@ -336,7 +337,7 @@ public class ScenarioLoaderTests
 
     private static Simulation Load(string text, ScenarioOverrides? overrides = null)
     {
-        var result = Loader.LoadText("s.yaml", text, overrides ?? ScenarioOverrides.None);
+        ScenarioResult result = Loader.LoadText("s.yaml", text, overrides ?? ScenarioOverrides.None);
         result.Problems.ShouldBeEmpty();
         return result.Simulation.ShouldNotBeNull();
     }

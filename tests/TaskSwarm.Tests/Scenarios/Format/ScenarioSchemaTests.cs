@@ -67,14 +67,15 @@ public class ScenarioSchemaTests
     public void Schema_and_parser_agree_on_every_changed_document(DoNotSize<int> seed)
     {
         var random = new Random(seed.Item);
-        var document = JsonNode.Parse(Everything)!;
+        JsonNode document = JsonNode.Parse(Everything)!;
         for (int changes = random.Next(1, 4); changes > 0; changes--)
         {
             Change(document, random);
         }
         string text = document.ToJsonString();
 
-        var (refusals, errors) = (Refusals(text), Schema.Validate(text));
+        (string[] refusals, ICollection<NJsonSchema.Validation.ValidationError> errors) =
+            (Refusals(text), Schema.Validate(text));
 
         (refusals.Length == 0).ShouldBe(
             errors.Count == 0, $"{text}\nparser: {string.Join("\n", refusals)}\nschema: {string.Join("\n", errors)}");
@@ -83,10 +84,10 @@ public class ScenarioSchemaTests
     [Fact]
     public void Every_field_of_the_schema_is_described_and_read_by_the_parser()
     {
-        foreach (var kind in Kinds)
+        foreach (IScenarioKind kind in Kinds)
         {
-            var root = JsonNode.Parse(Shipped.With([kind]).Schema())!["anyOf"]![0]!.AsObject();
-            foreach (var (path, document) in Probes(root))
+            JsonObject root = JsonNode.Parse(Shipped.With([kind]).Schema())!["anyOf"]![0]!.AsObject();
+            foreach ((string path, JsonNode document) in Probes(root))
             {
                 ShouldRefuseEmptyTextAt(kind, path, document.ToJsonString(OnLines));
             }
@@ -96,9 +97,10 @@ public class ScenarioSchemaTests
     [Fact]
     public void Every_declared_field_is_in_the_schema()
     {
-        foreach (var kind in Kinds)
+        foreach (IScenarioKind kind in Kinds)
         {
-            var properties = JsonNode.Parse(Shipped.With([kind]).Schema())!["anyOf"]![0]!["properties"]!.AsObject();
+            JsonObject properties =
+                JsonNode.Parse(Shipped.With([kind]).Schema())!["anyOf"]![0]!["properties"]!.AsObject();
             properties.Select(property => property.Key)
                 .ShouldBe(IScenarioFields.Of(kind, Shipped.Strategies).Fields.Select(field => field.Name));
         }
@@ -139,7 +141,7 @@ public class ScenarioSchemaTests
     {
         property["description"]?.GetValue<string>().ShouldNotBeNullOrWhiteSpace(name);
         yield return (name, With(schema, name, ""));
-        foreach (var inner in Probes(property))
+        foreach ((string Path, JsonNode Document) inner in Probes(property))
         {
             yield return (Join(name, inner.Path), With(schema, name, inner.Document));
         }
@@ -152,7 +154,7 @@ public class ScenarioSchemaTests
         var document = new JsonObject();
         foreach (string? required in schema["required"]!.AsArray().Select(node => node!.GetValue<string>()))
         {
-            var words = schema["properties"]![required]!["enum"];
+            JsonNode? words = schema["properties"]![required]!["enum"];
             document[required] = words is JsonArray { Count: 1 } ? words[0]!.DeepClone() : 0;
         }
         document[name] = value;
@@ -173,14 +175,14 @@ public class ScenarioSchemaTests
     private static void Change(JsonNode document, Random random)
     {
         var holders = Holders(document).ToList();
-        var holder = holders[random.Next(holders.Count)];
+        JsonNode holder = holders[random.Next(holders.Count)];
         var value = JsonNode.Parse(Pool[random.Next(Pool.Length)]);
         if (holder is JsonArray list)
         {
             list[random.Next(list.Count)] = value;
             return;
         }
-        var map = holder.AsObject();
+        JsonObject map = holder.AsObject();
         string key = map.ElementAt(random.Next(map.Count)).Key;
         switch (random.Next(4))
         {

@@ -13,7 +13,7 @@ public class YamlReaderTests
     [Fact]
     public void Anchors_and_aliases_repeat_a_value()
     {
-        var list = Read("[&a {x: 1}, *a, *a]").ShouldBeOfType<ListNode>();
+        ListNode list = Read("[&a {x: 1}, *a, *a]").ShouldBeOfType<ListNode>();
 
         list.Items.Count.ShouldBe(3);
         list.Items[2].ShouldBeSameAs(list.Items[0]);
@@ -28,7 +28,7 @@ public class YamlReaderTests
             - {<<: [*a, *b], y: 9}
             """;
 
-        var merged = Read(text).ShouldBeOfType<ListNode>().Items[2];
+        SourceNode merged = Read(text).ShouldBeOfType<ListNode>().Items[2];
 
         merged.ToJson()!.ToJsonString().ShouldBe("""{"y":9,"x":1,"z":2}""");
     }
@@ -58,7 +58,7 @@ public class YamlReaderTests
     [Fact]
     public void A_billion_laughs_are_refused_before_they_are_expanded()
     {
-        var lines = Enumerable.Range(1, 12).Select(i => string.Create(
+        IEnumerable<string> lines = Enumerable.Range(1, 12).Select(i => string.Create(
             CultureInfo.InvariantCulture,
             $"a{i}: &a{i} [{string.Join(", ", Enumerable.Repeat($"*a{i - 1}", 10))}]"));
         string text = "a0: &a0 [lol, lol]\n" + string.Join('\n', lines);
@@ -72,7 +72,7 @@ public class YamlReaderTests
     [Fact]
     public void A_tower_of_aliases_is_refused()
     {
-        var floors = Enumerable.Range(1, 40).Select(i => string.Create(
+        IEnumerable<string> floors = Enumerable.Range(1, 40).Select(i => string.Create(
             CultureInfo.InvariantCulture, $"a{i}: &a{i} [*a{i - 1}]"));
         var problems = new Problems();
 
@@ -108,7 +108,7 @@ public class YamlReaderTests
     private static SourceNode Read(string text)
     {
         var problems = new Problems();
-        var node = YamlReader.Read(new SourceText("f", text), problems);
+        SourceNode? node = YamlReader.Read(new SourceText("f", text), problems);
         problems.InOrder().ShouldBeEmpty();
         return node.ShouldNotBeNull();
     }

@@ -25,7 +25,7 @@ public sealed class BatchFlightTests
     [InlineData("adaptive")]
     public void Every_slot_is_taken_once_although_drones_and_station_fail(string strategy)
     {
-        var result = SequentialHost.Run(
+        RunResult result = SequentialHost.Run(
             SomeFlight.Of(SomeFlight.Small, "allocation.strategy=" + strategy, Crash));
 
         SomeFlight.AssertLedgerIsSound(result);
@@ -52,7 +52,7 @@ public sealed class BatchFlightTests
     [InlineData("mip")]
     public void The_state_of_a_batch_is_captured_whole(string strategy)
     {
-        var flight = SomeFlight.Of(SomeFlight.Small, "allocation.strategy=" + strategy, Crash);
+        Simulation flight = SomeFlight.Of(SomeFlight.Small, "allocation.strategy=" + strategy, Crash);
 
         SequentialHost.Run(Forgetful.Of(flight)).Digest.ShouldBe(SequentialHost.Run(flight).Digest);
     }
@@ -60,7 +60,7 @@ public sealed class BatchFlightTests
     [Fact]
     public void What_the_station_learns_is_its_own_and_survives_it()
     {
-        var flight = SomeFlight.Of(
+        Simulation flight = SomeFlight.Of(
             SomeFlight.Small, "allocation.strategy=adaptive", "allocation.arms=[static, edd, lp]", Crash);
         string digest = SequentialHost.Run(flight).Digest;
 

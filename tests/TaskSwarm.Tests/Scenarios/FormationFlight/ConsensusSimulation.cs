@@ -71,7 +71,7 @@ internal static class ConsensusSimulation
         int steps)
     {
         double h = seconds / steps;
-        var (position, velocity) = ((double[])x.Clone(), (double[])v.Clone());
+        (double[] position, double[] velocity) = ((double[])x.Clone(), (double[])v.Clone());
         for (int k = 0; k < steps; k++)
         {
             double[] pull = Slope(graph, position, gains.Stiffness);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Graphs;
 using Xunit;
@@ -13,8 +14,8 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Named_graphs_have_the_published_edges(string name)
     {
-        var truth = Truths.Graph(name);
-        var published = Truths.GraphOf(truth, truth.GetProperty("n").GetInt32());
+        JsonElement truth = Truths.Graph(name);
+        InteractionGraph published = Truths.GraphOf(truth, truth.GetProperty("n").GetInt32());
 
         Assert.Equal(published.Edges, Named(name).Edges);
         Assert.Equal(published.Count, Named(name).Count);
@@ -24,7 +25,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void The_spectrum_is_the_published_one(string name)
     {
-        var truth = Truths.Graph(name);
+        JsonElement truth = Truths.Graph(name);
         var theory = new ConsensusTheory(Named(name));
 
         Assert.Equal(truth.Number("lambda2"), theory.Lambda2, 1e-10);
@@ -53,7 +54,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Rates_steps_and_delays_are_the_published_ones(string name)
     {
-        var truth = Truths.Graph(name);
+        JsonElement truth = Truths.Graph(name);
         var theory = new ConsensusTheory(Named(name));
 
         Assert.Equal(truth.Number("continuous_time", "slowest_time_constant_s"), theory.TimeConstant, 1e-8);
@@ -70,9 +71,9 @@ public sealed partial class ConsensusTruthTests
     public void Second_order_modes_decay_as_published(string name)
     {
         var theory = new ConsensusTheory(Named(name));
-        foreach (var entry in Truths.Graph(name).GetProperty("second_order").EnumerateObject())
+        foreach (JsonProperty entry in Truths.Graph(name).GetProperty("second_order").EnumerateObject())
         {
-            var gains = Gains().Match(entry.Name);
+            Match gains = Gains().Match(entry.Name);
             double k = double.Parse(gains.Groups[1].Value, CultureInfo.InvariantCulture);
             double gamma = double.Parse(gains.Groups[2].Value, CultureInfo.InvariantCulture);
 
@@ -83,9 +84,9 @@ public sealed partial class ConsensusTruthTests
     [Fact]
     public void Worked_iterations_come_out_number_by_number()
     {
-        foreach (var truth in Truths.Section("worked_iterations"))
+        foreach (JsonElement truth in Truths.Section("worked_iterations"))
         {
-            var graph = Truths.GraphOf(truth, truth.GetProperty("n").GetInt32());
+            InteractionGraph graph = Truths.GraphOf(truth, truth.GetProperty("n").GetInt32());
             double[] x = truth.Numbers("x0");
             foreach (double[] expected in truth.Rows("x_k"))
             {
@@ -100,7 +101,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Simulated_agreement_decays_at_the_second_eigenvalue(string name)
     {
-        var graph = Named(name);
+        InteractionGraph graph = Named(name);
         var theory = new ConsensusTheory(graph);
         // Wait until only the slowest mode is left, then compare two instants.
         double third = theory.Spectrum.FirstOrDefault(l => l > theory.Lambda2 + 1e-6, double.PositiveInfinity);
@@ -120,7 +121,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Disagreement_never_exceeds_its_bound(string name)
     {
-        var graph = Named(name);
+        InteractionGraph graph = Named(name);
         var theory = new ConsensusTheory(graph);
         double[] x0 = Uneven(graph.Count);
         foreach (double share in new[] { 0.5, 0.1, 0.01 })
@@ -136,7 +137,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Discrete_steps_converge_below_the_limit_and_diverge_above(string name)
     {
-        var graph = Named(name);
+        InteractionGraph graph = Named(name);
         double limit = new ConsensusTheory(graph).StepLimit;
 
         Assert.True(AfterSteps(graph, limit * 0.98, 2000) < 1e-2);
@@ -147,7 +148,7 @@ public sealed partial class ConsensusTruthTests
     [MemberData(nameof(Graphs))]
     public void Delay_is_harmless_just_below_the_margin_and_fatal_just_above(string name)
     {
-        var graph = Named(name);
+        InteractionGraph graph = Named(name);
         double margin = new ConsensusTheory(graph).DelayMargin();
         double[] x0 = Uneven(graph.Count);
         double start = ConsensusSimulation.DisagreementNorm(x0);
@@ -165,10 +166,11 @@ public sealed partial class ConsensusTruthTests
     [Fact]
     public void Second_order_agreement_decays_at_its_abscissa()
     {
-        var graph = GraphShapes.Star(6);
+        InteractionGraph graph = GraphShapes.Star(6);
         double abscissa = new ConsensusTheory(graph).SecondOrderAbscissa(1, 2);
-        var (x1, v1) = ConsensusSimulation.SecondOrder(graph, Uneven(6), new double[6], (1, 2), 20, 400_000);
-        var (x2, _) = ConsensusSimulation.SecondOrder(graph, x1, v1, (1, 2), 10, 200_000);
+        (double[] x1, double[] v1) =
+            ConsensusSimulation.SecondOrder(graph, Uneven(6), new double[6], (1, 2), 20, 400_000);
+        (double[] x2, _) = ConsensusSimulation.SecondOrder(graph, x1, v1, (1, 2), 10, 200_000);
 
         double rate = Math.Log(
             ConsensusSimulation.DisagreementNorm(x2) / ConsensusSimulation.DisagreementNorm(x1)) / 10;
@@ -187,7 +189,7 @@ public sealed partial class ConsensusTruthTests
     [Fact]
     public void An_edge_outside_the_graph_is_refused_by_name()
     {
-        var error = Assert.Throws<ArgumentException>(() => new InteractionGraph(3, [(0, 1), (1, 3)]));
+        ArgumentException error = Assert.Throws<ArgumentException>(() => new InteractionGraph(3, [(0, 1), (1, 3)]));
 
         Assert.StartsWith(
             "Edge [1, 3] does not join two different vertices of 0 to 2.", error.Message, StringComparison.Ordinal);

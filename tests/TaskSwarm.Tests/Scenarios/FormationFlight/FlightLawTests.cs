@@ -23,7 +23,7 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 500), Vec3.Zero, Model.Battery);
         for (int k = 0; k < 200; k++)
         {
-            var next = Tracked(state, Wild(seed, k / 50, 40), Vec3.Zero);
+            DroneState next = Tracked(state, Wild(seed, k / 50, 40), Vec3.Zero);
             if (next.Velocity.Length > 12 + 1e-9 || next.Velocity.Z is > 10 + 1e-9 or < -4 - 1e-9
                 || (next.Velocity - state.Velocity).Length > (5 * Tick) + 1e-9)
             {
@@ -55,7 +55,7 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 20), Vec3.Zero, 2_000);
         for (int k = 0; k < 400; k++)
         {
-            var next = DroneDynamics.Step(Model, state, Wild(seed, k, 10), Vec3.Zero, Tick);
+            DroneState next = DroneDynamics.Step(Model, state, Wild(seed, k, 10), Vec3.Zero, Tick);
             if (next.EnergyJoules > state.EnergyJoules || next.EnergyJoules < 0)
             {
                 return false;
@@ -87,7 +87,7 @@ public sealed class FlightLawTests
     public bool Gusts_stay_within_their_strength(int seed, short x, short y, ushort t)
     {
         var field = new WindField(new Vec3(4, 0, 0), 3, 40, 8, (ulong)seed);
-        var gust = field.At(new Vec3(x * 0.37, y * 0.41, 30), t * 0.01) - field.Mean;
+        Vec3 gust = field.At(new Vec3(x * 0.37, y * 0.41, 30), t * 0.01) - field.Mean;
         return Math.Abs(gust.X) <= 3 && Math.Abs(gust.Y) <= 3 && Math.Abs(gust.Z) <= 1.5;
     }
 
@@ -110,8 +110,8 @@ public sealed class FlightLawTests
         var field = new WindField(new Vec3(5, 0, 0), 3, 40, 8, 3);
         for (int k = 0; k < 2000; k++)
         {
-            var here = field.At(new Vec3(k * 0.1, 0, 20), k * 0.01);
-            var there = field.At(new Vec3((k + 1) * 0.1, 0, 20), (k + 1) * 0.01);
+            Vec3 here = field.At(new Vec3(k * 0.1, 0, 20), k * 0.01);
+            Vec3 there = field.At(new Vec3((k + 1) * 0.1, 0, 20), (k + 1) * 0.01);
 
             Assert.True((here - there).Length < 0.2);
         }
@@ -161,8 +161,8 @@ public sealed class FlightLawTests
     /// <summary>One tick of the inner loop in a wind that it knows.</summary>
     private static DroneState Tracked(DroneState state, Vec3 wanted, Vec3 wind)
     {
-        var acceleration = DroneDynamics.Track(Model, state.Velocity, wanted, Vec3.Zero, Tick);
-        var thrust = DroneDynamics.Thrust(Model, state.Velocity, acceleration, wind, Tick);
+        Vec3 acceleration = DroneDynamics.Track(Model, state.Velocity, wanted, Vec3.Zero, Tick);
+        Vec3 thrust = DroneDynamics.Thrust(Model, state.Velocity, acceleration, wind, Tick);
         return DroneDynamics.Step(Model, state, thrust, wind, Tick);
     }
 

@@ -20,7 +20,7 @@ public sealed class FlightScenarioTests
     [InlineData(5)]
     public void V_formation_closes_both_gaps_without_a_collision(int seed)
     {
-        var run = SomeFlight.RunOf("v-formation", $"seed={seed}");
+        RunResult run = SomeFlight.RunOf("v-formation", $"seed={seed}");
 
         SomeFlight.AssertLedgerIsSound(run);
         Assert.Equal("the mission is flown", run.EndReason);
@@ -43,7 +43,7 @@ public sealed class FlightScenarioTests
     [InlineData(9)]
     public void Reshape_and_survey_passes_gate_and_tower(int seed)
     {
-        var run = SomeFlight.RunOf("reshape-and-survey", $"seed={seed}");
+        RunResult run = SomeFlight.RunOf("reshape-and-survey", $"seed={seed}");
 
         SomeFlight.AssertLedgerIsSound(run);
         Assert.Equal("the mission is flown", run.EndReason);
@@ -63,7 +63,7 @@ public sealed class FlightScenarioTests
     {
         // The complete graph converges fast: a smaller gain leaves enough samples to fit.
         string gain = graph == "complete" ? "control.gain=0.05" : "control.gain=1";
-        var run = SequentialHost.Run(
+        RunResult run = SequentialHost.Run(
             SomeFlight.Shipped("consensus-ring", $"control.graph={graph}", gain, "duration=400s",
                 "mission.legs[0].hold=300s"));
 
@@ -81,7 +81,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void The_shipped_consensus_ring_meets_theory_within_two_percent()
     {
-        var run = SomeFlight.RunOf("consensus-ring");
+        RunResult run = SomeFlight.RunOf("consensus-ring");
 
         Assert.Equal(2 - (2 * Math.Cos(Math.PI / 6)), run.Metric("consensus.lambda2"), 1e-9);
         Assert.True(Math.Abs(run.Metric("consensus.rate.difference")) < 0.02);
@@ -91,7 +91,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void Three_hundred_drones_flock_in_order_and_stay_inside()
     {
-        var run = SomeFlight.RunOf("flock-300");
+        RunResult run = SomeFlight.RunOf("flock-300");
 
         Assert.Equal(RunOutcome.Completed, run.Outcome);
         Assert.True(run.Metric("order.phi.corr") > 0.75, $"{run.Metric("order.phi.corr")}");
@@ -106,7 +106,7 @@ public sealed class FlightScenarioTests
     [InlineData("law: consensus, graph: complete, gain: 0.15, pin: 0.6")]
     public void Every_law_flies_the_mission_and_forms_each_leg(string control)
     {
-        var run = SequentialHost.Run(SomeFlight.Of(SomeFlight.Small, $"control={{{control}}}"));
+        RunResult run = SequentialHost.Run(SomeFlight.Of(SomeFlight.Small, $"control={{{control}}}"));
 
         SomeFlight.AssertLedgerIsSound(run);
         Assert.Equal("the mission is flown", run.EndReason);
@@ -121,9 +121,9 @@ public sealed class FlightScenarioTests
     [InlineData("consensus-ring", "seed=13")]
     public void A_run_repeats_exactly_and_another_seed_makes_another_run(string name, string otherSeed)
     {
-        var one = SomeFlight.RunOf(name);
-        var two = SequentialHost.Run(SomeFlight.Shipped(name));
-        var other = SomeFlight.RunOf(name, otherSeed);
+        RunResult one = SomeFlight.RunOf(name);
+        RunResult two = SequentialHost.Run(SomeFlight.Shipped(name));
+        RunResult other = SomeFlight.RunOf(name, otherSeed);
 
         Assert.Equal(one.Digest, two.Digest);
         Assert.Equal(one.Metrics.Values, two.Metrics.Values);
@@ -139,7 +139,7 @@ public sealed class FlightScenarioTests
     [InlineData("flock-300", "duration=5s")]
     public void Agents_rebuilt_from_their_captured_state_make_the_same_run(string name, string duration)
     {
-        var simulation = SomeFlight.Shipped(name, duration, "faults=[]");
+        Simulation simulation = SomeFlight.Shipped(name, duration, "faults=[]");
 
         Assert.Equal(
             SequentialHost.Run(simulation).Digest, SequentialHost.Run(Forgetful.Of(simulation)).Digest);
@@ -148,7 +148,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void Drones_that_are_down_brake_alike_after_a_snapshot_and_in_any_regions()
     {
-        var simulation = SomeFlight.Of(
+        Simulation simulation = SomeFlight.Of(
             SomeFlight.Small, "duration=20s", "faults=[{ at: 14.01s, crash: [drone-01, drone-02], repair: 3s }]");
 
         Assert.Equal(SequentialHost.Run(simulation).Digest, Snapshots.Run(simulation, every: 25, 1, 3).Digest);
@@ -160,10 +160,10 @@ public sealed class FlightScenarioTests
         string faults = $"faults=[{{mtbf: {20 + (mtbf.Get % 100)}s, mttr: 4s, agents: 'drone-*'}}, "
             + $"{{at: {5 + (seed.Get % 40)}s, crash: ground}}, {{at: {10 + (seed.Get % 30)}s, "
             + "partition: [[drone-01, drone-02, drone-03], [drone-06, ground]], for: 6s}]";
-        var simulation = SomeFlight.Of(
+        Simulation simulation = SomeFlight.Of(
             SomeFlight.Small, $"seed={seed.Get}", "duration=600s", "supervision={maxRestarts: 1000}", faults);
-        var run = SequentialHost.Run(simulation);
-        var ledger = run.Reader<TaskLedger>()!;
+        RunResult run = SequentialHost.Run(simulation);
+        TaskLedger ledger = run.Reader<TaskLedger>()!;
         return run.Outcome == RunOutcome.Completed
             && run.EndReason == "the mission is flown"
             && ledger.Violations.Count == 0
@@ -173,7 +173,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void A_partition_of_the_swarm_ends_with_one_leader_and_all_slots_flown()
     {
-        var run = SequentialHost.Run(SomeFlight.Of(
+        RunResult run = SequentialHost.Run(SomeFlight.Of(
             SomeFlight.Small,
             "faults=[{at: 10s, partition: [[drone-01, drone-02, drone-03], [drone-04, drone-05, drone-06, drone-07]], "
             + "for: 5s}]"));
@@ -188,7 +188,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void A_restarted_drone_takes_part_again()
     {
-        var run = SequentialHost.Run(SomeFlight.Of(
+        RunResult run = SequentialHost.Run(SomeFlight.Of(
             SomeFlight.Small, "faults=[{at: 9s, crash: 'drone-0*', repair: 6s}]", "duration=300s"));
 
         SomeFlight.AssertLedgerIsSound(run);
@@ -199,15 +199,15 @@ public sealed class FlightScenarioTests
     [Fact]
     public void The_picture_shows_tracks_slots_and_errors_over_time()
     {
-        var run = SomeFlight.RunOf("v-formation");
-        var picture = run.Reader<FlightReader>()!.Plot(run.AgentNames);
+        RunResult run = SomeFlight.RunOf("v-formation");
+        RunPlot picture = run.Reader<FlightReader>()!.Plot(run.AgentNames);
 
-        var map = Assert.IsType<MapPanel>(picture.Panels[0]);
+        MapPanel map = Assert.IsType<MapPanel>(picture.Panels[0]);
         Assert.Equal(12, map.Tracks.Count);
         Assert.Equal("drone-01", map.Tracks[0].Name);
         Assert.Equal(2, map.Marks.Count(m => m.Kind == MarkKind.Failure));
         Assert.Equal(10, map.Marks.Count(m => m.Kind == MarkKind.Slot));
-        var error = Assert.IsType<SeriesPanel>(picture.Panels[1]);
+        SeriesPanel error = Assert.IsType<SeriesPanel>(picture.Panels[1]);
         Assert.Equal("Formation error", error.Title);
         Assert.Equal(2, error.Moments.Count(m => m.Label == "crash"));
         Assert.Equal(error.Series[0].Seconds.Count, error.Series[0].Values.Count);
@@ -216,7 +216,7 @@ public sealed class FlightScenarioTests
     [Fact]
     public void The_template_is_a_scenario_that_runs()
     {
-        var run = SequentialHost.Run(SomeFlight.Of(new FormationFlightKind().Template));
+        RunResult run = SequentialHost.Run(SomeFlight.Of(new FormationFlightKind().Template));
 
         SomeFlight.AssertLedgerIsSound(run);
         Assert.Equal("the mission is flown", run.EndReason);

@@ -83,7 +83,7 @@ public sealed class FlockingTests
         Vec3[] positions = [Vec3.Zero, new(10, 0, 0), new(500, 0, 0), new(500, 2, 0), new(0, 900, 0)];
         Vec3[] velocities = [right, right, right, -right, new(0, 4, 0)];
 
-        var snapshot = FlockMeasures.Measure(positions, velocities, P, new Arena(Vec3.Zero, 1000), 3);
+        FlockSnapshot snapshot = FlockMeasures.Measure(positions, velocities, P, new Arena(Vec3.Zero, 1000), 3);
 
         Assert.Equal(0, snapshot.Correlation, 1e-12);
         Assert.Equal(1, snapshot.Speed, 1e-12);
@@ -98,8 +98,8 @@ public sealed class FlockingTests
     [Property]
     public bool Pairs_found_by_sweeping_are_all_pairs(NonEmptyArray<short> xs)
     {
-        var positions = xs.Get.Select((x, i) => new Vec3(x % 50, (x * 7) % 50, i % 5)).ToArray();
-        var expected = Enumerable.Range(0, positions.Length)
+        Vec3[] positions = xs.Get.Select((x, i) => new Vec3(x % 50, (x * 7) % 50, i % 5)).ToArray();
+        (int a, int b)[] expected = Enumerable.Range(0, positions.Length)
             .SelectMany(a => Enumerable.Range(a + 1, positions.Length - a - 1).Select(b => (a, b)))
             .Where(p => (positions[p.a] - positions[p.b]).LengthSquared <= 100)
             .ToArray();
@@ -110,7 +110,7 @@ public sealed class FlockingTests
     public void A_confined_flock_aligns_without_collisions()
     {
         var arena = new Arena(Vec3.Zero, 500);
-        var flock = Enumerable.Range(0, 30).Select(i => new Body(
+        Body[] flock = Enumerable.Range(0, 30).Select(i => new Body(
             new Vec3((i % 6 * 28) - 80, (i / 6 * 28) - 60, 20),
             new Vec3(Math.Sin(i * 2.4), Math.Cos(i * 2.4), 0))).ToArray();
         const double Tick = 0.1;
@@ -119,7 +119,7 @@ public sealed class FlockingTests
             flock = [.. flock.Select((self, i) => Fly(self, [.. flock.Where((_, j) => j != i)], arena, Tick))];
         }
 
-        var end = FlockMeasures.Measure(
+        FlockSnapshot end = FlockMeasures.Measure(
             [.. flock.Select(b => b.Position)], [.. flock.Select(b => b.Velocity)], P, arena, 3);
         Assert.True(end.Correlation > 0.8, $"correlation {end.Correlation}");
         Assert.Equal(0, end.CollidingShare);
@@ -128,9 +128,9 @@ public sealed class FlockingTests
 
     private static Body Fly(Body self, Body[] others, Arena arena, double tick)
     {
-        var heard = others.Where(o => (o.Position - self.Position).Length < P.Range).ToArray();
-        var wanted = FlockingLaw.DesiredVelocity(P, self, heard, arena, []);
-        var velocity = self.Velocity + ((wanted - self.Velocity).ClampLength(6) * tick);
+        Body[] heard = others.Where(o => (o.Position - self.Position).Length < P.Range).ToArray();
+        Vec3 wanted = FlockingLaw.DesiredVelocity(P, self, heard, arena, []);
+        Vec3 velocity = self.Velocity + ((wanted - self.Velocity).ClampLength(6) * tick);
         return new Body(self.Position + (velocity * tick), velocity);
     }
 }

@@ -47,7 +47,8 @@ internal sealed class FlownMission
     public double SmallestDistance(double heightScale = 1)
     {
         double least = double.PositiveInfinity;
-        foreach (var instant in Samples.Where(s => s.Event.Position.Z > 0).GroupBy(s => s.Seconds))
+        foreach (IGrouping<double, (double Seconds, int Drone, DroneSampled Event)> instant
+            in Samples.Where(s => s.Event.Position.Z > 0).GroupBy(s => s.Seconds))
         {
             Vec3[] at = [.. instant.Select(s => s.Event.Position).Select(p => p with { Z = p.Z * heightScale })];
             for (int i = 0; i < at.Length; i++)

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Metrics;
-using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 using Xunit;
@@ -16,14 +15,14 @@ public sealed class FormationTruthTests
     [InlineData("line4")]
     public void Formation_consensus_ends_where_published(string shape)
     {
-        var truth = Shape(shape);
-        var (graph, offsets, x) = Set(truth);
+        JsonElement truth = Shape(shape);
+        (InteractionGraph graph, Vec3[] offsets, Vec3[] x) = Set(truth);
         for (int step = 0; step < 400; step++)
         {
             x = Step(graph, offsets, x, truth.Number("eps"));
         }
 
-        foreach (var (expected, actual) in Points(truth, "final_positions").Zip(x))
+        foreach ((Vec3 expected, Vec3 actual) in Points(truth, "final_positions").Zip(x))
         {
             Assert.True((expected - actual).Length < 1e-9);
         }
@@ -34,9 +33,9 @@ public sealed class FormationTruthTests
     [InlineData("line4")]
     public void Formation_errors_at_given_steps_are_the_published_ones(string shape)
     {
-        var truth = Shape(shape);
-        var (graph, offsets, x) = Set(truth);
-        var final = Points(truth, "final_positions");
+        JsonElement truth = Shape(shape);
+        (InteractionGraph graph, Vec3[] offsets, Vec3[] x) = Set(truth);
+        Vec3[] final = Points(truth, "final_positions");
         var at = truth.GetProperty("rms_error_at_step").EnumerateObject()
             .ToDictionary(e => int.Parse(e.Name, CultureInfo.InvariantCulture), e => e.Value.GetDouble());
         int checkedSteps = 0;
@@ -60,7 +59,7 @@ public sealed class FormationTruthTests
     [InlineData("line4")]
     public void Formation_graphs_contract_as_published(string shape)
     {
-        var truth = Shape(shape);
+        JsonElement truth = Shape(shape);
         var theory = new ConsensusTheory(Set(truth).Graph);
 
         Assert.Equal(truth.Number("lambda2"), theory.Lambda2, 1e-10);
@@ -71,9 +70,9 @@ public sealed class FormationTruthTests
     [Fact]
     public void Followers_in_a_chain_lag_as_published()
     {
-        foreach (var truth in Truths.Section("leader_lag"))
+        foreach (JsonElement truth in Truths.Section("leader_lag"))
         {
-            var (gain, speed) = (truth.Number("gain"), truth.Number("leader_speed"));
+            (double gain, double speed) = (truth.Number("gain"), truth.Number("leader_speed"));
             double[] expected = truth.Numbers("values");
             double[] lags = SimulatedLags(truth.GetProperty("followers").GetInt32(), gain, speed);
             for (int i = 0; i < expected.Length; i++)
@@ -117,7 +116,7 @@ public sealed class FormationTruthTests
 
     private static (InteractionGraph Graph, Vec3[] Offsets, Vec3[] Start) Set(JsonElement truth)
     {
-        var offsets = Points(truth, "offsets");
+        Vec3[] offsets = Points(truth, "offsets");
         return (Truths.GraphOf(truth, offsets.Length), offsets, Points(truth, "x0"));
     }
 
@@ -131,10 +130,10 @@ public sealed class FormationTruthTests
     {
         const double Step = 0.001;
         var behind = new Vec3(-10, 0, 0);
-        var x = Enumerable.Range(0, followers + 1).Select(i => behind * i).ToArray();
+        Vec3[] x = Enumerable.Range(0, followers + 1).Select(i => behind * i).ToArray();
         for (int t = 0; t < 60_000; t++)
         {
-            var velocity = x.Select((p, i) => i == 0
+            Vec3[] velocity = x.Select((p, i) => i == 0
                 ? new Vec3(speed, 0, 0)
                 : LeaderFollowerLaw.DesiredVelocity(p, Body.At(x[i - 1]), behind, gain, deceleration: 1e9)).ToArray();
             x = [.. x.Zip(velocity, (p, v) => p + (v * Step))];

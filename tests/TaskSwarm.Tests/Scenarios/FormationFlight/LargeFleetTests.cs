@@ -54,7 +54,8 @@ public sealed class LargeFleetTests
     {
         string text = FlownMission.Text($"{Consensus}control: {{ law: consensus, {control} }}");
 
-        var problems = Shipped.Loader.LoadText("flight.yaml", text, new ScenarioOverrides()).Problems;
+        IReadOnlyList<Problem> problems =
+            Shipped.Loader.LoadText("flight.yaml", text, new ScenarioOverrides()).Problems;
 
         problems.Count.ShouldBe(problem is null ? 0 : 1);
         string.Concat(problems).ShouldContain(problem ?? "");

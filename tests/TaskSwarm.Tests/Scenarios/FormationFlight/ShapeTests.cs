@@ -23,7 +23,7 @@ public sealed class ShapeTests
     [Fact]
     public void Vee_trails_in_pairs_behind_its_apex()
     {
-        var vee = Vee(5, 10);
+        Formation vee = Vee(5, 10);
 
         Assert.Equal(Vec3.Zero, vee.Offsets[0]);
         Assert.True(vee.Offsets[1].Y > 0 && vee.Offsets[2].Y < 0);
@@ -34,7 +34,7 @@ public sealed class ShapeTests
     [Fact]
     public void A_narrow_vee_keeps_the_arms_apart_only_as_its_angle_allows()
     {
-        var narrow = new VeePlan(10, Math.PI / 12).Make(3);
+        Formation narrow = new VeePlan(10, Math.PI / 12).Make(3);
 
         Assert.Equal(2 * 10 * Math.Sin(Math.PI / 12), narrow.SmallestSpacing(), 1e-9);
     }
@@ -50,7 +50,7 @@ public sealed class ShapeTests
     [Fact]
     public void A_slot_is_placed_by_origin_and_heading()
     {
-        var column = new ColumnPlan(10).Make(2);
+        Formation column = new ColumnPlan(10).Make(2);
 
         var frame = new Reference(new Vec3(100, 0, 30), Vec3.Zero, new Vec3(0, 1, 0), 0);
         Assert.Equal(new Vec3(100, -10, 30), frame.Place(column.Offsets[1]));
@@ -60,16 +60,16 @@ public sealed class ShapeTests
     public bool Turning_keeps_lengths(short x, short y, short z, short hx, short hy)
     {
         var offset = new Vec3(x, y, z);
-        var heading = VectorMath.DirectionOr(new Vec3(hx, hy, 0), new Vec3(1, 0, 0));
+        Vec3 heading = VectorMath.DirectionOr(new Vec3(hx, hy, 0), new Vec3(1, 0, 0));
         return Math.Abs(VectorMath.Turn(offset, heading).Length - offset.Length) < 1e-6;
     }
 
     [Property]
     public bool Shape_error_does_not_depend_on_the_place(short x, short y)
     {
-        var vee = Vee(7, 6);
-        var bent = vee.Offsets.Select((o, i) => o + new Vec3(i % 3, -i % 2, 0)).ToArray();
-        var moved = bent.Select(o => o + new Vec3(x, y, 10)).ToArray();
+        Formation vee = Vee(7, 6);
+        Vec3[] bent = vee.Offsets.Select((o, i) => o + new Vec3(i % 3, -i % 2, 0)).ToArray();
+        Vec3[] moved = bent.Select(o => o + new Vec3(x, y, 10)).ToArray();
         return Math.Abs(
             FormationError.ShapeRms(bent, vee.Offsets) - FormationError.ShapeRms(moved, vee.Offsets)) < 1e-7;
     }

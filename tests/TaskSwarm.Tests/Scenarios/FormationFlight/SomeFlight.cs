@@ -64,7 +64,7 @@ internal static class SomeFlight
 
     private static Simulation Load(Func<ScenarioLoader, ScenarioResult> load)
     {
-        var result = load(Loader());
+        ScenarioResult result = load(Loader());
         Assert.Empty(result.Problems.Select(p => p.ToString()));
         return result.Simulation!;
     }

@@ -142,7 +142,7 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_Li_Lim_file_is_read()
     {
-        var instance = InstanceReader.Read(LiLim, "data/lc999.txt").Instance.ShouldNotBeNull();
+        RoutingInstance instance = InstanceReader.Read(LiLim, "data/lc999.txt").Instance.ShouldNotBeNull();
 
         instance.Name.ShouldBe("lc999");
         instance.Family.ShouldBe(RoutingFamily.PickupAndDelivery);
@@ -153,7 +153,7 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_Solomon_file_is_read_with_blank_lines_and_carriage_returns()
     {
-        var instance = InstanceReader.Read("\uFEFF" + Solomon.ReplaceLineEndings("\r\n"), "x")
+        RoutingInstance instance = InstanceReader.Read("\uFEFF" + Solomon.ReplaceLineEndings("\r\n"), "x")
             .Instance.ShouldNotBeNull();
 
         instance.Name.ShouldBe("C101");
@@ -174,7 +174,8 @@ public sealed class InstanceReaderTests
     [Fact]
     public void All_errors_are_told_at_once()
     {
-        string text = With("2 200 1", "2 200 7").Replace("45 68 10 912 967", "45 6? 10 912 9..", StringComparison.Ordinal);
+        string text =
+            With("2 200 1", "2 200 7").Replace("45 68 10 912 967", "45 6? 10 912 9..", StringComparison.Ordinal);
 
         LiLimReader.Read(text, "i.txt").Errors.Select(e => e.Path).ShouldBe(["speed", "y", "due time"]);
     }
@@ -182,7 +183,8 @@ public sealed class InstanceReaderTests
     [Fact]
     public void A_file_with_too_many_lines_is_refused_before_its_nodes_are_kept()
     {
-        string text = LiLim + "\n" + string.Concat(Enumerable.Repeat("9 9 9 9 9 9 9 9 9\n", InstanceLimits.MaxNodes + 50));
+        string text =
+            LiLim + "\n" + string.Concat(Enumerable.Repeat("9 9 9 9 9 9 9 9 9\n", InstanceLimits.MaxNodes + 50));
 
         LiLimReader.Read(text, "i.txt").Errors[0].ToString()
             .ShouldBe("i.txt:20003:1: nodes: found more lines; expected at most 20001 nodes");

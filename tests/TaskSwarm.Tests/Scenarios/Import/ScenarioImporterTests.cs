@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Tests.Scenarios.Logistics;
 using Xunit;
 
@@ -17,7 +18,7 @@ public sealed class ScenarioImporterTests
         string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", "instances", name + ".txt");
 
         string text = Shipped.Importer(format).ImportFile(path).Scenario.ShouldNotBeNull();
-        var loaded = Shipped.Loader.LoadText("elsewhere.yaml", text, new ScenarioOverrides());
+        ScenarioResult loaded = Shipped.Loader.LoadText("elsewhere.yaml", text, new ScenarioOverrides());
 
         loaded.Problems.ShouldBeEmpty();
         loaded.Simulation!.Agents.Count.ShouldBe(1 + 25);
@@ -30,7 +31,7 @@ public sealed class ScenarioImporterTests
         const string instance = "2 9 1\n0 0 0 0 0 90 0 0 0\n1 3 4 5 6 50.5 8 0 2\n2 0 7.25 -5 1 80 2 1 0\n";
 
         string text = Shipped.Importer("li-lim").Import(instance, "tiny.txt").Scenario.ShouldNotBeNull();
-        var result = SequentialHost.Run(SomeTown.Load(text));
+        RunResult result = SequentialHost.Run(SomeTown.Load(text));
 
         result.Ledger.Done.ShouldBe(1);
         SomeTown.ReaderOf(result).PlanJson().ShouldBe("{\"instance\": \"tiny\", \"routes\": [\n  [1, 2]\n]}\n");
@@ -39,7 +40,7 @@ public sealed class ScenarioImporterTests
     [Fact]
     public void A_broken_file_gives_problems_and_no_scenario()
     {
-        var result = Shipped.Importer("solomon").Import("C1\nVEHICLE\n", "c.txt");
+        ImportResult result = Shipped.Importer("solomon").Import("C1\nVEHICLE\n", "c.txt");
 
         result.Scenario.ShouldBeNull();
         result.Problems.ShouldHaveSingleItem().ToString().ShouldBe(

@@ -44,7 +44,7 @@ public sealed class BatchLogisticsTests
     {
         for (int seed = 1; seed <= 4; seed++)
         {
-            var simulation = SomeTown.Load(FaultyTown.Of(seed, "adaptive"));
+            Simulation simulation = SomeTown.Load(FaultyTown.Of(seed, "adaptive"));
             string digest = SequentialHost.Run(simulation).Digest;
 
             SequentialHost.Run(simulation).Digest.ShouldBe(digest, "learnt nothing from the run before");

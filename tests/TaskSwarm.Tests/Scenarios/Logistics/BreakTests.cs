@@ -1,4 +1,6 @@
 using Shouldly;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 
@@ -14,13 +16,13 @@ public sealed class BreakTests
     {
         string requests = string.Join("\n", stops.Select((s, n) =>
             $"  - {{ name: s-{n}, load: {{ kg: 1 }}, delivery: {{ at: [{s.Km}km, 0km], window: {s.Window} }} }}"));
-        var (result, events) = SomeTown.Watch(SomeTown.With(requests)
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(requests)
             .Replace("count: 2, depot: home, ", $"depot: home, {Break}, ", StringComparison.Ordinal)
             .Replace("allocation: {", $"allocation: {{ strategy: {strategy},", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(stops.Length);
         events.Of<StopServed>().ShouldAllBe(s => s.LateMicros == 0);
-        var back = events.Records.Last(r => r.Event is TourEnded).Time;
+        SimTime back = events.Records.Last(r => r.Event is TourEnded).Time;
         return ([.. events.Of<StopServed>().Select(s => Minute(s.Began.Seconds))], Minute(back.Seconds));
     }
 
@@ -32,7 +34,7 @@ public sealed class BreakTests
     [InlineData("large-neighbourhood-search")]
     public void A_driver_has_his_break_between_two_stops(string strategy)
     {
-        var (began, back) = Day(strategy, (30, "[2h, 3h]"), (90, "[4h, 9h]"));
+        (double[] began, double back) = Day(strategy, (30, "[2h, 3h]"), (90, "[4h, 9h]"));
 
         began.ShouldBe([180, 270]);
         back.ShouldBe(360);
@@ -43,7 +45,7 @@ public sealed class BreakTests
     [InlineData("[5h, 6h]", 300)]
     public void A_driver_who_is_in_his_depot_in_time_has_no_break_on_tour(string window, int latest)
     {
-        var (began, back) = Day("contract-net", (60, window));
+        (double[] began, double back) = Day("contract-net", (60, window));
 
         began.ShouldHaveSingleItem().ShouldBeLessThanOrEqualTo(latest);
         back.ShouldBe(began[0] + 60);
@@ -52,7 +54,7 @@ public sealed class BreakTests
     [Fact]
     public void A_break_is_on_the_way_home_if_that_is_long()
     {
-        var (began, back) = Day("contract-net", (120, "[0h, 3h]"), (180, "[3h, 3h]"));
+        (double[] began, double back) = Day("contract-net", (120, "[0h, 3h]"), (180, "[3h, 3h]"));
 
         began.ShouldBe([120, 180]);
         back.ShouldBe(180 + 30 + 180);

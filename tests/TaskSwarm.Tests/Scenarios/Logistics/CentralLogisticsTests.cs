@@ -3,6 +3,7 @@ using TaskSwarm.Actors;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 
@@ -19,23 +20,23 @@ public sealed class CentralLogisticsTests
     [Fact]
     public void A_load_is_planned_fetched_and_brought()
     {
-        var (result, events) = SomeTown.Watch(Central(SomeTown.OneLoad));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Central(SomeTown.OneLoad));
 
         result.Ledger.Done.ShouldBe(1);
         result.Ledger.Violations.ShouldBeEmpty();
         events.Of<StopServed>().Select(s => s.Began.Seconds / 60).ShouldBe([5 + 30, 5 + 62]);
-        var planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem();
+        RoutesPlanned planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem();
         (planned.Requests, planned.Unplaced).ShouldBe((1, 0));
     }
 
     [Fact]
     public void Thinking_takes_simulated_time()
     {
-        var (_, events) = SomeTown.Watch(Central(SomeTown.OneLoad));
+        (_, SomeTown.EventKeeper events) = SomeTown.Watch(Central(SomeTown.OneLoad));
 
-        var planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem();
-        var awarded = events.Of<TaskAwarded>().ShouldHaveSingleItem();
-        var at = events.Records.First(r => ReferenceEquals(r.Event, planned)).Time;
+        RoutesPlanned planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem();
+        TaskAwarded awarded = events.Of<TaskAwarded>().ShouldHaveSingleItem();
+        SimTime at = events.Records.First(r => ReferenceEquals(r.Event, planned)).Time;
         events.Records.First(r => ReferenceEquals(r.Event, awarded)).Time.Micros
             .ShouldBeGreaterThan(at.Micros + planned.Effort);
     }
@@ -45,7 +46,7 @@ public sealed class CentralLogisticsTests
     [InlineData("faults: [ { at: 50min, crash: van-1, permanent: true } ]", true)]
     public void What_a_broken_vehicle_held_is_planned_anew(string faults, bool isStranded)
     {
-        var (result, events) = SomeTown.Watch(Central(SomeTown.OneLoad, faults));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Central(SomeTown.OneLoad, faults));
 
         result.Ledger.Done.ShouldBe(1);
         result.Ledger.Violations.ShouldBeEmpty();
@@ -56,7 +57,7 @@ public sealed class CentralLogisticsTests
     [Fact]
     public void A_breakdown_of_the_dispatcher_loses_nothing()
     {
-        var (result, _) = SomeTown.Watch(Central(
+        (RunResult result, _) = SomeTown.Watch(Central(
             SomeTown.OneLoad,
             "faults: [ { at: 1ms, crash: dispatcher, repair: 1min }, { at: 1h, crash: dispatcher } ]"));
 
@@ -67,7 +68,7 @@ public sealed class CentralLogisticsTests
     [Fact]
     public void A_request_that_comes_in_during_the_day_is_served_in_its_window()
     {
-        var (result, events) = SomeTown.Watch(Central(SomeTown.OneLoad + "\n" + """
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Central(SomeTown.OneLoad + "\n" + """
               - { name: late, load: { kg: 5 }, release: 2h, pickup: { at: [5km, 0km], window: [2h, 3h] },
                   delivery: { at: [0km, 5km], window: [2h, 3h] } }
             """));
@@ -80,7 +81,7 @@ public sealed class CentralLogisticsTests
     [Fact]
     public void A_window_that_nobody_can_keep_is_stretched_rather_than_the_request_lost()
     {
-        var (result, events) = SomeTown.Watch(Central("""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Central("""
               - { name: hasty, load: { kg: 5 }, delivery: { at: [30km, 0km], window: [0min, 10min] } }
             """));
 
@@ -91,11 +92,11 @@ public sealed class CentralLogisticsTests
     [Fact]
     public void A_load_that_fits_no_vehicle_fails_with_the_reason()
     {
-        var result = SomeTown.Run(Central("""
+        RunResult result = SomeTown.Run(Central("""
               - { name: piano, load: { kg: 300 }, delivery: { at: [1km, 0km] } }
             """));
 
-        var task = result.Ledger.Tasks.ShouldHaveSingleItem();
+        TaskRecord task = result.Ledger.Tasks.ShouldHaveSingleItem();
         task.State.ShouldBe(TaskState.Failed);
         task.Reason.ShouldBe("no bids (it fits into no route)");
     }

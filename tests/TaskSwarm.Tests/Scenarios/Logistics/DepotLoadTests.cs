@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using Xunit;
 
@@ -28,7 +29,7 @@ public sealed class DepotLoadTests
     [InlineData("depot: home-of-ada, ", 1 + 1)]
     public void A_load_is_fetched_where_it_lies(string depot, int kilometres)
     {
-        var result = SomeTown.Run(Town.Replace("delivery:", depot + "delivery:", StringComparison.Ordinal));
+        RunResult result = SomeTown.Run(Town.Replace("delivery:", depot + "delivery:", StringComparison.Ordinal));
 
         result.Ledger.Tasks.ShouldHaveSingleItem().State.ShouldBe(TaskState.Done);
         result.Metrics.Find("distance.km")!.Value.ShouldBe(kilometres, tolerance: 0.001);
@@ -42,7 +43,7 @@ public sealed class DepotLoadTests
             .Replace("at: [21km, 0km]", "at: [0km, 10km], window: [3h, 4h]", StringComparison.Ordinal)
             + "\n  - { name: late, load: { kg: 5 }, release: 1h, delivery: { at: [0km, 12km], window: [3h, 4h] } }\n";
 
-        var result = SomeTown.Run(town);
+        RunResult result = SomeTown.Run(town);
 
         result.Metrics.Find("vehicles.tours")!.Value.ShouldBe(1);
         result.Metrics.Find("distance.km")!.Value.ShouldBe(24, tolerance: 0.001);

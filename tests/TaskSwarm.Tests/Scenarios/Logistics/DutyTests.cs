@@ -1,5 +1,8 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 
@@ -22,7 +25,7 @@ public sealed class DutyTests
     [InlineData("large-neighbourhood-search")]
     public void Stops_are_counted_over_all_tours(string strategy)
     {
-        var (result, events) = SomeTown.Watch(Town("maxStops: 2", Loads(4), strategy));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town("maxStops: 2", Loads(4), strategy));
 
         result.Ledger.Done.ShouldBe(2);
         events.Of<StopServed>().Count().ShouldBe(2);
@@ -52,26 +55,26 @@ public sealed class DutyTests
     [InlineData("[0h, 2h]", 1)]
     public void A_duty_lasts_from_first_leaving_to_the_last_return(string window, int done)
     {
-        var (result, events) = SomeTown.Watch(Town("maxDuty: 90min", $$"""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town("maxDuty: 90min", $$"""
               - { name: near, load: { kg: 10 }, delivery: { at: [1km, 0km], window: {{window}} } }
               - { name: far, load: { kg: 10 }, delivery: { at: [30km, 0km], window: [5h, 9h] } }
             """));
 
         result.Ledger.Done.ShouldBe(done);
-        var left = events.Records.First(r => r.Event is TourBegan).Time;
+        SimTime left = events.Records.First(r => r.Event is TourBegan).Time;
         (events.Records.Last(r => r.Event is TourEnded).Time - left).Seconds.ShouldBeLessThanOrEqualTo(90 * 60);
     }
 
     [Property(MaxTest = 200)]
     public void No_insertion_exceeds_the_longest_duty(int seed)
     {
-        var random = SomeLogistics.Stream(seed);
+        RandomStream random = SomeLogistics.Stream(seed);
         var rules = new DutyRules { MaxDutyMicros = 120 * SomeLogistics.Minute, MaxStops = 1 + random.NextInt(9) };
-        var vehicle = SomeLogistics.Vehicle() with { Duty = rules };
+        VehicleSpec vehicle = SomeLogistics.Vehicle() with { Duty = rules };
         var route = new Route(vehicle);
         for (int id = 0; id < 12; id++)
         {
-            var request = SomeLogistics.RandomRequest(id, random);
+            TransportRequest request = SomeLogistics.RandomRequest(id, random);
             if (route.BestInsertion(request) is { IsFeasible: true } insertion)
             {
                 route.Insert(request, insertion);
@@ -89,7 +92,7 @@ public sealed class DutyTests
     private static bool IsLatest(Route route)
     {
         Route From(long time) => new(route.Vehicle with { Duty = null }, route.Start with { Time = time }, route.Stops);
-        var (planned, later) = (From(route.LeaveTime), From(route.LeaveTime + 1));
+        (Route planned, Route later) = (From(route.LeaveTime), From(route.LeaveTime + 1));
         return route.Count == 0 || (planned.IsFeasible && planned.ReturnTime == route.ReturnTime
             && (!later.IsFeasible || later.ReturnTime > route.ReturnTime));
     }

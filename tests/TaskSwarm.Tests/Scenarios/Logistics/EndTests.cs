@@ -1,5 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 using static TaskSwarm.Tests.Scenarios.Logistics.SomeLogistics;
@@ -21,7 +23,7 @@ public sealed class EndTests
     [InlineData("garage")]
     public void A_tour_ends_at_a_place_or_another_depot(string end)
     {
-        var (result, events) = SomeTown.Watch(Town(Parcel, end));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town(Parcel, end));
 
         result.Ledger.Done.ShouldBe(1);
         events.Of<LegDriven>().Select(l => l.To.X).ShouldBe([10_000, 30_000]);
@@ -31,7 +33,7 @@ public sealed class EndTests
     public void A_vehicle_reloads_in_its_depot_before_its_last_tour()
     {
         string other = Parcel.Replace("parcel", "other", StringComparison.Ordinal);
-        var (result, events) = SomeTown.Watch(Town(Parcel + other));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town(Parcel + other));
 
         result.Ledger.Done.ShouldBe(2);
         events.Of<LegDriven>().Select(l => l.To.X).ShouldBe([10_000, 0, 10_000, 30_000]);
@@ -41,7 +43,8 @@ public sealed class EndTests
     [Fact]
     public void A_vehicle_without_requests_stays_in_its_depot()
     {
-        var (_, events) = SomeTown.Watch(Town(Parcel.Replace("kg: 8", "kg: 80", StringComparison.Ordinal)));
+        (_, SomeTown.EventKeeper events) =
+            SomeTown.Watch(Town(Parcel.Replace("kg: 8", "kg: 80", StringComparison.Ordinal)));
 
         events.Of<LegDriven>().ShouldBeEmpty();
     }
@@ -52,7 +55,7 @@ public sealed class EndTests
     [InlineData("delivery: { at: [20km, 0km] }", 0, 20_000, 30_000)]
     public void A_vehicle_at_its_end_takes_later_requests(string sites, params int[] east)
     {
-        var (result, events) = SomeTown.Watch(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(
             Town(Parcel + $"  - {{ name: later, release: 2h, load: {{ kg: 1 }}, {sites} }}\n"));
 
         result.Ledger.Done.ShouldBe(2);
@@ -63,7 +66,7 @@ public sealed class EndTests
     [Fact]
     public void The_way_to_the_end_must_fit_into_the_shift()
     {
-        var result = SomeTown.Run(Town(Parcel).Replace(
+        RunResult result = SomeTown.Run(Town(Parcel).Replace(
             "speed: 60km/h", "speed: 60km/h, shift: [0h, 25min]", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(0);
@@ -72,13 +75,13 @@ public sealed class EndTests
     [Property(MaxTest = 200)]
     public void The_best_insertion_counts_the_way_to_the_end(int seed)
     {
-        var random = Stream(seed);
-        var vehicle = Vehicle(range: 80_000_000, fixedCost: 1_000_000) with { End = RandomPlace(random) };
+        RandomStream random = Stream(seed);
+        VehicleSpec vehicle = Vehicle(range: 80_000_000, fixedCost: 1_000_000) with { End = RandomPlace(random) };
         var route = new Route(vehicle);
         for (int id = 0; id < 6; id++)
         {
-            var request = RandomRequest(id, random);
-            var insertion = route.BestInsertion(request);
+            TransportRequest request = RandomRequest(id, random);
+            Insertion insertion = route.BestInsertion(request);
             (insertion.IsFeasible ? insertion.Cost : (long?)null)
                 .ShouldBe(RouteSimulation.CheapestInsertion(route, request));
             if (insertion.IsFeasible)

@@ -5,7 +5,9 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -54,7 +56,7 @@ internal static class FaultyTown
     /// received, another may have been sent.</summary>
     public static void AssertNothingIsLostOrDoubled(string town)
     {
-        var (result, events) = SomeTown.Watch(town);
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(town);
 
         result.Violations.ShouldBeEmpty();
         result.Ledger.Violations.ShouldBeEmpty();
@@ -67,7 +69,7 @@ internal static class FaultyTown
 
     private static bool BrokeDownUnheard(IReadOnlyList<EventRecord> records, EventRecord delivery, int request)
     {
-        var heard = records.First(r => r.Event is TaskCompleted done && done.Task.Number == request).Time;
+        SimTime heard = records.First(r => r.Event is TaskCompleted done && done.Task.Number == request).Time;
         return records.Any(r => r.Event is AgentCrashed && r.Agent == delivery.Agent
             && r.Time >= delivery.Time && r.Time < heard);
     }

@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Scenarios.Format;
@@ -17,11 +18,11 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_load_is_fetched_and_brought_and_the_vehicle_drives_home()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad));
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad));
 
         result.Ledger.Done.ShouldBe(1);
         result.Ledger.Violations.ShouldBeEmpty();
-        var stops = events.Of<StopServed>().ToArray();
+        StopServed[] stops = events.Of<StopServed>().ToArray();
         stops.Select(s => s.Began.Seconds / 60).ShouldBe([5 + 30, 5 + 62]);
         events.Of<TourEnded>().ShouldHaveSingleItem().Millimetres.ShouldBe(30_000_000 + 30_000_000 + 42_426_407);
         SomeTown.ReaderOf(result).PlanJson().ShouldBe("{\"instance\": \"town\", \"routes\": [\n  [1, 2]\n]}\n");
@@ -30,7 +31,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_breakdown_before_pickup_passes_the_request_on()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad, "faults: [ { at: 20min, crash: van-1, repair: 4h } ]"));
 
         AssertRecovered(result, events);
@@ -41,11 +42,11 @@ public sealed class LogisticsRunTests
     [Fact]
     public void After_a_breakdown_for_good_the_load_is_fetched_from_the_roadside()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, permanent: true } ]"));
 
         AssertRecovered(result, events);
-        var at = events.Of<LoadStranded>().ShouldHaveSingleItem().At;
+        Vec3 at = events.Of<LoadStranded>().ShouldHaveSingleItem().At;
         at.X.ShouldBe(30_000, tolerance: 1);
         at.Y.ShouldBeInRange(12_000, 13_001);
         ServedBy(events).ShouldBe([new AgentId(1), new AgentId(2), new AgentId(2)]);
@@ -54,7 +55,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_vehicle_that_is_repaired_before_help_comes_brings_its_load_itself()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, repair: 10min } ]"));
 
         AssertRecovered(result, events);
@@ -65,7 +66,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_breakdown_too_short_to_be_noticed_only_delays()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, repair: 5s } ]"));
 
         result.Ledger.Done.ShouldBe(1);
@@ -76,7 +77,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_breakdown_of_the_dispatcher_loses_nothing()
     {
-        var (result, _) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, _) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad,
             "faults: [ { at: 1ms, crash: dispatcher, repair: 1min }, { at: 1h, crash: dispatcher } ]"));
 
@@ -87,7 +88,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_slow_vehicle_arrives_later_by_what_it_is_slower()
     {
-        var (_, events) = SomeTown.Watch(SomeTown.With(
+        (_, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             SomeTown.OneLoad, "faults: [ { at: 15min, slow: van-1, factor: 0.5 } ]"));
 
         // 10 of 30 minutes at full speed, the other 20 at half speed.
@@ -97,7 +98,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_request_that_comes_in_during_the_day_is_served_in_its_window()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad + "\n" + """
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad + "\n" + """
               - { name: late, load: { kg: 5 }, release: 2h, pickup: { at: [5km, 0km], window: [2h, 3h] },
                   delivery: { at: [0km, 5km], window: [2h, 3h] } }
             """));
@@ -110,7 +111,7 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_window_that_nobody_can_keep_is_stretched_rather_than_the_request_lost()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With("""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With("""
               - { name: hasty, load: { kg: 5 }, delivery: { at: [30km, 0km], window: [0min, 10min] } }
             """));
 
@@ -121,11 +122,11 @@ public sealed class LogisticsRunTests
     [Fact]
     public void A_load_that_fits_no_vehicle_fails_with_the_reason()
     {
-        var result = SomeTown.Run(SomeTown.With("""
+        RunResult result = SomeTown.Run(SomeTown.With("""
               - { name: piano, load: { kg: 300 }, delivery: { at: [1km, 0km] } }
             """));
 
-        var task = result.Ledger.Tasks.ShouldHaveSingleItem();
+        TaskRecord task = result.Ledger.Tasks.ShouldHaveSingleItem();
         task.State.ShouldBe(TaskState.Failed);
         task.Reason.ShouldBe("no bids (2 refused: too small)");
     }
@@ -152,10 +153,10 @@ public sealed class LogisticsRunTests
     public void Every_shipped_scenario_serves_all_and_recovers_from_every_failure(string name)
     {
         string path = Path.Combine(WorkingCopy.Root, "scenarios", "logistics", name + ".yaml");
-        var loaded = Shipped.Loader.LoadFile(path, new ScenarioOverrides());
+        ScenarioResult loaded = Shipped.Loader.LoadFile(path, new ScenarioOverrides());
         loaded.Problems.ShouldBeEmpty();
 
-        var result = SequentialHost.Run(loaded.Simulation!);
+        RunResult result = SequentialHost.Run(loaded.Simulation!);
 
         result.Outcome.ShouldBe(RunOutcome.Completed);
         result.Ledger.Violations.ShouldBeEmpty();
@@ -172,7 +173,7 @@ public sealed class LogisticsRunTests
     public void States_of_agents_are_captured_and_restored_completely()
     {
         string text = SomeTown.With(SomeTown.OneLoad, "faults: [ { at: 50min, crash: van-1, repair: 10min } ]");
-        var simulation = SomeTown.Load(text);
+        Simulation simulation = SomeTown.Load(text);
         var used = new List<Agent>();
         SequentialHost.Run(simulation with
         {
@@ -180,7 +181,7 @@ public sealed class LogisticsRunTests
             {
                 Create = () =>
                 {
-                    var agent = blueprint.Create();
+                    Agent agent = blueprint.Create();
                     used.Add(agent);
                     return agent;
                 },
@@ -189,11 +190,11 @@ public sealed class LogisticsRunTests
         });
 
         used.OfType<FleetDispatcher>().ShouldNotBeEmpty();
-        foreach (var agent in used)
+        foreach (Agent agent in used)
         {
-            var blueprint = simulation.Agents[agent is FleetDispatcher ? 0 : 1];
+            AgentBlueprint blueprint = simulation.Agents[agent is FleetDispatcher ? 0 : 1];
             byte[] captured = Captured(agent);
-            var copy = blueprint.Create();
+            Agent copy = blueprint.Create();
             AgentState.Read(new StateReader(captured), copy);
             Captured(copy).ShouldBe(captured);
         }

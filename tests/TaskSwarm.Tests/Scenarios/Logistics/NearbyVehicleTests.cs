@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Tests.Kernel.Agents;
 using Xunit;
@@ -43,7 +44,7 @@ public sealed class NearbyVehicleTests
     [Fact]
     public void A_busy_vehicle_with_a_stop_nearby_is_called_before_idle_ones()
     {
-        var (result, events) = SomeTown.Watch(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(
             Towns(10, 4, ", directory: { first: 4 }", Visit("a", 160) + Visit("b", 161, minute: 30)));
 
         events.Of<TaskAwarded>().Select(award => award.Winner.Index).ShouldBe([33, 33]);
@@ -54,7 +55,7 @@ public sealed class NearbyVehicleTests
     [Fact]
     public void An_idle_vehicle_that_has_not_answered_is_not_called_for_the_next_request()
     {
-        var (result, events) = SomeTown.Watch(Towns(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Towns(
             10, 4, ", directory: { first: 4 }", Visit("a", 160, minute: 10) + Visit("b", 160, minute: 20),
             "faults: [{ at: 1min, crash: van8-1, permanent: true }]"));
 

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Runs;
@@ -17,7 +18,7 @@ public sealed class PriorityTests
     [InlineData("large-neighbourhood-search")]
     public void The_most_important_requests_are_served(string strategy)
     {
-        var result = SomeTown.Run(SomeTown.With("""
+        RunResult result = SomeTown.Run(SomeTown.With("""
               - { name: a, priority: low, delivery: { at: [1km, 0km] } }
               - { name: b, delivery: { at: [1km, 1km] } }
               - { name: c, priority: express, delivery: { at: [9km, 0km] } }
@@ -37,7 +38,7 @@ public sealed class PriorityTests
     [InlineData("express", 1)]
     public void A_later_request_takes_the_place_of_a_less_important_one(string priority, int inTime)
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With($$"""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With($$"""
               - { name: first, load: { kg: 1 }, delivery: { at: [30km, 0km], window: [3h, 3h] } }
               - { name: second, priority: {{priority}}, release: 1h, load: { kg: 1 },
                   delivery: { at: [-30km, 0km], window: [3h, 3h] } }
@@ -50,14 +51,14 @@ public sealed class PriorityTests
     [Fact]
     public void The_least_important_request_whose_place_is_enough_gives_way()
     {
-        var vehicle = SomeLogistics.Vehicle(capacity: 10, shiftEnd: 60 * SomeLogistics.Minute) with
+        VehicleSpec vehicle = SomeLogistics.Vehicle(capacity: 10, shiftEnd: 60 * SomeLogistics.Minute) with
         {
             TurnaroundMicros = 60 * SomeLogistics.Minute,
         };
         var route = new Route(vehicle);
-        foreach (var (id, load, priority) in new[] { (1, 2, 0), (2, 4, 1), (3, 4, 2) })
+        foreach ((int id, int load, int priority) in new[] { (1, 2, 0), (2, 4, 1), (3, 4, 2) })
         {
-            var request = Some(id, load, priority);
+            TransportRequest request = Some(id, load, priority);
             route.Insert(request, route.BestInsertion(request));
         }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Shouldly;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Import;
+using TaskSwarm.Tests.Scenarios.Import;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -20,10 +21,10 @@ public sealed class PublicInstanceTests
         string path = Path.Combine(folder, "instances", name + ".txt");
         string[] best = File.ReadLines(Path.Combine(folder, "best_known.csv"))
             .Select(line => line.Split(',')).First(row => row[0] == name);
-        var instance = InstanceReader.ReadFile(path).Instance.ShouldNotBeNull();
+        RoutingInstance instance = InstanceReaderTests.ReadFile(path).Instance.ShouldNotBeNull();
 
         string scenario = Shipped.Importer("li-lim").ImportFile(path).Scenario!;
-        var result = SequentialHost.Run(SomeTown.Load(scenario));
+        RunResult result = SequentialHost.Run(SomeTown.Load(scenario));
 
         result.Ledger.Done.ShouldBe(instance.Requests.Count());
         result.Metrics.Find("stops.late").ShouldBe(0);

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Reauction;
@@ -22,7 +23,7 @@ public sealed class ReauctionRunTests
     [Fact]
     public void A_request_that_gave_way_to_two_others_is_announced_again_and_served_late()
     {
-        var (result, events) = SomeTown.Watch(SwappedOut);
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SwappedOut);
 
         events.Of<TaskReannounced>().ShouldContain(e => e.Task == new TaskId(0) && e.Reason == ReasonCode.NotPlanned);
         result.Ledger.Tasks.ShouldAllBe(t => t.State == TaskState.Done);
@@ -40,7 +41,7 @@ public sealed class ReauctionRunTests
             .Replace("heartbeat: 10s", "heartbeat: 10s, replyWithin: 2s", StringComparison.Ordinal)
             .Replace("rounds: 30", "rounds: 300", StringComparison.Ordinal);
 
-        var result = SomeTown.Run(slow);
+        RunResult result = SomeTown.Run(slow);
 
         result.Metrics.Find("reauction.rounds.missed")!.Value.ShouldBeInRange(200, 299);
         SomeTown.ReaderOf(result).Advice.ShouldHaveSingleItem().ShouldContain("\"planning: ");
@@ -54,7 +55,7 @@ public sealed class ReauctionRunTests
             .Replace("rounds: 30", "rounds: 300", StringComparison.Ordinal);
         string advice = SomeTown.ReaderOf(SomeTown.Run(slow)).Advice[0];
 
-        var result = SomeTown.Run(slow.Replace("planning: 5min", advice.Split('"')[1], StringComparison.Ordinal));
+        RunResult result = SomeTown.Run(slow.Replace("planning: 5min", advice.Split('"')[1], StringComparison.Ordinal));
 
         result.Metrics.Find("reauction.rounds.missed").ShouldBeNull();
         result.Metrics.Find("reauction.rounds")!.Value.ShouldBeGreaterThanOrEqualTo(300);
@@ -77,7 +78,7 @@ public sealed class ReauctionRunTests
     [Fact]
     public void A_vehicle_without_room_refuses_because_it_is_full()
     {
-        var (_, events) = SomeTown.Watch(SwappedOut);
+        (_, SomeTown.EventKeeper events) = SomeTown.Watch(SwappedOut);
 
         events.Of<TaskReannounced>().ShouldContain(e => e.Reason.Text == "no bids (1 refused: full)");
     }
@@ -85,7 +86,7 @@ public sealed class ReauctionRunTests
     [Fact]
     public void A_request_without_a_time_window_is_never_due()
     {
-        var (_, events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad));
+        (_, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(SomeTown.OneLoad));
 
         events.Of<TaskAnnounced>().ShouldHaveSingleItem().Due.ShouldBe(SimTime.Never);
     }
@@ -93,7 +94,7 @@ public sealed class ReauctionRunTests
     [Fact]
     public void Bids_that_take_the_whole_reply_time_count()
     {
-        var result = SomeTown.Run(SomeTown.With(SomeTown.OneLoad, "network: { latency: 250ms }"));
+        RunResult result = SomeTown.Run(SomeTown.With(SomeTown.OneLoad, "network: { latency: 250ms }"));
 
         result.Ledger.Done.ShouldBe(1);
         result.Metrics.Find("negotiation.silent")!.Value.ShouldBe(0);

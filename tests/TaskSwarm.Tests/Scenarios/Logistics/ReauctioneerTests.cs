@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Reauction;
@@ -11,8 +12,8 @@ public sealed class ReauctioneerTests
     [Property(MaxTest = 40)]
     public void Re_auction_never_loses_or_doubles_a_request_and_never_ends_worse(int seed)
     {
-        var (market, planners) = Planned(seed, vehicles: 4, requests: 12);
-        var (openBefore, costBefore) = (market.State.OpenCount, market.State.TotalCost);
+        (ReauctionInitiator market, VehicleBidder[] planners) = Planned(seed, vehicles: 4, requests: 12);
+        (int openBefore, long costBefore) = (market.State.OpenCount, market.State.TotalCost);
 
         Replan(market, planners, seed, rounds: 60);
 
@@ -28,8 +29,8 @@ public sealed class ReauctioneerTests
     [Property(MaxTest = 40)]
     public void The_book_agrees_with_the_vehicles_after_every_round(int seed)
     {
-        var (market, planners) = Planned(seed, vehicles: 3, requests: 9);
-        var random = SomeLogistics.Stream(seed, "market");
+        (ReauctionInitiator market, VehicleBidder[] planners) = Planned(seed, vehicles: 3, requests: 9);
+        RandomStream random = SomeLogistics.Stream(seed, "market");
         market.BeginPlanning(40);
         for (int round = 0; round < 40; round++)
         {
@@ -51,8 +52,8 @@ public sealed class ReauctioneerTests
     [Property(MaxTest = 20)]
     public void Calls_that_are_heard_twice_change_nothing(int seed)
     {
-        var (once, planners) = Planned(seed, vehicles: 3, requests: 9);
-        var (twice, others) = Planned(seed, vehicles: 3, requests: 9);
+        (ReauctionInitiator once, VehicleBidder[] planners) = Planned(seed, vehicles: 3, requests: 9);
+        (ReauctionInitiator twice, VehicleBidder[] others) = Planned(seed, vehicles: 3, requests: 9);
 
         Replan(once, planners, seed, rounds: 30);
         Replan(twice, others, seed, rounds: 30, copies: 2);
@@ -64,13 +65,13 @@ public sealed class ReauctioneerTests
     public void Small_instances_are_solved_to_within_five_percent_of_the_optimum(int seed)
     {
         const int requests = 4;
-        var random = SomeLogistics.Stream(seed);
-        var all = Enumerable.Range(0, requests)
+        RandomStream random = SomeLogistics.Stream(seed);
+        TransportRequest[] all = Enumerable.Range(0, requests)
             .Select(id => SomeLogistics.Request(
                 id, SomeLogistics.RandomPlace(random), SomeLogistics.RandomPlace(random), load: 4))
             .ToArray();
-        var fleet = new[] { SomeLogistics.Vehicle("a"), SomeLogistics.Vehicle("b") };
-        var (market, planners) = Plan(fleet, all, seed);
+        VehicleSpec[] fleet = new[] { SomeLogistics.Vehicle("a"), SomeLogistics.Vehicle("b") };
+        (ReauctionInitiator market, VehicleBidder[] planners) = Plan(fleet, all, seed);
 
         Replan(market, planners, seed, rounds: 150);
 
@@ -84,12 +85,13 @@ public sealed class ReauctioneerTests
     public void A_request_that_the_order_of_announcements_left_over_is_served_after_re_auction()
     {
         // Only b can carry the large load, but b has been assigned the small one and cannot serve both.
-        var fleet = new[] { SomeLogistics.Vehicle("a", capacity: 1), SomeLogistics.Vehicle("b", capacity: 2) };
-        var small = SomeLogistics.Request(
+        VehicleSpec[] fleet =
+            new[] { SomeLogistics.Vehicle("a", capacity: 1), SomeLogistics.Vehicle("b", capacity: 2) };
+        TransportRequest small = SomeLogistics.Request(
             0, null, new Vec3(0, 1000, 0), load: 1, window: new TimeWindow(0, 2 * SomeLogistics.Minute));
-        var large = SomeLogistics.Request(
+        TransportRequest large = SomeLogistics.Request(
             1, null, new Vec3(0, -1000, 0), load: 2, window: new TimeWindow(0, 2 * SomeLogistics.Minute));
-        var (market, planners) = Plan(fleet, [small, large], seed: 1, take: [1, 1]);
+        (ReauctionInitiator market, VehicleBidder[] planners) = Plan(fleet, [small, large], seed: 1, take: [1, 1]);
         market.State.OpenCount.ShouldBe(1);
 
         Replan(market, planners, seed: 1, rounds: 30);
@@ -100,7 +102,8 @@ public sealed class ReauctioneerTests
     [Fact]
     public void Of_equal_idle_vehicles_only_the_first_is_asked()
     {
-        var fleet = new[] { SomeLogistics.Vehicle("a"), SomeLogistics.Vehicle("b"), SomeLogistics.Vehicle("c", 99) };
+        VehicleSpec[] fleet =
+            new[] { SomeLogistics.Vehicle("a"), SomeLogistics.Vehicle("b"), SomeLogistics.Vehicle("c", 99) };
         var book = new AuctionState(fleet);
         var bidders = new List<int>();
 
@@ -112,7 +115,7 @@ public sealed class ReauctioneerTests
     private static void Replan(
         ReauctionInitiator market, VehicleBidder[] planners, int seed, int rounds, int copies = 1)
     {
-        var random = SomeLogistics.Stream(seed, "market");
+        RandomStream random = SomeLogistics.Stream(seed, "market");
         market.BeginPlanning(rounds);
         for (int round = 0; round < rounds; round++)
         {
@@ -126,8 +129,8 @@ public sealed class ReauctioneerTests
 
     private static (ReauctionInitiator Market, VehicleBidder[] Planners) Planned(int seed, int vehicles, int requests)
     {
-        var random = SomeLogistics.Stream(seed);
-        var fleet = Enumerable.Range(0, vehicles).Select(v => SomeLogistics.Vehicle("truck-" + v)).ToArray();
+        RandomStream random = SomeLogistics.Stream(seed);
+        VehicleSpec[] fleet = Enumerable.Range(0, vehicles).Select(v => SomeLogistics.Vehicle("truck-" + v)).ToArray();
         return Plan(
             fleet, [.. Enumerable.Range(0, requests).Select(id => SomeLogistics.RandomRequest(id, random))], seed);
     }
@@ -136,9 +139,9 @@ public sealed class ReauctioneerTests
     private static (ReauctionInitiator Market, VehicleBidder[] Planners) Plan(
         VehicleSpec[] fleet, TransportRequest[] requests, int seed, int[]? take = null)
     {
-        var planners = fleet.Select(v => new VehicleBidder(v)).ToArray();
+        VehicleBidder[] planners = fleet.Select(v => new VehicleBidder(v)).ToArray();
         var book = new AuctionState(fleet);
-        foreach (var request in requests)
+        foreach (TransportRequest request in requests)
         {
             book.Add(request);
             int taker = take is null
@@ -164,12 +167,13 @@ public sealed class ReauctioneerTests
     {
         if (next == requests.Length)
         {
-            var (one, other) = (RouteSimulation.Drive(vehicle, first), RouteSimulation.Drive(vehicle, second));
+            ((bool Feasible, long Cost) one, (bool Feasible, long Cost) other) =
+                (RouteSimulation.Drive(vehicle, first), RouteSimulation.Drive(vehicle, second));
             return one.Feasible && other.Feasible ? one.Cost + other.Cost : long.MaxValue;
         }
 
         long best = long.MaxValue;
-        foreach (var route in new[] { first, second })
+        foreach (List<Stop> route in new[] { first, second })
         {
             for (int i = 0; i <= route.Count; i++)
             {

@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
@@ -19,7 +20,7 @@ public sealed class ReturnTests
     [InlineData("large-neighbourhood-search")]
     public void A_return_is_done_when_its_vehicle_is_back(string strategy)
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(OneReturn).Replace(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(OneReturn).Replace(
             "allocation: {", $"allocation: {{ strategy: {strategy},", StringComparison.Ordinal));
 
         result.Ledger.Violations.ShouldBeEmpty();
@@ -34,7 +35,8 @@ public sealed class ReturnTests
     [InlineData("pickup: { at: [20km, 0km] }", 2, 100)]
     public void A_return_takes_the_room_that_deliveries_before_it_leave(string other, int tours, int kilometres)
     {
-        var result = SomeTown.Run(SomeTown.With(OneReturn + $"\n  - {{ name: other, load: {{ kg: 8 }}, {other} }}")
+        RunResult result = SomeTown.Run(SomeTown
+            .With(OneReturn + $"\n  - {{ name: other, load: {{ kg: 8 }}, {other} }}")
             .Replace("count: 2, ", "", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(2);
@@ -48,7 +50,7 @@ public sealed class ReturnTests
     [InlineData("permanent: true", 2)]
     public void A_return_aboard_a_broken_vehicle_still_comes_to_the_depot(string repair, int bringer)
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             OneReturn, $"faults: [ {{ at: 90min, crash: van-1, {repair} }} ]"));
 
         result.Ledger.Done.ShouldBe(1);
@@ -60,7 +62,7 @@ public sealed class ReturnTests
     [Fact]
     public void A_return_goes_to_the_depot_that_it_names()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(OneReturn)
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(OneReturn)
             .Replace("home: [0m, 0m]", "home: [0m, 0m], shop: [30km, 10km]", StringComparison.Ordinal)
             .Replace("load:", "depot: shop, load:", StringComparison.Ordinal));
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -9,14 +10,16 @@ internal static class RouteSimulation
 {
     public static (bool Feasible, long Cost) Drive(VehicleSpec vehicle, IReadOnlyList<Stop> stops)
     {
-        var (violations, cost) = Drive(new VehicleState(vehicle, Route.StartInDepot(vehicle, 0), [], []), stops);
+        (IReadOnlyList<string> violations, long cost) =
+            Drive(new VehicleState(vehicle, Route.StartInDepot(vehicle, 0), [], []), stops);
         return (violations.Count == 0, cost);
     }
 
     /// <summary>Drives a route. Loads aboard may be late, and the vehicle may return late with them.</summary>
     public static (IReadOnlyList<string> Violations, long Cost) Drive(VehicleState state, IReadOnlyList<Stop> stops)
     {
-        var (vehicle, (at, time, load, length, inDepot)) = (state.Vehicle, state.Start);
+        (VehicleSpec vehicle, (Vec3 at, long time, LoadVector load, long length, bool inDepot)) =
+            (state.Vehicle, state.Start);
         if (stops.Count == 0 && inDepot)
         {
             return ([], 0);
@@ -34,12 +37,12 @@ internal static class RouteSimulation
         load += DropOffsFrom(stops, 0);
         Require(load.FitsIn(vehicle.Capacity), $"{vehicle.Name} leaves with {load}");
         var fetched = state.Aboard.ToHashSet();
-        var collected = state.Start.Collected;
-        var (tourFrom, tours) = (0L, 1);
+        LoadVector collected = state.Start.Collected;
+        (long tourFrom, int tours) = (0L, 1);
         for (int k = 0; k < stops.Count; k++)
         {
-            var stop = stops[k];
-            var (id, way) = (stop.Request.Id, vehicle.Way(at, stop.Place));
+            Stop stop = stops[k];
+            (int id, long way) = (stop.Request.Id, vehicle.Way(at, stop.Place));
             length += way;
             time += vehicle.TravelMicros(way);
             time = stop.Site.Windows is { } windows
@@ -86,8 +89,8 @@ internal static class RouteSimulation
     {
         long? BackAt(long time)
         {
-            var at = start.Place;
-            foreach (var stop in stops)
+            Vec3 at = start.Place;
+            foreach (Stop stop in stops)
             {
                 time = Math.Max(time + vehicle.TravelMicros(vehicle.Way(at, stop.Place)), stop.Window.Ready);
                 if (time > stop.Window.Due)
@@ -106,7 +109,7 @@ internal static class RouteSimulation
             return 0;
         }
 
-        var (good, bad) = (start.Time, back + 1);
+        (long good, long bad) = (start.Time, back + 1);
         while (bad - good > 1)
         {
             long middle = good + ((bad - good) / 2);
@@ -127,13 +130,14 @@ internal static class RouteSimulation
         long cost = 0L;
         for (int v = 0; v < problem.Vehicles.Count; v++)
         {
-            var (state, route) = (problem.Vehicles[v], plan.Routes[v]);
-            var (violations, costHere) = Drive(state, route);
+            (VehicleState state, IReadOnlyList<Stop> route) = (problem.Vehicles[v], plan.Routes[v]);
+            (IReadOnlyList<string> violations, long costHere) = Drive(state, route);
             wrong.AddRange(violations);
             cost += costHere;
-            var expected = problem.Requests.Where((_, r) => plan.Carriers[r] == v).Select(r => r.Id)
+            IOrderedEnumerable<int> expected = problem.Requests.Where((_, r) => plan.Carriers[r] == v).Select(r => r.Id)
                 .Concat(state.Aboard).Order();
-            var delivered = route.Where(s => s.Kind is StopKind.Delivery or StopKind.DropOff or StopKind.Collection)
+            IEnumerable<int> delivered = route
+                .Where(s => s.Kind is StopKind.Delivery or StopKind.DropOff or StopKind.Collection)
                 .Select(s => s.Request.Id).Order();
             if (!delivered.SequenceEqual(expected))
             {
@@ -147,7 +151,7 @@ internal static class RouteSimulation
     /// <summary>The lowest cost increase over all insertion positions of a request; null if none is feasible.</summary>
     public static long? CheapestInsertion(Route route, TransportRequest request)
     {
-        var (vehicle, stops) = (route.Vehicle, route.Stops);
+        (VehicleSpec vehicle, IReadOnlyList<Stop> stops) = (route.Vehicle, route.Stops);
         long before = Drive(vehicle, stops).Cost;
         long? best = null;
         for (int i = 0; i <= stops.Count; i++)
@@ -161,7 +165,7 @@ internal static class RouteSimulation
                     tried.Insert(i, route.PickupOf(request));
                 }
 
-                var (feasible, cost) = Drive(vehicle, tried);
+                (bool feasible, long cost) = Drive(vehicle, tried);
                 best = feasible ? Math.Min(best ?? long.MaxValue, cost - before) : best;
             }
         }

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using Xunit;
@@ -10,10 +11,10 @@ public sealed class RouteTests
     [Property(MaxTest = 300)]
     public void The_best_insertion_is_the_cheapest_of_all_positions_that_a_simulation_finds_feasible(int seed)
     {
-        var (route, random) = RandomRoute(seed);
-        var request = SomeLogistics.RandomRequest(1000, random);
+        (Route route, RandomStream random) = RandomRoute(seed);
+        TransportRequest request = SomeLogistics.RandomRequest(1000, random);
 
-        var insertion = route.BestInsertion(request);
+        Insertion insertion = route.BestInsertion(request);
 
         long? expected = RouteSimulation.CheapestInsertion(route, request);
         (insertion.IsFeasible ? insertion.Cost : (long?)null).ShouldBe(expected);
@@ -22,10 +23,10 @@ public sealed class RouteTests
     [Property(MaxTest = 300)]
     public void The_cost_of_an_insertion_is_what_the_route_then_costs_more(int seed)
     {
-        var (route, random) = RandomRoute(seed);
-        var request = SomeLogistics.RandomRequest(1000, random);
+        (Route route, RandomStream random) = RandomRoute(seed);
+        TransportRequest request = SomeLogistics.RandomRequest(1000, random);
         long before = route.Cost;
-        var insertion = route.BestInsertion(request);
+        Insertion insertion = route.BestInsertion(request);
         if (insertion.IsFeasible)
         {
             route.Insert(request, insertion);
@@ -38,13 +39,14 @@ public sealed class RouteTests
     [Property(MaxTest = 300)]
     public void A_route_is_feasible_exactly_if_driving_it_breaks_no_rule(int seed)
     {
-        var random = SomeLogistics.Stream(seed);
-        var vehicle = SomeLogistics.Vehicle(capacity: 8, range: 60_000_000, shiftEnd: 400 * SomeLogistics.Minute);
+        RandomStream random = SomeLogistics.Stream(seed);
+        VehicleSpec vehicle =
+            SomeLogistics.Vehicle(capacity: 8, range: 60_000_000, shiftEnd: 400 * SomeLogistics.Minute);
         var empty = new Route(vehicle);
         var stops = new List<Stop>();
         for (int id = 0; id < random.NextInt(4); id++)
         {
-            var request = SomeLogistics.RandomRequest(id, random);
+            TransportRequest request = SomeLogistics.RandomRequest(id, random);
             if (request.Pickup is not null)
             {
                 stops.Insert(random.NextInt(stops.Count + 1), empty.PickupOf(request));
@@ -67,7 +69,7 @@ public sealed class RouteTests
     [Property(MaxTest = 200)]
     public void Capacity_is_never_exceeded_in_any_dimension(int seed)
     {
-        var (route, _) = RandomRoute(seed);
+        (Route route, _) = RandomRoute(seed);
 
         route.InitialLoad.FitsIn(route.Vehicle.Capacity).ShouldBeTrue();
         for (int i = 0; i < route.Count; i++)
@@ -80,10 +82,10 @@ public sealed class RouteTests
     [Property(MaxTest = 200)]
     public void Taking_a_request_in_and_out_again_leaves_the_route_as_it_was(int seed)
     {
-        var (route, random) = RandomRoute(seed);
-        var (stops, cost) = (route.Stops.ToArray(), route.Cost);
-        var request = SomeLogistics.RandomRequest(1000, random);
-        var insertion = route.BestInsertion(request);
+        (Route route, RandomStream random) = RandomRoute(seed);
+        (Stop[] stops, long cost) = (route.Stops.ToArray(), route.Cost);
+        TransportRequest request = SomeLogistics.RandomRequest(1000, random);
+        Insertion insertion = route.BestInsertion(request);
         if (insertion.IsFeasible)
         {
             route.Insert(request, insertion);
@@ -97,7 +99,7 @@ public sealed class RouteTests
     [Property(MaxTest = 200)]
     public void A_stop_may_begin_as_late_as_the_route_says_and_no_later(int seed)
     {
-        var (route, random) = RandomRoute(seed);
+        (Route route, RandomStream random) = RandomRoute(seed);
         if (route.Count == 0)
         {
             return;
@@ -111,10 +113,10 @@ public sealed class RouteTests
     [Fact]
     public void A_vehicle_on_its_way_fetches_depot_loads_from_the_depot()
     {
-        var vehicle = SomeLogistics.Vehicle();
+        VehicleSpec vehicle = SomeLogistics.Vehicle();
         var start = new RouteStart(new Vec3(5000, 0, 0), 0, LoadVector.Zero, 0, InDepot: false);
         var route = new Route(vehicle, start, []);
-        var request = SomeLogistics.Request(1, null, new Vec3(-1000, 0, 0));
+        TransportRequest request = SomeLogistics.Request(1, null, new Vec3(-1000, 0, 0));
 
         route.Insert(request, route.BestInsertion(request));
 
@@ -125,8 +127,8 @@ public sealed class RouteTests
     [Fact]
     public void A_range_is_counted_from_the_beginning_of_the_tour()
     {
-        var vehicle = SomeLogistics.Vehicle(range: 10_000_000);
-        var request = SomeLogistics.Request(1, new Vec3(1000, 0, 0), new Vec3(2000, 0, 0));
+        VehicleSpec vehicle = SomeLogistics.Vehicle(range: 10_000_000);
+        TransportRequest request = SomeLogistics.Request(1, new Vec3(1000, 0, 0), new Vec3(2000, 0, 0));
 
         var fresh = new Route(vehicle, new RouteStart(new Vec3(0, 0, 0), 0, LoadVector.Zero, 0, true), []);
         var nearlyDone = new Route(
@@ -139,7 +141,7 @@ public sealed class RouteTests
     [Fact]
     public void A_detour_makes_ways_longer_and_is_rounded_up()
     {
-        var vehicle = SomeLogistics.Vehicle(detour: 1300);
+        VehicleSpec vehicle = SomeLogistics.Vehicle(detour: 1300);
 
         vehicle.Way(new Vec3(0, 0, 0), new Vec3(1, 0, 0)).ShouldBe(1300);
         vehicle.Way(new Vec3(0, 0, 0), new Vec3(0.001, 0, 0)).ShouldBe(2);
@@ -148,16 +150,16 @@ public sealed class RouteTests
     [Fact]
     public void An_idle_vehicle_charges_its_fixed_cost()
     {
-        var vehicle = SomeLogistics.Vehicle(fixedCost: 500);
+        VehicleSpec vehicle = SomeLogistics.Vehicle(fixedCost: 500);
         var route = new Route(vehicle);
-        var request = SomeLogistics.Request(1, new Vec3(3, 0, 0), new Vec3(3, 4, 0));
+        TransportRequest request = SomeLogistics.Request(1, new Vec3(3, 0, 0), new Vec3(3, 4, 0));
 
         route.BestInsertion(request).Cost.ShouldBe(500 + 3000 + 4000 + 5000);
     }
 
     private static bool IsFeasibleFrom(Route route, int index, long time)
     {
-        var vehicle = route.Vehicle;
+        VehicleSpec vehicle = route.Vehicle;
         for (int k = index; k < route.Count; k++)
         {
             time = Math.Max(time, route.Stops[k].Window.Ready);
@@ -174,8 +176,8 @@ public sealed class RouteTests
 
     private static (Route Route, TaskSwarm.Kernel.Random.RandomStream Random) RandomRoute(int seed)
     {
-        var random = SomeLogistics.Stream(seed);
-        var vehicle = SomeLogistics.Vehicle(
+        RandomStream random = SomeLogistics.Stream(seed);
+        VehicleSpec vehicle = SomeLogistics.Vehicle(
             capacity: 6 + random.NextInt(10),
             range: random.NextInt(2) == 0 ? VehicleSpec.Unlimited : 70_000_000,
             shiftEnd: (200 + random.NextInt(400)) * SomeLogistics.Minute,
@@ -183,8 +185,8 @@ public sealed class RouteTests
         var route = new Route(vehicle);
         for (int id = 0; id < 7; id++)
         {
-            var request = SomeLogistics.RandomRequest(id, random);
-            var insertion = route.BestInsertion(request);
+            TransportRequest request = SomeLogistics.RandomRequest(id, random);
+            Insertion insertion = route.BestInsertion(request);
             if (insertion.IsFeasible)
             {
                 route.Insert(request, insertion);

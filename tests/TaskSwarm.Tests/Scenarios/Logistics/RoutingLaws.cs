@@ -19,7 +19,7 @@ public sealed class RoutingLaws
     public void A_plan_keeps_windows_capacities_ranges_and_working_times() =>
         LawCases.ForSeeds(60, seed =>
         {
-            var problem = Some(seed);
+            RoutingProblem problem = Some(seed);
             RouteSimulation.Check(problem, Search(problem, seed)).ShouldBeEmpty($"seed {seed}");
         });
 
@@ -37,8 +37,8 @@ public sealed class RoutingLaws
     {
         for (int seed = 0; seed < 40; seed++)
         {
-            var problem = Some(seed);
-            var plan = Search(problem, seed);
+            RoutingProblem problem = Some(seed);
+            RoutingPlan plan = Search(problem, seed);
             for (int v = 0; v < problem.Vehicles.Count; v++)
             {
                 plan.Routes[v].Where(s => s.Request.Id >= FirstAboard).ShouldBe(problem.Vehicles[v].Stops);
@@ -52,9 +52,9 @@ public sealed class RoutingLaws
         double little = 0, much = 0;
         for (int seed = 0; seed < 10; seed++)
         {
-            var problem = Some(seed, requests: 30);
-            var a = new LargeNeighbourhoodSearch(0.001).Plan(problem, Stream(seed));
-            var b = new LargeNeighbourhoodSearch(0.03).Plan(problem, Stream(seed));
+            RoutingProblem problem = Some(seed, requests: 30);
+            RoutingPlan a = new LargeNeighbourhoodSearch(0.001).Plan(problem, Stream(seed));
+            RoutingPlan b = new LargeNeighbourhoodSearch(0.03).Plan(problem, Stream(seed));
             b.Unplaced.Count.ShouldBeLessThanOrEqualTo(a.Unplaced.Count);
             little += a.Unplaced.Count == b.Unplaced.Count ? a.Cost : 0;
             much += a.Unplaced.Count == b.Unplaced.Count ? b.Cost : 0;
@@ -66,7 +66,7 @@ public sealed class RoutingLaws
     [Fact]
     public void A_search_ends_when_its_effort_is_used_up()
     {
-        var problem = Some(7, requests: 30);
+        RoutingProblem problem = Some(7, requests: 30);
         var limited = new RoutingProblem
         {
             Vehicles = problem.Vehicles,
@@ -79,8 +79,9 @@ public sealed class RoutingLaws
     [Fact]
     public void A_problem_beyond_reach_is_refused_with_its_size()
     {
-        var problem = Some(1);
-        var requests = Enumerable.Range(0, 5000).Select(id => SomeLogistics.Request(id, null, new Vec3(id, 1, 0)));
+        RoutingProblem problem = Some(1);
+        IEnumerable<TransportRequest> requests =
+            Enumerable.Range(0, 5000).Select(id => SomeLogistics.Request(id, null, new Vec3(id, 1, 0)));
         var large = new RoutingProblem { Vehicles = [problem.Vehicles[0]], Requests = [.. requests] };
         new LargeNeighbourhoodSearch(1).Objection(large).ShouldNotBeNull().ShouldContain("has 500");
         new LargeNeighbourhoodSearch(1).Objection(problem).ShouldBeNull();
@@ -89,19 +90,19 @@ public sealed class RoutingLaws
     [Property(MaxTest = 100)]
     public void Tabulated_distances_give_the_insertions_of_measured_ones(int seed)
     {
-        var random = SomeLogistics.Stream(seed);
-        var vehicle = SomeLogistics.Vehicle(detour: 1250);
+        RandomStream random = SomeLogistics.Stream(seed);
+        VehicleSpec vehicle = SomeLogistics.Vehicle(detour: 1250);
         TransportRequest[] requests = [.. Enumerable.Range(0, 8).Select(id => SomeLogistics.RandomRequest(id, random))];
         var problem = new RoutingProblem
         {
             Vehicles = [new VehicleState(vehicle, Route.StartInDepot(vehicle, 0), [], [])],
             Requests = requests,
         };
-        var (measured, tabulated) = (new Route(vehicle), new RoutingModel(problem));
-        var route = tabulated.InitialRoutes().Single();
+        (Route measured, RoutingModel tabulated) = (new Route(vehicle), new RoutingModel(problem));
+        Route route = tabulated.InitialRoutes().Single();
         for (int id = 0; id < requests.Length; id++)
         {
-            var insertion = measured.BestInsertion(requests[id]);
+            Insertion insertion = measured.BestInsertion(requests[id]);
             route.BestInsertion(tabulated.Requests[id]).ShouldBe(insertion);
             if (insertion.IsFeasible)
             {
@@ -121,7 +122,7 @@ public sealed class RoutingLaws
 
     private static RoutingProblem Some(int seed, int requests = 0)
     {
-        var random = SomeLogistics.Stream(seed);
+        RandomStream random = SomeLogistics.Stream(seed);
         int count = requests == 0 ? random.NextInt(25) : requests;
         return new RoutingProblem
         {
@@ -134,7 +135,7 @@ public sealed class RoutingLaws
     /// <summary>Every third vehicle is en route with a load aboard that may already be late.</summary>
     private static VehicleState Vehicle(int v, RandomStream random)
     {
-        var vehicle = SomeLogistics.Vehicle(
+        VehicleSpec vehicle = SomeLogistics.Vehicle(
             "truck-" + v,
             capacity: 6 + random.NextInt(20),
             range: random.NextInt(2) == 0 ? VehicleSpec.Unlimited : 90_000_000,
@@ -150,7 +151,7 @@ public sealed class RoutingLaws
             return new VehicleState(vehicle, Route.StartInDepot(vehicle, 0), [], []);
         }
 
-        var load = SomeLogistics.Request(
+        TransportRequest load = SomeLogistics.Request(
             FirstAboard + v, null, SomeLogistics.RandomPlace(random), window: new TimeWindow(0, SomeLogistics.Minute));
         var start = new RouteStart(SomeLogistics.RandomPlace(random), 0, load.Load, Driven: 5_000_000, InDepot: false);
         return new VehicleState(vehicle, start, [new Stop(load, StopKind.Delivery, load.Delivery)], [load.Id]);

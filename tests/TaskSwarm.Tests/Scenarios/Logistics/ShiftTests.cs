@@ -1,5 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
@@ -34,7 +36,8 @@ public sealed class ShiftTests
     [InlineData(5, 9, 1)]
     public void A_van_plans_all_tours_of_its_shift_in_any_order(int first, int second, int third)
     {
-        var (result, events) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, shift: [0h, 12h]", $$"""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(OneVan(
+            "capacity: { kg: 20 }, shift: [0h, 12h]", $$"""
               - { name: east, load: { kg: 17 }, delivery: { at: [10km, 0km], window: [{{first}}h, {{first + 1}}h] } }
               - { name: north, load: { kg: 17 }, delivery: { at: [0km, 10km], window: [{{second}}h, {{second + 1}}h] } }
               - { name: west, load: { kg: 17 }, delivery: { at: [-10km, 0km], window: [{{third}}h, {{third + 1}}h] } }
@@ -49,7 +52,8 @@ public sealed class ShiftTests
     [Fact]
     public void An_electric_van_recharges_between_its_tours()
     {
-        var (result, events) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, range: 30km, turnaround: 1h", """
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(OneVan(
+            "capacity: { kg: 20 }, range: 30km, turnaround: 1h", """
               - { name: east, load: { kg: 1 }, delivery: { at: [12km, 0km] } }
               - { name: west, load: { kg: 1 }, delivery: { at: [-12km, 0km] } }
             """));
@@ -62,7 +66,8 @@ public sealed class ShiftTests
     [Fact]
     public void A_van_on_tour_is_loaded_for_its_next_one_in_its_turnaround()
     {
-        var (result, events) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, turnaround: 1h", """
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(OneVan(
+            "capacity: { kg: 20 }, turnaround: 1h", """
               - { name: first, load: { kg: 1 }, delivery: { at: [20km, 0km] } }
               - { name: second, load: { kg: 1 }, release: 5min, delivery: { at: [0km, 20km] } }
             """));
@@ -81,7 +86,7 @@ public sealed class ShiftTests
               - { name: soon, load: { kg: 1 }, delivery: { at: [10km, 0km], window: [1h, 2h] } }
               - { name: later, load: { kg: 1 }, delivery: { at: [0km, 10km], window: [3h, 12h] } }
             """, "faults: [ { at: 30min, crash: van, repair: 45min } ]");
-        var (result, events) = SomeTown.Watch(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(
             text.Replace("heartbeat: 10s", "heartbeat: 10s" + limit, StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(done);
@@ -93,7 +98,7 @@ public sealed class ShiftTests
     [Fact]
     public void A_load_aboard_waits_for_a_long_repair()
     {
-        var (result, events) = SomeTown.Watch(OneVan(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(OneVan(
             "capacity: { kg: 20 }", SomeTown.OneLoad, "faults: [ { at: 55min, crash: van, repair: 3h } ]"));
 
         result.Ledger.Done.ShouldBe(1);
@@ -103,7 +108,7 @@ public sealed class ShiftTests
     [Fact]
     public void A_request_that_no_van_can_ever_serve_fails_soon()
     {
-        var (result, _) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, range: 30km", """
+        (RunResult result, _) = SomeTown.Watch(OneVan("capacity: { kg: 20 }, range: 30km", """
               - { name: far, load: { kg: 1 }, delivery: { at: [16km, 0km] } }
               - { name: lost, load: { kg: 1 }, delivery: { at: [1km, 0km], window: [4h, 5h] } }
             """, "faults: [ { at: 5min, crash: van, permanent: true } ]"));
@@ -115,17 +120,17 @@ public sealed class ShiftTests
     [Property(MaxTest = 200)]
     public void An_additional_tour_is_feasible_and_has_its_price(int seed)
     {
-        var random = Stream(seed);
-        var vehicle = Vehicle(
+        RandomStream random = Stream(seed);
+        VehicleSpec vehicle = Vehicle(
             capacity: 4 + random.NextInt(6), range: 30_000_000 + random.NextInt(40_000_000), shiftEnd: 900 * Minute,
             fixedCost: 1_000_000) with
         { TurnaroundMicros = random.NextInt(30) * Minute };
         var route = new Route(vehicle);
         for (int id = 0; id < 9; id++)
         {
-            var request = RandomRequest(id, random);
-            var at = route.BestInsertion(request);
-            var (before, longer) = (route.Cost, route.WithTourFor(request));
+            TransportRequest request = RandomRequest(id, random);
+            Insertion at = route.BestInsertion(request);
+            (long before, Route? longer) = (route.Cost, route.WithTourFor(request));
             if (at.IsFeasible)
             {
                 route.Insert(request, at);

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
@@ -28,7 +29,7 @@ public sealed class SkillTests
     [InlineData("large-neighbourhood-search")]
     public void Only_vehicles_with_all_skills_get_a_request(string strategy)
     {
-        var (result, events) = SomeTown.Watch(Town.Replace(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town.Replace(
             "allocation: {", $"allocation: {{ strategy: {strategy}, effort: 0.1,", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(3);
@@ -39,7 +40,7 @@ public sealed class SkillTests
     [Fact]
     public void A_request_whose_only_skilled_vehicle_is_lost_stays_undone()
     {
-        var result = SomeTown.Run(Town + "\nfaults: [ { at: 1min, crash: truck, permanent: true } ]\n");
+        RunResult result = SomeTown.Run(Town + "\nfaults: [ { at: 1min, crash: truck, permanent: true } ]\n");
 
         result.Ledger.Tasks.Select(t => t.State).ShouldBe([TaskState.Failed, TaskState.Done, TaskState.Failed]);
     }
@@ -48,7 +49,7 @@ public sealed class SkillTests
     public void A_request_with_skills_that_no_single_vehicle_has_stays_undone()
     {
         string town = SomeTown.With("  - { name: x, requires: [a, b], delivery: { at: [1km, 0km] } }");
-        var result = SomeTown.Run(town.Replace(
+        RunResult result = SomeTown.Run(town.Replace(
             "capacity: { kg: 10 } }",
             "skills: a }\n  - { name: truck, depot: home, speed: 1m/s, skills: [b] }", StringComparison.Ordinal));
 

@@ -39,7 +39,7 @@ internal static class SomeLogistics
     /// or goes there; time windows may be narrow.</summary>
     public static TransportRequest RandomRequest(int id, RandomStream random)
     {
-        var pickup = random.NextInt(4) == 0 ? null : RandomSite(random);
+        ServiceSite? pickup = random.NextInt(4) == 0 ? null : RandomSite(random);
         var load = new LoadVector(1 + random.NextInt(6), 1 + random.NextInt(9));
         return new TransportRequest(id, "request", load, pickup, RandomSite(random))
         {
@@ -55,9 +55,9 @@ internal static class SomeLogistics
     {
         while (market.Outbox.Count > 0)
         {
-            var posts = market.Outbox.ToArray();
+            (int Vehicle, RoundCall Call)[] posts = market.Outbox.ToArray();
             market.Outbox.Clear();
-            foreach (var post in posts)
+            foreach ((int Vehicle, RoundCall Call) post in posts)
             {
                 for (int copy = 0; copy < copies; copy++)
                 {

@@ -35,7 +35,7 @@ internal static class SomeTown
 
     public static Simulation Load(string text)
     {
-        var result = Loader.LoadText("town.yaml", text, new ScenarioOverrides());
+        ScenarioResult result = Loader.LoadText("town.yaml", text, new ScenarioOverrides());
         return result.Simulation ?? throw new InvalidOperationException(string.Join("\n", result.Problems));
     }
 
@@ -47,9 +47,9 @@ internal static class SomeTown
     /// <summary>Runs a scenario and records every event.</summary>
     public static (RunResult Result, EventKeeper Events) Watch(string text)
     {
-        var simulation = Load(text);
+        Simulation simulation = Load(text);
         var keeper = new EventKeeper();
-        var result = SequentialHost.Run(
+        RunResult result = SequentialHost.Run(
             simulation with { CreateReaders = () => [.. simulation.CreateReaders(), keeper] });
         return (result, keeper);
     }

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
@@ -22,7 +23,7 @@ public sealed class VisitTests
     [InlineData("large-neighbourhood-search")]
     public void A_vehicle_on_tour_visits_places_without_going_back_to_its_depot(string strategy)
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(Visits).Replace(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(Visits).Replace(
             "allocation: {", $"allocation: {{ strategy: {strategy},", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(2);
@@ -35,7 +36,7 @@ public sealed class VisitTests
     [Fact]
     public void A_visit_that_a_breakdown_interrupts_is_made_again()
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
             Visits, "faults: [ { at: 130min, crash: van-1, repair: 10min } ]"));
 
         result.Ledger.Done.ShouldBe(2);
@@ -46,7 +47,7 @@ public sealed class VisitTests
     [Fact]
     public void A_visit_needs_no_load_in_any_of_several_depots()
     {
-        var result = SomeTown.Run(SomeTown.With("  - { name: repair, delivery: { at: [21km, 0km] } }")
+        RunResult result = SomeTown.Run(SomeTown.With("  - { name: repair, delivery: { at: [21km, 0km] } }")
             .Replace("home: [0m, 0m]", "home: [20km, 0m], hub: [0m, 0m]", StringComparison.Ordinal)
             .Replace(
                 "requests:", "  - { name: truck, depot: hub, speed: 60km/h }\nrequests:", StringComparison.Ordinal));
@@ -57,7 +58,7 @@ public sealed class VisitTests
     [Fact]
     public void A_vehicle_without_capacity_carries_everything_at_once()
     {
-        var result = SomeTown.Run(SomeTown.With("""
+        RunResult result = SomeTown.Run(SomeTown.With("""
               - { name: piano, load: { kg: 900, pianos: 1 }, delivery: { at: [1km, 0km] } }
               - { name: parcels, load: { parcels: 9000 }, delivery: { at: [1km, 0km] } }
             """).Replace(", capacity: { kg: 10 }", "", StringComparison.Ordinal));

@@ -1,5 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 using static TaskSwarm.Tests.Scenarios.Logistics.SomeLogistics;
@@ -25,7 +27,7 @@ public sealed class WageTests
     [InlineData("large-neighbourhood-search")]
     public void A_paid_driver_leaves_as_late_as_the_windows_allow(string strategy)
     {
-        var (result, events) = SomeTown.Watch(Town(TwoStops).Replace(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town(TwoStops).Replace(
             "allocation: {", $"allocation: {{ strategy: {strategy},", StringComparison.Ordinal));
 
         events.Of<StopServed>().ShouldAllBe(s => s.LateMicros == 0);
@@ -42,7 +44,7 @@ public sealed class WageTests
     public void Plans_trade_waiting_for_driving_by_what_an_hour_costs(int wage, int vans)
     {
         string requests = TwoStops.Replace("4h", "2h", StringComparison.Ordinal);
-        var result = SomeTown.Run(Town(requests, $"costPerHour: {wage}"));
+        RunResult result = SomeTown.Run(Town(requests, $"costPerHour: {wage}"));
 
         result.Ledger.Done.ShouldBe(2);
         result.Metrics.Find("vehicles.used").ShouldBe(vans);
@@ -51,7 +53,7 @@ public sealed class WageTests
     [Fact]
     public void A_plan_costs_what_the_day_then_costs()
     {
-        var (result, events) = SomeTown.Watch(Town(TwoStops).Replace(
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(Town(TwoStops).Replace(
             "allocation: {", "allocation: { strategy: large-neighbourhood-search,", StringComparison.Ordinal));
 
         double planned = events.Of<RoutesPlanned>().ShouldHaveSingleItem().Cost / 1e9;
@@ -61,16 +63,16 @@ public sealed class WageTests
     [Property(MaxTest = 300)]
     public void The_best_insertion_is_the_cheapest_with_wages(int seed)
     {
-        var random = Stream(seed);
-        var vehicle = Vehicle(range: 90_000_000, shiftEnd: 600 * Minute, fixedCost: 1_000_000) with
+        RandomStream random = Stream(seed);
+        VehicleSpec vehicle = Vehicle(range: 90_000_000, shiftEnd: 600 * Minute, fixedCost: 1_000_000) with
         {
             Duty = new DutyRules { CostPerSecond = random.NextInt(40_000) },
         };
         var route = new Route(vehicle);
         for (int id = 0; id < 7; id++)
         {
-            var request = RandomRequest(id, random);
-            var insertion = route.BestInsertion(request);
+            TransportRequest request = RandomRequest(id, random);
+            Insertion insertion = route.BestInsertion(request);
             long? expected = RouteSimulation.CheapestInsertion(route, request);
             insertion.IsFeasible.ShouldBe(expected is not null);
             if (insertion.IsFeasible)

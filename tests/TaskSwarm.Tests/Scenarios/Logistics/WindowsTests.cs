@@ -1,5 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
@@ -17,12 +19,12 @@ public sealed class WindowsTests
     [InlineData("large-neighbourhood-search", "[[0min, 10min], [7h, 8h]]", 420)]
     public void A_vehicle_comes_in_a_window_that_it_can_keep(string strategy, string windows, int minute)
     {
-        var (result, events) = SomeTown.Watch(SomeTown.With($$"""
+        (RunResult result, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With($$"""
               - { name: shop, load: { kg: 1 }, delivery: { at: [60km, 0km], windows: {{windows}}, service: 5min } }
             """).Replace("allocation: {", $"allocation: {{ strategy: {strategy},", StringComparison.Ordinal));
 
         result.Ledger.Done.ShouldBe(1);
-        var stop = events.Of<StopServed>().ShouldHaveSingleItem();
+        StopServed stop = events.Of<StopServed>().ShouldHaveSingleItem();
         (stop.Began.Seconds / 60).ShouldBe(5 + minute, tolerance: 0.1);
         stop.LateMicros.ShouldBe(0);
     }
@@ -48,11 +50,11 @@ public sealed class WindowsTests
     [Property(MaxTest = 300)]
     public void The_best_insertion_is_the_cheapest_with_several_windows(int seed)
     {
-        var random = Stream(seed);
+        RandomStream random = Stream(seed);
         var route = new Route(Vehicle(shiftEnd: 500 * Minute));
         for (int id = 0; id < 7; id++)
         {
-            var request = RandomRequest(id, random);
+            TransportRequest request = RandomRequest(id, random);
             long ready = random.NextInt(200) * Minute;
             if (random.NextInt(2) == 0)
             {
@@ -68,7 +70,7 @@ public sealed class WindowsTests
                 };
             }
 
-            var insertion = route.BestInsertion(request);
+            Insertion insertion = route.BestInsertion(request);
             (insertion.IsFeasible ? insertion.Cost : (long?)null)
                 .ShouldBe(RouteSimulation.CheapestInsertion(route, request));
             if (insertion.IsFeasible)

@@ -101,7 +101,8 @@ public sealed class SecureAveragingTests
             "[{ name: client, count: 8, dropOut: 25% }]",
             "rounds: 5, share: 1, secure: { threshold: 51%, step: 2s, resend: 200ms }", Lossy, change: recorder.On);
 
-        foreach (var round in recorder.Heard.Select(h => h.Message).OfType<SharesRevealed>().GroupBy(r => r.Round))
+        foreach (IGrouping<int, SharesRevealed> round in recorder.Heard.Select(h => h.Message).OfType<SharesRevealed>()
+            .GroupBy(r => r.Round))
         {
             int[] keys = [.. round.SelectMany(r => r.Shares.Keys).Select(s => s.Owner).Distinct()];
             int[] selves = [.. round.SelectMany(r => r.Shares.Selves).Select(s => s.Owner).Distinct()];

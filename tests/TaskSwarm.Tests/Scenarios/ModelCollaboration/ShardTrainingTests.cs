@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.ModelCollaboration;
@@ -48,7 +49,7 @@ public sealed class ShardTrainingTests
     {
         CollaborationRun run = Run(Unequal, "shards: 3, rounds: 6");
 
-        var moves = run.Of<ShardMoved>().Select(m => (m.Shard, m.To)).ToArray();
+        (int Shard, AgentId To)[] moves = run.Of<ShardMoved>().Select(m => (m.Shard, m.To)).ToArray();
         moves.ShouldBeUnique();
     }
 

@@ -189,7 +189,7 @@ public sealed class ServingScenarioTests
             requests: [ { name: x, arrivals: { every: 1s, count: 1, prompt: 100, output: 10 } } ]
             routing: { judgeAccuracy: 100% }
             """);
-        var plan = ((ServingFacts)simulation.Facts!).Plan;
+        ServingPlan plan = ((ServingFacts)simulation.Facts!).Plan;
         var recorder = new EventRecorder();
 
         SequentialHost.Run(simulation with

@@ -34,7 +34,7 @@ public sealed class RouteFileTests
     [Fact]
     public void A_workbook_has_dates_numbers_and_empty_cells()
     {
-        var rows = SomeDay.Write(Placed.Value, "ROUTES.XLSX").Query(useHeaderRow: true)
+        IDictionary<string, object?>[] rows = SomeDay.Write(Placed.Value, "ROUTES.XLSX").Query(useHeaderRow: true)
             .Select(r => (IDictionary<string, object?>)r).ToArray();
 
         rows[1]["arrival"].ShouldBe(new DateTime(2026, 3, 2, 9, 0, 0));
