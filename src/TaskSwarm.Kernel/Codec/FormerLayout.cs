@@ -126,7 +126,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     };
 
     private static FieldInfo? Renamed(Type type, string name) =>
-        FieldTypes.FieldsOf(type).FirstOrDefault(f => RecordBinder.HasName(f, name) || f.Name == "_" + name);
+        FieldTypes.FieldsOf(type).FirstOrDefault(f => RecordBinder.HasName(f, name));
 
     private static Dictionary<string, TypeShape> NamesIn(StoredLayout layout)
     {

@@ -36,9 +36,10 @@ internal sealed class RecordBinder
         _others = [.. _layout.Others.Select(p => Member.Of(stored, p, p.PropertyType, p.SetValue))];
     }
 
-    /// <summary>Whether a member has a name, or had it in an earlier version.</summary>
+    /// <summary>Whether a member has a name, or had it in an earlier version, in which not all private fields
+    /// began with an underscore.</summary>
     public static bool HasName(MemberInfo member, string name) =>
-        ObjectLayout.NameOf(member) == name
+        ObjectLayout.NameOf(member) == name || member.Name == "_" + name
         || member.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == name);
 
     /// <summary>Creates an object from the values of the stored fields.</summary>
