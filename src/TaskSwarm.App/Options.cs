@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Serilog.Events;
@@ -56,7 +57,8 @@ internal static class Options
         string name, string description, params IReadOnlyList<string> words) => new(name)
         {
             Description = description,
-            HelpName = string.Join('|', words),
+            HelpName = name,
+            CompletionSources = { _ => words.Select(word => new CompletionItem(word)) },
             CustomParser = result => ReadChoice(result, name, words),
         };
 

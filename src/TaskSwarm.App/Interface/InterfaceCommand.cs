@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Completions;
 using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -100,8 +101,9 @@ internal static class CommandLines
         ]);
 
     /// <summary>The lines of an argument, known by its place, since only the help names it.</summary>
-    private static IEnumerable<string> Of(Argument argument, string line) =>
-        Lines(line, argument.Arity, argument.Arity.MinimumNumberOfValues > 0, Words(argument.HelpName)).Append(line);
+    private static IEnumerable<string> Of(Argument argument, string line) => Lines(
+        line, argument.Arity, argument.Arity.MinimumNumberOfValues > 0,
+        [.. argument.GetCompletions(CompletionContext.Empty).Select(word => word.Label)]).Append(line);
 
     private static IEnumerable<string> Of(Option option, string command)
     {

@@ -48,8 +48,8 @@ internal static class ScenarioCommands
     /// <summary><c>new</c>: writes a small complete scenario as a template.</summary>
     public static Command New(Terminal terminal, ScenarioCatalog catalog)
     {
-        Argument<string> kind = Options.ChoiceArgument(
-            "KIND", "Kind of scenario", [.. catalog.Kinds.Select(k => k.Name)]);
+        string[] kinds = [.. catalog.Kinds.Select(k => k.Name)];
+        Argument<string> kind = Options.ChoiceArgument("KIND", "Kind of scenario: " + string.Join(", ", kinds), kinds);
         var file = new Argument<string>("FILE") { Description = "Scenario file to write" };
         Option<bool> force = Options.Force();
         return new DocumentedCommand(
