@@ -23,9 +23,9 @@ internal sealed class VroomPlaces
         }
 
         ILookup<int, GeoPoint?> used = (from item in items
-                    from field in Fields
-                    where item[field + "_index"] is not null
-                    select (Row: (int)item[field + "_index"]!, At: PointOf(item[field])))
+                                        from field in Fields
+                                        where item[field + "_index"] is not null
+                                        select (Row: (int)item[field + "_index"]!, At: PointOf(item[field])))
                         .ToLookup(u => u.Row, u => u.At);
         IsDrawn = used.Count == 0 || used.Any(row => row.All(at => at is null));
         HashSet<GeoPoint> taken = [];
