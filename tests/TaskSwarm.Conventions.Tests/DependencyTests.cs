@@ -7,6 +7,11 @@ namespace TaskSwarm.Conventions.Tests;
 
 public sealed class DependencyTests
 {
+    /// <summary>Project files by project name.</summary>
+    private static readonly Dictionary<string, string> ProjectFiles =
+        Directory.GetFiles(Source.At("src"), "*.csproj", SearchOption.AllDirectories)
+            .ToDictionary(f => Path.GetFileNameWithoutExtension(f));
+
     /// <summary>Allowed project references. Siblings above the kernel never reference each other, nor do scenario
     /// kinds.</summary>
     [Theory]
@@ -110,15 +115,10 @@ public sealed class DependencyTests
         "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web", "TaskSwarm.Workflow",
     ]);
 
-    private static IEnumerable<string> Projects() => Files().Keys.Order(StringComparer.Ordinal);
-
-    /// <summary>Project files by project name.</summary>
-    private static Dictionary<string, string> Files() =>
-        Directory.GetFiles(Source.At("src"), "*.csproj", SearchOption.AllDirectories)
-            .ToDictionary(f => Path.GetFileNameWithoutExtension(f));
+    private static IEnumerable<string> Projects() => ProjectFiles.Keys.Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> References(string project, string kind) =>
-        XDocument.Load(Files()[project])
+        XDocument.Load(ProjectFiles[project])
             .Descendants(kind)
             .Select(e => e.Attribute("Include")!.Value)
             .Order(StringComparer.Ordinal);

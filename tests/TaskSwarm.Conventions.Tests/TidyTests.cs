@@ -60,6 +60,8 @@ public sealed partial class TidyTests
                 found.AddRange(file.Lines
                     .Select((line, i) => (line, Number: i + 1))
                     .Where(l => l.line.Contains(word, StringComparison.Ordinal))
+                    // The result of a run's ending is not that of a task.
+                    .Where(l => !l.line.Contains("ending" + word, StringComparison.OrdinalIgnoreCase))
                     .Select(l => $"{file.Name}:{l.Number}: '{word}' is banned: {instead}"));
             }
         }

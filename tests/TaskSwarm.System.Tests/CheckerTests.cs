@@ -6,6 +6,7 @@ using Xunit;
 namespace TaskSwarm.System.Tests;
 
 /// <summary>Plans that the program executed, validated by the public checker.</summary>
+[Trait("Category", "Long")]
 public sealed class CheckerTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;

@@ -78,6 +78,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Few))]
     public void Another_seed_makes_another_run_and_another_process_the_same(string scenario)
     {
