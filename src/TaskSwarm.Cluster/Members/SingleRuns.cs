@@ -65,7 +65,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ILogger log)
             {
                 if (current.Stop.IsCancellationRequested)
                 {
-                    // If the client comes back, restarting the run.
+                    // If the client comes back, the run is restarted.
                     _current = null;
                     return;
                 }
