@@ -217,9 +217,14 @@ public abstract class ScenarioReading
                 Place, "", Invariant($"{agents.Count} agents"), Invariant($"at most {ScenarioLimits.Agents}"));
         }
 
-        RequireUniqueNames([(new("", Place, ""), agents.Where(a => !a.IsEnvironment).Select(a => a.Name))]);
-        var seen = new HashSet<string>(StringComparer.Ordinal);
-        string?[] names = [.. agents.Select(a => !a.IsEnvironment && seen.Add(a.Name) ? a.Name : null)];
+        string?[] names = [.. agents.Select(agent => agent.IsEnvironment ? null : agent.Name)];
+        if (!RequireUniqueNames([(new("", Place, ""), names.OfType<string>())]))
+        {
+            // With the first agent of each name, the other sections can still be checked.
+            var seen = new HashSet<string?>(StringComparer.Ordinal);
+            names = [.. names.Select(name => seen.Add(name) ? name : null)];
+        }
+
         var roster = new Roster(names, _problems);
         SupervisionPolicy supervision = _common.Supervision.ToPolicy();
         var squads = new SquadPlan(_common.Squads, supervision, _problems);
