@@ -150,10 +150,8 @@ internal static class FlightPlanner
             return null;
         }
 
-        (InteractionGraph? graph, string? expected) = control.Graph.Value.MakeForMessages(slots);
-        if (graph is null)
+        if (scenario.MakeGraph(control.Graph, slots, "slots") is not InteractionGraph graph)
         {
-            scenario.Problem(control.Graph.Problem($"a graph over {slots} slots", expected!));
             return null;
         }
 
