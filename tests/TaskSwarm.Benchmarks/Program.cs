@@ -105,6 +105,11 @@ if (name == StrategyGrowthWorkload.Name)
     return StrategyGrowthWorkload.Run(args);
 }
 
+if (name == RegretWorkload.Name)
+{
+    return RegretWorkload.Run(Option, Number);
+}
+
 if (name == BiddingWorkload.Name)
 {
     return BiddingWorkload.Run(Option("--benchmarks"));

@@ -130,7 +130,7 @@ internal static class WarmStart
             AllocationObjective weights = problem.Objective;
             double end = start + problem.Duration[agent, task];
             double price = weights.Cost * problem.Cost[agent, task];
-            double loss = (weights.Tardiness * Math.Max(0, end - tasks[task].Due.Micros) / 1e6)
+            double loss = (weights.Tardiness * tasks[task].Weight * Math.Max(0, end - tasks[task].Due.Micros) / 1e6)
                 + (weights.Response * end / 1e6) - (weights.Worth * PlacementBid.Worth(tasks[task], start));
             return byEnd ? (end, price) : (price + loss, end);
         }

@@ -84,7 +84,7 @@ internal sealed partial class MipModel
             WhenPlaced(_model.Add(late >= _finish![t] - due), t);
             TaskPlacement p = _start.Placements[t];
             _model.AddHint(late, p.IsPlaced ? Math.Max(0, Relative(p.End.Micros) - due) : 0);
-            Objective.Add(o.Tardiness * SecondsPerUnit, late, 0, most);
+            Objective.Add(o.Tardiness * task.Weight * SecondsPerUnit, late, 0, most);
         }
 
         if (o.Response > 0)
@@ -167,9 +167,10 @@ internal sealed partial class MipModel
             return;
         }
 
-        LinearExpr[] loads = [.. Enumerable.Range(0, _groups.Count).Select(WorkOf)];
+        long Earlier(int group) => _problem.Agents[_groups[group][0]].Load.Micros / _unit;
+        LinearExpr[] loads = [.. Enumerable.Range(0, _groups.Count).Select(g => WorkOf(g) + Earlier(g))];
         long sum = Enumerable.Range(0, _groups.Count)
-            .Sum(g => TasksOf(g).Sum(t => Length(g, t) * _problem.Tasks[t].Slots));
+            .Sum(g => Earlier(g) + TasksOf(g).Sum(t => Length(g, t) * _problem.Tasks[t].Slots));
         IntVar most = _model.NewIntVar(0, sum, "most");
         foreach (LinearExpr load in loads)
         {

@@ -181,7 +181,7 @@ internal sealed partial class MipModel
     private static bool IsAlike(AllocationProblem problem, int first, int second, bool travels, bool anyFreeFrom)
     {
         (AllocationAgent a, AllocationAgent b) = (problem.Agents[first], problem.Agents[second]);
-        return a.Skills == b.Skills && a.Slots == b.Slots && a.Budget.Equals(b.Budget)
+        return a.Skills == b.Skills && a.Slots == b.Slots && a.Budget.Equals(b.Budget) && a.Load == b.Load
             && a.MaxTasks == b.MaxTasks && a.BytesPerSecond.Equals(b.BytesPerSecond)
             && (anyFreeFrom || a.FreeFrom.SequenceEqual(b.FreeFrom))
             && (!travels || (a.Place == b.Place && a.Home == b.Home && a.Speed.Equals(b.Speed)))

@@ -99,7 +99,11 @@ internal sealed class MachineDecoder : IDecoder
         Array.Fill(_agent, -1);
         Array.Clear(_count);
         Array.Clear(_used);
-        Array.Clear(_load);
+        for (int agent = 0; agent < _agents; agent++)
+        {
+            _load[agent] = _problem.Agents[agent].Load.Micros;
+        }
+
         foreach (int task in order)
         {
             long ready = ReadyAt(task);

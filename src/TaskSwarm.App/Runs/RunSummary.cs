@@ -42,7 +42,10 @@ internal static class RunSummary
         console.WriteLine();
         WriteFacts(
             console,
-            [Kind(result), .. Work(result), .. Asked(result), Time(report, withSpeed: false), .. Ended(result)]);
+            [
+                Kind(result), .. Settings(result.Simulation), .. Work(result), .. Asked(result),
+                Time(report, withSpeed: false), .. Ended(result),
+            ]);
         MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
         WriteFacts(console, Identity(report));
         WriteViolations(console, result);
@@ -167,7 +170,8 @@ internal static class RunSummary
         string lookahead = Readable.Time(result.Simulation.Network.Lookahead.Seconds);
         return
         [
-            Kind(result), .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
+            Kind(result), .. Settings(result.Simulation),
+            .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
             ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Asked(result),
             Time(report, withSpeed: true), .. Ended(result),
             ("work", $"{Readable.Of(result.Events, "event")} ({Readable.Short(perSecond)}/s), "
@@ -180,6 +184,20 @@ internal static class RunSummary
 
     private static Fact Kind(RunResult result) => ("kind", Markup.Escape(
         $"{result.Simulation.Kind}, strategy {result.Simulation.Strategy}, seed {result.Simulation.Seed}"));
+
+    /// <summary>What the run aimed at and how soon it notices a failure: unless stated, both follow from the tasks.
+    /// </summary>
+    private static Fact[] Settings(Simulation simulation)
+    {
+        string[] settings =
+        [
+            .. simulation.Objective is string objective ? [$"objective {Markup.Escape(objective)}"] : (string[])[],
+            .. simulation.FailureNoticedWithin is { } within
+                ? [$"a failure is noticed within {Readable.Time(within.Seconds)}"]
+                : (string[])[],
+        ];
+        return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];
+    }
 
     /// <summary>Tasks and failures, if the run had any.</summary>
     private static IEnumerable<Fact> Work(RunResult result) =>

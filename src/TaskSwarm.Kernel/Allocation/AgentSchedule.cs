@@ -43,7 +43,7 @@ public sealed class AgentSchedule
     /// <summary>Number of scheduled tasks.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Total scheduled work.</summary>
+    /// <summary>Total scheduled work, and <see cref="AllocationAgent.Load"/>.</summary>
     public long Load { get; private set; }
 
     /// <summary>The sum of <see cref="AllocationProblem.Need"/> over its tasks.</summary>
@@ -96,7 +96,7 @@ public sealed class AgentSchedule
 
     internal void Clear()
     {
-        (Last, Count, Used, Load) = (-1, 0, 0, 0);
+        (Last, Count, Used, Load) = (-1, 0, 0, _self.Load.Micros);
         _busy?.Clear();
         for (int s = 0; s < _slots.Length; s++)
         {

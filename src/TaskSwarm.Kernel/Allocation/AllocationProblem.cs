@@ -130,6 +130,9 @@ public sealed record AllocationAgent(AgentId Id, string Name)
     /// </summary>
     public double Limit => Budget + (1e-9 * Math.Max(1, Math.Abs(Budget)));
 
+    /// <summary>Work that it has done or keeps, which counts for <see cref="AllocationObjective.Imbalance"/>.</summary>
+    public SimDuration Load { get; init; }
+
     /// <summary>Maximum number of tasks: the bundle limit of CBBA.</summary>
     public int MaxTasks { get; init; } = int.MaxValue;
 
@@ -169,6 +172,9 @@ public sealed record AllocationTask(TaskId Id, string Name)
 
     /// <summary>Due date: later completion is tardy.</summary>
     public SimTime Due { get; init; } = SimTime.Never;
+
+    /// <summary>What a second of its tardiness counts; above 0.</summary>
+    public double Weight { get; init; } = 1;
 
     /// <summary>Latest allowed completion.</summary>
     public SimTime Deadline { get; init; } = SimTime.Never;
@@ -224,7 +230,7 @@ public sealed record AllocationObjective
     /// <summary>Weight of the makespan in seconds: until all tasks are done and all agents are home.</summary>
     public double Makespan { get; init; }
 
-    /// <summary>Weight of sum(max(end - due, 0)) in seconds.</summary>
+    /// <summary>Weight of sum(<see cref="AllocationTask.Weight"/> * max(end - due, 0)) in seconds.</summary>
     public double Tardiness { get; init; }
 
     /// <summary>Weight of sum(end - release) in seconds.</summary>
@@ -254,7 +260,7 @@ public sealed record AllocationObjective
     /// <param name="task">The task.</param>
     /// <param name="end">When it ends, in microseconds.</param>
     public double AddDelay(double sum, AllocationTask task, double end) =>
-        sum + (Tardiness * (Math.Max(0, end - task.Due.Micros) / 1e6))
+        sum + (Tardiness * task.Weight * (Math.Max(0, end - task.Due.Micros) / 1e6))
             + (Response * ((end - task.Release.Micros) / 1e6));
 
     /// <summary>Adds <see cref="AddDelay"/> to a sum, and subtracts the weighted value of the task.</summary>

@@ -59,6 +59,12 @@ public sealed record Simulation
     /// <summary>How the run handles a bug in an agent.</summary>
     public ErrorPolicy OnError { get; init; } = ErrorPolicy.Escalate;
 
+    /// <summary>What the strategy minimises, in words for the summary; null if the kind does not say.</summary>
+    internal string? Objective { get; init; }
+
+    /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
+    internal SimDuration? FailureNoticedWithin { get; init; }
+
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 

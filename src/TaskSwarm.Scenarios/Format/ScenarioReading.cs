@@ -48,6 +48,7 @@ public abstract class ScenarioReading
     private readonly AllocationSection _allocation;
     private readonly ScenarioContext _context;
     private readonly Problems _problems;
+    private SimDuration? _failureNoticedWithin;
 
     private protected ScenarioReading(ScenarioHead head, ScenarioContext context)
     {
@@ -99,6 +100,24 @@ public abstract class ScenarioReading
         }
         return Allocation;
     }
+
+    /// <summary>Lets the heartbeat follow the work, unless the scenario states it; see
+    /// <see cref="DefaultHeartbeat.For"/>. Kinds call this before they read <see cref="Allocation"/>, with the tasks
+    /// that the run started with.</summary>
+    /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
+    internal AllocationSettings ForWork(IEnumerable<SimDuration> work, SimDuration span, SimDuration? window)
+    {
+        SimDuration heartbeat = _allocation.Heartbeat ?? DefaultHeartbeat.For(work, span, window);
+        Allocation = Allocation with { ContractNet = Allocation.ContractNet with { Heartbeat = heartbeat } };
+
+        // Leases are checked once in a heartbeat.
+        _failureNoticedWithin = Allocation.ContractNet.Lease + heartbeat;
+        return Allocation;
+    }
+
+    /// <summary>What the strategy minimises, in words for the summary. Kinds set it before <see cref="Assemble"/>.
+    /// </summary>
+    internal string? ObjectiveText { get; set; }
 
     /// <summary>The award rule of the strategy. Stateless: agents may share it.</summary>
     public IAwardRule AwardRule => Strategies.CreateAwardRule(Allocation.Strategy.Name, Allocation.Options);
@@ -252,6 +271,8 @@ public abstract class ScenarioReading
             Squads = squads.Specs,
             Faults = plan.Faults,
             OnError = _common.OnError,
+            Objective = ObjectiveText,
+            FailureNoticedWithin = _failureNoticedWithin,
             CreateMonitors = Allocation.ContractNet.Directory is { } directory
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,

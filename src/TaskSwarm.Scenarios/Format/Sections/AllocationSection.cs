@@ -9,8 +9,8 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 internal sealed record AllocationSection(
     [Field("task allocation strategy")] Located<string> Strategy,
     [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
-    [Field("heartbeat interval of agents that hold tasks", Above = "0s", Default = "1s")]
-    SimDuration Heartbeat,
+    [Field("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
+    SimDuration? Heartbeat,
     [Field("missed heartbeats after which an agent counts as failed", Min = 1, Max = 1000, Default = 3)]
     int MissedHeartbeats,
     [Field(
@@ -87,7 +87,7 @@ internal sealed record AllocationSection(
         new ContractNetOptions
         {
             ReplyWithin = ReplyWithin.Value,
-            Heartbeat = Heartbeat,
+            Heartbeat = Heartbeat ?? DefaultHeartbeat.Shortest,
             MissedHeartbeats = MissedHeartbeats,
             MaxReannouncements = MaxReannouncements ?? new ContractNetOptions().MaxReannouncements,
             KeepsPossibleTasks = MaxReannouncements is null,

@@ -91,6 +91,6 @@ internal sealed record AcceleratorSection(
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class KnownModelAttribute() : FieldAttribute("a public model with the same shape")
 {
-    protected override Shape? ShapeOf(Type type) =>
+    protected internal override Shape? ShapeOf(Type type) =>
         type == typeof(ModelShape) ? Scenarios.Format.Shape.Choice([.. ModelShape.Known]) : null;
 }
