@@ -25,6 +25,10 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         Waiting,
         Serving,
         Returning,
+
+        /// <summary>On the way home after it has lost its last stop. Its route starts where it is, so that it can turn
+        /// again.</summary>
+        Retreating,
     }
 
     public RouteSteps Steps { get; } = new(plan.Fleet[index], bidder.Route);
@@ -36,6 +40,9 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
     public Stop? Goal => _skipsStop ? null : Current;
 
     public bool IsIdle => _mode == Mode.Idle;
+
+    /// <summary>Whether its route starts only after what it is doing now.</summary>
+    public bool IsCommitted => _mode is not (Mode.Idle or Mode.Retreating);
 
     public bool IsReturning => _mode == Mode.Returning;
 
@@ -61,6 +68,11 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
     public void GoOn(AgentContext context)
     {
         long now = context.Now.Micros;
+        if (_mode == Mode.Retreating && Route.Count > 0 && bidder.OpenRound == 0)
+        {
+            StopHere(context);
+        }
+
         while (IsIdle && bidder.OpenRound == 0 && !IsResting(context))
         {
             if (Route.IsTourOver)
@@ -119,29 +131,34 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
             case Mode.Serving:
                 EndService(context);
                 break;
-            case Mode.Returning:
+            case Mode.Returning or Mode.Retreating:
                 ArriveHome(context);
                 break;
         }
     }
 
-    /// <summary>Moves the start time of an idle vehicle's route to now.</summary>
+    /// <summary>Moves the start of the route to here and now, unless the vehicle is committed.</summary>
     public void AdvanceTo(long now)
     {
-        if (IsIdle && bidder.OpenRound == 0 && Route.Start.Time < now)
+        if (!IsCommitted && bidder.OpenRound == 0 && Route.Start.Time < now)
         {
-            bidder.StartFrom(Route.Start with { Time = now });
+            bidder.StartFrom(IsIdle ? Route.Start with { Time = now } : StartAt(now));
         }
     }
 
-    /// <summary>Drives on to the current stop without serving it, since its load has gone to another vehicle.</summary>
-    public void SkipStop()
+    /// <summary>Gives up the current stop, whose load has gone to another vehicle, and turns as soon as it can.
+    /// </summary>
+    public void SkipStop(AgentContext context)
     {
         _skipsStop = true;
         Route.StartFrom(Steps.Skipping(Current!.Value, _mode == Mode.Waiting ? _arrived : _odometer.Arrival));
         if (_mode == Mode.Waiting)
         {
             LeaveStop();
+        }
+        else if (CanTurnBefore(Current.Value.Place))
+        {
+            StopHere(context);
         }
     }
 
@@ -197,6 +214,19 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         context.Send(FleetDirectory.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
 
     private static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
+
+    /// <summary>A matrix has no times from the middle of a road.</summary>
+    private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
+
+    private RouteStart StartAt(long now) =>
+        Route.Start with { Place = _odometer.PositionAt(now), Time = now, Driven = _odometer.DrivenAt(now) };
+
+    private void StopHere(AgentContext context)
+    {
+        EndLeg(context);
+        LeaveStop();
+        bidder.StartFrom(StartAt(context.Now.Micros));
+    }
 
     /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
     /// it fires, the next action is determined again.</summary>
@@ -336,7 +366,7 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         long used = _odometer.Driven + rest.Millimetres - _odometer.Charged;
         long time = IsReturning
             ? _odometer.Arrival + (Route.Start.InDepot ? _spec.TurnaroundAfter(used) : 0)
-            : RouteSteps.EndOfService(Current!.Value, _odometer.Arrival);
+            : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
         bidder.StartFrom(Route.Start with { Time = time });
     }
 
@@ -407,8 +437,13 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
     private void DriveHome(AgentContext context)
     {
         cargo.Carried = Route.Start.Load;
-        BeginLeg(context, Mode.Returning, Route.Start.Place, Steps.Home);
-        bidder.StartFrom(Steps.AtHome(_odometer.Leg, _odometer.Arrival, _odometer.Charged));
+        bool mayTurn = _skipsStop && Route.Count == 0 && CanTurnBefore(Steps.Home);
+        BeginLeg(context, mayTurn ? Mode.Retreating : Mode.Returning, Route.Start.Place, Steps.Home);
+        if (IsReturning)
+        {
+            StartAtHome();
+        }
+
         if (Route.Count > 0)
         {
             GiveUpWhatIsLate(context);
@@ -420,8 +455,17 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         }
     }
 
+    private void StartAtHome() => bidder.StartFrom(Steps.AtHome(
+        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged));
+
     private void ArriveHome(AgentContext context)
     {
+        if (_mode == Mode.Retreating)
+        {
+            bidder.AbandonRound();
+            StartAtHome();
+        }
+
         EndLeg(context);
         context.Emit(new TourEnded(_odometer.Driven));
         (_mode, _isAtEnd) = (Mode.Idle, !Route.Start.InDepot);

@@ -40,6 +40,9 @@ internal sealed class Odometer(Vec3 depot)
         return new Trip(Leg.Millimetres - LengthAt(now), (long)(Leg.FreeMicros * share * slowdown));
     }
 
+    /// <summary>Length of the tour up to a time of the current leg, millimetres.</summary>
+    public long DrivenAt(long now) => Driven + (IsMoving ? LengthAt(now) : 0);
+
     public Vec3 PositionAt(long now) => !IsMoving ? _standing
         : now >= Arrival ? Leg.To
         : Leg.From + (ShareAt(now) * (Leg.To - Leg.From));

@@ -87,7 +87,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
             bidder.AbandonRound();
             if (driver.IsHeadingFor(request))
             {
-                driver.SkipStop();
+                driver.SkipStop(context);
             }
 
             Unload(plan.Requests[request]);

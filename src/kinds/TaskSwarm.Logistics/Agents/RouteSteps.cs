@@ -65,14 +65,13 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         Duty = DutyWithout(stop),
     };
 
-    /// <summary>The start after the leg to <see cref="Home"/>. From an end outside its depot the vehicle goes on as on
-    /// tour, if it gets another request.</summary>
-    public RouteStart AtHome(RoadLeg leg, long arrival, long charged)
+    /// <summary>The start at <see cref="Home"/>, after a tour of a length in millimetres. From an end outside its depot
+    /// the vehicle goes on as on tour, if it gets another request.</summary>
+    public RouteStart AtHome(Vec3 home, long arrival, long length, long charged)
     {
-        long length = Start.Driven + leg.Millimetres;
         RouteStart next = EndsInDepot
-            ? new(leg.To, arrival + spec.TurnaroundAfter(length - charged), LoadVector.Zero, 0, InDepot: true)
-            : new(leg.To, arrival, LoadVector.Zero, length, InDepot: false) { Charged = charged };
+            ? new(home, arrival + spec.TurnaroundAfter(length - charged), LoadVector.Zero, 0, InDepot: true)
+            : new(home, arrival, LoadVector.Zero, length, InDepot: false) { Charged = charged };
         return next with { Duty = Start.Duty is { } log ? log with { Back = arrival } : null };
     }
 

@@ -153,7 +153,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
         _bidder.AbandonRound();
         if (_driver.IsFetching(id))
         {
-            _driver.SkipStop();
+            _driver.SkipStop(context);
         }
 
         _bidder.Drop(id);
@@ -197,7 +197,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
     /// route a vehicle waits for the result.</summary>
     private bool IsClosedTo(RoundCall call, long now) => call switch
     {
-        ReportRoute => IsClosed(now) || (!_driver.IsIdle && _bidder.Route.Start.Time - now < ClosingMicros),
+        ReportRoute => IsClosed(now) || (_driver.IsCommitted && _bidder.Route.Start.Time - now < ClosingMicros),
         FollowRoute => _recovery.AwaitsClearance,
         _ => IsClosed(now),
     };
