@@ -202,6 +202,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private long _millimetres;
     private SimDuration _driving;
     private Vec3 _position;
+    private SimTime _reached;
 
     /// <summary>Whether its tour has begun, and it is still at its start.</summary>
     public bool IsLoading => _tours is [.., [_]] && _position == vehicle.Depot;
@@ -209,8 +210,13 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     /// <summary>When the vehicle broke down last.</summary>
     public SimTime BrokeDown { get; set; } = SimTime.Never;
 
-    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => _tours.Select(
-        (stops, i) => new DrivenTour(vehicle.Name, number, i + 1, CostOf(stops), [.. stops.Select(toStop)]));
+    /// <summary>Whether it broke down at a stop that it had reached but not served, and has not driven since.
+    /// </summary>
+    private bool IsLostAtStop => _millimetres > 0 && BrokeDown >= _reached && BrokeDown < SimTime.Never;
+
+    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => _tours
+        .Select(stops => stops == _tours[^1] && IsLostAtStop ? [.. stops, WithWay(EndAt(BrokeDown))] : stops)
+        .Select((stops, i) => new DrivenTour(vehicle.Name, number, i + 1, CostOf(stops), [.. stops.Select(toStop)]));
 
     public void Begin(SimTime at)
     {
@@ -235,7 +241,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         SimTime until = BrokeDown > leg.Departed ? SimTime.Min(BrokeDown, ended) : ended;
         _millimetres += leg.Millimetres;
         _driving += until - leg.Departed;
-        _position = leg.To;
+        (_position, _reached) = (leg.To, ended);
         _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
     }
 
@@ -249,7 +255,12 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         Add(new DiaryStop(kind, -1, _position, from, from, until, default) { Label = label });
     }
 
-    public void End(SimTime at) => Add(new DiaryStop(RouteStopKind.End, -1, _position, at, at, at, default));
+    public void End(SimTime at) => Add(EndAt(at));
+
+    private DiaryStop EndAt(SimTime at) => new(RouteStopKind.End, -1, _position, at, at, at, default);
+
+    private DiaryStop WithWay(DiaryStop stop) =>
+        stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving };
 
     private double CostOf(List<DiaryStop> stops) => vehicle.CostOf(
         1, stops.Sum(s => s.Millimetres), (stops[^1].Served - stops[0].Arrived).Micros,
@@ -257,7 +268,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
 
     private void Add(DiaryStop stop)
     {
-        _tours[^1].Add(stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving });
+        _tours[^1].Add(WithWay(stop));
         (_millimetres, _driving) = (0, default);
     }
 }
