@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "909749d6965f313ac0e472650e9fea11";
+    private const string CouriersDigest = "e1cbf20c30b0b4659daa33c51a8681f1";
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 

@@ -14,6 +14,9 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private readonly SortedSet<int> _withoutRoom = [];
     private readonly SortedSet<int> _replacing = [];
     private readonly SortedSet<int> _kept = [];
+
+    /// <summary>Requests that have lost their holder during a call, and wait for its end.</summary>
+    private readonly SortedSet<int> _returned = [];
     private readonly bool _callsTogether;
     private int _planned;
     private string _strategy;
@@ -111,6 +114,16 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override void Settle(AgentContext context)
     {
+        while (_returned.Count > 0 && !ContractNet.IsCalling)
+        {
+            var id = new TaskId(_returned.Min);
+            _returned.Remove(id.Number);
+            if (_fleet.IsHeldBy(id.Number, AuctionState.Nobody) && !ContractNet.IsPutOff(id))
+            {
+                ContractNet.CallFor(context, id);
+            }
+        }
+
         while (_waiting.Count > 0 && (_callsTogether || !ContractNet.IsCalling)
             && (!_session.IsOpen || _plan.Router is not null))
         {
@@ -132,7 +145,8 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     protected override void OnReleased(AgentContext context, TaskSpec task) => _waiting.Enqueue(task.Id.Number);
 
     /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
-    public bool CallsAtOnce(AgentContext context, TaskSpec task) => _plan.Router is null;
+    public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
+        _plan.Router is null && !_returned.Contains(task.Id.Number);
 
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
@@ -280,6 +294,11 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
         _replacing.Remove(task.Id.Number);
+        if (lastHolder != AgentId.None && !_callsTogether && ContractNet.IsCalling)
+        {
+            _returned.Add(task.Id.Number);
+        }
+
         TaskSpec revised = task;
         if (lastHolder != AgentId.None && _fleet.IsAboard(lastHolder, task.Id.Number))
         {
