@@ -119,6 +119,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             return null;
         }
 
+        FitHeartbeat(scenario, found);
         AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
             ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
             : scenario.Allocation;
@@ -142,6 +143,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
+        scenario.ObjectiveText = ObjectiveOf(plan, scenario.IsByAwardRule);
         var background = Background.Read(scenario, scenario.Sections.Background);
         return scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan))) with
         {
@@ -156,6 +158,38 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
     }
+
+    /// <summary>A request keeps a vehicle busy for its service and the straight way from its pickup or the nearest
+    /// depot. Requests that forks have added do not count.</summary>
+    private static void FitHeartbeat(ScenarioReading<LogisticsSections> scenario, LogisticsInput found)
+    {
+        TransportRequest[] requests =
+            [.. found.Requests.Take(scenario.CountAtStart(nameof(LogisticsSections.Requests), found.Requests.Count))];
+        VehicleSpec[] byDepot = [.. found.Fleet.DistinctBy(v => v.Depot)];
+        var depots = new PointTree(byDepot.Select(v => v.Depot));
+        SimDuration WorkOf(TransportRequest request)
+        {
+            VehicleSpec near = byDepot[depots.Nearest((request.Pickup ?? request.Delivery).Place).First().Point];
+            long way = near.StraightTrip(request.Pickup?.Place ?? near.Depot, request.Delivery.Place).Micros;
+            return new SimDuration(way + (request.Pickup?.ServiceMicros ?? 0) + request.Delivery.ServiceMicros);
+        }
+
+        long? window = requests.Where(HasWindow).Min(r => (long?)(FirstDueOf(r) - r.ReleaseMicros));
+        scenario.ForWork(
+            requests.Select(WorkOf), new SimDuration(requests.Select(r => r.ReleaseMicros).DefaultIfEmpty().Max()),
+            window is { } micros ? new SimDuration(Math.Max(0, micros)) : null);
+    }
+
+    private static long FirstDueOf(TransportRequest request) =>
+        Math.Min(request.Delivery.Window.Due, (request.Pickup ?? request.Delivery).Window.Due);
+
+    private static bool HasWindow(TransportRequest request) => FirstDueOf(request) < TimeWindow.Latest;
+
+    /// <summary>Null where nothing but a batch rule decides, which need not look at the cost.</summary>
+    private static string? ObjectiveOf(FleetPlan plan, bool isByBids) =>
+        !isByBids && plan.Router is null && plan.Reauction.Rounds == 0 ? null
+        : plan.Requests.Any(HasWindow) ? "cost within the time windows"
+        : "cost";
 
     private static IRouter? RouterOf(ScenarioReading scenario, LogisticsInput found)
     {
