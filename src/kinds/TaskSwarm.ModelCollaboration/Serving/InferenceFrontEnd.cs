@@ -24,6 +24,9 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     private readonly SortedDictionary<int, (int Agreed, int Asked)> _record = [];
     private readonly SortedSet<int> _distrusted = [];
     private readonly SortedSet<int> _done = [];
+
+    /// <summary>The awards that an open call may be older than, in order.</summary>
+    private readonly List<(SimTime At, int Member)> _awards = [];
     private int _next;
 
     public InferenceFrontEnd(EnsemblePlan plan, IAwardRule rule, int self)
@@ -169,7 +172,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
         int number = _plan.RequestOf(task.Id);
-        OpenRequest open = _open[number];
+        OpenRequest open = _open[number] = _open[number] with { CalledAt = context.Now };
         bool MayCall(AgentId member) => MayAsk(open, member) && !Net.IsFailed(member);
         IEnumerable<AgentId> members = _plan.Panels?.ToCall(_front, number, Net.CalledFor(task.Id).Count, MayCall)
             .Append(context.Self).Distinct().Order().AsEnumerable() ?? _plan.Members;
@@ -186,8 +189,30 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
             : new InferenceInput(open.Image, winner.Index == _self ? 0 : _plan.Options.CaseBytes);
     }
 
+    /// <summary>A bid does not know the awards made since its call, so the wait behind them is added to it.</summary>
+    public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
+    {
+        SimTime called = _open[_plan.RequestOf(task.Id)].CalledAt;
+        Dictionary<int, SimTime> busyUntil = [];
+        foreach ((SimTime at, int member) in _awards.Skip(_awards.FindLastIndex(award => award.At < called) + 1))
+        {
+            busyUntil[member] = SimTime.Max(at, busyUntil.GetValueOrDefault(member))
+                + ModelPlan.TimeOf(_plan.OperationsPerImage(member), _plan.Traits[member].Speed);
+        }
+
+        double WaitAt(AgentId member) =>
+            Math.Max(0, (busyUntil.GetValueOrDefault(member.Index) - context.Now).Seconds);
+        double perSecond = _plan.Options.Weights.Latency;
+        Bid[] updated = [.. bids.Select(bid => bid with { Cost = bid.Cost + (perSecond * WaitAt(bid.Bidder)) })];
+        return LowestCost.Best(updated) is { } best
+            ? AwardDecision.Award(bids.First(bid => bid.Bidder == best.Bidder))
+            : null;
+    }
+
     public void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
+        _awards.RemoveRange(0, _awards.TakeWhile(award => context.Now - award.At > _plan.Net.ReplyWithin).Count());
+        _awards.Add((context.Now, winner.Bidder.Index));
         if (winner.Bidder.Index != _self)
         {
             int number = _plan.RequestOf(task.Id);
@@ -309,6 +334,9 @@ internal sealed record OpenRequest(int Image, SimTime Came, ImmutableArray<float
 {
     /// <summary>Whether the front end's own member predicts first and has not been asked yet.</summary>
     public bool IsFresh { get; init; }
+
+    /// <summary>When members were last called for it.</summary>
+    public SimTime CalledAt { get; init; }
 
     /// <summary>Energy of predictions and transmissions, J.</summary>
     public double Energy { get; init; }

@@ -26,6 +26,19 @@ public sealed class ServingTests
         run.Metric("serving.offloaded.ratio").ShouldBe(offloaded);
     }
 
+    /// <summary>A prediction takes most of a second, and all cases arrive before the first bid.</summary>
+    [Fact]
+    public void Thirty_two_cases_at_once_go_to_eight_equal_members_four_each()
+    {
+        const string model = "hidden: [], images: 10, speed: 0.00002";
+        const string members = $"[{{ name: desk, {model}, cases: {{ count: 32, rate: 1000000 }} }},"
+            + $" {{ name: server, count: 7, {model} }}]";
+
+        var run = CollaborationRun.RunProtocol("serving", members, "weights: { accuracy: 0 }");
+
+        run.Of<TaskAwarded>().CountBy(award => award.Winner).Select(won => won.Value).ShouldBe(Enumerable.Repeat(4, 8));
+    }
+
     [Theory]
     [InlineData("opinions: 1", "", 7)]
     [InlineData("opinions: 1", "allocation: { directory: none }", 36)]
