@@ -5,7 +5,8 @@ description: Twelve drones take off, form a vee in gusty wind, lose a drone and 
 seed: 42
 duration: 180s
 network: { latency: 20ms, jitter: 5ms, loss: 0.5%, bandwidth: 10Mbit/s, range: 600m }
-allocation: { replyWithin: 300ms, heartbeat: 500ms, missedHeartbeats: 3 }
+# plain: slot by slot to the lowest bid, which makes drone-02 the leader
+allocation: { rule: plain, replyWithin: 300ms, heartbeat: 500ms, missedHeartbeats: 3 }
 
 drones:
   count: 12

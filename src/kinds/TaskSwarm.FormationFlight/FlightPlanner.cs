@@ -7,7 +7,7 @@ internal static class FlightPlanner
 {
     /// <summary>Up to so many drones, all are called for each slot by default; by a strategy that decides batches,
     /// up to the larger number.</summary>
-    private const int MostCalled = 16;
+    public const int MostCalled = 16;
     private const int MostCalledInBatches = 200;
 
     /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>

@@ -121,10 +121,16 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         };
     }
 
-    /// <summary>The strategy's ground station: the contract nets award call by call, other strategies in
-    /// batches.</summary>
+    /// <summary>The strategy's ground station: other strategies and the contract net of a small fleet decide in
+    /// batches, the other contract nets call by call.</summary>
     private static Func<GroundAgent> GroundOf(ScenarioReading scenario, FlightPlan plan, ContractNetOptions options)
     {
+        if (scenario.Allocation is { Strategy.Name: "contract-net", Options.Rule: not StrategyOptions.PlainRule }
+            && plan is { Call: SlotCall.All, Drones.Count: <= FlightPlanner.MostCalled })
+        {
+            return () => new GroundAgent(plan, options, new JointAwards());
+        }
+
         if (scenario.IsByAwardRule)
         {
             IAwardRule rule = scenario.AwardRule;

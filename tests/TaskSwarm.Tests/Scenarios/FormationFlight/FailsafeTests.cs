@@ -132,6 +132,7 @@ public sealed class FailsafeTests
     public void Drones_above_each_other_and_above_a_house_land_next_to_it()
     {
         var flown = FlownMission.Of("""
+            allocation: { rule: plain }
             drones: { count: 4 }
             obstacles: [{ name: house, box: [35, -5, 0], to: [45, 5, 10] }]
             formations: { tower: { shape: custom, offsets: [[0, 0, 0], [0, 0, 6], [0, 0, 12], [0, 0, 18]] } }
