@@ -1,0 +1,68 @@
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Random;
+
+namespace TaskSwarm.Regret;
+
+/// <summary>
+/// A mission of four to ten drones: two formations, or a search. The loss is the time that it takes in seconds, plus
+/// penalties for missed slots, fallen drones and area that was not searched.
+/// </summary>
+internal sealed class FormationRegret : RegretKind
+{
+    private const double PerMishap = 100;
+    private const double ForWholeArea = 1000;
+
+    private static readonly string[] Shapes = ["vee", "line", "column", "circle", "grid"];
+
+    public override string Name => "formation-flight";
+
+    public override IReadOnlyList<string> Rules => [Plain, "static", "priority", "load-balancing"];
+
+    protected override RegretCase Draw(int seed, RandomStream random)
+    {
+        (bool isSearch, bool isScattered, bool hasLoss) = (seed % 3 == 0, seed / 3 % 2 == 1, seed / 6 % 2 == 1);
+        int drones = Between(random, 4, isSearch ? 6 : 10);
+        string start = isScattered ? Text($"scatter: {Between(random, 60, 150)}m") : "spacing: 6m";
+        string crash = Text(
+            $"{{ at: {Between(random, 5, 15)}s, crash: drone-{Between(random, 1, drones):00}, permanent: true }}");
+        string text = Text($$"""
+            taskswarm: 1
+            kind: formation-flight
+            name: mission
+            seed: {{seed}}
+            duration: 10min
+            drones: { count: {{drones}}, start: { {{start}} } }
+            faults: [{{(hasLoss ? crash : "")}}]
+            {{(isSearch ? Search(random) : Formations(random))}}
+            """);
+        string traits = string.Join(
+            ", ", isSearch ? "search" : "formations", isScattered ? "scattered" : "from pads",
+            hasLoss ? "a drone is lost" : "no fault");
+        return new RegretCase(traits, text, Loss);
+    }
+
+    private static double Loss(MetricSet metrics) => metrics.At.Seconds
+        + (PerMishap * ((metrics.Find("formation.slots.missed") ?? 0) + metrics.Values["drones.fallen"]))
+        + (ForWholeArea * (1 - (metrics.Find("search.coverage") ?? 1)));
+
+    private static string Formations(RandomStream random) => Text($$"""
+        formations:
+          first: { shape: {{Shapes[random.NextInt(Shapes.Length)]}}, spacing: {{Between(random, 6, 15)}}m }
+          second: { shape: {{Shapes[random.NextInt(Shapes.Length)]}}, spacing: {{Between(random, 6, 15)}}m }
+        mission:
+          at: [{{Between(random, -30, 30)}}, {{Between(random, -30, 30)}}, 20]
+          legs: [{ formation: first }, { formation: second }]
+        """);
+
+    private static string Search(RandomStream random)
+    {
+        (int east, int north) = (Between(random, 80, 140), Between(random, 60, 140));
+        string Target() => Text($"[{Between(random, 5, east - 5)}, {Between(random, 5, north - 5)}]");
+        return Text($$"""
+            search:
+              area: [[0, 0], [{{east}}, 0], [{{east}}, {{north}}], [0, {{north}}]]
+              swath: {{Between(random, 12, 25)}}m
+              targets: [{{Target()}}, {{Target()}}]
+            """);
+    }
+}
