@@ -146,6 +146,18 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         }
     }
 
+    /// <summary>Puts off a departure with loads from the depot, so that more can join them, if nothing gets late.
+    /// </summary>
+    public void StayUntil(long time)
+    {
+        RouteStart start = Route.Start;
+        if (IsInDepot && start.Time < time && StopsOfTour.Any(s => s.Kind == StopKind.DropOff))
+        {
+            Route.StartFrom(start with { Time = time });
+            bidder.StartFrom(Route.IsFeasible ? Route.Start : start);
+        }
+    }
+
     /// <summary>Gives up the current stop, whose load has gone to another vehicle, and turns as soon as it can.
     /// </summary>
     public void SkipStop(AgentContext context)

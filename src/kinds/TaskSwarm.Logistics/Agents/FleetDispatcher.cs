@@ -212,9 +212,14 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private bool MakeRoom(TaskSpec task) => ContractNet.CalledFor(task.Id).Count > 0
         && (_withoutRoom.Add(task.Id.Number) || (HasLessImportant(task) && _replacing.Add(task.Id.Number)));
 
-    public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner) =>
-        _replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
-        : _withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
+    public IMessage? TermsOf(AgentContext context, TaskSpec task, AgentId winner)
+    {
+        int waiting = _waiting.Count + _returned.Count;
+        return winner != AgentId.None && waiting > 0 && context.Now.Micros >= _plan.PlanningEndMicros
+                ? new MoreCalls(waiting)
+            : _replacing.Contains(task.Id.Number) ? PlacesOfOthers.Instance
+            : _withoutRoom.Contains(task.Id.Number) ? AdditionalTours.Instance : null;
+    }
 
     private bool HasLessImportant(TaskSpec task) => _plan.Requests.Any(r => r.Priority < task.Priority);
 

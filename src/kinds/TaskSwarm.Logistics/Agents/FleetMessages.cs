@@ -52,6 +52,12 @@ internal sealed record PlacesOfOthers : IMessage
     public int SizeBytes => 1;
 }
 
+/// <summary>The terms of an award during the day if further requests wait for their calls.</summary>
+internal sealed record MoreCalls(int Count) : IMessage
+{
+    public int SizeBytes => 4;
+}
+
 /// <summary>Maps vehicles to agents: the dispatcher is agent 0, the vehicles follow.</summary>
 internal static class FleetDirectory
 {

@@ -10,6 +10,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
     /// <summary>An open round is abandoned after this many reply times.</summary>
     private const int LapseFactor = 12;
 
+    /// <summary>A vehicle waits in its depot for further calls at most so many reply times.</summary>
+    private const int MostCallsAwaited = 20;
+
     private readonly FleetPlan _plan;
     private readonly VehicleSpec _spec;
     private readonly ContractNetParticipant _participant;
@@ -130,6 +133,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
         _driver.AdvanceTo(context.Now.Micros);
         int[]? displaced = _bids.Take(_plan.RequestOf(held.Task));
         _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned, "it gives way to a more important one"));
+        if (held.Terms is MoreCalls more)
+        {
+            long calls = Math.Min(more.Count, MostCallsAwaited) * ReplyMicros;
+            _driver.StayUntil(context.Now.Micros + calls + ClosingMicros);
+        }
+
         return displaced is not null;
     }
 

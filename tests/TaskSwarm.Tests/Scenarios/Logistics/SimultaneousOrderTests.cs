@@ -4,8 +4,17 @@ using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
 
-public sealed class ReturnedOrderTests
+public sealed class SimultaneousOrderTests
 {
+    /// <summary>One tour of 20 km serves all.</summary>
+    [Fact]
+    public void A_van_does_not_leave_with_the_first_of_three_orders_that_come_together() => SomeTown.Run(SomeTown.With(
+        """
+          - { name: a, load: { kg: 1 }, release: 1h, delivery: { at: [10km, 0km] } }
+          - { name: b, load: { kg: 1 }, release: 1h, delivery: { at: [10km, 0km] } }
+          - { name: c, load: { kg: 1 }, release: 1h, delivery: { at: [10km, 0km] } }
+        """)).Metrics.Find("distance.km").ShouldBe(20);
+
     /// <summary>The cheaper truck wins all orders and is lost before the day. Each order fills a van, whose tour takes
     /// an hour: one van would deliver the last after four hours.</summary>
     [Fact]
