@@ -43,7 +43,7 @@ internal static class RunSummary
         WriteFacts(
             console,
             [
-                Kind(result), .. Settings(result.Simulation), .. Work(result), .. Asked(result),
+                Kind(result), .. Settings(result), .. Work(result), .. Asked(result),
                 Time(report, withSpeed: false), .. Ended(result),
             ]);
         MetricTables.WritePairs(console, "results", NameWidth + 4, MainFigures(result));
@@ -170,7 +170,7 @@ internal static class RunSummary
         string lookahead = Readable.Time(result.Simulation.Network.Lookahead.Seconds);
         return
         [
-            Kind(result), .. Settings(result.Simulation),
+            Kind(result), .. Settings(result),
             .. result.Agents > 0 ? [("agents", Agents(report))] : (Fact[])[],
             ("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics)), .. Asked(result),
             Time(report, withSpeed: true), .. Ended(result),
@@ -187,13 +187,18 @@ internal static class RunSummary
 
     /// <summary>What the run aimed at and how soon it notices a failure: unless stated, both follow from the tasks.
     /// </summary>
-    private static Fact[] Settings(Simulation simulation)
+    private static Fact[] Settings(RunResult result)
     {
+        // With a directory, idle agents are not watched.
+        Simulation simulation = result.Simulation;
+        string failure = result.Metrics.Find("negotiation.directory.first") is null
+            ? "a failure"
+            : "the failure of an agent with tasks";
         string[] settings =
         [
             .. simulation.Objective is string objective ? [$"objective {Markup.Escape(objective)}"] : (string[])[],
             .. simulation.FailureNoticedWithin is { } within
-                ? [$"a failure is noticed within {Readable.Time(within.Seconds)}"]
+                ? [$"{failure} is noticed within {Readable.Time(within.Seconds)}"]
                 : (string[])[],
         ];
         return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];

@@ -90,8 +90,16 @@ internal sealed partial class RunArchive(
         }
 
         ScenarioSegment last = PastOf(parent, at)[^1];
-        return loader.LoadText(
-            parent.Description.File, last.Document, changes with { IsFork = true, ForkedAt = at }, last.Companions);
+        ScenarioResult Load(params string[] more) => loader.LoadText(
+            parent.Description.File, last.Document,
+            changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at }, last.Companions);
+
+        // With a shorter heartbeat, the leases of all agents would expire before their next one.
+        ScenarioResult changed = Load();
+        return changed.Simulation?.DerivedHeartbeat is { } derived
+            && parent.Timeline.First.DerivedHeartbeat is { } running && derived != running
+                ? Load($"allocation.heartbeat={running}")
+                : changed;
     }
 
     /// <summary>Forks a run: the new run shares its past, and continues with a changed scenario.</summary>

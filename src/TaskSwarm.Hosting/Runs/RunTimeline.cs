@@ -11,6 +11,9 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     /// <summary>The run's last simulation.</summary>
     public Simulation Last => parts[^1].Simulation;
 
+    /// <summary>The scenario that the run started with.</summary>
+    public Simulation First => parts[0].Simulation;
+
     private Problem? Lack { get; init; }
 
     /// <summary>Creates the simulations of a stored run.</summary>

@@ -65,6 +65,9 @@ public sealed record Simulation
     /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
     internal SimDuration? FailureNoticedWithin { get; init; }
 
+    /// <summary>The heartbeat if it follows from the work; null if the scenario states it.</summary>
+    internal SimDuration? DerivedHeartbeat { get; init; }
+
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace TaskSwarm.Kernel.Time;
 
@@ -63,11 +64,13 @@ public readonly record struct SimTime(long Micros) : IComparable<SimTime>
 /// <param name="Micros">Microseconds; may be negative as a difference of two instants.</param>
 public readonly record struct SimDuration(long Micros) : IComparable<SimDuration>
 {
+    private const long MostMicros = (1L << 62) - 1;
+
     /// <summary>Zero duration.</summary>
     public static readonly SimDuration Zero = new(0);
 
     /// <summary>The limit at which arithmetic saturates, some 146,000 years; its negative for differences.</summary>
-    public static readonly SimDuration Longest = new((1L << 62) - 1);
+    public static readonly SimDuration Longest = new(MostMicros);
 
     /// <summary>The longest duration of a run, 3650 days.</summary>
     public static readonly SimDuration LongestRun = new(3650L * 86_400 * 1_000_000);
@@ -88,11 +91,12 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     public static SimDuration FromMillis(long millis) => new SimDuration(millis) * 1000;
 
     /// <summary>A sum of microseconds, saturated at <see cref="Longest"/> either way.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static long Add(long a, long b)
     {
         long sum = unchecked(a + b);
         bool wrapped = ((a ^ sum) & (b ^ sum)) < 0;
-        return wrapped ? Math.Sign(a) * Longest.Micros : Math.Clamp(sum, -Longest.Micros, Longest.Micros);
+        return wrapped ? (a < 0 ? -MostMicros : MostMicros) : Math.Max(-MostMicros, Math.Min(sum, MostMicros));
     }
 
     /// <summary>A difference of microseconds, saturated at <see cref="Longest"/> either way.</summary>

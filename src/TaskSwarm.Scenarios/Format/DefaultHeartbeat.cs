@@ -8,26 +8,27 @@ internal static class DefaultHeartbeat
     /// <summary>Noticing a failure then takes a fifth of the time of a typical task.</summary>
     private const int BeatsPerTask = 20;
 
+    /// <summary>However narrow the windows are: work that is overdue already must not make a week expensive.</summary>
+    private const int MostBeatsPerTask = 100;
+
     /// <summary>Where short tasks are spread over a long time, agents beat no more often than this in all.</summary>
     private const int MostBeats = 20_000;
 
-    /// <summary>Seconds. No step is more than twice the one before, so that leases outlast a fork that moves the
-    /// heartbeat by a step.</summary>
+    /// <summary>Round numbers of seconds.</summary>
     private static readonly int[] Steps = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 300, 600];
 
     public static SimDuration Shortest => Steps[0].Seconds();
 
     /// <param name="work">How long each task keeps an agent busy.</param>
     /// <param name="span">The time over which the tasks are released.</param>
-    /// <param name="window">The shortest time from a task's release to the instant at which it expires or is late;
-    /// null if none has one. A failure is to be noticed well within it.</param>
+    /// <param name="window">The typical time from a task's release to the instant at which it expires or is late; null
+    /// if none has one. A failure is to be noticed well within it.</param>
     public static SimDuration For(IEnumerable<SimDuration> work, SimDuration span, SimDuration? window)
     {
         double[] seconds = [.. work.Select(static length => length.Seconds).Order()];
         double median = seconds.Length == 0 ? 0 : seconds[(seconds.Length - 1) / 2];
-        double wanted = Math.Min(
-            Math.Max(median / BeatsPerTask, span.Seconds / MostBeats),
-            window?.Seconds / BeatsPerTask ?? double.PositiveInfinity);
+        double wanted = Math.Max(median / BeatsPerTask, span.Seconds / MostBeats);
+        wanted = Math.Min(wanted, Math.Max(window?.Seconds / BeatsPerTask ?? wanted, median / MostBeatsPerTask));
         return Steps.LastOrDefault(step => step <= wanted, Steps[0]).Seconds();
     }
 }

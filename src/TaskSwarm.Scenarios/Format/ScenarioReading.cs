@@ -102,8 +102,7 @@ public abstract class ScenarioReading
     }
 
     /// <summary>Lets the heartbeat follow the work, unless the scenario states it; see
-    /// <see cref="DefaultHeartbeat.For"/>. Kinds call this before they read <see cref="Allocation"/>, with the tasks
-    /// that the run started with.</summary>
+    /// <see cref="DefaultHeartbeat.For"/>. Kinds call this before they read <see cref="Allocation"/>.</summary>
     /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
     internal AllocationSettings ForWork(IEnumerable<SimDuration> work, SimDuration span, SimDuration? window)
     {
@@ -273,6 +272,7 @@ public abstract class ScenarioReading
             OnError = _common.OnError,
             Objective = ObjectiveText,
             FailureNoticedWithin = _failureNoticedWithin,
+            DerivedHeartbeat = _allocation.Heartbeat is null ? Allocation.ContractNet.Heartbeat : null,
             CreateMonitors = Allocation.ContractNet.Directory is { } directory
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]
                 : StandardMonitors.Create,

@@ -160,11 +160,10 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     }
 
     /// <summary>A request keeps a vehicle busy for its service and the straight way from its pickup or the nearest
-    /// depot. Requests that forks have added do not count.</summary>
+    /// depot.</summary>
     private static void FitHeartbeat(ScenarioReading<LogisticsSections> scenario, LogisticsInput found)
     {
-        TransportRequest[] requests =
-            [.. found.Requests.Take(scenario.CountAtStart(nameof(LogisticsSections.Requests), found.Requests.Count))];
+        TransportRequest[] requests = [.. found.Requests];
         VehicleSpec[] byDepot = [.. found.Fleet.DistinctBy(v => v.Depot)];
         var depots = new PointTree(byDepot.Select(v => v.Depot));
         SimDuration WorkOf(TransportRequest request)

@@ -33,7 +33,7 @@ public sealed class TurningTests
     {
         StageRun run = Run(Vehicle(), awardedAgainAt: 3);
 
-        run.When<StopServed>().First().Seconds.ShouldBe(8 * 60, Latency);
+        run.When<StopServed>()[0].Seconds.ShouldBe(8 * 60, Latency);
         ShouldEnd(run, minute: 14, kilometres: 14);
     }
 
