@@ -35,7 +35,7 @@ internal sealed class CrewAbilities
             Array.ForEach(_types[type], agent => _typeOf[agent] = type);
         }
 
-        _meanSeconds = new(() => [.. AllTasks.Select(task => MeanDuration(task, unit: 1e6))]);
+        _meanSeconds = new(() => [.. AllTasks.Select(MeanDuration)]);
         _workRates = new(() => [.. _types.Select(type => WorkRate(type[0]))]);
         _pools = new(FindPools);
     }
@@ -49,9 +49,6 @@ internal sealed class CrewAbilities
     public IEnumerable<int> ExamplesFor(int task) => TypesFor(task).Select(type => type[0]);
 
     /// <summary>The mean duration of a task of the plan over the agents that can do it; 0 if none can.</summary>
-    public double MeanMicros(int task) => MeanDuration(task, unit: 1);
-
-    /// <inheritdoc cref="MeanMicros"/>
     public double MeanSeconds(int task) => _meanSeconds.Value[task];
 
     /// <summary>How fast an agent works compared with all that can do its tasks; 1 is the mean.</summary>
@@ -68,12 +65,12 @@ internal sealed class CrewAbilities
 
     private IEnumerable<int[]> TypesFor(int task) => _types.Where(type => _whole.CanDo(type[0], task));
 
-    private double MeanDuration(int task, double unit)
+    private double MeanDuration(int task)
     {
         (double sum, int agents) = (0, 0);
         foreach (int[] type in TypesFor(task))
         {
-            (sum, agents) = (sum + (_whole.Duration[type[0], task] / unit * type.Length), agents + type.Length);
+            (sum, agents) = (sum + (_whole.Duration[type[0], task] / 1e6 * type.Length), agents + type.Length);
         }
 
         return agents == 0 ? 0 : sum / agents;

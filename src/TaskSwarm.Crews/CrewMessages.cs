@@ -37,7 +37,10 @@ internal sealed record CrewTerms(
 }
 
 /// <summary>Requests the output of a task as soon as it is available.</summary>
-internal sealed record Fetch(int Task) : IMessage;
+/// <param name="Task">The task.</param>
+/// <param name="Bytes">How much of its output is wanted.</param>
+/// <param name="NeededAt">The planned start of the first task that needs it.</param>
+internal sealed record Fetch(int Task, double Bytes = 0, SimTime NeededAt = default) : IMessage;
 
 /// <summary>Starts the transfer of a task's output to the receiver, at a given time.</summary>
 internal sealed record Output(int Task, SimTime Since) : IMessage;
@@ -59,6 +62,9 @@ internal sealed record QueueChanged(IReadOnlyList<(int Task, QueuePosition Order
 
 /// <summary>Notifies the dispatcher that work has started.</summary>
 internal sealed record WorkStarted(int Task, int Attempt, SimTime Start) : IMessage;
+
+/// <summary>Notifies the dispatcher that the sender has set out, turned or stopped at an instant.</summary>
+internal sealed record LegChanged(Leg Leg, SimTime At) : IMessage;
 
 /// <summary>Notifies the dispatcher that the sender's speed has changed.</summary>
 /// <param name="Factor">Its speed as a multiple of the plan's.</param>

@@ -43,6 +43,18 @@ public sealed partial record CrewPlan
     /// </summary>
     public IReadOnlyList<SimTime> KnownFrom { get; init; } = [];
 
+    /// <summary>Whether the transfers of an agent share its bandwidth; otherwise each has all of it.</summary>
+    internal bool SharesLinks { get; init; }
+
+    /// <summary>Whether the kind has chosen the objective, which leaves room for judgement; a stated one is followed
+    /// to the letter.</summary>
+    internal bool HasDefaultObjective { get; init; }
+
+    /// <summary>Whether awards go anywhere into a queue, and re-auctions search for better queues: in the shipped
+    /// contract nets, unless they are plain.</summary>
+    internal bool ImprovesQueues => Strategy.Family == StrategyFamily.ContractNet
+        && Strategy.Rules.Contains(StrategyOptions.PlainRule) && Options.Rule != StrategyOptions.PlainRule;
+
     /// <summary>The allocation strategy.</summary>
     public required Strategy Strategy { get; init; }
 
@@ -132,21 +144,45 @@ public sealed partial record CrewPlan
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(whole);
-        AllocationSettings allocation = scenario.Allocation;
+        AllocationSettings allocation = WithHeartbeat(scenario, whole);
+        scenario.ObjectiveText = CrewObjective.TextOf(whole);
         return new CrewPlan
         {
+            HasDefaultObjective = allocation.Objective is null,
             Whole = whole,
             Opening = whole.Now,
             Strategy = allocation.Strategy,
             Strategies = scenario.Strategies,
             Options = allocation.Options,
-            ContractNet = allocation.ContractNet,
+            ContractNet = allocation.ContractNet with
+            {
+                // Inputs may take hours, and asking for them each second would fill the day with windows.
+                RetryAfter = new SimDuration(
+                    Math.Max(allocation.ContractNet.RetryAfter.Micros, allocation.ContractNet.Heartbeat.Micros / 4)),
+            },
             ThinkingStep = allocation.Thinking,
             Latency = scenario.Link.Latency,
             TalkTime = scenario.TalkTime,
             Links = allocation.Topology.LinksOf(scenario, [.. whole.Agents.Select(a => a.Name)]),
             Seed = scenario.Seed,
         };
+    }
+
+    private static AllocationSettings WithHeartbeat(ScenarioReading scenario, AllocationProblem whole)
+    {
+        // A sample, since finding an agent for a task may take as long as the crew is large.
+        const int Sampled = 200;
+        int count = Math.Min(Sampled, whole.Tasks.Count);
+        IEnumerable<SimDuration> work = Enumerable.Range(0, count)
+            .Select(i => (int)((long)i * whole.Tasks.Count / count))
+            .SelectMany(task => Enumerable.Range(0, whole.Agents.Count).Select(agent => whole.Duration[agent, task])
+                .Where(double.IsFinite).Take(1))
+            .Select(micros => new SimDuration((long)micros));
+        IEnumerable<SimDuration> windows = whole.Tasks
+            .Select(task => (task.Release, End: SimTime.Min(task.Due, SimTime.Min(task.Deadline, task.LatestStart))))
+            .Where(window => window.End < SimTime.Never).Select(window => window.End - window.Release).Order();
+        SimTime last = whole.Tasks.Select(task => SimTime.Min(task.Release, scenario.End)).Append(whole.Now).Max();
+        return scenario.ForWork(work, last - whole.Now, windows.ToArray() is [_, ..] all ? all[all.Length / 2] : null);
     }
 }
 

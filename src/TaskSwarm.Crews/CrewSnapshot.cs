@@ -1,8 +1,9 @@
 namespace TaskSwarm.Crews;
 
 /// <summary>The open tasks at an instant as a problem for a central strategy, with the crew's numbers of the problem's
-/// agents and tasks.</summary>
-internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int> Agents, IReadOnlyList<int> Tasks)
+/// agents and tasks, and the forecast of the work that stays where it is.</summary>
+internal sealed record CrewSnapshot(
+    AllocationProblem Problem, IReadOnlyList<int> Agents, IReadOnlyList<int> Tasks, CrewForecast Forecast)
 {
     /// <summary>The problem of all open tasks; to replan, also of held ones.</summary>
     public static CrewSnapshot Of(CrewState crew, SimTime now, bool replan)
@@ -39,7 +40,7 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
     /// Leaves the breaks between shifts out of all times, so that a strategy sees how little time is left until a due
     /// date after a break. Work that lasts into a break seems to go on after it, which is later than it will end.
     /// </summary>
-    private static AllocationProblem InWorkingTime(AllocationProblem problem, ShiftCalendar shifts, SimTime opening)
+    public static AllocationProblem InWorkingTime(AllocationProblem problem, ShiftCalendar shifts, SimTime opening)
     {
         return new AllocationProblem
         {
@@ -86,12 +87,13 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
             Cost = TableOf(crew, agents, tasks, whole.Cost, (a, t) => crew.Tasks.CostOf(a, t, crew.PartCountOf(t))),
             Need = TableOf(crew, agents, tasks, whole.Need, (a, t) => crew.Tasks.NeedOf(a, t, crew.PartCountOf(t))),
             Objective = whole.Objective,
-            Travel = whole.Travel is null ? null : (a, f, t) => whole.TravelMicros(
-                agents[a],
-                f < 0 ? crew.PlaceOf(agents[a]) : crew.Tasks.WholeOf(tasks[f]),
-                t < 0 ? -1 : crew.Tasks.WholeOf(tasks[t])),
+            Travel = whole.Travel is null ? null : (a, f, t) => f < 0 && t >= 0
+                ? forecast[agents[a]].MicrosTo(tasks[t])
+                : whole.TravelMicros(
+                    agents[a], f < 0 ? forecast[agents[a]].Leg.Goal : crew.Tasks.WholeOf(tasks[f]),
+                    t < 0 ? -1 : crew.Tasks.WholeOf(tasks[t])),
         };
-        return new CrewSnapshot(problem, agents, tasks);
+        return new CrewSnapshot(problem, agents, tasks, forecast);
     }
 
     /// <summary>The tasks that can be planned: their inputs are all known, and placed or to be placed.</summary>
@@ -134,9 +136,14 @@ internal sealed record CrewSnapshot(AllocationProblem Problem, IReadOnlyList<int
             }
 
             (int from, SimTime end) = crew.SourceOf(maker);
-            bool running = crew[maker].Phase != TaskPhase.Done;
-            known.Add(new KnownInput(
-                from >= 0 ? agentAt[from] : -1, bytes, running ? SimTime.Max(end, now) : end));
+            if (bytes > 0 && crew[maker].Phase == TaskPhase.Done && crew[task] is { Phase: TaskPhase.Held } held)
+            {
+                // The transfer to the holder has begun; any other agent would have to begin anew.
+                (from, end) = (held.Team[0], crew.InputsAt(task, held.Team[0], now, input => input == maker));
+            }
+
+            bool isThere = crew[maker].Phase == TaskPhase.Done && bytes == 0;
+            known.Add(new KnownInput(from >= 0 ? agentAt[from] : -1, bytes, isThere ? end : SimTime.Max(end, now)));
         }
 
         AllocationTask declared = crew.Tasks[task];

@@ -39,6 +39,9 @@ internal sealed class TaskProgress
     /// <summary>Actual or expected end.</summary>
     public SimTime End { get; set; } = SimTime.Never;
 
+    /// <summary>When its holders got it, and asked for its inputs.</summary>
+    public SimTime HeldSince { get; set; }
+
     /// <summary>When no agent took it last.</summary>
     public SimTime PutOffAt { get; set; }
 
@@ -81,7 +84,7 @@ internal sealed class CrewState
     private readonly List<int> _parts = [];
     private readonly bool[] _up;
     private readonly double[] _speedFactor;
-    private readonly int[] _place;
+    private readonly (Leg Leg, SimTime AsOf)[] _legs;
     [Transient]
     private CrewIndex? _index;
     [Transient]
@@ -91,10 +94,10 @@ internal sealed class CrewState
     {
         Tasks = tasks;
         int agents = tasks.Plan.Whole.Agents.Count;
-        (_up, _speedFactor, _place) = (new bool[agents], new double[agents], new int[agents]);
+        (_up, _speedFactor) = (new bool[agents], new double[agents]);
+        _legs = [.. Enumerable.Range(0, agents).Select(agent => (Leg.AtStart(tasks.Plan, agent), SimTime.Zero))];
         Array.Fill(_up, true);
         Array.Fill(_speedFactor, 1);
-        Array.Fill(_place, -1);
     }
 
     public CrewTasks Tasks { get; }
@@ -156,15 +159,19 @@ internal sealed class CrewState
 
     public void SetSpeedFactor(int agent, double speedFactor) => _speedFactor[agent] = speedFactor;
 
-    /// <summary>The task whose location was the last known one of an agent; -1 for its initial location.</summary>
-    public int PlaceOf(int agent) => _place[agent];
+    /// <summary>Where an agent is or goes, as far as is known.</summary>
+    public Leg LegOf(int agent) => _legs[agent].Leg;
 
-    /// <summary>Records that the team of a task is at its location.</summary>
-    public void RecordPlace(int task)
+    /// <summary>Records where an agent was at an instant, unless a later report has overtaken this one.</summary>
+    public void RecordLeg(int agent, Leg leg, SimTime asOf) =>
+        _legs[agent] = asOf >= _legs[agent].AsOf ? (leg, asOf) : _legs[agent];
+
+    /// <summary>Records that the team of a task was at its location at an instant.</summary>
+    public void RecordPlace(int task, SimTime at)
     {
         foreach (int agent in Tasks.HasPlace(task) ? this[task].Team : [])
         {
-            _place[agent] = Tasks.WholeOf(task);
+            RecordLeg(agent, LegOf(agent).After(Tasks, task), at);
         }
     }
 
@@ -252,19 +259,22 @@ internal sealed class CrewState
         return new CrewTerms(PartCountOf(task), [.. inputs], progress.Order, progress.Team, progress.Repeat);
     }
 
-    /// <summary>When all inputs of a task are expected to reach an agent.</summary>
-    public SimTime InputsAt(int task, int agent)
+    /// <summary>When all inputs of a task, or some, are expected to reach an agent. They have been on their way to its
+    /// holders since the award; any other agent would ask for them now.</summary>
+    public SimTime InputsAt(int task, int agent, SimTime now, Predicate<int>? counts = null)
     {
-        SimTime ready = SimTime.Zero;
-        foreach ((int maker, double bytes) in InputsOf(task))
+        if (Tasks[task].Inputs.Count == 0)
         {
-            (int from, SimTime end) = SourceOf(maker);
-            bool here = from == InputSource.Unknown || this[maker].Team.Contains(agent);
-            long way = here ? 0 : Plan.Whole.TransferMicros(from, agent, bytes);
-            ready = SimTime.Max(ready, end + new SimDuration(way));
+            return SimTime.Zero;
         }
 
-        return ready;
+        TaskProgress progress = this[task];
+        SimTime asked = progress.Phase == TaskPhase.Held && progress.Team.Contains(agent) ? progress.HeldSince : now;
+        return Link.ArrivalOf(Plan, agent, InputsOf(task).Where(i => counts?.Invoke(i.Task) ?? true).Select(input =>
+        {
+            (int from, SimTime end) = SourceOf(input.Task);
+            return (this[input.Task].Team.Contains(agent) ? agent : from, input.Bytes, SimTime.Max(end, asked));
+        }));
     }
 
     public long ExpectedMicros(int agent, int task) =>
@@ -272,7 +282,7 @@ internal sealed class CrewState
 
     /// <summary>Sets the start of a task, and its expected end by the slowest member.</summary>
     public void Expect(int task, IReadOnlyList<int> team, SimTime start) =>
-        (this[task].Start, this[task].End) = (start, start + new SimDuration(team.Max(a => ExpectedMicros(a, task))));
+        (this[task].Start, this[task].End) = (start, Tasks.EndOf(task, start, team.Max(a => ExpectedMicros(a, task))));
 
     public double CostOf(int task) => this[task].Team.Sum(a => Tasks.CostOf(a, task, PartCountOf(task)));
 

@@ -10,6 +10,8 @@ namespace TaskSwarm.Crews;
 internal sealed class CrewTasks
 {
     private readonly AllocationProblem _whole;
+    private readonly AllocationTask[] _declared;
+    private readonly Lazy<CrewObjective> _objective;
     private readonly int[] _wholeOf;
     private readonly int[] _numberOf;
     private readonly int[] _firstPart;
@@ -47,6 +49,9 @@ internal sealed class CrewTasks
         }
 
         _wholeOf = [.. wholeOf];
+        _declared = [.. wholeOf.Select(whole => _whole.Tasks[whole])];
+        _objective = new(() => new CrewObjective(this));
+        HasTravel = _whole.HasTravel;
         _successors = _whole.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (Input: i.Task, Successor: t)))
             .ToLookup(edge => edge.Input, edge => edge.Successor);
         _absences = plan.Absences.ToLookup(a => a.Agent);
@@ -62,6 +67,11 @@ internal sealed class CrewTasks
     public CrewPlan Plan { get; }
 
     public CrewAbilities Abilities { get; }
+
+    public CrewObjective Objective => _objective.Value;
+
+    /// <inheritdoc cref="AllocationProblem.HasTravel"/>
+    public bool HasTravel { get; }
 
     /// <summary>Whether the times of each task depend on the queue of one agent only.</summary>
     public bool AreIndependent { get; }
@@ -79,7 +89,7 @@ internal sealed class CrewTasks
     public int Count => _wholeOf.Length;
 
     /// <summary>The declaration of a task, or of the task to which a part belongs.</summary>
-    public AllocationTask this[int task] => _whole.Tasks[_wholeOf[task]];
+    public AllocationTask this[int task] => _declared[task];
 
     /// <summary>The task of the plan to which a part belongs; the task itself if it is no part.</summary>
     public int WholeOf(int task) => _wholeOf[task];
@@ -156,19 +166,38 @@ internal sealed class CrewTasks
     /// <summary>The first time at or after another that is in a shift.</summary>
     public SimTime OpenFrom(SimTime at) => Plan.Shifts?.FirstFrom(at, Plan.Opening) ?? at;
 
-    /// <summary>The first time at or after another at which an agent may begin work of some length.</summary>
-    public SimTime OpenFrom(int agent, SimTime at, long micros = 0)
+    /// <summary>The first time at or after another at which an agent may begin anything.</summary>
+    public SimTime OpenFrom(int agent, SimTime at) => StartOf(agent, task: -1, at, micros: 0);
+
+    /// <summary>The first time at or after another at which an agent may begin some work on a task.</summary>
+    public SimTime StartOf(int agent, int task, SimTime ready, long micros)
     {
-        SimTime start = OpenFrom(at);
-        while (Plan.Absences.Count > 0
-            && _absences[agent].FirstOrDefault(a => start < a.Until && start + new SimDuration(micros) > a.From)
-                is PlannedAbsence away)
+        SimTime start = OpenFrom(ready);
+        while (Plan.Absences.Count > 0 && AbsenceIn(agent, task, start, micros) is PlannedAbsence away)
         {
             start = OpenFrom(away.Until);
         }
 
         return start;
     }
+
+    /// <summary>When some work on a task or its set-up ends, with its pauses.</summary>
+    public SimTime EndOf(int task, SimTime start, long micros)
+    {
+        if (micros == 0 || PausesOf(task) is not ShiftCalendar shifts)
+        {
+            return start + new SimDuration(micros);
+        }
+
+        // Work that fills its last shift ends with it, not at the beginning of the next.
+        SimDuration worked = shifts.LengthUntil(start, Plan.Opening) + new SimDuration(micros - 1);
+        return shifts.After(worked, Plan.Opening) + new SimDuration(1);
+    }
+
+    /// <summary>The time between two instants in which work on a task goes on.</summary>
+    public SimDuration WorkedOn(int task, SimTime from, SimTime until) => PausesOf(task) is ShiftCalendar shifts
+        ? shifts.LengthUntil(until, Plan.Opening) - shifts.LengthUntil(from, Plan.Opening)
+        : until - from;
 
     /// <summary>When the dispatcher learns of a task of the plan.</summary>
     public SimTime KnownFrom(int whole) => Plan.KnownFrom.Count == 0 ? SimTime.Zero : Plan.KnownFrom[whole];
@@ -191,6 +220,17 @@ internal sealed class CrewTasks
             Locations = declared.Place is Kernel.World.Vec3 place ? [place] : [],
             After = [.. declared.Inputs.Select(i => new TaskId(_numberOf[i.Task]))],
         };
+    }
+
+    private ShiftCalendar? PausesOf(int task) =>
+        Plan.Pausing.Count > 0 && Plan.Pausing[_wholeOf[task]] ? Plan.Shifts : null;
+
+    /// <summary>An absence that some work would run into. One that lies within a pause is no obstacle.</summary>
+    private PlannedAbsence? AbsenceIn(int agent, int task, SimTime start, long micros)
+    {
+        SimTime end = EndOf(task, start, micros);
+        return _absences[agent].FirstOrDefault(away => start < away.Until && end > away.From
+            && (start >= away.From || WorkedOn(task, away.From, SimTime.Min(end, away.Until)).Micros > 0));
     }
 
     private int[] TopologicalRanks()

@@ -34,7 +34,7 @@ internal sealed class CrewMember(CrewTasks tasks, int index)
 internal sealed class Alarms(SimDuration retryAfter)
 {
     private SimTime _wakeAt = SimTime.Never;
-    private bool _retrying;
+    private SimTime _retryAt = SimTime.Never;
 
     public void WakeAt(AgentContext context, SimTime at)
     {
@@ -45,25 +45,34 @@ internal sealed class Alarms(SimDuration retryAfter)
         }
     }
 
-    public void ArmRetry(AgentContext context)
+    /// <summary>Sets the timer for the next retry, which is of no use before an instant.</summary>
+    public void ArmRetry(AgentContext context, SimTime notBefore = default)
     {
-        if (!_retrying)
+        var at = SimTime.Max(notBefore, context.Now + retryAfter);
+        if (at < _retryAt)
         {
-            _retrying = true;
-            context.Schedule(retryAfter, new WorkerAgent.RetryTag());
+            _retryAt = at;
+            context.Schedule(at - context.Now, new WorkerAgent.RetryTag());
         }
     }
 
-    /// <summary>Lets a job wait for inputs or members, which are asked for again at each retry.</summary>
-    public void Await(AgentContext context, Job job)
+    /// <summary>Lets a job wait for inputs or members, which are asked for again at each retry from an instant on.
+    /// </summary>
+    public void Await(AgentContext context, Job job, SimTime overdue = default)
     {
         job.WaitingSince = SimTime.Min(job.WaitingSince, context.Now);
-        ArmRetry(context);
+        ArmRetry(context, overdue);
     }
 
     public void OnWake(SimTime at) => _wakeAt = at == _wakeAt ? SimTime.Never : _wakeAt;
 
-    public void OnRetry() => _retrying = false;
+    /// <returns>False for a timer that an earlier one has replaced.</returns>
+    public bool OnRetry(SimTime now)
+    {
+        bool isDue = now >= _retryAt;
+        _retryAt = isDue ? SimTime.Never : _retryAt;
+        return isDue;
+    }
 
-    public void OnRestart() => (_wakeAt, _retrying) = (SimTime.Never, false);
+    public void OnRestart() => (_wakeAt, _retryAt) = (SimTime.Never, SimTime.Never);
 }

@@ -19,9 +19,10 @@ internal sealed class CrewQueues(CrewState crew)
         crew.InputsOf(task).Select(input => crew[input.Task]).Where(maker => maker.Phase == TaskPhase.Held)
             .SelectMany(maker => maker.Team));
 
-    public void Hold(int task, IReadOnlyList<int> team, QueuePosition order)
+    public void Hold(SimTime now, int task, IReadOnlyList<int> team, QueuePosition order)
     {
         crew.Move(task, TaskPhase.Held, team);
+        crew[task].HeldSince = now;
         crew[task].Schedule(BehindInputs(task, order));
     }
 
@@ -29,7 +30,33 @@ internal sealed class CrewQueues(CrewState crew)
     public void Append(SimTime now, int task, IReadOnlyList<int> team)
     {
         ForecastOf(now, team).Append(task, team);
-        Hold(task, team, new QueuePosition(crew[task].Start, crew[task].End, crew.Tasks.RankOf(task)));
+        Hold(now, task, team, new QueuePosition(crew[task].Start, crew[task].End, crew.Tasks.RankOf(task)));
+    }
+
+    /// <summary>Puts a task where it costs least in the winner's queue, as its bid assumed.</summary>
+    public void Insert(SimTime now, int task, int agent)
+    {
+        if (!crew.Plan.ImprovesQueues || crew.CurrentOf(agent).Count == 0)
+        {
+            Append(now, task, [agent]);
+            return;
+        }
+
+        QueueForecast queue = CrewForecast.QueueOf(crew, now, agent);
+        QueuePlace place = queue.Cheapest(
+            new QueuedTask(task, crew.PartCountOf(task), crew.InputsAt(task, agent, now), IsFixed: false));
+
+        // Queues are sorted by planned times, which may differ from the expected ones.
+        var order = new QueuePosition(place.Start, place.End, crew.Tasks.RankOf(task));
+        Hold(now, task, [agent], place.Index == 0 ? order : After(queue.Waiting[place.Index - 1].Task, order));
+        int previous = task;
+        foreach (int next in queue.Waiting.Skip(place.Index).Select(static waiting => waiting.Task))
+        {
+            Reorder(next, After(previous, crew[next].Order));
+            previous = next;
+        }
+
+        _forecast = null;
     }
 
     public void Reorder(int task, QueuePosition order)
@@ -101,6 +128,15 @@ internal sealed class CrewQueues(CrewState crew)
             ? CrewForecast.ScheduleQueues(crew, now, agents)
             : Forecast(now);
 
+    /// <summary>A position that follows that of another task; unchanged if it does already.</summary>
+    private QueuePosition After(int other, QueuePosition order)
+    {
+        SimTime start = crew[other].Order.End + new SimDuration(1);
+        return order.CompareTo(crew[other].Order) > 0
+            ? order
+            : order with { Start = start, End = start + (order.End - order.Start) };
+    }
+
     private QueuePosition Behind(int maker, int task, QueuePosition order)
     {
         var start = SimTime.Max(SimTime.Max(crew[maker].End, crew[maker].Order.End), order.Start);
@@ -109,7 +145,7 @@ internal sealed class CrewQueues(CrewState crew)
 }
 
 /// <summary>
-/// Conservative backfilling. Bids and plans append to queues, so a task that is released late blocks its agent for all
+/// Conservative backfilling. Most strategies append to queues, so a task that is released late blocks its agent for all
 /// the time before it. A task that would miss its window behind the queues is put into such a gap, if that is expected
 /// to delay no other task.
 /// </summary>
@@ -128,33 +164,30 @@ internal sealed class Backfilling(CrewState crew, CrewQueues queues)
         CrewForecast forecast = queues.Forecast(now);
         return forecast.Gaps
             .Where(gap => crew.IsUp(gap.Agent) && Tasks.CanDo(gap.Agent, task))
-            .Select(gap => PlaceIn(gap, task, now + crew.Plan.ContractNet.ReplyWithin)).OfType<PlannedAward>()
-            .Where(award => IsTooLateBehind(forecast, award.Team[0], task) && crew.HasRoomFor(award.Team[0], task))
+            .Select(gap => PlaceIn(gap, task, now)).OfType<PlannedAward>()
+            .Where(award => IsTooLateBehind(forecast[award.Team[0]], task, now) && crew.HasRoomFor(award.Team[0], task))
             .MinBy(award => award.Order);
     }
 
     /// <summary>Otherwise the strategy could have placed the task, and has chosen not to.</summary>
-    private bool IsTooLateBehind(CrewForecast forecast, int agent, int task)
+    private bool IsTooLateBehind(AgentForecast queue, int task, SimTime now)
     {
-        (SimTime start, SimTime end) = forecast[agent].Peek(task, crew.PartCountOf(task), crew.InputsAt(task, agent));
+        (SimTime start, SimTime end) = queue.Peek(task, crew.PartCountOf(task), crew.InputsAt(task, queue.Agent, now));
         return Tasks.IsTooLate(task, start, end);
     }
 
-    /// <summary>The award of a task in a gap, from an instant on; null if it does not fit.</summary>
-    private PlannedAward? PlaceIn(IdleGap gap, int task, SimTime from)
+    /// <summary>The award of a task in a gap; null if it does not fit.</summary>
+    private PlannedAward? PlaceIn(IdleGap gap, int task, SimTime now)
     {
-        SimDuration Way(int origin, int goal) => new(crew.Plan.Whole.TravelMicros(gap.Agent, origin, goal));
-        (int whole, int next) = (Tasks.WholeOf(task), Tasks.WholeOf(gap.Next));
-
-        // An agent with nothing before the next task may have set out for it already.
-        SimTime there = SimTime.Max(gap.From, from) + (gap.Previous < 0 && Way(gap.Place, next).Micros > 0
-            ? Way(gap.Place, next) + Way(next, whole)
-            : Way(gap.Place, whole));
-        var ready = SimTime.Max(there, SimTime.Max(crew.InputsAt(task, gap.Agent), Tasks.EarliestOf(task)));
+        double speedFactor = crew.SpeedFactorOf(gap.Agent);
+        var leaves = SimTime.Max(gap.From, now + crew.Plan.ContractNet.ReplyWithin);
+        SimTime there = gap.Leg.ArrivalAt(Tasks, gap.Agent, task, leaves, speedFactor);
+        var ready = SimTime.Max(there, SimTime.Max(crew.InputsAt(task, gap.Agent, now), Tasks.EarliestOf(task)));
         var work = new SimDuration(crew.ExpectedMicros(gap.Agent, task));
-        SimTime start = Tasks.OpenFrom(gap.Agent, ready, work.Micros);
-        int place = Tasks.HasPlace(task) ? whole : gap.Place;
-        if (Tasks.IsTooLate(task, start, start + work) || start + work + Way(place, next) > crew[gap.Next].Start)
+        SimTime start = Tasks.StartOf(gap.Agent, task, ready, work.Micros);
+        SimTime end = Tasks.EndOf(task, start, work.Micros);
+        SimTime atNext = gap.Leg.After(Tasks, task).ArrivalAt(Tasks, gap.Agent, gap.Next, end, speedFactor);
+        if (Tasks.IsTooLate(task, start, end) || atNext > crew[gap.Next].Start)
         {
             return null;
         }

@@ -18,7 +18,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
     private string _strategy;
 
     public DispatcherAgent(CrewTasks tasks)
-        : base(WorkersOf(tasks.Plan), tasks.Plan.ContractNet, RuleOf(tasks.Plan))
+        : base(WorkersOf(tasks.Plan), tasks.Plan.ContractNet, AllocationInitiator.AwardRuleFor(tasks.Plan))
     {
         Crew = new CrewState(tasks);
         _protocol = AllocationInitiator.For(Crew, ContractNet);
@@ -103,7 +103,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         }
         else if (Crew[task].Phase == TaskPhase.Open)
         {
-            _queues.Append(context.Now, task, [PlaceOf(winner)]);
+            _queues.Insert(context.Now, task, PlaceOf(winner));
             Note(AllocationChange.Awarded);
         }
 
@@ -259,6 +259,10 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         {
             RecordStart(context, PlaceOf(sender), started);
         }
+        else if (message is LegChanged leg)
+        {
+            Crew.RecordLeg(PlaceOf(sender), leg.Leg, leg.At);
+        }
         else if (message is SpeedChanged speed)
         {
             Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor);
@@ -337,7 +341,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         }
 
         Crew.Move(task, TaskPhase.Done);
-        Crew.RecordPlace(task);
+        Crew.RecordPlace(task, Crew[task].End - new SimDuration(1));
         _updates.SendSource(context, task);
         _splitter.Learn(context, task);
         _protocol.OnDone(task);
@@ -363,11 +367,6 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
             context.FinishRun("every task is closed");
         }
     }
-
-    /// <summary>The award rule; unused by strategies that award directly, without calls for proposals.</summary>
-    private static IAwardRule RuleOf(CrewPlan plan) => plan.Strategy.Family == StrategyFamily.ContractNet
-        ? plan.Strategies.CreateAwardRule(plan.Strategy.Name, plan.Options)
-        : new LowestCost();
 
     /// <summary>Announces all tasks that become known at the same time, so that they are planned together.</summary>
     private void AwaitTasks(AgentContext context)
@@ -439,7 +438,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         TaskProgress progress = Crew[task];
         if (progress.Phase == TaskPhase.Open)
         {
-            _queues.Hold(task, award.Team, award.Order);
+            _queues.Hold(context.Now, task, award.Team, award.Order);
             _queues.DiscardForecast();
             double cost = Plan.Whole.Objective.Cost > 0 ? Crew.CostOf(task) : (award.Order.End - Plan.Opening).Seconds;
             ContractNet.Award(context, award.Task, new Bid(AgentOf(award.Team[0]), cost));
@@ -447,6 +446,8 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         else if (progress.Phase == TaskPhase.Held
             && (!progress.Team.SequenceEqual(award.Team) || ContractNet.IsAskedBack(award.Task)))
         {
+            // Its successors are placed behind its new position while it is on its way back.
+            progress.Schedule(_queues.BehindInputs(task, award.Order));
             ContractNet.AskBack(context, award.Task, ReasonCode.Replanned, award);
         }
         else if (progress.Phase == TaskPhase.Held)
@@ -467,7 +468,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
 
         Crew.Move(task, TaskPhase.Running);
         Crew.Expect(task, progress.Team, start);
-        Crew.RecordPlace(task);
+        Crew.RecordPlace(task, start);
         NoteProgress();
         _stragglers.Watch(context, task);
         if (Tasks.HasWindows

@@ -9,6 +9,9 @@ internal sealed class JobRunner(
 {
     private int _versions;
 
+    /// <summary>Until when further messages of a new plan may arrive.</summary>
+    private SimTime _planCompleteAt;
+
     private CrewTasks Tasks => member.Tasks;
 
     public void StartWhatCan(AgentContext context)
@@ -16,14 +19,20 @@ internal sealed class JobRunner(
         while (!upkeep.IsBlocked(context) && StartsOne(context))
         {
         }
+
+        journey.StopIfUnneeded(context);
     }
+
+    /// <summary>Starts nothing ahead of its planned time for a while: a task that changes hands arrives a round trip
+    /// later than the rest of its plan, and may have to come first.</summary>
+    public void AwaitRestOfPlan(AgentContext context) => _planCompleteAt = context.Now + (member.Plan.Arrival * 4);
 
     /// <summary>Committed jobs and those of coalitions keep their ends.</summary>
     public void OnSpeedChanged(AgentContext context)
     {
         foreach (Job job in queue.Jobs.Where(j => j.Running && !j.Committed && !j.IsTeamwork).ToArray())
         {
-            double left = Math.Max(0, job.Work - ((context.Now - job.Since).Micros * job.Speed));
+            double left = Math.Max(0, job.Work - (Tasks.WorkedOn(job.Task, job.Since, context.Now).Micros * job.Speed));
             Run(context, job, context.Now, context.SpeedFactor, left);
         }
     }
@@ -87,7 +96,7 @@ internal sealed class JobRunner(
         SimTime from = Tasks.OpenFrom(member.Index, SimTime.Max(context.Now, member.Plan.Opening));
         int used = queue.SlotsInUse(context.Now), free = member.Self.Slots - used;
         bool isHeld = false, isBlocked = false;
-        bool CannotLeaveFor(Job job) => (used > 0 || isHeld) && journey.HasToMove(job);
+        bool CannotLeaveFor(Job job) => (used > 0 || isHeld) && journey.HasToMove(job, context.Now);
         foreach (Job job in queue.Upcoming())
         {
             int slots = Tasks[job.Task].Slots;
@@ -161,17 +170,18 @@ internal sealed class JobRunner(
         if (inputs == SimTime.Never)
         {
             teamwork.Withdraw(context, job);
-            alarms.Await(context, job);
+            alarms.Await(context, job, SimTime.Min(job.Order.Start, supplies.OverdueFrom(job)));
             return false;
         }
 
-        SimTime ready = EarliestStart(context, job, there, inputs);
         if (job.IsTeamwork)
         {
-            return teamwork.Promise(context, job, ready);
+            return teamwork.Promise(context, job, EarliestStart(context, job, there, inputs));
         }
 
         job.WaitingSince = SimTime.Never;
+        var settled = SimTime.Max(context.Now, SimTime.Min(job.Order.Start, _planCompleteAt));
+        SimTime ready = EarliestStart(context, job, SimTime.Max(there, settled), inputs);
         if (ready > context.Now)
         {
             alarms.WakeAt(context, ready);
@@ -186,21 +196,22 @@ internal sealed class JobRunner(
 
         job.Start = context.Now;
         upkeep.TakeInputs(context, job);
+        Begin(job);
         Announce(context, job);
         Run(context, job, context.Now, context.SpeedFactor, member.MicrosOf(job) * member.StragglerFactor(job));
         upkeep.DrawBreakdown(context, job);
         return true;
     }
 
-    private SimTime EarliestStart(AgentContext context, Job job, SimTime there, SimTime inputs) => Tasks.OpenFrom(
-        member.Index, SimTime.Max(SimTime.Max(there, Tasks.EarliestOf(job.Task)), inputs),
+    private SimTime EarliestStart(AgentContext context, Job job, SimTime there, SimTime inputs) => Tasks.StartOf(
+        member.Index, job.Task, SimTime.Max(SimTime.Max(there, Tasks.EarliestOf(job.Task)), inputs),
         member.MicrosOf(job, context.SpeedFactor));
 
     /// <summary>Promises availability shortly before the current work ends, so that messages do not delay the next
     /// coalition task.</summary>
     private bool PromisesAhead(AgentContext context, Job job, int missing, bool isHeld, SimTime from)
     {
-        bool moves = journey.HasToMove(job);
+        bool moves = journey.HasToMove(job, context.Now);
         if (job.IsTeamwork && !(moves && isHeld) && supplies.ReadyAt(job) is SimTime inputs && inputs < SimTime.Never
             && IsFreeSoon(context, missing, moves, ref from))
         {
@@ -248,7 +259,14 @@ internal sealed class JobRunner(
             Announce(context, job);
         }
 
+        Begin(job);
         Run(context, job, job.Start, speed: 1, (job.End - job.Start).Micros);
+    }
+
+    private void Begin(Job job)
+    {
+        journey.BeginWork(job);
+        queue.RecordBegun(job);
     }
 
     private void Announce(AgentContext context, Job job)
@@ -265,7 +283,7 @@ internal sealed class JobRunner(
     private void Run(AgentContext context, Job job, SimTime since, double speed, double work)
     {
         (job.Running, job.Since, job.Speed, job.Work, job.Version) = (true, since, speed, work, ++_versions);
-        job.End = since + new SimDuration((long)Math.Ceiling(work / speed));
+        job.End = Tasks.EndOf(job.Task, since, (long)Math.Ceiling(work / speed));
         long untilCertain = (job.End - context.Now).Micros - (member.Plan.Latency.Micros * (member.Leads(job) ? 1 : 2));
         if (untilCertain > 0)
         {

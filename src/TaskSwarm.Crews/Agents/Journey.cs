@@ -1,24 +1,43 @@
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>Where a worker is, and its travel from task to task. For a machine, travel is the set-up.</summary>
+/// <summary>Where a worker is, and its travel from task to task, of which it tells the dispatcher. For a machine,
+/// travel is the set-up.</summary>
 internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
 {
-    /// <summary>The task whose location the worker is at or travelling to; -1 for its initial location.</summary>
-    public int Place { get; private set; } = -1;
+    /// <summary>The task at which it worked last, or -1, and when it first set out from there.</summary>
+    private (int Task, SimTime Left) _worked = (-1, SimTime.Never);
 
-    /// <summary>When it can work there or leave: after its arrival, maintenance or restart.</summary>
+    public Leg Leg { get; private set; } = Leg.AtStart(member.Plan, member.Index);
+
+    /// <summary>When it can work or leave: after its maintenance or restart.</summary>
     public SimTime FreeFrom { get; set; }
 
+    private CrewTasks Tasks => member.Tasks;
+
+    private bool IsSetUp => member.Plan.Whole.Travel is not null;
+
     /// <summary>Whether the worker is neither at a job's location nor on its way there.</summary>
-    public bool HasToMove(Job job) => job.There == SimTime.Never && MicrosTo(job) > 0;
+    public bool HasToMove(Job job, SimTime now) =>
+        job.There == SimTime.Never && Leg.ArrivalAt(Tasks, member.Index, job.Task, now, speedFactor: 1) > now;
 
     /// <summary>When the worker would arrive if it left as soon as it can from an instant on.</summary>
-    public SimTime ArrivalAt(Job job, SimTime from, double speedFactor) =>
-        SimTime.Max(from, FreeFrom) + new SimDuration(CrewTasks.AtSpeed(MicrosTo(job), speedFactor));
+    public SimTime ArrivalAt(Job job, SimTime from, double speedFactor)
+    {
+        var leaves = SimTime.Max(from, FreeFrom);
+        SimTime there = Leg.ArrivalAt(Tasks, member.Index, job.Task, leaves, speedFactor);
+        if (!IsSetUp || _worked.Left >= leaves)
+        {
+            return there;
+        }
+
+        // A set-up that served no work is no short cut between two others.
+        long direct = member.Plan.Whole.TravelMicros(member.Index, _worked.Task, Tasks.WholeOf(job.Task));
+        return SimTime.Max(there, _worked.Left + new SimDuration(CrewTasks.AtSpeed(direct, speedFactor)));
+    }
 
     /// <summary>
-    /// Travels to a job's location as soon as the worker is free, even before the inputs arrive. Jobs at other
-    /// locations then need to travel again.
+    /// Heads for a job's location as soon as the worker is free, even before the inputs arrive, from wherever it is.
+    /// Jobs at other locations then need to travel again.
     /// </summary>
     /// <returns>The arrival time.</returns>
     public SimTime SetOut(AgentContext context, Job job, SimTime from)
@@ -28,32 +47,82 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
             return job.There;
         }
 
-        SimTime there = ArrivalAt(job, from, context.SpeedFactor);
-        if (from > context.Now)
+        var leaves = SimTime.Max(from, FreeFrom);
+        SimTime there = ArrivalAt(job, leaves, context.SpeedFactor);
+        if (leaves > context.Now)
         {
-            alarms.WakeAt(context, from);
+            alarms.WakeAt(context, leaves);
             return there;
         }
 
-        if (member.Tasks.HasPlace(job.Task))
+        if (Tasks.HasTravel && (Tasks.HasPlace(job.Task) || member.Self.Slots == 1))
         {
-            foreach (Job other in queue.Jobs.Where(static j => !j.HasStart))
+            ForgetArrivals();
+        }
+
+        if (Tasks.HasTravel && Tasks.HasPlace(job.Task))
+        {
+            Leg next = Leg.Towards(Tasks, member.Index, job.Task, leaves, context.SpeedFactor);
+            _worked.Left = next == Leg ? _worked.Left : SimTime.Min(_worked.Left, leaves);
+            if (IsSetUp && (there > context.Now || Leg.Until > context.Now))
             {
-                other.There = SimTime.Never;
+                context.Emit(there > context.Now ? new TravelBegan(job.Id, there) : new TravelStopped());
             }
 
-            if (member.Plan.Whole.Travel is not null && there > context.Now)
-            {
-                context.Emit(new TravelBegan(job.Id, there));
-            }
-
-            (Place, FreeFrom) = (member.Tasks.WholeOf(job.Task), there);
+            Take(context, next);
         }
 
         job.There = there;
         return there;
     }
 
-    private long MicrosTo(Job job) =>
-        member.Plan.Whole.TravelMicros(member.Index, Place, member.Tasks.WholeOf(job.Task));
+    public void BeginWork(Job job)
+    {
+        if (Tasks.HasPlace(job.Task))
+        {
+            (Leg, _worked) = (Leg.After(Tasks, job.Task), (Tasks.WholeOf(job.Task), SimTime.Never));
+        }
+    }
+
+    /// <summary>Stops on a way that no job needs any longer. A set-up goes on, since it may serve the next.</summary>
+    public void StopIfUnneeded(AgentContext context)
+    {
+        if (!IsSetUp && Leg.Until > context.Now && !queue.Jobs.Any(job => job.There == Leg.Until))
+        {
+            Stop(context, context.Now);
+        }
+    }
+
+    /// <summary>The rest of the way is travelled at the new speed, unless a coalition counts on the arrival.</summary>
+    public void OnSpeedChanged(AgentContext context)
+    {
+        if (!IsSetUp && Leg.Until > context.Now && !queue.Jobs.Any(static job => job.IsStarting))
+        {
+            Stop(context, context.Now);
+        }
+    }
+
+    /// <summary>Stays where the worker was at an instant.</summary>
+    public void Stop(AgentContext context, SimTime at)
+    {
+        ForgetArrivals();
+        Take(context, Leg.StoppedAt(Tasks, at));
+    }
+
+    private void Take(AgentContext context, Leg next)
+    {
+        if (next != Leg)
+        {
+            Leg = next;
+            context.Send(CrewAgents.DispatcherId, new LegChanged(next, context.Now));
+        }
+    }
+
+    private void ForgetArrivals()
+    {
+        foreach (Job job in queue.Jobs.Where(static j => !j.HasStart))
+        {
+            job.There = SimTime.Never;
+        }
+    }
 }

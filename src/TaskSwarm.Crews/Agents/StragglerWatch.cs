@@ -8,7 +8,7 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
         TaskProgress progress = crew[task];
         var late = new DispatcherAgent.LateTag(task, contractNet.AttemptOf(new TaskId(task)), TakesBack: false);
         double expected = (progress.End - progress.Start).Micros;
-        if (crew.Plan.Strategy.Replans)
+        if (crew.Plan.Strategy.Replans || (crew.Plan.ImprovesQueues && crew.Plan.Stragglers is not null))
         {
             Schedule(context, progress.End + new SimDuration((long)(expected / 4) + 1), late);
         }

@@ -7,7 +7,14 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
 {
     private readonly SortedDictionary<int, (SimTime End, int Attempt)> _made = [];
     private readonly SortedDictionary<int, (int From, SimTime Since)> _received = [];
-    private readonly SortedDictionary<int, SortedSet<int>> _subscribers = [];
+
+    /// <summary>For each output that is not made yet, the requests of the agents that want it.</summary>
+    private readonly SortedDictionary<int, SortedDictionary<int, Fetch>> _subscribers = [];
+
+    /// <summary>When outputs have had their turn on a shared link: a repeated request takes no second one.</summary>
+    private readonly SortedDictionary<(int Task, int Consumer), SimTime> _sent = [];
+    private readonly Link _sending = new();
+    private readonly Link _receiving = new();
 
     /// <summary>When and under which award this worker finished a task; null if it has not.</summary>
     public (SimTime End, int Attempt)? Made(int task) =>
@@ -29,17 +36,13 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         return ready;
     }
 
-    /// <summary>When all inputs are expected, by the dispatcher's forecast for those that have not been sent.</summary>
-    public SimTime ExpectedAt(CrewTerms terms)
-    {
-        SimTime ready = SimTime.Zero;
-        foreach (InputSource input in terms.Inputs)
-        {
-            ready = SimTime.Max(ready, ArrivalOf(input) ?? input.Expected + Transfer(input.Agent, input.Bytes));
-        }
-
-        return ready;
-    }
+    /// <summary>When all inputs are expected. One that has not been sent leaves when the dispatcher expects it to be
+    /// made, or now.</summary>
+    public SimTime ExpectedAt(CrewTerms terms, SimTime now) => terms.Inputs.Count == 0
+        ? SimTime.Zero
+        : Link.ArrivalOf(member.Plan, member.Index, terms.Inputs.Select(input => ArrivalOf(input) is SimTime here
+            ? (member.Index, 0, here)
+            : (input.Agent, input.Bytes, SimTime.Max(input.Expected, now))));
 
     public void Subscribe(AgentContext context, Job job)
     {
@@ -49,12 +52,33 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
+    /// <summary>Loses the inputs of queued jobs that had not arrived when the worker crashed.</summary>
+    public void OnRestart(SimTime crashedAt)
+    {
+        IEnumerable<InputSource> inputs = queue.Jobs.SelectMany(job => job.Terms.Inputs);
+        foreach (InputSource input in inputs.Where(input => ArrivalOf(input) > crashedAt))
+        {
+            _received.Remove(input.Task);
+        }
+    }
+
+    /// <summary>Tells the producers when some tasks are now planned, if they send by turns.</summary>
+    public void OnReordered(AgentContext context, IEnumerable<int> tasks)
+    {
+        foreach (Job job in member.Plan.SharesLinks ? tasks.Select(task => queue.Find(task)).OfType<Job>() : [])
+        {
+            Subscribe(context, job);
+        }
+    }
+
+    /// <summary>When the first of the inputs that a job lacks is overdue.</summary>
+    public SimTime OverdueFrom(Job job) => job.Terms.Inputs.Where(i => Lacks(i.Task)).Min(DueOf);
+
     /// <summary>Repeats the requests for a job's overdue inputs.</summary>
     /// <returns>Whether there are any.</returns>
     public bool AskAgain(AgentContext context, Job job)
     {
-        bool IsDue(InputSource input) => input.Agent == InputSource.Unknown || context.Now >= input.Expected;
-        InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && IsDue(i))];
+        InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && context.Now >= DueOf(i))];
         foreach (InputSource input in overdue)
         {
             Subscribe(context, input.Task, input.Agent);
@@ -92,39 +116,64 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
             return;
         }
 
-        _received[output.Task] = (from, output.Since);
-        double bytes = queue.Jobs.SelectMany(j => j.Terms.Inputs).Where(i => i.Task == output.Task)
-            .Select(i => i.Bytes).DefaultIfEmpty(0).Max();
+        double bytes = BytesOf(output.Task);
+        SimTime since = output.Since;
+        if (member.Plan.SharesLinks && bytes > 0)
+        {
+            SimTime arrival = _receiving.Reserve(context.Now, since, Link.TimeFor(member.Plan, member.Index, bytes));
+            since = SimTime.Max(since, arrival - Transfer(from, bytes));
+        }
+
+        _received[output.Task] = (from, since);
         if (bytes > 0)
         {
-            context.Emit(new InputMoved(output.Task, from, bytes, output.Since, Transfer(from, bytes).Micros));
+            context.Emit(new InputMoved(output.Task, from, bytes, since, Transfer(from, bytes).Micros));
         }
     }
 
     /// <summary>Sends an output to a consumer, now or when it is made.</summary>
-    public void Serve(AgentContext context, AgentId consumer, int task)
+    public void Serve(AgentContext context, AgentId consumer, Fetch fetch)
     {
-        if (Made(task) is { } made)
+        if (Made(fetch.Task) is { } made)
         {
-            context.Send(consumer, new Output(task, SimTime.Max(made.End, context.Now)));
+            Send(context, consumer, fetch, SimTime.Max(made.End, context.Now));
             return;
         }
 
-        _subscribers.TryAdd(task, []);
-        _subscribers[task].Add(consumer.Index);
+        _subscribers.TryAdd(fetch.Task, []);
+        _subscribers[fetch.Task][consumer.Index] = fetch;
     }
 
     public void Deliver(AgentContext context, int task, int attempt, SimTime end)
     {
         _made[task] = (end, attempt);
-        if (_subscribers.Remove(task, out SortedSet<int>? subscribers))
+        if (_subscribers.Remove(task, out SortedDictionary<int, Fetch>? subscribers))
         {
-            foreach (int consumer in subscribers)
+            foreach ((int consumer, Fetch wanted) in subscribers.OrderBy(subscriber => subscriber.Value.NeededAt))
             {
-                context.Send(new AgentId(consumer), new Output(task, end));
+                Send(context, new AgentId(consumer), wanted, end);
             }
         }
     }
+
+    private void Send(AgentContext context, AgentId consumer, Fetch wanted, SimTime ready)
+    {
+        SimTime since = ready;
+        if (member.Plan.SharesLinks && wanted.Bytes > 0 && !_sent.TryGetValue((wanted.Task, consumer.Index), out since))
+        {
+            SimDuration length = Link.TimeFor(member.Plan, member.Index, wanted.Bytes);
+            _sent[(wanted.Task, consumer.Index)] = since = _sending.Reserve(context.Now, ready, length) - length;
+        }
+
+        context.Send(consumer, new Output(wanted.Task, SimTime.Max(since, ready)));
+    }
+
+    /// <summary>The most that a job in the queue needs of an output.</summary>
+    private double BytesOf(int task) => queue.Jobs.SelectMany(j => j.Terms.Inputs).Where(i => i.Task == task)
+        .Select(i => i.Bytes).DefaultIfEmpty(0).Max();
+
+    private static SimTime DueOf(InputSource input) =>
+        input.Agent == InputSource.Unknown ? SimTime.Zero : input.Expected;
 
     private bool Lacks(int task) => !_made.ContainsKey(task) && !_received.ContainsKey(task);
 
@@ -138,7 +187,10 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     {
         if (source != InputSource.Unknown && source != member.Index)
         {
-            context.Send(source == InputSource.Store ? DispatcherId : AgentOf(source), new Fetch(task));
+            Fetch fetch = member.Plan.SharesLinks
+                ? new Fetch(task, BytesOf(task), queue.Jobs.FirstOrDefault(j => j.Awaits(task))?.Order.Start ?? default)
+                : new Fetch(task);
+            context.Send(source == InputSource.Store ? DispatcherId : AgentOf(source), fetch);
         }
     }
 }

@@ -6,6 +6,7 @@ internal sealed class WorkQueue(CrewMember member)
     private readonly List<Job> _jobs = [];
     private double _spent;
     private int _doneCount;
+    private SimDuration _worked;
 
     public IReadOnlyList<Job> Jobs => _jobs;
 
@@ -79,6 +80,10 @@ internal sealed class WorkQueue(CrewMember member)
 
     public void RecordDone(double need) => (_spent, _doneCount) = (_spent + need, _doneCount + 1);
 
+    /// <summary>Counts a job towards the worker's load from its start on.</summary>
+    public void RecordBegun(Job job) =>
+        _worked += member.Tasks[job.Task].LoadOf(new SimDuration(member.MicrosOf(job)));
+
     /// <summary>
     /// Whether budget and task limit allow another task, besides finished and running ones. The dispatcher accounts for
     /// queued tasks: it may have withdrawn one by a message still in transit.
@@ -92,31 +97,33 @@ internal sealed class WorkQueue(CrewMember member)
         return spent <= member.Self.Limit && _doneCount + Parts.Count + 1 + begun.Count <= member.Self.MaxTasks;
     }
 
-    /// <summary>Forecasts when the worker becomes free, including all tasks that it holds.</summary>
-    public AgentForecast Forecast(SimTime now, double speedFactor, Journey journey, Supplies supplies)
+    /// <summary>Forecasts the times of all tasks that the worker holds.</summary>
+    public QueueForecast Forecast(SimTime now, double speedFactor, Journey journey, Supplies supplies)
     {
-        var forecast = new AgentForecast(member.Tasks, member.Index, now, speedFactor, journey.Place, journey.FreeFrom);
-        forecast.AddDone(_doneCount + Parts.Count, _spent + Parts.Values.Sum(static p => p.Need));
-        foreach (Job job in _jobs.Where(j => j.Running))
+        var begun = new AgentForecast(member.Tasks, member.Index, now, speedFactor, journey.Leg, journey.FreeFrom);
+        begun.AddDone(_doneCount + Parts.Count, _spent + Parts.Values.Sum(static p => p.Need), _worked);
+        var waiting = new List<QueuedTask>(_jobs.Count);
+        foreach (Job job in _jobs)
         {
-            SimTime expected = job.Start + new SimDuration((long)(member.MicrosOf(job) / speedFactor));
-            if (!job.Committed)
+            if (!job.Running)
             {
-                forecast.AddDone(1, member.NeedOf(job));
+                SimTime together = job.IsStarting ? job.Start : job.IsTeamwork ? job.Order.Start : SimTime.Zero;
+                waiting.Add(new QueuedTask(
+                    job.Task, job.Terms.Parts, SimTime.Max(together, supplies.ExpectedAt(job.Terms, now)),
+                    job.IsTeamwork));
+                continue;
             }
 
-            forecast.Occupy(job.Task, SimTime.Max(now, job.Committed || job.IsTeamwork ? job.End : expected));
+            SimTime expected = member.Tasks.EndOf(job.Task, job.Start, (long)(member.MicrosOf(job) / speedFactor));
+            if (!job.Committed)
+            {
+                begun.AddDone(1, member.NeedOf(job), SimDuration.Zero);
+            }
+
+            begun.Occupy(job.Task, SimTime.Max(now, job.Committed || job.IsTeamwork ? job.End : expected));
         }
 
-        foreach (Job job in _jobs.Where(j => !j.Running))
-        {
-            (SimTime start, SimTime end) = forecast.Peek(job.Task, job.Terms.Parts, supplies.ExpectedAt(job.Terms));
-            SimTime together = job.IsStarting ? job.Start : job.IsTeamwork ? job.Order.Start : start;
-            SimDuration wait = SimTime.Max(start, together) - start;
-            forecast.Add(job.Task, job.Terms.Parts, start + wait, end + wait);
-        }
-
-        return forecast;
+        return new QueueForecast(begun, waiting);
     }
 
     private void Sort() => _jobs.Sort(static (a, b) =>

@@ -55,6 +55,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
         _alarms.OnRestart();
         _journey.FreeFrom = SimTime.Max(_journey.FreeFrom, context.Now);
+        var crashedAt = SimTime.Min(context.World.DownSince(context.Self), context.Now);
+        _journey.Stop(context, crashedAt);
+        _supplies.OnRestart(crashedAt);
         List<Job> lost = _queue.LoseUncommitted(context.Now);
         foreach (Job job in _queue.Jobs)
         {
@@ -104,7 +107,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
                 _upkeep.BreakDown(context, breakdown);
                 return;
             case RetryTag:
-                Retry(context);
+                if (_alarms.OnRetry(context.Now))
+                {
+                    Retry(context);
+                }
+
                 return;
             case WakeTag wake:
                 _alarms.OnWake(wake.At);
@@ -132,6 +139,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         if (!_upkeep.IsBroken)
         {
             context.Send(DispatcherId, new SpeedChanged(context.SpeedFactor));
+            _journey.OnSpeedChanged(context);
             _runner.OnSpeedChanged(context);
             _runner.StartWhatCan(context);
         }
@@ -139,10 +147,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     public bool Holds(int task) => _queue.Jobs.Any(j => j.Task == task);
 
-    public SimTime ExpectedAt(CrewTerms terms) => _supplies.ExpectedAt(terms);
+    public SimTime ExpectedAt(CrewTerms terms, SimTime now) => _supplies.ExpectedAt(terms, now);
 
-    public AgentForecast Forecast(AgentContext context) =>
-        _queue.Forecast(context.Now, context.SpeedFactor, _journey, _supplies);
+    public AgentForecast Forecast(AgentContext context) => ForecastQueue(context).Whole;
 
     public AgentDescription Describe(AgentContext context)
     {
@@ -158,7 +165,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     }
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call) => call.Terms is CrewTerms terms
-        ? Forecast(context).Bid(call.Task.Id.Number, terms.Parts, ExpectedAt(terms))
+        ? ForecastQueue(context).Bid(call.Task.Id.Number, terms.Parts, ExpectedAt(terms, context.Now))
         : BidDecision.Refuse("no terms");
 
     public bool OnAwarded(AgentContext context, HeldTask held)
@@ -176,6 +183,11 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         if (!_queue.HasRoomFor(task, terms))
         {
             return false;
+        }
+
+        if (held.Round == 0)
+        {
+            _runner.AwaitRestOfPlan(context);
         }
 
         _supplies.Subscribe(context, _queue.Add(task, held.Attempt, terms));
@@ -215,6 +227,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
         if (!job.HasStart || reason.Code != ReasonCode.Replanned)
         {
+            _runner.AwaitRestOfPlan(context);
             _teamwork.Dissolve(context, job, reason);
             return true;
         }
@@ -228,12 +241,15 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         return false;
     }
 
+    private QueueForecast ForecastQueue(AgentContext context) =>
+        _queue.Forecast(context.Now, context.SpeedFactor, _journey, _supplies);
+
     private void Handle(AgentContext context, AgentId sender, IMessage message)
     {
         switch (message)
         {
             case Fetch fetch:
-                _supplies.Serve(context, sender, fetch.Task);
+                _supplies.Serve(context, sender, fetch);
                 break;
             case Output output:
                 _supplies.Receive(context, PlaceOf(sender), output);
@@ -245,7 +261,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
                 _upkeep.OnOutputTaken(taken.Task);
                 break;
             case QueueChanged changed:
+                _runner.AwaitRestOfPlan(context);
                 _queue.Reorder(changed.Orders);
+                _supplies.OnReordered(context, changed.Orders.Select(static order => order.Task));
                 break;
             case Join join:
                 _teamwork.OnJoin(context, join);
@@ -281,7 +299,6 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     /// <summary>Repeats requests for overdue inputs and replies.</summary>
     private void Retry(AgentContext context)
     {
-        _alarms.OnRetry();
         _runner.StartWhatCan(context);
         foreach (Job job in _queue.Jobs.ToArray())
         {

@@ -9,6 +9,12 @@ public sealed partial record CrewPlan
     /// <summary>When work may begin; null for always.</summary>
     public ShiftCalendar? Shifts { get; init; }
 
+    /// <summary>For each task, whether it and its set-up pause between shifts; empty if none does.</summary>
+    internal IReadOnlyList<bool> Pausing { get; init; } = [];
+
+    /// <summary>Whether the scenario says that agents break down, so that plans should leave slack.</summary>
+    internal bool HasBreakdowns { get; init; }
+
     /// <summary>Spans of time in which single agents do not work, such as planned maintenance.</summary>
     public IReadOnlyList<PlannedAbsence> Absences { get; init; } = [];
 

@@ -3,8 +3,9 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// The section <c>shifts</c>: when a crew may start work and travel. Work under way at the end of a shift is finished.
-/// Bids, forecasts and workers observe it. A central strategy plans in working time, without the breaks.
+/// The section <c>shifts</c>: when a crew may start work and travel. Work under way at the end of a shift is finished,
+/// unless it pauses. Bids, forecasts and workers observe it. A central strategy plans in working time, without the
+/// breaks.
 /// </summary>
 [Section("the shifts")]
 public sealed record ShiftCalendar(
@@ -24,8 +25,13 @@ public sealed record ShiftCalendar(
 
         long since = (at - opening).Micros;
         long start = since / Every.Micros * Every.Micros;
-        Shift? next = Open.FirstOrDefault(s => since - start < (s.From + s.For).Micros);
-        long from = next is null ? Every.Micros + Open[0].From.Micros : next.From.Micros;
+        int next = 0;
+        while (next < Open.Count && since - start >= Open[next].From.Micros + Open[next].For.Micros)
+        {
+            next++;
+        }
+
+        long from = next == Open.Count ? Every.Micros + Open[0].From.Micros : Open[next].From.Micros;
         return opening + new SimDuration(Math.Max(since, start + from));
     }
 
@@ -33,9 +39,14 @@ public sealed record ShiftCalendar(
     public SimDuration LengthUntil(SimTime at, SimTime opening)
     {
         long since = Math.Max(0, (at - opening).Micros);
-        long rest = since % Every.Micros;
-        long partly = Open.Sum(s => Math.Clamp(rest - s.From.Micros, 0, s.For.Micros));
-        return new SimDuration((since / Every.Micros * Open.Sum(s => s.For.Micros)) + partly);
+        (long cycles, long rest) = Math.DivRem(since, Every.Micros);
+        long length = 0;
+        for (int i = 0; i < Open.Count; i++)
+        {
+            length += (cycles * Open[i].For.Micros) + Math.Clamp(rest - Open[i].From.Micros, 0, Open[i].For.Micros);
+        }
+
+        return new SimDuration(length);
     }
 
     /// <summary>When so much time within shifts has passed since the opening: the inverse of
@@ -50,7 +61,19 @@ public sealed record ShiftCalendar(
             rest -= Open[shift].For.Micros;
         }
 
-        return opening + new SimDuration((cycles * Every.Micros) + Open[shift].From.Micros + rest);
+        return opening + (Every * cycles) + new SimDuration(Open[shift].From.Micros + rest);
+    }
+
+    /// <summary>The parts of a span of time that lie within shifts.</summary>
+    internal IEnumerable<(SimTime From, SimTime Until)> Within(SimTime from, SimTime until, SimTime opening)
+    {
+        for (SimTime at = FirstFrom(SimTime.Max(from, opening), opening); at < until;)
+        {
+            long inPeriod = (at - opening).Micros % Every.Micros;
+            long left = Open.Select(shift => (shift.From + shift.For).Micros - inPeriod).First(micros => micros > 0);
+            yield return (at, SimTime.Min(at + new SimDuration(left), until));
+            at = FirstFrom(at + new SimDuration(left), opening);
+        }
     }
 
     /// <inheritdoc/>

@@ -77,9 +77,9 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
     public void DrawBreakdown(AgentContext context, Job job)
     {
         if (Condition?.UntilBreakdown(context.Stream(ConditionStream), _degradation) is SimDuration work
-            && context.Now + work + Plan.Latency < job.End)
+            && member.Tasks.EndOf(job.Task, context.Now, work.Micros + 1) is var at && at + Plan.Latency <= job.End)
         {
-            context.Schedule(work + new SimDuration(1), new WorkerAgent.BreakdownTag(job.Task, job.Start));
+            context.Schedule(at - context.Now, new WorkerAgent.BreakdownTag(job.Task, job.Start));
         }
     }
 
@@ -138,7 +138,7 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
     /// <summary>After enough work, or in bad condition, the machine is maintained before it goes on.</summary>
     public void Wear(AgentContext context, Job job)
     {
-        SimDuration work = job.End - job.Start, away = SimDuration.Zero;
+        SimDuration work = member.Tasks.WorkedOn(job.Task, job.Start, job.End), away = SimDuration.Zero;
         _wear += work;
         bool isMaintained = Plan.Wear is { } model && _wear >= model.After;
         if (isMaintained)

@@ -21,6 +21,11 @@ internal abstract class AllocationInitiator(CrewState crew, ContractNetInitiator
             _ => new CentralPlanner(crew, contractNet),
         };
 
+    /// <summary>The award rule; unused by strategies that award directly, without calls for proposals.</summary>
+    public static IAwardRule AwardRuleFor(CrewPlan plan) => plan.Strategy.Family == StrategyFamily.ContractNet
+        ? plan.Strategies.CreateAwardRule(plan.Strategy.Name, plan.Options)
+        : new LowestCost();
+
     public abstract IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes);
 
     public virtual IReadOnlyList<Decision> OnMessage(AgentContext context, AgentId sender, IMessage message) => [];
@@ -109,12 +114,12 @@ internal sealed record BidderState(
         AgentForecast forecast = worker.Forecast(context);
         foreach (OfferedTask task in won.Where(w => !worker.Holds(w.Task)))
         {
-            forecast.Append(task.Task, task.Terms.Parts, worker.ExpectedAt(task.Terms));
+            forecast.Append(task.Task, task.Terms.Parts, worker.ExpectedAt(task.Terms, context.Now));
         }
 
         return new BidderState(
-            worker.Member.Index, forecast.ToAgent(), forecast.Place, from, context.SpeedFactor,
-            [.. offered.Select(o => (o.Task, o.Terms.Parts, worker.ExpectedAt(o.Terms)))]);
+            worker.Member.Index, forecast.ToAgent(), forecast.Leg.Goal, from, context.SpeedFactor,
+            [.. offered.Select(o => (o.Task, o.Terms.Parts, worker.ExpectedAt(o.Terms, context.Now)))]);
     }
 
     /// <summary>The allocation problem of this agent alone, with index 0 and the tasks as offered.</summary>

@@ -2,20 +2,21 @@ namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
 /// The order in which a contract net calls for the open tasks whose inputs are placed: the most urgent first, then the
-/// one with the highest upward rank (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002), the longest path to the end of
-/// the graph. It follows the crew's state and holds nothing else, so it is built anew after a restore.
+/// one that is due first, then the longest path to the end of the graph, or the shortest where response times matter.
+/// It follows the crew's state and holds nothing else, so it is built anew after a restore.
 /// </summary>
 internal sealed class CallOrder
 {
     private readonly CrewState _crew;
-    private readonly double[] _rank;
+    private readonly bool _isShortestFirst;
 
     /// <summary>All tasks that can be called for, and some that could be when they last moved.</summary>
     private readonly SortedSet<int> _candidates;
 
     public CallOrder(CrewState crew)
     {
-        (_crew, _rank) = (crew, UpwardRanks(crew.Tasks));
+        AllocationObjective weights = crew.Plan.Whole.Objective;
+        (_crew, _isShortestFirst) = (crew, crew.Plan.ImprovesQueues && weights.Response > weights.Makespan);
         _candidates = new SortedSet<int>(crew.In(TaskPhase.Open), Comparer<int>.Create(Compare));
         crew.Follow(OnMoved);
     }
@@ -45,24 +46,13 @@ internal sealed class CallOrder
         ? [task]
         : _crew.SuccessorsOf(task).Where(successor => _crew[successor].Phase == TaskPhase.Open));
 
-    private int Compare(int task, int other)
-    {
-        CrewTasks tasks = _crew.Tasks;
-        AllocationTask a = tasks[task], b = tasks[other];
-        return a.Priority != b.Priority ? b.Priority.CompareTo(a.Priority)
-            : tasks.Plan.Whole.Objective.Tardiness > 0 && a.Due != b.Due ? a.Due.CompareTo(b.Due)
-            : (_rank[tasks.WholeOf(other)], task).CompareTo((_rank[tasks.WholeOf(task)], other));
-    }
+    private int Compare(int task, int other) => KeyOf(task).CompareTo(KeyOf(other));
 
-    private static double[] UpwardRanks(CrewTasks tasks)
+    private (int Priority, double Due, double Rank, int Task) KeyOf(int task)
     {
-        double[] rank = new double[tasks.Plan.Whole.Tasks.Count];
-        foreach (int task in tasks.SuccessorsFirst)
-        {
-            rank[task] = tasks.Abilities.MeanMicros(task)
-                + tasks.SuccessorsOf(task).Select(s => rank[s]).DefaultIfEmpty(0).Max();
-        }
-
-        return rank;
+        CrewObjective objective = _crew.Tasks.Objective;
+        return (
+            -_crew.Tasks[task].Priority, _crew.Plan.Whole.Objective.Tardiness > 0 ? objective.DueOf(task) : 0,
+            _isShortestFirst ? objective.RankOf(task) : -objective.RankOf(task), task);
     }
 }

@@ -189,7 +189,8 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
             TaskProgress progress = crew[task];
             _last = SimTime.Max(_last, progress.End);
             _sum += weights.Response * Math.Max(0, (progress.End - asked).Seconds);
-            _sum += weights.Tardiness * Math.Max(0, (progress.End.Micros - crew.Tasks[task].Due.Micros) / 1e6);
+            _sum += weights.Tardiness * crew.Tasks[task].Weight
+                * Math.Max(0, (progress.End.Micros - crew.Tasks[task].Due.Micros) / 1e6);
             _sum += weights.Cost * crew.CostOf(task);
             _work += crew.Tasks.FastestSeconds(task, crew.PartCountOf(task));
         }

@@ -32,15 +32,34 @@ internal sealed class Reauction(CrewState crew)
     /// <summary>Limit on placements tried before the opening, at effort 1.</summary>
     public const long Tries = 1_000_000;
 
-    /// <summary>The same limit during execution, when the result is needed soon.</summary>
-    private const long HurriedTries = 20_000;
+    /// <summary>The same limit during execution, for each award since the last re-auction; so the time of a run grows
+    /// with its tasks.</summary>
+    private const long TriesPerAward = 30_000;
+
+    /// <summary>A failure counts as so many awards, and no re-auction counts more.</summary>
+    private const int MostAwards = 4;
+
+    /// <summary>From so many awards on, plans are also made from scratch.</summary>
+    private const int ManyAwards = 3;
+
+    /// <summary>The share of the mean duration of a task that a re-auction may take during execution.</summary>
+    private const double Haste = 0.01;
 
     private readonly List<int> _tasks = [];
     private readonly Inquiry<IReadOnlyList<TaskCost>> _costs = new("re-auction");
+    private int _awards;
+    private long _tries;
 
     public bool IsOpen { get; private set; }
 
     private CrewPlan Plan => crew.Plan;
+
+    /// <summary>Takes note of changes, which the next re-auction may spend time on.</summary>
+    public void Note(AllocationChange changes) => _awards = Math.Min(
+        MostAwards,
+        _awards + ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 ? MostAwards
+            : (changes & (AllocationChange.Awarded | AllocationChange.Outdated)) != 0 ? 1
+            : 0));
 
     /// <summary>Starts a re-auction by asking all agents for their costs, unless it cannot improve anything.</summary>
     public void Open(AgentContext context)
@@ -51,11 +70,15 @@ internal sealed class Reauction(CrewState crew)
             return;
         }
 
+        _tries = TriesFor(context);
         CrewForecast.UpdateExpectedTimes(crew, context.Now);
         int[] agents = [.. crew.Up];
         int[] tasks =
             [.. crew.In(TaskPhase.Open).Concat(crew.In(TaskPhase.Held)).Where(t => IsFree(context, t)).Order()];
-        if (agents.Length < 2 || tasks.Length == 0 || TriesFor(context) < (long)agents.Length * tasks.Length)
+        long pairs = (long)agents.Length * tasks.Length;
+        bool hasChoice = agents.Length > 1 || (tasks.Length > 1 && Plan.Whole.Objective.IsTimed)
+            || tasks.Any(task => crew[task].Phase == TaskPhase.Open);
+        if (pairs == 0 || pairs > _tries || !hasChoice)
         {
             return;
         }
@@ -92,23 +115,29 @@ internal sealed class Reauction(CrewState crew)
     private bool IsFree(AgentContext context, int task)
     {
         TaskProgress progress = crew[task];
-        SimDuration needed = (Plan.ThinkingStep * TriesFor(context)) + (Plan.Arrival * 4);
-        return (progress.Phase == TaskPhase.Open && crew.HasPlacedInputs(task))
-            || (progress.Phase == TaskPhase.Held && progress.Start > context.Now + needed
-                && progress.Team.All(crew.IsUp));
+        return progress.Phase == TaskPhase.Held
+            ? progress.Start > HandedOver(context) && progress.Team.All(crew.IsUp)
+            : progress.Phase == TaskPhase.Open;
     }
 
-    /// <summary>Limit on placements tried; before the opening, also limited by the remaining time.</summary>
+    /// <summary>When tasks that move have reached their new holders at the latest.</summary>
+    private SimTime HandedOver(AgentContext context) => context.Now + (Plan.ThinkingStep * _tries) + (Plan.Arrival * 4);
+
+    /// <summary>Limit on placements tried; also limited by the time until the opening, or by the length of the tasks.
+    /// </summary>
     private long TriesFor(AgentContext context)
     {
+        double TriesIn(double micros) => micros / Math.Max(1e-9, Plan.ThinkingStep.Micros);
         double effort = Plan.Options.Effort;
-        long left = (Plan.Opening - context.Now).Micros - (Plan.Arrival * 4).Micros;
-        long time = Plan.ThinkingStep.Micros == 0 ? long.MaxValue : left / Plan.ThinkingStep.Micros;
-        long hurried = (long)(HurriedTries * effort);
-        return left > 0 && time > hurried ? Math.Min((long)(Tries * effort), time) : hurried;
+        double hurried = effort * Math.Clamp(
+            TriesIn(Haste * crew.Tasks.Objective.MeanSeconds * 1e6), 20_000, TriesPerAward * Math.Max(1, _awards));
+
+        // Costs are asked for before, and a plan may exceed its limit a little.
+        double left = TriesIn(0.9 * ((Plan.Opening - context.Now).Micros - (Plan.Arrival * 8).Micros));
+        return (long)(left > hurried ? Math.Min(Tries * effort, left) : hurried);
     }
 
-    /// <summary>Computes a new assignment from the reported costs.</summary>
+    /// <summary>Computes new queues from the reported costs.</summary>
     /// <returns>The resulting awards; null if the computation takes simulated time.</returns>
     private PlannedAward[]? Think(AgentContext context)
     {
@@ -116,30 +145,24 @@ internal sealed class Reauction(CrewState crew)
         CrewForecast.UpdateExpectedTimes(crew, context.Now);
         var snapshot = CrewSnapshot.Of(crew, context.Now, t => _tasks.BinarySearch(t) >= 0
             && IsFree(context, t) && crew[t].Team.All(a => _costs.Answers.ContainsKey(AgentOf(a))));
-        AllocationProblem problem = AsAnswered(snapshot);
-        IAllocator allocator = Plan.Strategies.CreateAllocator(Plan.Strategy.Name, Plan.Options with
-        {
-            MaxTries = TriesFor(context),
-        });
-        if (snapshot.Tasks.Count == 0 || allocator.Objection(problem) is not null)
+        if (snapshot.Tasks.Count == 0 || snapshot.Agents.Count == 0)
         {
             Reset();
             return [];
         }
 
-        double present = Present(problem, snapshot);
-        Assignment found = allocator.Allocate(problem, context.Stream(StreamPurposes.Reauction));
-        SimDuration thinking = Plan.ThinkingStep * found.Effort;
-        bool falls = found.Objective < present - (1e-9 * Math.Abs(present)) && KeepsAll(snapshot, found);
-        Move[] moves = !falls
-            ? []
-            : [
-                .. snapshot.AwardsOf(found, crew.Tasks).Where(a => a.Team.Count > 0)
-                    .Select(a => new Move([.. crew[a.Task.Number].Team], a)),
-            ];
-
+        var board = new QueueBoard(
+            crew, snapshot with { Problem = AsAnswered(snapshot) }, context.Now, HandedOver(context));
+        var found = new QueueImprovement(Plan, board, context.Stream(StreamPurposes.Reauction), _tries);
+        found.Run(isThorough: _awards >= ManyAwards || context.Now < Plan.Opening);
+        _awards = 0;
+        (double present, SimDuration thinking) = (board.PresentPrice, Plan.ThinkingStep * found.Effort);
+        bool falls = found.Price < present - (1e-9 * Math.Abs(present));
+        Move[] moves = falls
+            ? [.. board.AwardsOf(found.Best).Select(award => new Move([.. crew[award.Task.Number].Team], award))]
+            : [];
         context.Emit(new ReauctionDecided(
-            _costs.Number, snapshot.Tasks.Count, silent, present, falls ? found.Objective : present,
+            _costs.Number, snapshot.Tasks.Count, silent, present, falls ? found.Price : present,
             moves.Count(m => !m.Award.Team.SequenceEqual(m.Held)), thinking));
         if (moves.Length == 0 || thinking.Micros == 0)
         {
@@ -149,10 +172,6 @@ internal sealed class Reauction(CrewState crew)
         context.Schedule(thinking, new ThoughtTag(_costs.Number, moves));
         return null;
     }
-
-    /// <summary>Whether all held tasks stay placed.</summary>
-    private bool KeepsAll(CrewSnapshot snapshot, Assignment found) => Enumerable.Range(0, snapshot.Tasks.Count).All(
-        t => found.Placements[t].IsPlaced || crew[snapshot.Tasks[t]].Phase == TaskPhase.Open);
 
     /// <summary>The problem with the reported costs; agents without a reply can do no task.</summary>
     private AllocationProblem AsAnswered(CrewSnapshot snapshot)
@@ -174,26 +193,6 @@ internal sealed class Reauction(CrewState crew)
             Objective = stated.Objective,
             Travel = stated.Travel,
         };
-    }
-
-    /// <summary>The objective of the current awards.</summary>
-    private double Present(AllocationProblem problem, CrewSnapshot snapshot)
-    {
-        var timetable = new Timetable(problem);
-        int[] placeOf = CrewSnapshot.Inverse(snapshot.Agents, crew.Agents);
-        foreach (int t in Enumerable.Range(0, snapshot.Tasks.Count)
-            .Where(t => crew[snapshot.Tasks[t]].Phase == TaskPhase.Held)
-            .OrderBy(t => crew[snapshot.Tasks[t]].Order).ThenBy(t => t))
-        {
-            int[] team = [.. crew[snapshot.Tasks[t]].Team.Select(a => placeOf[a]).Order()];
-            long start = timetable.EarliestStart(t, team);
-            if (start != Timetable.Impossible)
-            {
-                timetable.Place(t, team, start);
-            }
-        }
-
-        return timetable.ToAssignment(0).Objective;
     }
 
     /// <summary>Ends the re-auction.</summary>

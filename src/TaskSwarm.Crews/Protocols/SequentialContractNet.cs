@@ -23,6 +23,7 @@ internal sealed class SequentialContractNet(CrewState crew, ContractNetInitiator
     {
         bool isUrgent = (changes & Urgent) != 0;
         _mayGain |= isUrgent || (changes & AllocationChange.Awarded) != 0;
+        _reauction.Note(changes);
         if (!isUrgent && _reauction.IsOpen)
         {
             return [];

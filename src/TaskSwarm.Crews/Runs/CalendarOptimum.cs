@@ -103,11 +103,13 @@ internal sealed class CalendarOptimum
         }
 
         // As workers do: they set out in a shift only, and work begins in one.
-        long leaves = _tasks.OpenFrom(agent, new SimTime(state.Free[agent])).Micros;
-        long there = Math.Max(leaves, state.PlaceFrom[agent]) + _whole.TravelMicros(agent, state.Last[agent], task);
+        var free = new SimTime(Math.Max(state.Free[agent], state.PlaceFrom[agent]));
+        var leg = Leg.AtStart(_tasks.Plan, agent);
+        leg = state.Last[agent] < 0 ? leg : leg.After(_tasks, _tasks.NumberOf(state.Last[agent]));
+        long there = leg.ArrivalAt(_tasks, agent, task, free, speedFactor: 1).Micros;
         long work = (long)_whole.Duration[agent, task];
-        long start = _tasks.OpenFrom(agent, new SimTime(Math.Max(ready, there)), work).Micros;
-        long end = start + work;
+        long start = _tasks.StartOf(agent, task, new SimTime(Math.Max(ready, there)), work).Micros;
+        long end = _tasks.EndOf(task, new SimTime(start), work).Micros;
         if (_tasks.IsTooLate(task, new SimTime(start), new SimTime(end)))
         {
             return null;

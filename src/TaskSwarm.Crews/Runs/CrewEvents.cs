@@ -68,6 +68,9 @@ public sealed record AgentUnblocked(SimTime Since) : DomainEvent;
 /// <param name="Until">When it arrives.</param>
 public sealed record TravelBegan(TaskId Task, SimTime Until) : DomainEvent;
 
+/// <summary>An agent gave up its set-up, since the task that is next now needs none.</summary>
+internal sealed record TravelStopped : DomainEvent;
+
 /// <summary>The output of task <c>Item</c> is transferred to the agent of this event, from the agent with an index or
 /// from the store (-1).</summary>
 internal sealed record InputMoved(int Item, int From, double Bytes, SimTime Since, long Micros)

@@ -160,6 +160,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         }
 
         Utilisation(metrics, (last - Plan.Opening).Micros);
+        Fairness(metrics);
     }
 
     /// <inheritdoc/>
@@ -226,6 +227,15 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         return last;
     }
 
+    /// <summary>Jain's index over the whole crew. The ledger's, which this replaces, knows only those that worked.
+    /// </summary>
+    private void Fairness(MetricSet metrics)
+    {
+        double[] counts = [.. ByAgent(_done).Select(own => (double)own.Count())];
+        double sum = counts.Sum();
+        metrics.Set("tasks.fairness.jain", sum * sum / (Plan.Whole.Agents.Count * counts.Sum(count => count * count)));
+    }
+
     private void Utilisation(MetricSet metrics, long span)
     {
         double[] shares = new double[Plan.Whole.Agents.Count];
@@ -233,8 +243,8 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         {
             foreach (int agent in done.Agents)
             {
-                shares[agent] += (double)(done.End - done.Start).Micros * Plan.Whole.Tasks[done.Task].Slots
-                    / Plan.Whole.Agents[agent].Slots / Math.Max(1, span);
+                shares[agent] += (double)_tasks.WorkedOn(_tasks.NumberOf(done.Task), done.Start, done.End).Micros
+                    * Plan.Whole.Tasks[done.Task].Slots / Plan.Whole.Agents[agent].Slots / Math.Max(1, span);
             }
         }
 

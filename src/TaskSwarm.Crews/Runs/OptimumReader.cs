@@ -95,9 +95,9 @@ public sealed class OptimumReader : IRunMonitor
         }
     }
 
-    /// <summary>Whether the plan can be solved. Full buffers and maintenance by condition may delay every schedule, and
-    /// no solver knows of them.</summary>
-    private static bool IsSmall(CrewPlan plan) => plan.Divisible.Count == 0
+    /// <summary>Whether the plan can be solved. Full buffers, shared links and maintenance by condition may delay
+    /// every schedule, and no solver knows of them.</summary>
+    private static bool IsSmall(CrewPlan plan) => plan.Divisible.Count == 0 && !plan.SharesLinks
         && plan.Buffer is null && plan.Conditions.All(c => c is null)
         && plan.Whole.Tasks.Count <= MostTasks
         && plan.Whole.Tasks.Count * plan.Whole.Agents.Count <= MostPairs

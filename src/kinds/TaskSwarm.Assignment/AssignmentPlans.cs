@@ -112,10 +112,18 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         return TableOf((a, t) => greatest - Written[a, t]);
     }
 
-    private AllocationObjective DefaultObjective() =>
-        _tasks.Any(t => t.Cost is not null) ? AllocationObjective.ForCost
-        : _tasks.Any(t => t.Decay > 0) ? new AllocationObjective { Worth = 1, Unplaced = 0 }
-        : AllocationObjective.ForMakespan;
+    /// <summary>Due times come first. The makespan says little about tasks that arrive one by one.</summary>
+    private AllocationObjective DefaultObjective()
+    {
+        bool hasDue = _tasks.Any(t => t.Due is not null);
+        bool hasArrivals = _tasks.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), _tasks.Count))
+            .Any(t => t.Known > SimDuration.Zero);
+        double time = hasDue ? 0.01 : 1;
+        return _tasks.Any(t => t.Cost is not null) ? new AllocationObjective { Cost = 1, Tardiness = hasDue ? 100 : 0 }
+            : _tasks.Any(t => t.Decay > 0) ? new AllocationObjective { Worth = 1, Unplaced = 0 }
+            : hasArrivals ? new AllocationObjective { Tardiness = hasDue ? 1 : 0, Response = time }
+            : new AllocationObjective { Tardiness = hasDue ? 1 : 0, Makespan = time };
+    }
 
     // A list of the wrong length has been reported; the plan built with this substitute never runs.
     private static T At<T>(IReadOnlyList<T> values, int agent) => values[Math.Min(agent, values.Count - 1)];

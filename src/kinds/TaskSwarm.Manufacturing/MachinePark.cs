@@ -44,7 +44,8 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     /// <summary>A plan whose workers are these machines. No other code sets these rules.</summary>
     public CrewPlan ApplyRules(CrewPlan plan) => plan with
     {
-        Shifts = Declared.Shifts,
+        Shifts = Declared.Shifts?.Calendar,
+        HasBreakdowns = Declared.Breakdowns is not null || Declared.Condition.Count > 0,
         Absences =
         [
             .. Declared.Maintenance.SelectMany(m => Find(m.On).Select(machine => new PlannedAbsence(

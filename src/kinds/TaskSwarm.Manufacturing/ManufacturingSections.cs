@@ -16,7 +16,7 @@ internal sealed record ManufacturingSections(
     [Field("one-off jobs", Default = "[]")] IReadOnlyList<JobDeclaration> Jobs,
     [Field("products with recurring orders", MaxItems = 1000, Default = "[]")]
     IReadOnlyList<ProductDeclaration> Products,
-    [Field("shifts in which work may start (default: always)")] ShiftCalendar? Shifts,
+    [Field("shifts in which work may start (default: always)")] ShiftSection? Shifts,
     [Field("room for finished parts at each machine (default: without limit)")] OutputBuffer? Buffers,
     [Field("random breakdowns and repair crews")] BreakdownSection? Breakdowns,
     [Field("scheduled maintenance", MaxItems = 10_000, Default = "[]")]
@@ -40,6 +40,13 @@ internal sealed record MachineGroup(
 {
     public IEnumerable<string> Names => NumberedNames.Of(Name.Value, Count);
 }
+
+/// <summary>The section <c>shifts</c>.</summary>
+[Section("the shifts")]
+internal sealed record ShiftSection(
+    [Inline] ShiftCalendar Calendar,
+    [Field("whether operations and their set-ups pause between shifts; otherwise they are finished", Default = false)]
+    bool Pause);
 
 /// <summary>An entry of <c>setups</c>: the time to change over between two families of products.</summary>
 [Section("a set-up")]
@@ -92,7 +99,8 @@ internal sealed record OperationDeclaration(
     [Field(
         "duration at speed 1: one time, or one for each entry of on", Max = "3650d", OrSingle = true,
         MinItems = 1, MaxItems = 10_000)]
-    IReadOnlyList<SimDuration> Takes) : ICheckedSection
+    IReadOnlyList<SimDuration> Takes,
+    [Field("whether it pauses between shifts (default: as shifts.pause says)")] bool? Pause) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {

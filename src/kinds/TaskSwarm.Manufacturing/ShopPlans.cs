@@ -37,6 +37,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         var times = new OperationTimes([.. _jobs.SelectMany(job => job.Routing.Operations)], Machines);
         var setups = new SetupTimes(scenario, Machines, [.. steps.Select(s => s.Job.Family)]);
         Breakdowns = Machines.DrawBreakdowns();
+        WarnOfChangedClocks();
         var whole = new AllocationProblem
         {
             Now = _opening,
@@ -53,12 +54,11 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             {
                 // An operation waits for its only machine however long the repair takes, unless that is gone for good.
                 MaxReannouncements = new ContractNetOptions().MaxReannouncements,
-                KeepsPossibleTasks = true,
-                // Parts wait for hours, and asking for them each second would fill the day with windows.
-                RetryAfter = new SimDuration(
-                    Math.Max(plan.ContractNet.RetryAfter.Micros, plan.ContractNet.Heartbeat.Micros / 4)),
-            },
+                KeepsPossibleTasks = true,            },
             KnownFrom = [.. steps.Select(s => s.Job.Known)],
+            Pausing = _declared.Shifts is not { } shifts
+                ? []
+                : [.. _jobs.SelectMany(job => job.Routing.Operations).Select(o => o.Pause ?? shifts.Pause)],
             AgentTypes = times.Types,
             AreInputsData = false,
         };
@@ -70,6 +70,24 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         _declared.Products.Count == 0 && _jobs.TrueForAll(j => j.Due == SimTime.Never)
             ? AllocationObjective.ForMakespan
             : new AllocationObjective { Tardiness = 1, Response = 0.01 };
+
+    private void WarnOfChangedClocks()
+    {
+        if (_declared.Shifts is null || scenario.Calendar is not { Zone: not null } calendar)
+        {
+            return;
+        }
+
+        for (SimTime day = _opening; day < scenario.End; day += 1.Days())
+        {
+            if (calendar.OffsetAt(SimTime.Min(day + 1.Days(), scenario.End)) != calendar.OffsetAt(_opening))
+            {
+                scenario.Note(Invariant($"warning: clocks change within a day of {calendar.At(day):yyyy-MM-dd}, but ")
+                    + "shifts repeat by elapsed time; from then on they are off by that hour");
+                return;
+            }
+        }
+    }
 
     private bool AddJobs()
     {
@@ -116,7 +134,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             for (SimTime at = _opening; at < end && times.Count <= MostOperations;)
             {
                 at += SimDuration.FromSeconds(stream.NextExponential(every.Seconds));
-                if (at < end && (_declared.Shifts?.FirstFrom(at, _opening) ?? at) == at)
+                if (at < end && (_declared.Shifts?.Calendar.FirstFrom(at, _opening) ?? at) == at)
                 {
                     times.Add(at);
                 }
@@ -135,6 +153,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             Release = job.Release,
             Due = operation == job.Operations - 1 ? job.Due : SimTime.Never,
             Value = job.Routing.Weight,
+            Weight = job.Routing.Weight,
             Inputs = operation == 0 ? [] : [_transport.PartFrom(task - 1)],
         };
 }

@@ -51,16 +51,21 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
                 AgentTypes = types,
                 Added = scenario.Sections.Tasks.Count - _first,
                 KnownFrom = [.. _tasks.Select(t => t.Known)],
+                SharesLinks = scenario.Sections.SharedLinks,
                 Stragglers = scenario.Sections.Stragglers,
                 Divisible = [.. Enumerable.Range(0, _tasks.Count).Select(DivisibleOf).OfType<DivisibleTask>()],
             }
             : null;
     }
 
-    /// <summary>With online arrivals the makespan is meaningless, so the response time is minimised.</summary>
-    private AllocationObjective DefaultObjective() => Jobs.Count > 0
-        ? new AllocationObjective { Response = 1 }
-        : new AllocationObjective { Makespan = 1, Response = 1e-6 };
+    /// <summary>Due times come first. The makespan says little about work that arrives bit by bit.</summary>
+    private AllocationObjective DefaultObjective()
+    {
+        (double tardiness, double time) = _tasks.Exists(t => t.Due < SimTime.Never) ? (1, 0.01) : (0, 1);
+        return Jobs.Count > 0
+            ? new AllocationObjective { Tardiness = tardiness, Response = time }
+            : new AllocationObjective { Tardiness = tardiness, Makespan = time, Response = 1e-6 * time };
+    }
 
     /// <summary>Adds the declared tasks, then those of jobs, then the tasks that forks have added.</summary>
     private bool AddTasks()

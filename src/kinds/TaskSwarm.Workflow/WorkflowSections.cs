@@ -8,6 +8,8 @@ internal sealed record WorkflowSections(
     SimDuration Planning,
     [Field("groups of identical processing units", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<UnitGroup> Units,
+    [Field("whether the transfers of a unit share its bandwidth; otherwise each has all of it", Default = false)]
+    bool SharedLinks,
     [Field("the task graph", Default = "[]")] IReadOnlyList<WorkDeclaration> Tasks,
     [Field("task graphs that arrive while others run")] JobsSection? Jobs,
     [Field("tasks that take longer than expected")] StragglerModel? Stragglers,

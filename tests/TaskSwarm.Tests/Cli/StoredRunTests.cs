@@ -11,6 +11,29 @@ public sealed class StoredRunTests : CommandLineTest
 {
     private string Store => Path.Combine(_folder, "runs.db");
 
+    /// <summary>The added tasks would make it 1 s, and the robot's next heartbeat is up to 5 min away.</summary>
+    [Fact]
+    public void A_fork_keeps_the_heartbeat_that_followed_from_the_work_of_its_parent()
+    {
+        string file = Path.Combine(_folder, "long.yaml");
+        File.WriteAllText(file, """
+            taskswarm: 1
+            kind: assignment
+            name: long
+            duration: 1d
+            agents: [{ name: robot }]
+            tasks: [{ name: long, duration: 2h }]
+            """);
+        Call(Shipped.Catalog, "run", file, "--store", Store).ShouldBe(ExitCode.Done);
+        _out.GetStringBuilder().Clear();
+
+        string[] added = ["--set", "tasks[]={ name: a }", "--set", "tasks[]={ name: b }"];
+        Call(Shipped.Catalog, ["fork", "last", "--at", "1h", "--store", Store, .. added]).ShouldBe(ExitCode.Done);
+
+        _out.ToString().ShouldContain("a failure is noticed within 20 min");
+        _out.ToString().ShouldContain("3 of 3 done");
+    }
+
     [Fact]
     public void A_damaged_run_hides_no_other_and_can_be_deleted()
     {

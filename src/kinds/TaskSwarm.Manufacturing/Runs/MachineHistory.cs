@@ -93,6 +93,9 @@ internal sealed class MachineHistory(CrewPlan plan)
     private int _breakdowns;
     private int _maintained;
 
+    /// <summary>Whether an operation is under way, as when a run is cut short.</summary>
+    public bool IsWorking => _working.Count > 0;
+
     /// <summary>The measured degradation of each machine that has a condition; it falls to 0 by maintenance.</summary>
     public IEnumerable<Series> Degradation => _measured.Select(m => new Series(
         plan.Whole.Agents[m.Key].Name, [.. m.Value.Select(v => v.At.Seconds)],
@@ -101,11 +104,18 @@ internal sealed class MachineHistory(CrewPlan plan)
     /// <summary>What each machine did until the end of the run, one thing at a time: a maintenance begins when the work
     /// before it has ended, however late that is.</summary>
     public IEnumerable<MachineSpan> SpansUntil(SimTime end) =>
-        AllUntil(end).GroupBy(s => s.Machine).OrderBy(own => own.Key).SelectMany(MachineSpan.OneAtATime);
+        AllUntil(end).GroupBy(s => s.Machine).OrderBy(own => own.Key).SelectMany(MachineSpan.OneAtATime)
+            .SelectMany(WithoutPauses);
+
+    private IEnumerable<MachineSpan> WithoutPauses(MachineSpan span) => plan.Pausing.ElementAtOrDefault(span.Task)
+        ? plan.Shifts!.Within(span.From, span.Until, plan.Opening)
+            .Select(part => span with { From = part.From, Until = part.Until })
+        : [span];
 
     /// <summary>All spans, with those that last until the end of the run. They may overlap.</summary>
     private IEnumerable<MachineSpan> AllUntil(SimTime end) => _spans
         .Select(s => s with { Until = SimTime.Min(s.Until, SimTime.Max(s.From, end)) })
+        .Concat(_working.Select(w => new MachineSpan(w.Key, MachineState.Busy, w.Value.From, end, w.Value.Task)))
         .Concat(_changing.Select(c => new MachineSpan(
             c.Key, MachineState.Setup, c.Value.From, SimTime.Min(c.Value.Until, end), c.Value.Task)))
         .Concat(_down.Select(d => new MachineSpan(d.Key, MachineState.Down, d.Value, SimTime.Max(d.Value, end), -1)))
@@ -143,6 +153,9 @@ internal sealed class MachineHistory(CrewPlan plan)
             case TravelBegan travel:
                 EndSetup(machine, record.Time);
                 _changing[machine] = (travel.Task.Number, record.Time, travel.Until);
+                break;
+            case TravelStopped:
+                EndSetup(machine, record.Time);
                 break;
             case AgentCrashed when machine >= 0:
                 EndWork(machine, MachineState.Lost, record.Time);

@@ -13,11 +13,13 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     private readonly MachineHistory _machines = new(crew.Plan);
+    private SimTime _now;
     private int _reworked;
     private int _scrapped;
 
     public void OnEvent(in EventRecord record)
     {
+        _now = record.Time;
         crew.OnEvent(record);
         _machines.OnEvent(record);
         _reworked += record.Event is CheckFailed { IsScrap: false } ? 1 : 0;
@@ -56,7 +58,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
             metrics.Set("jobs.tardiness.weighted", weighted);
         }
 
-        _machines.Report(metrics, End());
+        _machines.Report(metrics, _machines.IsWorking ? SimTime.Max(metrics.At, End()) : End());
         crew.ReportGap(metrics, best);
     }
 
@@ -93,7 +95,8 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         return text.Append("\n]}\n").ToString();
     }
 
-    private SimTime End() => crew.Done.Select(d => d.End).Append(crew.Plan.Opening).Max();
+    private SimTime End() =>
+        crew.Done.Select(d => d.End).Append(_machines.IsWorking ? _now : crew.Plan.Opening).Max();
 
     private IEnumerable<GanttBar> Bars(SimTime end)
     {

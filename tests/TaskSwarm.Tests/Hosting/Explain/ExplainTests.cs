@@ -196,7 +196,7 @@ public sealed class ExplainTests
     {
         Explanation found = Crew("contract-net", "second", """
             agents: [{ name: only }]
-            tasks: [{ name: first, duration: 40s }, { name: second, duration: 5s, due: 20s }]
+            tasks: [{ name: first, duration: 40s, deadline: 41s }, { name: second, duration: 5s, due: 20s }]
             """);
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.Late, found.ToText());

@@ -26,9 +26,10 @@ public sealed class CrewForecastTests
             Duration = PairTable.PerTask([10e6, 5e6]),
             Objective = new AllocationObjective { Imbalance = 1 },
         };
-        var worker = new AgentForecast(
-            new CrewTasks(SomeCrews.PlanOf("contract-net", whole)), 0, SomeCrews.Opening, speedFactor: 1, place: -1);
-        worker.Append(0, parts: 1, SimTime.Zero);
+        CrewPlan plan = SomeCrews.PlanOf("contract-net", whole);
+        var worker = new QueueForecast(
+            new AgentForecast(new CrewTasks(plan), 0, SomeCrews.Opening, speedFactor: 1, Leg.AtStart(plan, 0)),
+            [new QueuedTask(0, Parts: 1, SimTime.Zero, IsFixed: false)]);
         var central = new AgentSchedule(whole, 0, travels: false);
         central.Add(0, SomeCrews.Opening.Micros);
 

@@ -28,8 +28,8 @@ public sealed class DispatcherPartTests
     {
         CrewState crew = CrewOf(Plan);
         var queues = new CrewQueues(crew);
-        queues.Hold(0, [0], From(0));
-        queues.Hold(1, [1], From(5));
+        queues.Hold(SimTime.Zero, 0, [0], From(0));
+        queues.Hold(SimTime.Zero, 1, [1], From(5));
 
         queues.Reorder(0, From(20));
 

@@ -58,11 +58,13 @@ public sealed class SuppliesTests
     public void An_input_is_expected_by_the_forecast_until_its_transfer_starts()
     {
         Job job = _worker.Queue.Add(1, 1, Terms(inputs: [new InputSource(0, 2e6, Agent: 1, At(10))]));
-        (_worker.Supplies.ReadyAt(job), _worker.Supplies.ExpectedAt(job.Terms)).ShouldBe((SimTime.Never, At(12)));
+        _worker.Supplies.ReadyAt(job).ShouldBe(SimTime.Never);
+        _worker.Supplies.ExpectedAt(job.Terms, now: At(1)).ShouldBe(At(12));
+        _worker.Supplies.ExpectedAt(job.Terms, now: At(30)).ShouldBe(At(32));
 
         _worker.Do(context => _worker.Supplies.Receive(context, from: 1, new Output(0, At(7))));
 
-        (_worker.Supplies.ReadyAt(job), _worker.Supplies.ExpectedAt(job.Terms)).ShouldBe((At(9), At(9)));
+        (_worker.Supplies.ReadyAt(job), _worker.Supplies.ExpectedAt(job.Terms, At(8))).ShouldBe((At(9), At(9)));
     }
 
     [Fact]
@@ -70,8 +72,8 @@ public sealed class SuppliesTests
     {
         _worker.Do(context =>
         {
-            _worker.Supplies.Serve(context, new AgentId(2), task: 0);
-            _worker.Supplies.Serve(context, new AgentId(2), task: 0);
+            _worker.Supplies.Serve(context, new AgentId(2), new Fetch(0));
+            _worker.Supplies.Serve(context, new AgentId(2), new Fetch(0));
             _worker.Supplies.Deliver(context, task: 0, attempt: 1, At(5));
         });
 
@@ -93,7 +95,7 @@ public sealed class JourneyTests
             worker.Journey.SetOut(context, far, context.Now).ShouldBe(At(8));
         });
 
-        worker.Journey.HasToMove(near).ShouldBeTrue();
+        worker.Journey.HasToMove(near, SimTime.Zero).ShouldBeTrue();
         worker.Journey.ArrivalAt(near, At(13), speedFactor: 0.5).ShouldBe(At(19));
     }
 
@@ -109,7 +111,7 @@ public sealed class JourneyTests
             worker.Journey.SetOut(context, job, At(3));
         });
 
-        worker.Journey.Place.ShouldBe(-1);
+        worker.Journey.Leg.Goal.ShouldBe(-1);
         worker.Timers.ShouldBe([(3, new WorkerAgent.WakeTag(At(3)))]);
     }
 }

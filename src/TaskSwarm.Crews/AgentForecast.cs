@@ -1,0 +1,158 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Crews;
+
+/// <summary>
+/// Forecast of one agent's schedule: its running and held tasks, one after another, by the rules that workers follow.
+/// Bids and re-auctions are computed from it.
+/// </summary>
+internal sealed class AgentForecast(
+    CrewTasks tasks, int agent, SimTime now, double speedFactor, Leg leg, SimTime freeFrom = default)
+{
+    private readonly AllocationAgent _self = tasks.Plan.Whole.Agents[agent];
+
+    /// <summary>When each slot is free, in microseconds, ascending.</summary>
+    private readonly long[] _slots =
+        [.. Enumerable.Repeat(SimTime.Max(now, tasks.Plan.Opening).Micros, tasks.Plan.Whole.Agents[agent].Slots)];
+
+    /// <summary>The used and reserved part of the budget.</summary>
+    private double _spent;
+
+    /// <summary>Number of finished, running and held tasks.</summary>
+    private int _count;
+
+    public CrewTasks Tasks => tasks;
+
+    /// <summary>The agent's index in the plan.</summary>
+    public int Agent => agent;
+
+    public bool IsBeforeOpening => now <= tasks.Plan.Opening;
+
+    /// <summary>Where the agent will be.</summary>
+    public Leg Leg { get; private set; } = leg;
+
+    /// <summary>The last task of the queue; -1 if it is empty.</summary>
+    public int Last { get; private set; } = -1;
+
+    /// <summary>When all slots are free.</summary>
+    public SimTime FreeFrom => new(_slots[^1]);
+
+    /// <summary>Queued work; see <see cref="AllocationTask.LoadOf"/>.</summary>
+    public SimDuration Backlog { get; private set; }
+
+    /// <summary>Finished, running and queued work.</summary>
+    public SimDuration Load { get; private set; }
+
+    /// <summary>When the agent has done everything and is at home, if it has to end there.</summary>
+    public SimTime Finish => _self.Home is Vec3 home && tasks.HasTravel
+        ? FreeFrom + new SimDuration(AllocationProblem.PlannedMicros(Position.DistanceTo(home) / _self.Speed * 1e6))
+        : FreeFrom;
+
+    private Vec3 Position => Leg.PositionAt(FreeFrom);
+
+    public AgentForecast Copy()
+    {
+        var copy = new AgentForecast(tasks, agent, now, speedFactor, Leg, freeFrom);
+        copy.CopyFrom(this);
+        return copy;
+    }
+
+    /// <summary>Becomes like a forecast of which this is a <see cref="Copy"/>.</summary>
+    public void CopyFrom(AgentForecast other)
+    {
+        other._slots.AsSpan().CopyTo(_slots);
+        (Leg, Last, Backlog, Load) = (other.Leg, other.Last, other.Backlog, other.Load);
+        (_spent, _count) = (other._spent, other._count);
+    }
+
+    /// <summary>The agent for an allocation problem that starts where this forecast ends.</summary>
+    public AllocationAgent ToAgent() => _self with
+    {
+        FreeFrom = [.. _slots.Select(s => tasks.OpenFrom(agent, new SimTime(s)))],
+        Budget = _self.Budget - _spent,
+        MaxTasks = _self.MaxTasks == int.MaxValue ? int.MaxValue : Math.Max(0, _self.MaxTasks - _count),
+        Load = tasks.Plan.Whole.Objective.Imbalance > 0 ? Load : SimDuration.Zero,
+        Place = Position,
+        Speed = _self.Speed * speedFactor,
+    };
+
+    /// <summary>Microseconds of travel or set-up that are left for a task that is appended.</summary>
+    public long MicrosTo(int task)
+    {
+        SimTime leaves = tasks.OpenFrom(agent, FreeFrom);
+        return tasks.WorkedOn(task, leaves, Leg.ArrivalAt(tasks, agent, task, leaves, speedFactor)).Micros;
+    }
+
+    /// <summary>Straight-line distance from the agent's future location, in metres; null without travel.</summary>
+    public double? MetresTo(int task) =>
+        tasks[task].Place is Vec3 goal && !double.IsInfinity(_self.Speed) ? (goal - Position).Length : null;
+
+    /// <summary>Microseconds that a task, or one of its parts, takes at the agent's speed.</summary>
+    public long WorkOf(int task, int parts) => CrewTasks.AtSpeed(tasks.DurationOf(agent, task, parts), speedFactor);
+
+    /// <summary>Adds finished or running tasks, with their use of the budget and their load.</summary>
+    public void AddDone(int count, double need, SimDuration load) =>
+        (_count, _spent, Load) = (_count + count, _spent + need, Load + load);
+
+    /// <summary>Adds a finished or running task.</summary>
+    public void AddDone(int task, int parts) => AddDone(
+        1, tasks.NeedOf(agent, task, parts), tasks[task].LoadOf(new SimDuration(tasks.DurationOf(agent, task, parts))));
+
+    /// <summary>Reserves the slots of a running task until an instant.</summary>
+    public void Occupy(int task, SimTime until)
+    {
+        for (int s = 0; s < Math.Min(tasks[task].Slots, _slots.Length); s++)
+        {
+            _slots[s] = Math.Max(_slots[s], until.Micros);
+        }
+
+        if (_slots.Length > 1)
+        {
+            Array.Sort(_slots);
+        }
+    }
+
+    /// <summary>Whether budget and task limit allow another task with some need.</summary>
+    public bool HasRoomFor(double need) => _spent + need <= _self.Limit && _count < _self.MaxTasks;
+
+    /// <summary>Why they do not.</summary>
+    public string RoomLeft(double need) => _count >= _self.MaxTasks
+        ? Invariant($"has the {_self.MaxTasks} tasks that it may do")
+        : Invariant($"has {Math.Max(0, _self.Budget - _spent):0.###} of its budget left where it takes {need:0.###}");
+
+    /// <summary>The start of a task with some microseconds of work, if it is appended to the queue.</summary>
+    public SimTime StartOf(int task, long work, SimTime inputs)
+    {
+        var free = new SimTime(Math.Max(_slots[Math.Min(tasks[task].Slots, _slots.Length) - 1], freeFrom.Micros));
+        SimTime there = tasks.HasTravel ? Leg.ArrivalAt(tasks, agent, task, free, speedFactor) : free;
+        return tasks.StartOf(agent, task, SimTime.Max(SimTime.Max(there, inputs), tasks.EarliestOf(task)), work);
+    }
+
+    /// <summary>The start and end of a task if it is appended to the queue, given when its inputs arrive.</summary>
+    public (SimTime Start, SimTime End) Peek(int task, int parts, SimTime inputs)
+    {
+        long work = WorkOf(task, parts);
+        SimTime start = StartOf(task, work, inputs);
+        return (start, tasks.EndOf(task, start, work));
+    }
+
+    /// <returns>The start and end of the task.</returns>
+    public (SimTime Start, SimTime End) Append(int task, int parts, SimTime inputs)
+    {
+        (SimTime start, SimTime end) = Peek(task, parts, inputs);
+        Add(task, tasks.NeedOf(agent, task, parts), start, end);
+        return (start, end);
+    }
+
+    /// <summary>Appends a task with given need, start and end.</summary>
+    public void Add(int task, double need, SimTime start, SimTime end)
+    {
+        SimDuration load = tasks[task].LoadOf(tasks.WorkedOn(task, start, end));
+        (_spent, _count, Last, Backlog, Load) = (_spent + need, _count + 1, task, Backlog + load, Load + load);
+        Occupy(task, end);
+        if (tasks.HasTravel)
+        {
+            Leg = Leg.After(tasks, task);
+        }
+    }
+}

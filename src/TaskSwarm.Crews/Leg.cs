@@ -1,0 +1,90 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Crews;
+
+/// <summary>
+/// Where an agent is, or the way that it is on. On a straight line it can turn at any point. A set-up (travel by the
+/// plan's own times) is finished or given up, and one that is given up counts as not begun.
+/// </summary>
+/// <param name="Origin">The task of the plan at whose location the way began; -1 for none.</param>
+/// <param name="Goal">The task to whose location it leads; -1 for none.</param>
+/// <param name="From">The position at which it began.</param>
+/// <param name="To">The position at which it ends.</param>
+/// <param name="Since">When it began.</param>
+/// <param name="Until">When it ends.</param>
+internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, SimTime Since, SimTime Until)
+{
+    public static Leg At(int place, Vec3 position) => new(place, place, position, position, default, default);
+
+    public static Leg AtStart(CrewPlan plan, int agent) => At(-1, plan.Whole.Agents[agent].Place);
+
+    /// <summary>Where the agent is once it has begun a task.</summary>
+    public Leg After(CrewTasks tasks, int task) =>
+        tasks.HasPlace(task) ? At(tasks.WholeOf(task), tasks[task].Place ?? To) : this;
+
+    public Vec3 PositionAt(SimTime at) =>
+        at >= Until ? To
+        : at <= Since ? From
+        : From + ((To - From) * ((double)(at - Since).Micros / (Until - Since).Micros));
+
+    /// <summary>Where the agent stays if it stops at an instant.</summary>
+    public Leg StoppedAt(CrewTasks tasks, SimTime at) =>
+        at >= Until ? this : At(tasks.Plan.Whole.Travel is null ? -1 : Origin, PositionAt(at));
+
+    /// <summary>When an agent is at a task, or set up for it, if it heads for it from an instant on.</summary>
+    public SimTime ArrivalAt(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
+    {
+        if (!tasks.HasTravel || !tasks.HasPlace(task))
+        {
+            return leaves;
+        }
+
+        if (tasks.Plan.Whole.Travel is not null)
+        {
+            SimTime onward = Onward(tasks, agent, task, leaves, speedFactor);
+            return leaves >= Until ? onward : SimTime.Min(onward, Anew(tasks, agent, task, leaves, speedFactor));
+        }
+
+        Vec3 place = tasks[task].Place!.Value;
+        double seconds = PositionAt(leaves).DistanceTo(place) / tasks.Plan.Whole.Agents[agent].Speed;
+        return place == To
+            ? SimTime.Max(leaves, Until)
+            : After(tasks, agent, task, leaves, AllocationProblem.PlannedMicros(seconds * 1e6), speedFactor);
+    }
+
+    /// <summary>The leg that begins when an agent heads for a task that has a location.</summary>
+    public Leg Towards(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
+    {
+        SimTime there = ArrivalAt(tasks, agent, task, leaves, speedFactor);
+        int goal = tasks.WholeOf(task);
+        if (tasks.Plan.Whole.Travel is null)
+        {
+            return tasks[task].Place == To
+                ? this
+                : new Leg(-1, goal, PositionAt(leaves), tasks[task].Place!.Value, leaves, there);
+        }
+
+        // What takes no time leaves a machine as it is.
+        bool goesOn = there == Onward(tasks, agent, task, leaves, speedFactor);
+        var since = SimTime.Max(leaves, goesOn ? Until : Since);
+        return there > since ? new Leg(goesOn ? Goal : Origin, goal, To, To, since, there)
+            : goesOn ? this
+            : At(Origin, To);
+    }
+
+    private static SimTime After(CrewTasks tasks, int agent, int task, SimTime from, long micros, double speedFactor) =>
+        micros == 0 ? from : tasks.EndOf(task, tasks.OpenFrom(agent, from), CrewTasks.AtSpeed(micros, speedFactor));
+
+    /// <summary>The end of the set-up for a task if the present one is finished first.</summary>
+    private SimTime Onward(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
+    {
+        int goal = tasks.WholeOf(task);
+        long micros = goal == Goal && Until > Since ? 0 : tasks.Plan.Whole.TravelMicros(agent, Goal, goal);
+        return After(tasks, agent, task, SimTime.Max(leaves, Until), micros, speedFactor);
+    }
+
+    /// <summary>The end of the set-up for a task if the present one is given up.</summary>
+    private SimTime Anew(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor) => After(
+        tasks, agent, task, SimTime.Max(leaves, Since),
+        tasks.Plan.Whole.TravelMicros(agent, Origin, tasks.WholeOf(task)), speedFactor);
+}

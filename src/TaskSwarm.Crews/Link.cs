@@ -1,0 +1,48 @@
+namespace TaskSwarm.Crews;
+
+/// <summary>One direction of an agent's link that transfers share, first come first served.</summary>
+internal sealed class Link
+{
+    /// <summary>When it is in use, ascending.</summary>
+    private readonly List<(SimTime From, SimTime Until)> _used = [];
+
+    /// <summary>When some inputs of an agent have all arrived, if no others are on their way.</summary>
+    /// <param name="plan">The plan.</param>
+    /// <param name="agent">The receiver.</param>
+    /// <param name="inputs">The sender of each, its size, and when it can be sent.</param>
+    public static SimTime ArrivalOf(
+        CrewPlan plan, int agent, IEnumerable<(int From, double Bytes, SimTime Since)> inputs)
+    {
+        (SimTime arrival, SimTime free) = (SimTime.Zero, SimTime.Zero);
+        foreach ((int from, double bytes, SimTime since) in plan.SharesLinks ? inputs.OrderBy(i => i.Since) : inputs)
+        {
+            long micros = from == InputSource.Unknown ? 0 : plan.Whole.TransferMicros(from, agent, bytes);
+            free = plan.SharesLinks && micros > 0 ? SimTime.Max(free, since) + TimeFor(plan, agent, bytes) : free;
+            arrival = SimTime.Max(SimTime.Max(arrival, free), since + new SimDuration(micros));
+        }
+
+        return arrival;
+    }
+
+    /// <summary>How long some bytes occupy the link of an agent.</summary>
+    public static SimDuration TimeFor(CrewPlan plan, int agent, double bytes) =>
+        new(plan.Whole.TransferMicros(InputSource.Store, agent, bytes));
+
+    /// <summary>Takes the first free time from an instant on, in pieces if earlier transfers have left gaps.</summary>
+    /// <returns>The end of the transfer.</returns>
+    public SimTime Reserve(SimTime now, SimTime from, SimDuration length)
+    {
+        _used.RemoveAll(use => use.Until <= SimTime.Min(now, from));
+        int first = _used.FindIndex(use => use.Until >= from) is >= 0 and int found ? found : _used.Count;
+        (SimTime begin, SimTime at) = (from, from);
+        while (first < _used.Count && _used[first].From < at + length)
+        {
+            length -= SimTime.Max(at, _used[first].From) - at;
+            (begin, at) = (SimTime.Min(begin, _used[first].From), SimTime.Max(at, _used[first].Until));
+            _used.RemoveAt(first);
+        }
+
+        _used.Insert(first, (begin, at + length));
+        return at + length;
+    }
+}

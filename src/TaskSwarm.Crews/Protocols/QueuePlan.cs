@@ -1,0 +1,33 @@
+namespace TaskSwarm.Crews.Protocols;
+
+/// <summary>The queues of a re-auction: its tasks in one order, inputs first, and who does each. Tasks and agents are
+/// indices into the re-auction's problem.</summary>
+/// <param name="Order">Every task once.</param>
+/// <param name="Teams">For each task its agents, ascending; empty for none. Never changed in place.</param>
+internal sealed record QueuePlan(int[] Order, IReadOnlyList<int>[] Teams)
+{
+    /// <summary>The plan with some teams that keeps an order as far as inputs allow.</summary>
+    public static QueuePlan Of(AllocationProblem problem, IEnumerable<int> order, IEnumerable<IReadOnlyList<int>> teams)
+    {
+        int[] wanted = CrewSnapshot.Inverse([.. order], problem.Tasks.Count);
+        ILookup<int, int> successors = problem.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (i.Task, By: t)))
+            .ToLookup(edge => edge.Task, edge => edge.By);
+        return new QueuePlan([.. TopologicalOrder.Of(wanted.Length, t => successors[t], t => wanted[t])], [.. teams]);
+    }
+
+    public static QueuePlan Of(AllocationProblem problem, Assignment assignment) => Of(
+        problem,
+        assignment.Placements.Index().OrderBy(p => (p.Item.Start, p.Item.End)).Select(p => p.Index),
+        assignment.Placements.Select(placement => placement.Agents ?? []));
+
+    public QueuePlan Copy() => new([.. Order], [.. Teams]);
+
+    public void CopyFrom(QueuePlan other)
+    {
+        other.Order.AsSpan().CopyTo(Order);
+        Array.Copy(other.Teams, Teams, Teams.Length);
+    }
+
+    /// <summary>The first agent of a task; -1 for none.</summary>
+    public int LeaderOf(int task) => Teams[task] is { Count: > 0 } team ? team[0] : -1;
+}

@@ -1,0 +1,163 @@
+namespace TaskSwarm.Crews;
+
+/// <summary>A task that waits in a queue.</summary>
+/// <param name="Task">The task or part.</param>
+/// <param name="Parts">The number of parts into which its task was split.</param>
+/// <param name="Ready">When its inputs, and the other members of its team, are expected.</param>
+/// <param name="IsFixed">Whether others count on its start, so that no award may delay it.</param>
+internal readonly record struct QueuedTask(int Task, int Parts, SimTime Ready, bool IsFixed);
+
+/// <summary>A place for a task in a queue.</summary>
+/// <param name="Index">How many waiting tasks come before it.</param>
+/// <param name="Start">When it starts.</param>
+/// <param name="End">When it ends.</param>
+/// <param name="Cost">What it adds to the objective, with the delay of the tasks behind it; infinite if it, or one of
+/// them, would miss its window.</param>
+/// <param name="Metres">The way to it; null without travel.</param>
+internal readonly record struct QueuePlace(int Index, SimTime Start, SimTime End, double Cost, double? Metres);
+
+/// <summary>
+/// The expected times of one agent's queue, and the place in it where another task costs least (cheapest insertion;
+/// Rosenkrantz, Stearns and Lewis, SIAM J. Comput. 6(3), 1977). The agent bids by it, and the dispatcher places the
+/// award by it.
+/// </summary>
+internal sealed class QueueForecast
+{
+    // A bid takes time for each task behind each place that is tried, so long queues are tried at their ends only.
+    private const int FirstPlaces = 4;
+    private const int LastPlaces = 16;
+
+    private readonly AgentForecast _begun;
+    private readonly (SimTime Start, SimTime End)[] _times;
+
+    /// <summary>The last task before which the agent is idle; -1 for none.</summary>
+    private readonly int _lastGap = -1;
+
+    /// <param name="begun">The agent with its finished and running work.</param>
+    /// <param name="waiting">The other tasks that it holds, in their order.</param>
+    public QueueForecast(AgentForecast begun, IReadOnlyList<QueuedTask> waiting)
+    {
+        (_begun, Waiting, _times) = (begun, waiting, new (SimTime, SimTime)[waiting.Count]);
+        Whole = waiting.Count == 0 ? begun : begun.Copy();
+        for (int i = 0; i < waiting.Count; i++)
+        {
+            SimTime free = Whole.FreeFrom;
+            _times[i] = Whole.Append(waiting[i].Task, waiting[i].Parts, waiting[i].Ready);
+            _lastGap = _times[i].Start > free ? i : _lastGap;
+        }
+    }
+
+    public IReadOnlyList<QueuedTask> Waiting { get; }
+
+    /// <summary>The agent after all its tasks.</summary>
+    public AgentForecast Whole { get; }
+
+    private CrewTasks Tasks => _begun.Tasks;
+
+    /// <summary>Bids for a task: its marginal cost by the plan's objective.</summary>
+    public BidDecision Bid(int task, int parts, SimTime inputs)
+    {
+        if (!Tasks.CanDo(_begun.Agent, task))
+        {
+            return BidDecision.Refuse("cannot do it", CrewFacts.Why(Tasks.Plan, _begun.Agent, Tasks.WholeOf(task)));
+        }
+
+        double need = Tasks.NeedOf(_begun.Agent, task, parts);
+        if (!Whole.HasRoomFor(need))
+        {
+            return BidDecision.Refuse("full", new UnmetConstraint(Obstacle.Room, Whole.RoomLeft(need)));
+        }
+
+        QueuePlace best = Cheapest(new QueuedTask(task, parts, inputs, IsFixed: false));
+        return double.IsFinite(best.Cost)
+            ? BidDecision.Propose(best.Cost, new BidTerms
+            {
+                Metres = best.Metres,
+                Backlog = Whole.Backlog,
+                Start = best.Start,
+                End = best.End,
+            })
+            : BidDecision.Refuse("too late", new UnmetConstraint(
+                Obstacle.Time, Invariant($"could do it from {best.Start} to {best.End} only")));
+    }
+
+    /// <summary>The best place for a task; the end of the queue unless another is better.</summary>
+    public QueuePlace Cheapest(QueuedTask added)
+    {
+        QueuePlace best = Try(Whole, Waiting.Count, added, double.PositiveInfinity, trial: null);
+        bool isLate = double.IsInfinity(best.Cost);
+        int last = isLate || Tasks.Objective.IsOrderOfInterest ? Waiting.Count - 1 : _lastGap;
+        if (last < 0 || !Tasks.Plan.ImprovesQueues || Tasks[added.Task].IsCoalition
+            || !(isLate || Tasks.Plan.Whole.Objective.IsTimed))
+        {
+            return best;
+        }
+
+        int first = FirstPlaceFor(added);
+        (AgentForecast before, AgentForecast trial) = (_begun.Copy(), _begun.Copy());
+        for (int place = 0; place <= last; place++)
+        {
+            bool isAtAnEnd = place > last - LastPlaces || (place < first + FirstPlaces && !_begun.IsBeforeOpening);
+            if (place >= first && isAtAnEnd && Try(before, place, added, best.Cost, trial) is var other
+                && other.Cost < best.Cost - 1e-7)
+            {
+                best = other;
+            }
+
+            before.Add(Waiting[place].Task, need: 0, _times[place].Start, _times[place].End);
+        }
+
+        return best;
+    }
+
+    /// <summary>A task comes after coalitions, and after what ends before its inputs, which may depend on it.</summary>
+    private int FirstPlaceFor(QueuedTask added)
+    {
+        int place = Waiting.Count;
+        while (place > 0 && !Waiting[place - 1].IsFixed && _times[place - 1].End > added.Ready)
+        {
+            place--;
+        }
+
+        return place;
+    }
+
+    /// <summary>Puts a task into a place, and stops counting when its cost has reached a bound.</summary>
+    private QueuePlace Try(AgentForecast before, int place, QueuedTask added, double bound, AgentForecast? trial)
+    {
+        (CrewObjective objective, double makespan) = (Tasks.Objective, Tasks.Plan.Whole.Objective.Makespan);
+        (SimTime start, SimTime end) = before.Peek(added.Task, added.Parts, added.Ready);
+        double cost = Tasks.IsTooLate(added.Task, start, end) ? double.PositiveInfinity : CostOf(added, start, end);
+
+        // The makespan depends on the last task only: the bid has the latest end that the award causes.
+        double latest = (end - Tasks.Plan.Opening).Seconds, tail = objective.TailOf(added.Task);
+        trial?.CopyFrom(before);
+        trial?.Add(added.Task, need: 0, start, end);
+        for (int i = place; i < Waiting.Count && cost + (makespan * latest) < bound; i++)
+        {
+            (int task, int parts, SimTime ready, _) = Waiting[i];
+            (SimTime from, SimTime until) = trial!.Append(task, parts, ready);
+            if (from == _times[i].Start && trial.FreeFrom == until)
+            {
+                break;
+            }
+
+            cost += Tasks.IsTooLate(task, from, until) && !Tasks.IsTooLate(task, _times[i].Start, _times[i].End)
+                ? double.PositiveInfinity
+                : objective.Estimate(task, until) - objective.Estimate(task, _times[i].End)
+                    + objective.WorthOf(task, parts, _times[i].Start) - objective.WorthOf(task, parts, from);
+            latest = Math.Max(latest, (until - Tasks.Plan.Opening).Seconds + objective.TailOf(task) - tail);
+        }
+
+        // Equal costs are common if times do not matter or nothing is late yet; ties go to the earlier end.
+        return new QueuePlace(place, start, end, cost + ((makespan + 1e-9) * latest), before.MetresTo(added.Task));
+    }
+
+    private double CostOf(QueuedTask added, SimTime start, SimTime end)
+    {
+        AllocationObjective weights = Tasks.Plan.Whole.Objective;
+        return (weights.Cost * Tasks.CostOf(_begun.Agent, added.Task, added.Parts))
+            + (weights.Imbalance * (Whole.Load + Tasks[added.Task].LoadOf(end - start)).Seconds)
+            + Tasks.Objective.Estimate(added.Task, end) - Tasks.Objective.WorthOf(added.Task, added.Parts, start);
+    }
+}
