@@ -109,6 +109,9 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     /// <inheritdoc/>
     Simulation? IScenarioKind<ServingSections>.Build(ScenarioReading<ServingSections> scenario)
     {
+        // Requests take seconds, however rare they are.
+        scenario.ForWork([], SimDuration.Zero, window: null);
+        scenario.ObjectiveText = "price + lost worth + delay";
         if (new ServingPlanBuilder(scenario).Build() is not { } plan)
         {
             return null;

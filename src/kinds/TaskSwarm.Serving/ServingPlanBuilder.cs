@@ -176,7 +176,10 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             new EngineLimits(
                 sequences, Math.Max(sequences, section.StepTokens ?? (isLarge ? 8192 : 2048)), blocks),
             Math.Min(_sections.Models[model].Context, blocks * KvCache.BlockTokens), section.Loading ?? loading,
-            section.Standby, accelerator.Power * section.Parallel, accelerator.IdlePower * section.Parallel);
+            section.Standby, accelerator.Power * section.Parallel, accelerator.IdlePower * section.Parallel)
+        {
+            PricePerHour = section.PricePerHour,
+        };
     }
 
     private int IndexOf(Located<string> name, string[] known, string what)

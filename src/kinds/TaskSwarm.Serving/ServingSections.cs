@@ -90,7 +90,9 @@ internal sealed record InstanceSection(
     [Field("size of the KV cache in tokens, if known", Min = 32, Max = 100_000_000)] int? CacheTokens,
     [Field("measured constants of a step, as from taskswarm model fit")] StepConstants? Step,
     [Field("time to load the model (default: estimated from its size)", Max = "1d")] SimDuration? Loading,
-    [Field("whether it waits without a model until it is needed", Default = false)] bool Standby);
+    [Field("whether it waits without a model until it is needed", Default = false)] bool Standby,
+    [Field("US dollars for each hour in which an instance loads or has its model", Min = 0, Max = 1e6, Default = 0)]
+    double PricePerHour);
 
 /// <summary>The section <c>routing</c>.</summary>
 [Section("the routing")]

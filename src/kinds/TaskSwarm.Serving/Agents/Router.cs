@@ -16,6 +16,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     private readonly FleetView _fleet;
     private readonly CentralRouting _routing;
     private readonly Shortlist _shortlist;
+    private readonly OpenBids _bids;
     private readonly SortedSet<(long At, int Request)> _coming = [];
     private readonly SortedSet<int> _othersDone = [];
     private readonly List<(long Tokens, long Count)> _outputs;
@@ -26,8 +27,9 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         : base(plan.Members, plan.Allocation.ContractNet, rule)
     {
         (_plan, _place, _longest) = (plan, place, plan.LongestContext);
-        _fleet = new FleetView(plan);
+        _fleet = new FleetView(plan, place);
         _shortlist = new Shortlist(plan, _fleet);
+        _bids = new OpenBids(_fleet);
         _outputs = [.. plan.Streams.Select(_ => ((long)plan.Routing.ExpectedOutput, 1L))];
         _routing = new CentralRouting(plan, allocator, _fleet, ContractNet, _outputs);
         (_planned, _strategy) = (plan.Requests.Count, plan.Allocation.Strategy.Name);
@@ -94,8 +96,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         switch (message)
         {
             case LoadReport report:
-                _fleet.OnReport(sender, report);
-                ExcludeIfFailed(sender);
+                OnReport(sender, report);
                 break;
             case RouterIsDone:
                 _othersDone.Add(sender.Index);
@@ -115,24 +116,13 @@ internal sealed class Router : Dispatcher, IInitiatorHost
                 FinishIfDone(context);
                 break;
             case ScalingTag:
-                _fleet.Scale(
-                    context, ContractNet.OpenCount * _plan.Routing.Routers, m => !ContractNet.IsFailed(m));
+                Scale(context);
                 ScheduleScaling(context);
                 break;
             default:
                 base.OnOtherTimer(context, tag);
                 break;
         }
-    }
-
-    protected override void CarryOut(AgentContext context, Decision decision)
-    {
-        if (decision is Decision.Award award)
-        {
-            _fleet.NoteAward(context.Now, award.Winner.Bidder, _plan.Requests[award.Task.Number]);
-        }
-
-        base.CarryOut(context, decision);
     }
 
     /// <summary>With a shortlist, twice as many as in the call before; all, if it knows of none that is able.</summary>
@@ -148,6 +138,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
 
     protected override void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
+        _bids.NoteAward(winner.Bidder.Index, _plan.Requests[task.Id.Number]);
         if (_plan.FirstCalled is not null)
         {
             _fleet.NoteAward(context.Now, winner.Bidder, _plan.Requests[task.Id.Number]);
@@ -163,7 +154,24 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     IMessage? IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         Request request = _plan.Requests[task.Id.Number];
+        if (winner == AgentId.None)
+        {
+            _bids.NoteCall(request.Number);
+        }
+
         return new RequestTerms(request.Number, _routing.ExpectedOutput(request), request.Prompt);
+    }
+
+    AwardDecision? IInitiatorHost.Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
+    {
+        Request request = _plan.Requests[task.Id.Number];
+        if (bids.Count == 0)
+        {
+            _bids.Forget(request);
+            return null;
+        }
+
+        return AwardDecision.Award(_bids.Best(context.Now, request, _routing.ExpectedOutput(request), bids));
     }
 
     bool IInitiatorHost.MayStillBeDone(AgentContext context, TaskSpec task)
@@ -190,6 +198,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
 
     void IInitiatorHost.OnDone(AgentContext context, TaskSpec task, AgentId by, InformDone done)
     {
+        _fleet.NoteUse(by, context.Now);
         int stream = _plan.Requests[task.Id.Number].Stream;
         _outputs[stream] = (_outputs[stream].Tokens + (long)done.Result!.Value, _outputs[stream].Count + 1);
     }
@@ -198,6 +207,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     {
         Request request = _plan.Requests[task.Id.Number];
         _fleet.Forget(request.Number);
+        _bids.Forget(request);
         if (final == TaskState.Done && request.Turns > 0)
         {
             int next = request.Number + 1;
@@ -247,6 +257,28 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
+    /// <summary>Requests that no instance took do not wait out their back-off when a model has been loaded.</summary>
+    private void OnReport(AgentId instance, LoadReport report)
+    {
+        bool isLoaded = report.Model == ModelState.Ready && _fleet.ModelOf(instance.Index) != ModelState.Ready;
+        _fleet.OnReport(instance, report);
+        ExcludeIfFailed(instance);
+        foreach (TaskSpec task in isLoaded && !ContractNet.IsFailed(instance) ? ContractNet.OpenTasks : [])
+        {
+            if (ContractNet.IsPutOff(task.Id))
+            {
+                Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
+            }
+        }
+    }
+
+    private void Scale(AgentContext context) => new Scaler(
+        _plan, _fleet,
+        ContractNet.OpenTasks.Select(task => _plan.Requests[task.Id.Number])
+            .Select(request => (request, _routing.ExpectedOutput(request))),
+        _plan.Members.Where(instance => !ContractNet.IsFailed(instance)).Select(instance => instance.Index))
+        .Scale(context, isFirstRouter: _place == 0);
+
     /// <summary>A failed instance gets no requests, so it would stay the least loaded one of its sort.</summary>
     private void ExcludeIfFailed(AgentId instance)
     {
@@ -260,7 +292,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
 
     private void ScheduleScaling(AgentContext context)
     {
-        if (_plan.Scaling is { } scaling && _place == 0)
+        if (_plan.Scaling is { } scaling)
         {
             context.Schedule(scaling.Every, new ScalingTag());
         }

@@ -18,6 +18,9 @@ internal sealed record InstancePlan(
 {
     private readonly StepTime _time = StepTime.Of(Constants);
 
+    /// <summary>US dollars for each hour in which it loads or has its model.</summary>
+    public double PricePerHour { get; init; }
+
     /// <summary>Whether it can hold the whole context of a request, whose greatest output is known (<c>max_tokens</c>).
     /// </summary>
     public bool CanHold(Request request) => request.Prompt + request.Output <= Context;

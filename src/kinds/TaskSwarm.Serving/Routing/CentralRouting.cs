@@ -73,6 +73,7 @@ internal sealed class CentralRouting(
                 if (answer.Placements[t].IsPlaced)
                 {
                     int chosen = answer.Placements[t].Agents[0];
+                    fleet.NoteAward(context.Now, problem.Agents[chosen].Id, plan.Requests[problem.Tasks[t].Id.Number]);
                     awards.Add(new Decision.Award(
                         problem.Tasks[t].Id, new Bid(problem.Agents[chosen].Id, problem.Cost[chosen, t])));
                 }
@@ -88,16 +89,18 @@ internal sealed class CentralRouting(
         return putOff;
     }
 
-    /// <summary>One problem with all instances; for a rule in a large fleet, one for each request with the rule's
-    /// candidates, which may depend on its choice for the request before.</summary>
+    /// <summary>One problem for a batch; for a rule, one for each request, with the loads that its choices for the
+    /// requests before have made. In a large fleet it has only the rule's candidates.</summary>
     private IEnumerable<AllocationProblem> ProblemsOf(SimTime now, Request[] waiting, RandomStream random)
     {
         AllocationProblem Of(Request[] requests, IEnumerable<int> candidates) => fleet.ProblemOf(
             now, requests, ExpectedOutput, candidates.Where(i => !contractNet.IsFailed(new AgentId(i))));
 
-        return plan.UsesIndex && allocator is RoutingRule rule
-            ? waiting.Select(r => Of([r], rule.Candidates(fleet.SortsFor(r, ExpectedOutput(r)), random).Order()))
-            : [Of(waiting, Enumerable.Range(0, plan.Instances.Count))];
+        IEnumerable<int> all = Enumerable.Range(0, plan.Instances.Count);
+        return allocator is RoutingRule rule
+            ? waiting.Select(r => Of(
+                [r], plan.UsesIndex ? rule.Candidates(fleet.SortsFor(r, ExpectedOutput(r)), random) : all))
+            : [Of(waiting, all)];
     }
 
     private sealed record BatchTag : IMessage, IStrategyPart;

@@ -8,7 +8,9 @@ namespace TaskSwarm.Serving.Routing;
 /// What a router knows of the instances: their last reports, and the requests that it has sent since. Other routers'
 /// requests show only in the next report.
 /// </summary>
-internal sealed class FleetView(ServingPlan plan)
+/// <param name="plan">The plan.</param>
+/// <param name="router">The router's place among the routers.</param>
+internal sealed class FleetView(ServingPlan plan, int router)
 {
     private readonly List<KnownInstance> _known =
     [
@@ -18,12 +20,25 @@ internal sealed class FleetView(ServingPlan plan)
 
     private readonly SortedDictionary<int, double> _dearerThan = [];
 
+    /// <summary>For each request with an open call to a shortlist, the instance that is expected to win it.</summary>
+    private readonly SortedDictionary<int, int> _favourites = [];
+
     [Transient]
     private ReadyInstances[]? _ready;
+
+    /// <summary>The order of preference among equal instances, from 0. Each router begins with another one, so that
+    /// routers that decide at the same instant choose different instances.</summary>
+    public int TurnOf(int instance) =>
+        (int)((instance + _known.Count - ((long)router * _known.Count / plan.Routing.Routers)) % _known.Count);
 
     public void OnReport(AgentId instance, LoadReport report)
     {
         KnownInstance known = _known[instance.Index];
+        if (report.Load.Outstanding > 0 || report.Model == ModelState.Loading)
+        {
+            NoteUse(instance, report.SentAt);
+        }
+
         (known.Model, known.Load, known.SentAt) = (report.Model, report.Load, report.SentAt);
         known.Since.RemoveAll(award => award.At + plan.TalkTime <= report.SentAt);
         Update(instance.Index);
@@ -36,16 +51,41 @@ internal sealed class FleetView(ServingPlan plan)
         Update(instance.Index);
     }
 
-    /// <summary>Takes note of an instance that has returned or lost a request: it has no model, until it reports one.
-    /// </summary>
-    public void NoteFailure(AgentId instance)
+    /// <summary>Counts a request for the instance that is expected to win it, so that the next calls of a burst go to
+    /// others.</summary>
+    public void NoteCall(SimTime now, int favourite, Request request)
     {
-        _known[instance.Index].Model = ModelState.Unloaded;
-        Update(instance.Index);
+        EndCall(request);
+        _favourites[request.Number] = favourite;
+        NoteAward(now, new AgentId(favourite), request);
     }
 
+    /// <summary>Takes back what <see cref="NoteCall"/> has counted.</summary>
+    /// <returns>The favourite; -1 for none.</returns>
+    public int EndCall(Request request)
+    {
+        if (!_favourites.Remove(request.Number, out int favourite))
+        {
+            return -1;
+        }
+
+        List<(SimTime At, int Prompt)> since = _known[favourite].Since;
+        if (since.FindIndex(award => award.Prompt == request.Prompt) is >= 0 and int counted)
+        {
+            since.RemoveAt(counted);
+            Update(favourite);
+        }
+
+        return favourite;
+    }
+
+    /// <summary>Takes note of an instance that has returned or lost a request: it has no model, until it reports one.
+    /// </summary>
+    public void NoteFailure(AgentId instance) => NoteOrder(instance.Index, ModelState.Unloaded);
+
     /// <summary>Excludes models that are not dearer than the one whose answer was doubtful.</summary>
-    public void Escalate(int request, AgentId holder) => _dearerThan[request] = LevelOf(holder.Index);
+    public void Escalate(int request, AgentId holder) =>
+        _dearerThan[request] = plan.PriceOf(plan.Instances[holder.Index]).Level;
 
     /// <summary>Forgets a request that is closed.</summary>
     public void Forget(int request) => _dearerThan.Remove(request);
@@ -55,7 +95,7 @@ internal sealed class FleetView(ServingPlan plan)
     {
         if (_ready is null)
         {
-            _ready = [.. plan.Sorts.Select(_ => new ReadyInstances())];
+            _ready = [.. plan.Sorts.Select(_ => new ReadyInstances(TurnOf))];
             for (int instance = 0; instance < _known.Count; instance++)
             {
                 Update(instance);
@@ -77,11 +117,11 @@ internal sealed class FleetView(ServingPlan plan)
     /// <param name="now">The time.</param>
     /// <param name="requests">The requests.</param>
     /// <param name="expectedOutput">Expected tokens of output of a request.</param>
-    /// <param name="candidates">Instances that are believed to be up, in ascending order.</param>
+    /// <param name="candidates">Instances that are believed to be up.</param>
     public AllocationProblem ProblemOf(
         SimTime now, IReadOnlyList<Request> requests, Func<Request, double> expectedOutput, IEnumerable<int> candidates)
     {
-        int[] able = [.. candidates.Where(IsReady)];
+        int[] able = [.. candidates.Where(IsReady).OrderBy(TurnOf)];
         EngineLoad[] loads = [.. able.Select(i => LoadOf(i, now))];
         bool isBatch = plan.PlansBatches;
         (double Cost, double Micros)[][] expected =
@@ -114,34 +154,37 @@ internal sealed class FleetView(ServingPlan plan)
         };
     }
 
-    /// <summary>Has an instance on standby load its model, or give it up, by the number of open requests for each
-    /// instance.</summary>
-    public void Scale(AgentContext context, int open, Func<AgentId, bool> isUp)
+    /// <summary>What the bid of an instance would have been higher by, had it known of some more prompts.</summary>
+    public double Surcharge(SimTime now, int instance, Request request, double expectedOutput, IEnumerable<int> prompts)
     {
-        int[] up = [.. Enumerable.Range(0, _known.Count).Where(i => isUp(new AgentId(i)))];
-        int[] standby = [.. up.Where(i => plan.Instances[i].IsStandby)];
-        int count = up.Count(i => _known[i].Model is ModelState.Ready or ModelState.Loading);
-        if (open > plan.Scaling!.Above * count)
-        {
-            // One that still drains is there at once.
-            int[] free = [.. standby.Where(i => _known[i].Model is ModelState.Unloaded or ModelState.Draining)];
-            Order(free.OrderBy(i => _known[i].Model == ModelState.Draining ? 0 : 1), ModelState.Loading);
-        }
-        else if (count > 1 && open < plan.Scaling.Below * count && open <= plan.Scaling.Above * (count - 1))
-        {
-            Order(standby.Where(IsReady).OrderBy(i => _known[i].Load.Outstanding), ModelState.Draining);
-        }
-
-        void Order(IEnumerable<int> instances, ModelState state)
-        {
-            foreach (int instance in instances.Take(1))
-            {
-                _known[instance].Model = state;
-                Update(instance);
-                context.Send(new AgentId(instance), new ScaleOrder(Loads: state == ModelState.Loading));
-            }
-        }
+        EngineLoad load = LoadOf(instance, now);
+        EngineLoad more = prompts.Aggregate(load, static (sum, prompt) => sum.With(prompt));
+        return Expect(instance, more, request, expectedOutput).Cost
+            - Expect(instance, load, request, expectedOutput).Cost;
     }
+
+    /// <summary>What an instance does with its model, as it has reported or was ordered since.</summary>
+    public ModelState ModelOf(int instance) => _known[instance].Model;
+
+    /// <summary>The requests that an instance had not served at its last report.</summary>
+    public int OutstandingOf(int instance) => _known[instance].Load.Outstanding;
+
+    /// <summary>When an instance was last known to serve a request or to load its model.</summary>
+    public SimTime UsedAt(int instance) => _known[instance].UsedAt;
+
+    public void NoteUse(AgentId instance, SimTime at) =>
+        _known[instance.Index].UsedAt = SimTime.Max(UsedAt(instance.Index), at);
+
+    /// <summary>Takes note of an order to load or to give up the model.</summary>
+    public void NoteOrder(int instance, ModelState state)
+    {
+        _known[instance].Model = state;
+        Update(instance);
+    }
+
+    /// <summary>The sorts of instance that may answer a request once they have their models, ascending.</summary>
+    public int[] AllowedSorts(Request request, double expectedOutput) =>
+        [.. plan.Sorts.Index().Where(sort => IsAllowed(sort.Item, request, expectedOutput)).Select(sort => sort.Index)];
 
     /// <summary>Whether an instance may answer a request as soon as it is up and has its model.</summary>
     public bool MayAnswer(int instance, Request request, double expectedOutput) =>
@@ -168,13 +211,15 @@ internal sealed class FleetView(ServingPlan plan)
     }
 
     /// <summary>Whether the strategy allows a request on an instance; the same for all instances of a sort.</summary>
-    private bool IsAllowed(int instance, Request request, double output)
+    private bool IsAllowed(int instance, Request request, double output) =>
+        IsAllowed(plan.Instances[instance], request, output);
+
+    private bool IsAllowed(InstancePlan its, Request request, double output)
     {
-        InstancePlan its = plan.Instances[instance];
         double price = plan.PriceOf(its).OfThousand(request.Prompt, 0, output);
         return its.CanHold(request) && !(price > plan.StreamOf(request).Budget)
             && (plan.Allocation.Strategy.Name != RoutingRule.Cheapest || plan.IsGoodEnough(its.Model, request))
-            && LevelOf(instance) > _dearerThan.GetValueOrDefault(request.Number, -1);
+            && plan.PriceOf(its).Level > _dearerThan.GetValueOrDefault(request.Number, -1);
     }
 
     /// <summary>The cost of a request on an instance, and its expected latency in microseconds: infinite if the
@@ -191,8 +236,6 @@ internal sealed class FleetView(ServingPlan plan)
                 ? Math.Round((expected.FirstToken + (expected.PerToken * output)) * 1e6)
                 : double.PositiveInfinity);
     }
-
-    private double LevelOf(int instance) => plan.PriceOf(plan.Instances[instance]).Level;
 }
 
 internal sealed class KnownInstance
@@ -205,6 +248,8 @@ internal sealed class KnownInstance
 
     /// <summary>When that report was sent.</summary>
     public SimTime SentAt { get; set; }
+
+    public SimTime UsedAt { get; set; }
 
     /// <summary>Requests sent since: when, and tokens of the prompt.</summary>
     public List<(SimTime At, int Prompt)> Since { get; } = [];

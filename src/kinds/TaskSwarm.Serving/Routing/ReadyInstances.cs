@@ -1,10 +1,11 @@
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>The instances of one sort that a router believes to be ready, by number and by load.</summary>
-internal sealed class ReadyInstances
+/// <param name="turnOf">Orders instances with equal loads.</param>
+internal sealed class ReadyInstances(Func<int, int> turnOf)
 {
     private readonly List<int> _byNumber = [];
-    private readonly SortedSet<(int Outstanding, int Instance)> _byLoad = [];
+    private readonly SortedSet<(int Outstanding, int Turn, int Instance)> _byLoad = [];
     private readonly Dictionary<int, int> _outstanding = [];
 
     public int Count => _byNumber.Count;
@@ -12,7 +13,7 @@ internal sealed class ReadyInstances
     /// <summary>The instances in ascending order, from 0.</summary>
     public int this[int place] => _byNumber[place];
 
-    /// <summary>The instance with the fewest requests; of several, the first. There must be one.</summary>
+    /// <summary>The instance with the fewest requests; of several, the first in turn. There must be one.</summary>
     public int LeastLoaded => _byLoad.Min.Instance;
 
     /// <summary>The next instance by number; after the last one, the first. There must be one.</summary>
@@ -27,7 +28,7 @@ internal sealed class ReadyInstances
     {
         if (_outstanding.TryGetValue(instance, out int before))
         {
-            _byLoad.Remove((before, instance));
+            _byLoad.Remove((before, turnOf(instance), instance));
         }
         else
         {
@@ -35,14 +36,14 @@ internal sealed class ReadyInstances
         }
 
         _outstanding[instance] = outstanding;
-        _byLoad.Add((outstanding, instance));
+        _byLoad.Add((outstanding, turnOf(instance), instance));
     }
 
     public void Remove(int instance)
     {
         if (_outstanding.Remove(instance, out int before))
         {
-            _byLoad.Remove((before, instance));
+            _byLoad.Remove((before, turnOf(instance), instance));
             _byNumber.RemoveAt(_byNumber.BinarySearch(instance));
         }
     }

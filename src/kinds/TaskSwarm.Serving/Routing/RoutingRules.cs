@@ -63,13 +63,14 @@ internal abstract class RoutingRule(string name) : IAllocator
         private int _last = -1;
 
         public override IEnumerable<int> Candidates(IReadOnlyList<ReadyInstances> sorts, RandomStream random) =>
-            sorts.Select(sort => sort.After(_last));
+            sorts.Select(sort => _last < 0 ? sort.LeastLoaded : sort.After(_last));
 
         /// <summary>The next agent by number after the last one, whoever is able.</summary>
         protected override int Choose(AllocationProblem problem, int task, int[] able, RandomStream random)
         {
-            int chosen = able.OrderBy(a => problem.Agents[a].Id.Index > _last ? 0 : 1).First();
-            _last = problem.Agents[chosen].Id.Index;
+            int NumberOf(int agent) => problem.Agents[agent].Id.Index;
+            int chosen = _last < 0 ? able[0] : able.MinBy(agent => (NumberOf(agent) <= _last, NumberOf(agent)));
+            _last = NumberOf(chosen);
             return chosen;
         }
     }

@@ -37,11 +37,17 @@ internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
             }
         }
 
-        costs.Sort();
+        // Equal ones stay as they were drawn, or those with high numbers would hardly be called.
+        costs = [.. costs.OrderBy(static candidate => candidate.Cost)];
         var chosen = new SortedSet<int>();
         for (int i = 0; i < costs.Count && chosen.Count < count; i++)
         {
             chosen.Add(costs[i].Instance);
+        }
+
+        if (chosen.Count > 0)
+        {
+            fleet.NoteCall(context.Now, costs[0].Instance, request);
         }
 
         if (chosen.Count > 0 && HolderOf(request) is int holder)

@@ -75,8 +75,10 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
         metrics.Set("requests.preemptions", _preemptions);
         metrics.Set("requests.doubtful", _doubtful);
         metrics.Set("prompts.cached.share", (double)_cached / _prompts);
-        metrics.Set("cost.usd", _cost);
-        metrics.Set("cost.per.thousand.usd", 1000 * _cost / _answered.Count);
+        double cost = _cost + _instances.Zip(plan.Instances, (record, instance) =>
+            instance.PricePerHour * record.OnUntil(_last).Seconds / 3600).Sum();
+        metrics.Set("cost.usd", cost);
+        metrics.Set("cost.per.thousand.usd", 1000 * cost / _answered.Count);
         for (int model = 0; model < plan.Models.Count; model++)
         {
             metrics.Set(

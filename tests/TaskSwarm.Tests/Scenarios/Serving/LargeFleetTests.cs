@@ -21,7 +21,7 @@ public sealed class LargeFleetTests
     public void The_index_answers_as_a_search_of_all_instances_does() => LawCases.ForSeeds(20, seed =>
     {
         var random = new RandomStream((ulong)seed, "fleet", "loads");
-        var index = new ReadyInstances();
+        var index = new ReadyInstances(turnOf: instance => instance);
         var loads = new SortedDictionary<int, int>();
         for (int step = 0; step < 100; step++)
         {
