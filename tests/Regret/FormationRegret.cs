@@ -7,20 +7,18 @@ namespace TaskSwarm.Regret;
 /// A mission of four to ten drones: two formations, or a search. The loss is the time that it takes in seconds, plus
 /// penalties for missed slots, fallen drones and area that was not searched.
 /// </summary>
-internal sealed class FormationRegret : RegretKind
+internal abstract class MissionRegret(bool hasLoss) : RegretKind
 {
     private const double PerMishap = 100;
     private const double ForWholeArea = 1000;
 
     private static readonly string[] Shapes = ["vee", "line", "column", "circle", "grid"];
 
-    public override string Name => "formation-flight";
-
     public override IReadOnlyList<string> Rules => [Plain, "static", "priority", "load-balancing"];
 
     protected override RegretCase Draw(int seed, RandomStream random)
     {
-        (bool isSearch, bool isScattered, bool hasLoss) = (seed % 3 == 0, seed / 3 % 2 == 1, seed / 6 % 2 == 1);
+        (bool isSearch, bool isScattered) = (seed % 3 == 0, seed / 3 % 2 == 1);
         int drones = Between(random, 4, isSearch ? 6 : 10);
         string start = isScattered ? Text($"scatter: {Between(random, 60, 150)}m") : "spacing: 6m";
         string crash = Text(
@@ -35,9 +33,7 @@ internal sealed class FormationRegret : RegretKind
             faults: [{{(hasLoss ? crash : "")}}]
             {{(isSearch ? Search(random) : Formations(random))}}
             """);
-        string traits = string.Join(
-            ", ", isSearch ? "search" : "formations", isScattered ? "scattered" : "from pads",
-            hasLoss ? "a drone is lost" : "no fault");
+        string traits = string.Join(", ", isSearch ? "search" : "formations", isScattered ? "scattered" : "from pads");
         return new RegretCase(traits, text, Loss);
     }
 
@@ -65,4 +61,18 @@ internal sealed class FormationRegret : RegretKind
               targets: [{{Target()}}, {{Target()}}]
             """);
     }
+}
+
+internal sealed class FormationRegret() : MissionRegret(hasLoss: false)
+{
+    public override string Name => "formation-flight";
+}
+
+/// <summary>What the loss of a drone costs depends on the slot that it happened to hold, which no strategy can know.
+/// </summary>
+internal sealed class LostDroneRegret() : MissionRegret(hasLoss: true)
+{
+    public override string Name => "formation-flight-with-loss";
+
+    public override bool HasGoal => false;
 }

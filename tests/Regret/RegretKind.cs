@@ -20,6 +20,27 @@ internal sealed record RegretOutcome(int Seed, string Traits, double Default, IR
     public double Regret => (Default / Rules.Min()) - 1;
 }
 
+/// <summary>The outcomes of a kind, summed up.</summary>
+internal sealed record RegretTable(RegretKind Kind, IReadOnlyList<RegretOutcome> Outcomes)
+{
+    /// <summary>The regret that no scenario should exceed.</summary>
+    public const double Far = 0.25;
+
+    /// <summary>The share of scenarios with a regret of at most 5%.</summary>
+    public double Near => Outcomes.Average(outcome => outcome.Regret <= 0.05 ? 1.0 : 0);
+
+    public double Worst => Outcomes.Max(outcome => outcome.Regret);
+
+    /// <summary>By how much each rule exceeds the default, the best first. It is the geometric mean of their ratios, so
+    /// that a few scenarios which a rule loses badly do not hide the others.</summary>
+    public IReadOnlyList<(string Name, double Excess)> Rules =>
+    [
+        .. Kind.Rules
+            .Select((rule, r) => (rule, Excess: Math.Exp(Outcomes.Average(o => Math.Log(o.Rules[r] / o.Default))) - 1))
+            .OrderBy(rule => rule.Excess),
+    ];
+}
+
 /// <summary>Ordinary scenarios of one kind, on which its default strategy is compared with simple rules.</summary>
 internal abstract class RegretKind
 {
@@ -37,6 +58,9 @@ internal abstract class RegretKind
 
     /// <summary>Names of strategies.</summary>
     public abstract IReadOnlyList<string> Rules { get; }
+
+    /// <summary>Whether the default is required to do well; otherwise its figures are only reported.</summary>
+    public virtual bool HasGoal => true;
 
     /// <summary>The scenario with a number. Neighbouring numbers go through all sorts of scenarios.</summary>
     public RegretCase Draw(int seed) => Draw(seed, new RandomStream((ulong)seed, Name, "regret"));

@@ -8,8 +8,8 @@ internal static class RegretWorkload
 {
     public const string Name = "regret";
 
-    private const double Near = 0.05;
-    private const double Worst = 0.25;
+    /// <summary>The strategies were tuned on lower ones.</summary>
+    private const int FirstSeed = 1001;
 
     /// <summary>Prints the table, or with <c>--print SEED</c> one scenario.</summary>
     /// <param name="option">The values of <c>--kind</c>, and of <c>--list</c>: the regret in percent above which a
@@ -19,7 +19,8 @@ internal static class RegretWorkload
     /// within 25% in all; else 1.</returns>
     public static int Run(Func<string, string?> option, Func<string, int, int> number)
     {
-        RegretKind[] kinds = [.. RegretKind.All.Where(kind => option("--kind")?.Split(',').Contains(kind.Name) ?? true)];
+        string[]? names = option("--kind")?.Split(',');
+        RegretKind[] kinds = [.. RegretKind.All.Where(kind => names?.Contains(kind.Name) ?? true)];
         if (option("--print") is not null)
         {
             Array.ForEach(kinds, kind => Console.WriteLine(kind.Draw(number("--print", 1)).Text));
@@ -33,10 +34,10 @@ internal static class RegretWorkload
         {
             RegretOutcome[] outcomes =
             [
-                .. Enumerable.Range(number("--first", 1), number("--count", 200))
+                .. Enumerable.Range(number("--first", FirstSeed), number("--count", 200))
                     .AsParallel().AsOrdered().Select(kind.Measure),
             ];
-            holds &= Report(kind, outcomes);
+            holds &= Report(new RegretTable(kind, outcomes)) || !kind.HasGoal;
             foreach (RegretOutcome lost in outcomes.Where(o => o.Regret * 100 > number("--list", int.MaxValue)))
             {
                 Console.Error.WriteLine(Invariant($"{lost.Seed} ({lost.Traits}): {lost.Regret:+0.0 %;-0.0 %} behind ")
@@ -47,17 +48,12 @@ internal static class RegretWorkload
         return holds ? 0 : 1;
     }
 
-    private static bool Report(RegretKind kind, RegretOutcome[] outcomes)
+    private static bool Report(RegretTable table)
     {
-        // The geometric mean of ratios: a few scenarios that a rule loses badly do not hide the others.
-        (string Rule, double Excess)[] rules =
-        [
-            .. kind.Rules.Select((rule, r) =>
-                (rule, Math.Exp(outcomes.Average(o => Math.Log(o.Rules[r] / o.Default))) - 1)).OrderBy(r => r.Item2),
-        ];
-        double near = outcomes.Average(o => o.Regret <= Near ? 1.0 : 0), worst = outcomes.Max(o => o.Regret);
-        Console.WriteLine(Invariant($"| {kind.Name} | {outcomes.Length} | {near:0.# %} | {worst:+0.0 %;-0.0 %} | ")
-            + string.Join(", ", rules.Select(r => Invariant($"`{r.Rule}` {r.Excess:+0.0 %;-0.0 %}"))) + " |");
-        return rules[0].Excess > 0 && near >= 0.9 && worst <= Worst;
+        Console.WriteLine(
+            Invariant($"| {table.Kind.Name} | {table.Outcomes.Count} | {table.Near:0.# %} | ")
+            + Invariant($"{table.Worst:+0.0 %;-0.0 %} | ")
+            + string.Join(", ", table.Rules.Select(r => Invariant($"`{r.Name}` {r.Excess:+0.0 %;-0.0 %}"))) + " |");
+        return table.Rules[0].Excess > 0 && table.Near >= 0.9 && table.Worst <= RegretTable.Far;
     }
 }

@@ -1,0 +1,25 @@
+using Shouldly;
+using TaskSwarm.Regret;
+using Xunit;
+
+namespace TaskSwarm.Tests.Allocation;
+
+/// <summary>The short form of the benchmark <c>regret</c>.</summary>
+public sealed class RegretTests
+{
+    public static TheoryData<string> Kinds => [.. RegretKind.All.Where(kind => kind.HasGoal).Select(kind => kind.Name)];
+
+    /// <summary>Every fifth seed, so that twelve scenarios differ in each trait.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Kinds))]
+    public void The_default_beats_each_simple_rule_and_is_never_far_behind_the_best(string name)
+    {
+        RegretKind kind = RegretKind.All.Single(known => known.Name == name);
+        var table = new RegretTable(kind, [.. Enumerable.Range(0, 12).Select(i => kind.Measure(1 + (5 * i)))]);
+
+        table.Rules.ShouldAllBe(rule => rule.Excess > 0);
+        table.Worst.ShouldBeLessThanOrEqualTo(RegretTable.Far);
+        table.Near.ShouldBeGreaterThan(0.8);
+    }
+}
