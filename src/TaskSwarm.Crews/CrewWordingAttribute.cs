@@ -17,7 +17,6 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         ConditionMeasured { IsMaintained: false } e => $"is inspected: {100 * e.Degradation} % worn",
         AgentUnblocked e => $"goes on, having had no room for its output since {e.Since}",
         TravelBegan e => $"sets off or sets up for {e.Task}, until {e.Until}",
-        TravelStopped => $"gives up its set-up",
         InputMoved e => $"gets an input, which takes {new SimDuration(e.Micros)}",
         SplitJudged e => $"has all {e.Parts} parts of {e.Task}; agents were idle {100 * e.IdleShare} % of the time",
         AuctionRoundDecided e => $"ends auction round {e.Round}: {e.Awarded} of {e.Offered} tasks assigned",

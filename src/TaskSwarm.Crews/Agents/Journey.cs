@@ -66,7 +66,7 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms)
             _worked.Left = next == Leg ? _worked.Left : SimTime.Min(_worked.Left, leaves);
             if (IsSetUp && (there > context.Now || Leg.Until > context.Now))
             {
-                context.Emit(there > context.Now ? new TravelBegan(job.Id, there) : new TravelStopped());
+                context.Emit(new TravelBegan(job.Id, there));
             }
 
             Take(context, next);

@@ -63,13 +63,10 @@ public sealed record ConditionMeasured(double Degradation, bool IsMaintained) : 
 public sealed record AgentUnblocked(SimTime Since) : DomainEvent;
 
 /// <summary>An agent began to travel to a task, or to be set up for it, where the plan states its own travel
-/// times.</summary>
+/// times. It ends a set-up that was under way.</summary>
 /// <param name="Task">The task or part.</param>
-/// <param name="Until">When it arrives.</param>
+/// <param name="Until">When it arrives; at once, if it gives a set-up up for a task that needs none.</param>
 public sealed record TravelBegan(TaskId Task, SimTime Until) : DomainEvent;
-
-/// <summary>An agent gave up its set-up, since the task that is next now needs none.</summary>
-internal sealed record TravelStopped : DomainEvent;
 
 /// <summary>The output of task <c>Item</c> is transferred to the agent of this event, from the agent with an index or
 /// from the store (-1).</summary>

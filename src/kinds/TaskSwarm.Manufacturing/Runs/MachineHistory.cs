@@ -154,9 +154,6 @@ internal sealed class MachineHistory(CrewPlan plan)
                 EndSetup(machine, record.Time);
                 _changing[machine] = (travel.Task.Number, record.Time, travel.Until);
                 break;
-            case TravelStopped:
-                EndSetup(machine, record.Time);
-                break;
             case AgentCrashed when machine >= 0:
                 EndWork(machine, MachineState.Lost, record.Time);
                 EndSetup(machine, record.Time);
