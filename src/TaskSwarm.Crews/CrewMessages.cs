@@ -37,13 +37,18 @@ internal sealed record CrewTerms(
 }
 
 /// <summary>Requests the output of a task as soon as it is available.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Bytes">How much of its output is wanted.</param>
-/// <param name="NeededAt">The planned start of the first task that needs it.</param>
-internal sealed record Fetch(int Task, double Bytes = 0, SimTime NeededAt = default) : IMessage;
+internal sealed record Fetch(int Task) : IMessage;
+
+/// <summary>The same over a shared link, with the bytes that are wanted and the planned start of the first task that
+/// needs them.</summary>
+internal sealed record FetchByTurn(int Task, double Bytes, SimTime NeededAt) : IMessage;
 
 /// <summary>Starts the transfer of a task's output to the receiver, at a given time.</summary>
 internal sealed record Output(int Task, SimTime Since) : IMessage;
+
+/// <summary>The same over a shared link: the output is ready at one time, and has the sender's turn at another.
+/// </summary>
+internal sealed record OutputByTurn(int Task, SimTime Ready, SimTime Turn) : IMessage;
 
 /// <summary>Reports to the producer of an output that a task that needs it has begun.</summary>
 internal sealed record OutputTaken(int Task) : IMessage;

@@ -9,7 +9,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     private readonly SortedDictionary<int, (int From, SimTime Since)> _received = [];
 
     /// <summary>For each output that is not made yet, the requests of the agents that want it.</summary>
-    private readonly SortedDictionary<int, SortedDictionary<int, Fetch>> _subscribers = [];
+    private readonly SortedDictionary<int, SortedDictionary<int, FetchByTurn>> _subscribers = [];
 
     /// <summary>When outputs have had their turn on a shared link: a repeated request takes no second one.</summary>
     private readonly SortedDictionary<(int Task, int Consumer), SimTime> _sent = [];
@@ -109,7 +109,11 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    public void Receive(AgentContext context, int from, Output output)
+    /// <summary>
+    /// Takes note of a transfer. A shared link carries it from the instant at which it is ready, beside the sender's
+    /// other transfers, so it ends when both links have had the time for it.
+    /// </summary>
+    public void Receive(AgentContext context, int from, Output output, SimTime? ready = null)
     {
         if (!Lacks(output.Task))
         {
@@ -120,8 +124,8 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         SimTime since = output.Since;
         if (member.Plan.SharesLinks && bytes > 0)
         {
-            SimTime arrival = _receiving.Reserve(context.Now, since, Link.TimeFor(member.Plan, member.Index, bytes));
-            since = SimTime.Max(since, arrival - Transfer(from, bytes));
+            SimDuration length = Link.TimeFor(member.Plan, member.Index, bytes);
+            since = SimTime.Max(since, _receiving.Reserve(context.Now, ready ?? since, length) - Transfer(from, bytes));
         }
 
         _received[output.Task] = (from, since);
@@ -132,7 +136,11 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     }
 
     /// <summary>Sends an output to a consumer, now or when it is made.</summary>
-    public void Serve(AgentContext context, AgentId consumer, Fetch fetch)
+    public void Serve(AgentContext context, AgentId consumer, int task) =>
+        Serve(context, consumer, new FetchByTurn(task, Bytes: 0, NeededAt: SimTime.Zero));
+
+    /// <inheritdoc cref="Serve(AgentContext, AgentId, int)"/>
+    public void Serve(AgentContext context, AgentId consumer, FetchByTurn fetch)
     {
         if (Made(fetch.Task) is { } made)
         {
@@ -147,25 +155,30 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     public void Deliver(AgentContext context, int task, int attempt, SimTime end)
     {
         _made[task] = (end, attempt);
-        if (_subscribers.Remove(task, out SortedDictionary<int, Fetch>? subscribers))
+        if (_subscribers.Remove(task, out SortedDictionary<int, FetchByTurn>? subscribers))
         {
-            foreach ((int consumer, Fetch wanted) in subscribers.OrderBy(subscriber => subscriber.Value.NeededAt))
+            foreach ((int consumer, FetchByTurn wanted) in subscribers.OrderBy(subscriber => subscriber.Value.NeededAt))
             {
                 Send(context, new AgentId(consumer), wanted, end);
             }
         }
     }
 
-    private void Send(AgentContext context, AgentId consumer, Fetch wanted, SimTime ready)
+    private void Send(AgentContext context, AgentId consumer, FetchByTurn wanted, SimTime ready)
     {
-        SimTime since = ready;
-        if (member.Plan.SharesLinks && wanted.Bytes > 0 && !_sent.TryGetValue((wanted.Task, consumer.Index), out since))
+        if (wanted.Bytes == 0)
         {
-            SimDuration length = Link.TimeFor(member.Plan, member.Index, wanted.Bytes);
-            _sent[(wanted.Task, consumer.Index)] = since = _sending.Reserve(context.Now, ready, length) - length;
+            context.Send(consumer, new Output(wanted.Task, ready));
+            return;
         }
 
-        context.Send(consumer, new Output(wanted.Task, SimTime.Max(since, ready)));
+        if (!_sent.TryGetValue((wanted.Task, consumer.Index), out SimTime turn))
+        {
+            SimDuration length = Link.TimeFor(member.Plan, member.Index, wanted.Bytes);
+            _sent[(wanted.Task, consumer.Index)] = turn = _sending.Reserve(context.Now, ready, length) - length;
+        }
+
+        context.Send(consumer, new OutputByTurn(wanted.Task, ready, SimTime.Max(turn, ready)));
     }
 
     /// <summary>The most that a job in the queue needs of an output.</summary>
@@ -185,12 +198,19 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
 
     private void Subscribe(AgentContext context, int task, int source)
     {
-        if (source != InputSource.Unknown && source != member.Index)
+        if (source == InputSource.Unknown || source == member.Index)
         {
-            Fetch fetch = member.Plan.SharesLinks
-                ? new Fetch(task, BytesOf(task), queue.Jobs.FirstOrDefault(j => j.Awaits(task))?.Order.Start ?? default)
-                : new Fetch(task);
-            context.Send(source == InputSource.Store ? DispatcherId : AgentOf(source), fetch);
+            return;
+        }
+
+        if (member.Plan.SharesLinks && source != InputSource.Store)
+        {
+            SimTime neededAt = queue.Jobs.FirstOrDefault(job => job.Awaits(task))?.Order.Start ?? SimTime.Zero;
+            context.Send(AgentOf(source), new FetchByTurn(task, BytesOf(task), neededAt));
+        }
+        else
+        {
+            context.Send(source == InputSource.Store ? DispatcherId : AgentOf(source), new Fetch(task));
         }
     }
 }

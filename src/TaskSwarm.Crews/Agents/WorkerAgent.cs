@@ -249,7 +249,13 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         switch (message)
         {
             case Fetch fetch:
+                _supplies.Serve(context, sender, fetch.Task);
+                break;
+            case FetchByTurn fetch:
                 _supplies.Serve(context, sender, fetch);
+                break;
+            case OutputByTurn output:
+                _supplies.Receive(context, PlaceOf(sender), new Output(output.Task, output.Turn), output.Ready);
                 break;
             case Output output:
                 _supplies.Receive(context, PlaceOf(sender), output);

@@ -198,11 +198,11 @@ internal sealed class QueueBoard
             return since + transfer;
         }
 
-        since = SimTime.Max(since, _links[from].Sending);
-        _links[from].Sending = since + Link.TimeFor(_tasks.Plan, _begun[from].Agent, bytes);
+        var turn = SimTime.Max(since, _links[from].Sending);
+        _links[from].Sending = turn + Link.TimeFor(_tasks.Plan, _begun[from].Agent, bytes);
         _links[to].Receiving =
             SimTime.Max(since, _links[to].Receiving) + Link.TimeFor(_tasks.Plan, _begun[to].Agent, bytes);
-        return SimTime.Max(since + transfer, _links[to].Receiving);
+        return SimTime.Max(turn + transfer, _links[to].Receiving);
     }
 
     private Offer OfferOf(int t, int agent)

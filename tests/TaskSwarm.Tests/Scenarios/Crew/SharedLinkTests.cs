@@ -34,6 +34,14 @@ public sealed class SharedLinkTests
                 $"{{ name: t{s}, work: 1, only: [spoke-{s}], inputs: [{{ from: make, bytes: 1GB }}] }}"),
         ]).ShouldBe(seconds, tolerance: 0.05);
 
+    /// <summary>Two spokes send to the other two, so each link carries 16 s.</summary>
+    [Fact]
+    public void A_shuffle_keeps_all_links_busy() => MakespanOf("contract-net", shares: true, gigabits: 1,
+    [
+        .. Spokes.Select(s => $"{{ name: t{s}, work: 1, only: [spoke-{s}]"
+            + (s <= 2 ? " }" : ", inputs: [{ from: t1, bytes: 1GB }, { from: t2, bytes: 1GB }] }")),
+    ]).ShouldBe(1 + 16 + 1, tolerance: 0.05);
+
     /// <summary>The long task gets its copy first, although its unit comes last.</summary>
     [Fact]
     public void The_copy_that_is_needed_first_is_sent_first() => MakespanOf("contract-net", shares: true, gigabits: 1,

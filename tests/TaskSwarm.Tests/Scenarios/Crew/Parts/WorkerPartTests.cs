@@ -72,8 +72,8 @@ public sealed class SuppliesTests
     {
         _worker.Do(context =>
         {
-            _worker.Supplies.Serve(context, new AgentId(2), new Fetch(0));
-            _worker.Supplies.Serve(context, new AgentId(2), new Fetch(0));
+            _worker.Supplies.Serve(context, new AgentId(2), task: 0);
+            _worker.Supplies.Serve(context, new AgentId(2), task: 0);
             _worker.Supplies.Deliver(context, task: 0, attempt: 1, At(5));
         });
 
