@@ -115,12 +115,13 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Due times come first. The makespan says little about tasks that arrive one by one.</summary>
     private AllocationObjective DefaultObjective()
     {
-        bool hasDue = _tasks.Any(t => t.Due is not null);
+        (bool hasDue, bool decays) = (_tasks.Any(t => t.Due is not null), _tasks.Any(t => t.Decay > 0));
         bool hasArrivals = _tasks.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), _tasks.Count))
             .Any(t => t.Known > SimDuration.Zero);
         double time = hasDue ? 0.01 : 1;
         return _tasks.Any(t => t.Cost is not null) ? new AllocationObjective { Cost = 1, Tardiness = hasDue ? 100 : 0 }
-            : _tasks.Any(t => t.Decay > 0) ? new AllocationObjective { Worth = 1, Unplaced = 0 }
+            : decays && hasDue ? new AllocationObjective { Worth = 1, Tardiness = 100 }
+            : decays ? new AllocationObjective { Worth = 1, Unplaced = 0 }
             : hasArrivals ? new AllocationObjective { Tardiness = hasDue ? 1 : 0, Response = time }
             : new AllocationObjective { Tardiness = hasDue ? 1 : 0, Makespan = time };
     }

@@ -14,6 +14,7 @@ public sealed class DefaultSettingsTests
     [Theory]
     [InlineData("assignment\nagents: [{ name: a }]", "duration: 60s", "duration: 10s")]
     [InlineData("assignment\nagents: [{ name: a }]", "duration: 60s, cost: 2", "duration: 10s")]
+    [InlineData("assignment\nagents: [{ name: a }]", "duration: 60s, decay: 0.01", "duration: 10s")]
     [InlineData("workflow\nunits: [{ name: a }]", "work: 60", "work: 10")]
     public void Due_times_are_kept(string kind, string longer, string shorter)
     {
