@@ -107,7 +107,8 @@ internal sealed record AgentMetric(string Name, MetricFormat Format, double Valu
             .OrderBy(m => m.Agent.TrimEnd(Digits), StringComparer.Ordinal).ThenBy(m => m.Agent.Length)
             .ThenBy(m => m.Agent, StringComparer.Ordinal)
             .ToLookup(m => m.Agent, m => new AgentMetric(
-                m.Key, MetricFormat.Of(m.Key.Replace("." + m.Agent, "", StringComparison.Ordinal)), m.Value));
+                m.Key, MetricFormat.Of(m.Key.Remove(m.Key.IndexOf('.', StringComparison.Ordinal), m.Agent.Length + 1)),
+                m.Value));
     }
 
     /// <summary>The agent in a metric's name; empty if there is none. An agent's name may contain dots.</summary>

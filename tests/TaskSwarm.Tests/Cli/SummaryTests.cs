@@ -28,6 +28,11 @@ public sealed class SummaryTests : CommandLineTest
     }
 
     [Fact]
+    public void An_agent_may_be_named_like_the_beginning_of_a_figure() => AgentMetric
+        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single().Format.Label
+        .ShouldBe("setup share");
+
+    [Fact]
     public void All_metrics_are_shown_on_request()
     {
         RunTown("--store", Store, "--all").ShouldContain("median");
