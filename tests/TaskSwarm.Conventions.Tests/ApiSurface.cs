@@ -39,7 +39,8 @@ internal static class ApiSurface
     public static SortedDictionary<string, SortedSet<string>> Of(Assembly assembly)
     {
         var types = new SortedDictionary<string, SortedSet<string>>(StringComparer.Ordinal);
-        foreach (Type type in assembly.GetExportedTypes().Where(t => !IsWithdrawn(t)))
+        Type[] offered = [.. assembly.GetExportedTypes(), .. assembly.GetForwardedTypes()];
+        foreach (Type type in offered.Where(t => !IsWithdrawn(t)))
         {
             types.Add(ApiText.Of(type), Of(type));
         }

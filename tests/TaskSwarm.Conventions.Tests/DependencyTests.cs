@@ -27,7 +27,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Workflow", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Manufacturing", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Serving", "TaskSwarm.Policies")]
-    [InlineData("TaskSwarm.ModelCollaboration", "TaskSwarm.Crews TaskSwarm.Learning")]
+    [InlineData("TaskSwarm.ModelCollaboration", "TaskSwarm.Learning TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.ContentDelivery", "TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Foraging", "TaskSwarm.Policies")]
     [InlineData("TaskSwarm.Traffic", "TaskSwarm.Policies")]
