@@ -54,7 +54,8 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             {
                 // An operation waits for its only machine however long the repair takes, unless that is gone for good.
                 MaxReannouncements = new ContractNetOptions().MaxReannouncements,
-                KeepsPossibleTasks = true,            },
+                KeepsPossibleTasks = true,
+            },
             KnownFrom = [.. steps.Select(s => s.Job.Known)],
             Pausing = _declared.Shifts is not { } shifts
                 ? []
