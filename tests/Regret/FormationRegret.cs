@@ -50,6 +50,8 @@ internal abstract class MissionRegret(bool hasLoss) : RegretKind
           legs: [{ formation: first }, { formation: second }]
         """);
 
+    /// <summary>The sensor never fails: a run that overlooks a target saves the visit to it, and would win by chance.
+    /// </summary>
     private static string Search(RandomStream random)
     {
         (int east, int north) = (Between(random, 80, 140), Between(random, 60, 140));
@@ -58,6 +60,7 @@ internal abstract class MissionRegret(bool hasLoss) : RegretKind
             search:
               area: [[0, 0], [{{east}}, 0], [{{east}}, {{north}}], [0, {{north}}]]
               swath: {{Between(random, 12, 25)}}m
+              sensors: [{ name: camera, detection: 100% }]
               targets: [{{Target()}}, {{Target()}}]
             """);
     }

@@ -224,13 +224,14 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private bool HasLessImportant(TaskSpec task) => _plan.Requests.Any(r => r.Priority < task.Priority);
 
     /// <summary>Whether a vehicle that is in repair or on tour could serve a request later, or has its load aboard.
-    /// </summary>
+    /// During a session nobody is asked, and the session itself may find a place.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec task)
     {
         // Late is better than never, as long as a shift lasts.
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
-        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
+        return (_session.IsOpen && _plan.Router is null)
+            || Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
             || (_fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
                 && !context.World.HasLeft(FleetDirectory.Vehicle(v))));
     }

@@ -159,7 +159,13 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
             return false;
         }
 
+        int[] known = [.. _holders.Keys];
         CollectRequests();
+        if (!_isPlanning && _auction.State.OpenCount > 0)
+        {
+            _roundsLeft = RoundsToMakeRoom(fresh: _holders.Keys.Except(known).Count());
+        }
+
         Fleet.Called.Clear();
         _stage = Stage.Polling;
         _auction.Poll();
@@ -195,6 +201,11 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
             state.Assign(request.Id, holder);
         }
     }
+
+    /// <summary>A burst that does not fit gets the rounds that its requests would have got one by one, up to those of
+    /// the planning. Later sessions come too late: by then the loads that are in the way are aboard.</summary>
+    private int RoundsToMakeRoom(int fresh) =>
+        (int)Math.Max(Plan.DayRounds, Math.Min((long)fresh * Plan.DayRounds, Plan.Reauction.Rounds));
 
     /// <summary>With a directory, only the vehicles called for new requests improve their routes during the day: the
     /// messages for a request must not grow with the fleet.</summary>
