@@ -67,7 +67,8 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
             load = Math.Max(load, with.LoadAfter(stop).ShareOf(spec.Capacity));
         }
 
-        return BidDecision.Propose(cost / 1e9, new BidTerms
+        long reserve = bidder.ReserveUsedBy(with) - bidder.ReserveUsedBy(Route);
+        return BidDecision.Propose((cost + reserve) / 1e9, new BidTerms
         {
             Metres = (with.Length - Route.Length) / 1e3,
             Load = load,

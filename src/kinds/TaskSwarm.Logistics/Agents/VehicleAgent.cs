@@ -114,6 +114,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
 
         _bidder.Drop(id);
         _driver.AdvanceTo(context.Now.Micros);
+        if (!_bidder.ExpectsMore && _plan is { Router: null, Reauction.Rounds: > 0 }
+            && _plan.Requests[id] is { Pickup: not null } request && request.ReleaseMicros > _plan.PlanningEndMicros)
+        {
+            _bidder.ExpectsMore = true;
+            _bidder.NextVersion();
+        }
+
         return _bids.For(_plan.RequestOf(call.Task), call.Terms);
     }
 

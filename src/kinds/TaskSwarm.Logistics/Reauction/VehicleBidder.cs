@@ -6,6 +6,9 @@ namespace TaskSwarm.Logistics.Reauction;
 /// </summary>
 internal sealed class VehicleBidder(VehicleSpec vehicle)
 {
+    /// <summary>A route may take this share of the rest of the shift; time beyond it counts twice.</summary>
+    private const double FreeShare = 0.5;
+
     private readonly SortedDictionary<int, long> _unplanned = [];
     private int _lastVersion;
     private Plan? _undo;
@@ -25,6 +28,13 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     /// <summary>Whether the vehicle refuses all negotiations for now.</summary>
     public bool IsClosed { get; set; }
+
+    /// <summary>Whether it has been called for a pickup that came in during the day, and so expects more. For loads
+    /// from the depot no reserve is needed on the road: a vehicle that waits there is the best one.</summary>
+    public bool ExpectsMore { get; set; }
+
+    /// <summary>What the current route is worth in negotiations.</summary>
+    public long Price => Route.Cost + ReserveUsedBy(Route);
 
     /// <summary>
     /// Numbers of the requests whose loads are aboard: they are never released. The agent maintains the set.
@@ -46,7 +56,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         _lastAnswer = call switch
         {
             OfferLoads offer => Offer(offer, random),
-            CallForQuotes cfp => new QuotesGiven(cfp.At, Version, Route.Cost, QuotesFor(cfp.Requests)),
+            CallForQuotes cfp => new QuotesGiven(cfp.At, Version, Price, QuotesFor(cfp.Requests)),
             AwardOnCondition award => Take(award),
             SettleRound settle => Settle(settle),
             RevertToBest revert => Revert(revert),
@@ -56,6 +66,23 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
                 $"A vehicle does not know the call [{call.GetType().Name}].", nameof(call)),
         };
         return _lastAnswer;
+    }
+
+    /// <summary>
+    /// The surcharge on a route that leaves little time for requests to come. By cost alone one vehicle is booked until
+    /// the evening while another stands, and the idle hours are missing when the next requests arrive.
+    /// </summary>
+    public long ReserveUsedBy(Route route)
+    {
+        if (!ExpectsMore)
+        {
+            return 0;
+        }
+
+        VehicleSpec spec = route.Vehicle;
+        long booked = spec.TravelMicros(route.Length) + route.Stops.Sum(static stop => stop.ServiceMicros);
+        double excess = booked - (FreeShare * Math.Max(0, spec.Shift.Due - route.Start.Time));
+        return excess <= 0 ? 0 : (long)(excess / booked * spec.CostOf(0, route.Length, booked, booked));
     }
 
     /// <summary>
@@ -170,7 +197,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         VehicleState state = State;
         if (IsClosed || !state.IsOpen(offer.Request))
         {
-            return new LoadsOffered(offer.At, Version, Route.Cost, []);
+            return new LoadsOffered(offer.At, Version, Price, []);
         }
 
         int seed = SeedStop(offer.Request, random);
@@ -179,7 +206,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         List<int> offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
         bool isRemoved = Route.TryRemoveAll(offered.Contains);
         NextVersion();
-        return new LoadsOffered(offer.At, Version, Route.Cost, isRemoved ? offered : []);
+        return new LoadsOffered(offer.At, Version, Price, isRemoved ? offered : []);
     }
 
     /// <summary>The pickup or the delivery of a request, drawn at random.</summary>
@@ -210,7 +237,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             NextVersion();
         }
 
-        return new AwardAnswered(award.At, Version, Route.Cost, at.IsFeasible, QuotesFor(award.Others));
+        return new AwardAnswered(award.At, Version, Price, at.IsFeasible, QuotesFor(award.Others));
     }
 
     private InsertionQuote[] QuotesFor(IReadOnlyList<TransportRequest> requests)
@@ -218,11 +245,23 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         var quotes = new InsertionQuote[requests.Count];
         for (int i = 0; i < quotes.Length; i++)
         {
-            quotes[i] = new InsertionQuote(
-                requests[i].Id, IsClosed ? Insertion.Impossible : Route.BestInsertion(requests[i]).Cost);
+            quotes[i] = new InsertionQuote(requests[i].Id, IsClosed ? Insertion.Impossible : QuoteFor(requests[i]));
         }
 
         return quotes;
+    }
+
+    private long QuoteFor(TransportRequest request)
+    {
+        Insertion at = Route.BestInsertion(request);
+        if (!ExpectsMore || !at.IsFeasible)
+        {
+            return at.Cost;
+        }
+
+        Route with = Route.Copy();
+        with.Insert(request, at);
+        return at.Cost + ReserveUsedBy(with) - ReserveUsedBy(Route);
     }
 
     private RoundSettled Settle(SettleRound settle)
@@ -238,7 +277,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             _undo = null;
         }
 
-        return new RoundSettled(settle.At, Version, Route.Cost);
+        return new RoundSettled(settle.At, Version, Price);
     }
 
     private Reverted Revert(RevertToBest revert)
@@ -250,12 +289,12 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
         _best = null;
         int[] held = Route.Stops.Select(s => s.Request.Id).Distinct().ToArray();
-        return new Reverted(revert.At, Version, Route.Cost, held);
+        return new Reverted(revert.At, Version, Price, held);
     }
 
     /// <summary>The report has no roads, just as after a snapshot or on another node.</summary>
     private RouteReported Report(ReportRoute report) => new(
-        report.At, Version, Route.Cost,
+        report.At, Version, Price,
         IsClosed || OpenRound != 0 ? null : State with { Vehicle = Route.Vehicle with { Roads = null } });
 
     /// <summary>
@@ -277,7 +316,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             }
         }
 
-        return new RouteFollowed(follow.At, Version, Route.Cost, isTaken);
+        return new RouteFollowed(follow.At, Version, Price, isTaken);
     }
 
     /// <summary>
