@@ -5,7 +5,7 @@ description: Nine drones fly a vee out, sweep a field line abreast, pass a gate 
 seed: 7
 duration: 400s
 network: { latency: 20ms, jitter: 5ms, loss: 0.5%, range: 800m }
-allocation: { replyWithin: 300ms, heartbeat: 500ms, missedHeartbeats: 3 }
+allocation: { replyWithin: 300ms, heartbeat: 500ms }
 supervision: { policy: restart, state: checkpoint, backoff: 4s, checkpointEvery: 2s }
 
 drones:

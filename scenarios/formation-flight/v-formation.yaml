@@ -6,7 +6,7 @@ seed: 42
 duration: 180s
 network: { latency: 20ms, jitter: 5ms, loss: 0.5%, bandwidth: 10Mbit/s, range: 600m }
 # plain: slot by slot to the lowest bid, which makes drone-02 the leader
-allocation: { rule: plain, replyWithin: 300ms, heartbeat: 500ms, missedHeartbeats: 3 }
+allocation: { rule: plain, replyWithin: 300ms, heartbeat: 500ms }
 
 drones:
   count: 12

@@ -22,7 +22,8 @@ public static class CrewAgents
             {
                 Body = hasPlaces ? Body.At(agent.Place) : null,
             };
-        return [new(DispatcherName, () => new DispatcherAgent(tasks)), .. plan.Whole.Agents.Select(Worker)];
+        var dispatcher = new AgentBlueprint(DispatcherName, () => new DispatcherAgent(tasks)) { IsLeader = true };
+        return [dispatcher, .. plan.Whole.Agents.Select(Worker)];
     }
 
     internal static AgentId[] WorkersOf(CrewPlan plan) =>
@@ -112,6 +113,16 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts
             ? null
             : Why(plan, place, _tasks.WholeOf(task.Number));
     }
+
+    /// <summary>A divisible task is announced in parts, of which there is always a first.</summary>
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.Whole.Tasks.Index()
+        .Select(whole => (Id: new TaskId(_tasks.NumberOf(whole.Index)), whole.Index, Task: whole.Item))
+        .Where(whole => !isAnnounced(whole.Id) && !isAnnounced(new TaskId(_tasks.PartsOf(whole.Index, 1)[0])))
+        .Select(whole => new TaskSpec(whole.Id, whole.Task.Name)
+        {
+            Release = SimTime.Max(whole.Task.Release, _tasks.KnownFrom(whole.Index)),
+            Due = whole.Task.Due,
+        });
 
     public IEnumerable<TimeSpent> TimesOf(in EventRecord record) => WorkerTimes.Of(record.Time, record.Event);
 

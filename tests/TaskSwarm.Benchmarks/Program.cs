@@ -110,6 +110,11 @@ if (name == RegretWorkload.Name)
     return RegretWorkload.Run(Option, Number);
 }
 
+if (name == SurvivalWorkload.Name)
+{
+    return SurvivalWorkload.Run(Option, Number);
+}
+
 if (name == BiddingWorkload.Name)
 {
     return BiddingWorkload.Run(Option("--benchmarks"));

@@ -26,6 +26,9 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     [Trait("Category", "Long")]
     [InlineData("scenarios/assignment/three-resources.yaml")]
     [InlineData("scenarios/formation-flight/v-formation.yaml")]
+    [InlineData(
+        "scenarios/assignment/repairs.yaml", "--set", "network.loss=10%", "--set",
+        "faults[]={ at: 5s, cut: { between: [dispatcher] } }")]
     [InlineData(Couriers, "--duration", "2h")]
     [InlineData("scenarios/manufacturing/ft06.yaml")]
     [InlineData("scenarios/model-collaboration/two-models.yaml")]

@@ -194,11 +194,14 @@ internal static class RunSummary
         string failure = result.Metrics.Find("negotiation.directory.first") is null
             ? "a failure"
             : "the failure of an agent with tasks";
+        string unless = simulation.HasAccrualDetector && Whole(result.Metrics, "network.lost") > 0
+            ? ", later after lost heartbeats"
+            : "";
         string[] settings =
         [
             .. simulation.Objective is string objective ? [$"objective {Markup.Escape(objective)}"] : (string[])[],
             .. simulation.FailureNoticedWithin is { } within
-                ? [$"{failure} is noticed within {Readable.Time(within.Seconds)}"]
+                ? [$"{failure} is noticed within {Readable.Time(within.Seconds)}{unless}"]
                 : (string[])[],
         ];
         return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];
@@ -298,9 +301,15 @@ internal static class RunSummary
     private static string Failures(MetricSet metrics)
     {
         long total = Whole(metrics, "failures.total");
+
+        // A false alarm costs time only if a task is taken back.
+        long alarms = Whole(metrics, "tasks.reannouncements") > 0 ? Whole(metrics, "failures.false.alarms") : 0;
+        long twice = Whole(metrics, "tasks.redundant");
+        string mistakes = (alarms > 0 ? $"; [yellow]{Readable.Of(alarms, "false alarm")}[/]" : "")
+            + (twice > 0 ? $"; [yellow]{Readable.Of(twice, "task")} done twice[/]" : "");
         if (total == 0)
         {
-            return None;
+            return None + mistakes;
         }
 
         long detected = Whole(metrics, "failures.detected");
@@ -308,7 +317,9 @@ internal static class RunSummary
         string text = $"{Readable.Count(total)}, {Readable.Count(detected)} detected"
             + After(metrics.Find("failures.detection.seconds.mean"))
             + $", {Readable.Count(recovered)} recovered" + After(metrics.Find("failures.recovery.seconds.mean"));
-        return detected >= total && recovered >= total ? text : $"[yellow]{text}[/]";
+        long successions = Whole(metrics, "failures.successions");
+        return (detected >= total && recovered >= total ? text : $"[yellow]{text}[/]")
+            + (successions > 0 ? $"; {Readable.Of(successions, "change")} of leader" : "") + mistakes;
     }
 
     private static string After(double? seconds) => seconds is double s ? $" (mean {Readable.Time(s)})" : "";

@@ -128,7 +128,10 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         SimTime last = Last();
         metrics.Set("crew.makespan.seconds", (last - Plan.Opening).Seconds);
         metrics.Set("crew.tasks.done", _done.Count);
-        double cost = 0, worth = 0;
+        CrewExecution[] redundant = [.. Redundant()];
+        double worth = 0;
+        double cost = redundant.Sum(
+            d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task]) / _parts.GetValueOrDefault(d.Task, 1));
         foreach (IGrouping<int, CrewExecution> task in _done.GroupBy(d => d.Task).OrderBy(g => g.Key))
         {
             cost += task.Sum(d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task])) / task.Count();
@@ -159,7 +162,13 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
             metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
         }
 
-        Utilisation(metrics, (last - Plan.Opening).Micros);
+        // The dispatcher counts only what is reported to it before the run ends.
+        if (redundant.Length > 0)
+        {
+            metrics.Set("tasks.redundant", redundant.Length);
+        }
+
+        Utilisation(metrics, [.. _done, .. redundant.Where(d => d.End <= last)], (last - Plan.Opening).Micros);
         Fairness(metrics);
     }
 
@@ -176,8 +185,21 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     /// <summary>A bar whose row is an index in the plan, with the number of that agent as its row.</summary>
     public static GanttBar OfAgent(GanttBar bar) => bar with { Row = CrewAgents.AgentOf(bar.Row).Index };
 
-    private IEnumerable<GanttBar> Bars() => _done.SelectMany(d => d.Agents.Select(a => new GanttBar(
+    private IEnumerable<GanttBar> Bars() => _done.Concat(Redundant()).SelectMany(d => d.Agents.Select(a => new GanttBar(
         a, d.Start.Seconds, d.End.Seconds, Plan.Whole.Tasks[d.Task].Name, Plan.Whole.Tasks[d.Task].Name)));
+
+    /// <summary>The finished work on tasks that another execution has done too.</summary>
+    private IEnumerable<CrewExecution> Redundant()
+    {
+        if (_worked.Count == _done.Count)
+        {
+            return [];
+        }
+
+        ILookup<(int, int), CrewExecution> done = _done.ToLookup(d => (d.Task, d.Part));
+        return _worked.Where(work => done[(work.Task, work.Part)].Any(
+            counted => counted.Start != work.Start || !counted.Agents.SequenceEqual(work.Agents)));
+    }
 
     /// <summary>How late all tasks are; those of which a part is not done are late until now.</summary>
     private long TardyMicros(SimTime now)
@@ -236,10 +258,10 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         metrics.Set("tasks.fairness.jain", sum * sum / (Plan.Whole.Agents.Count * counts.Sum(count => count * count)));
     }
 
-    private void Utilisation(MetricSet metrics, long span)
+    private void Utilisation(MetricSet metrics, CrewExecution[] executions, long span)
     {
         double[] shares = new double[Plan.Whole.Agents.Count];
-        foreach (CrewExecution done in _done)
+        foreach (CrewExecution done in executions)
         {
             foreach (int agent in done.Agents)
             {

@@ -61,6 +61,7 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
         AgentCrashed e => $"crashes{PlainWords.Aside(e.Cause)} and does not come back",
         AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
         AgentRestarted => $"is back",
+        RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
         AgentStopped e => $"leaves the run{PlainWords.Aside(e.Reason)}",
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has dealt with all tasks of {e.Failed}",

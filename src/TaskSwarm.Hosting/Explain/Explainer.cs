@@ -203,7 +203,7 @@ internal static class LedgerExplainer
     /// <param name="task">The task's name.</param>
     public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
     {
-        if (ledger.Tasks.FirstOrDefault(t => t.Name == task) is not TaskRecord record)
+        if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
         {
             return Explainer.Unknown(facts, "has no announced task", task);
         }

@@ -84,7 +84,8 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
         await folder.WriteAsync(ExportTables.Agents, facts.AgentNames.Select((_, i) => Row(new AgentId(i))));
         if (result is not null)
         {
-            await folder.WriteAsync(ExportTables.Tasks, result.Ledger.Tasks.Select(Row));
+            await folder.WriteAsync(
+                ExportTables.Tasks, result.Ledger.Tasks.Where(static t => t.AnnouncedAt < SimTime.Never).Select(Row));
         }
 
         cancellation.ThrowIfCancellationRequested();

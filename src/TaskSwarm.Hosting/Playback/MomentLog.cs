@@ -41,6 +41,9 @@ internal sealed class MomentLog(RunAccount account)
             case AgentRestarted:
                 _faults.Add(new TimelineMark(at, "recovery", agent, null, ""));
                 break;
+            case RoleTakenOver taken:
+                _notes.Add(new TimelineMark(at, "note", taken.Holder.Index, null, "takes over the lead"));
+                break;
             case AgentStopped stopped:
                 _faults.Add(new TimelineMark(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
                 break;

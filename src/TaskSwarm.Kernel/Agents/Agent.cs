@@ -91,6 +91,12 @@ public sealed record AgentBlueprint(string Name, Func<Agent> Create)
     /// </summary>
     public bool IsEnvironment { get; init; }
 
+    /// <summary>
+    /// Whether the others depend on the agent, as on a dispatcher. In a scenario file its role is then taken over when
+    /// it is lost or cut off: it restarts from its journal or checkpoint on the machine of another agent.
+    /// </summary>
+    public bool IsLeader { get; init; }
+
     /// <summary>Boxes the body, to save memory: most agents of large runs have no position.</summary>
     private sealed record Start(Body Body);
 }

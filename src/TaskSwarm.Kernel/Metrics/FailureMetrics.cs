@@ -20,6 +20,7 @@ internal sealed class FailureMetrics : IRunReader
     private long _detected;
     private long _recovered;
     private long _falseAlarms;
+    private long _successions;
     private SimDuration _lostWork;
 
     public void OnEvent(in EventRecord record)
@@ -46,11 +47,13 @@ internal sealed class FailureMetrics : IRunReader
             case FailureDetected detected:
                 Detect(record.Time, detected.Failed);
                 break;
-            case FailureRecovered recovered when _notRecovered.GetValueOrDefault(recovered.Failed.Index) > 0:
-                // If several initiators had tasks at the failed agent, the first to recover counts.
-                _notRecovered[recovered.Failed.Index]--;
-                _recovered++;
-                _recovery.Add((record.Time - _lastCrash[recovered.Failed.Index]).Seconds);
+            case FailureRecovered recovered:
+                Recover(record.Time, recovered.Failed);
+                break;
+            case RoleTakenOver:
+                _successions++;
+                Detect(record.Time, record.Agent);
+                Recover(record.Time, record.Agent);
                 break;
         }
     }
@@ -63,9 +66,25 @@ internal sealed class FailureMetrics : IRunReader
         metrics.Set("failures.recovered", _recovered);
         metrics.Set("failures.false.alarms", _falseAlarms);
         metrics.Set("failures.lost.work.seconds", _lostWork.Seconds);
+        if (_successions > 0)
+        {
+            metrics.Set("failures.successions", _successions);
+        }
+
         _detection.Report(metrics, "failures.detection.seconds");
         _recovery.Report(metrics, "failures.recovery.seconds");
         _down.Report(metrics, "failures.downtime.seconds");
+    }
+
+    /// <summary>If several initiators had tasks at the failed agent, the first to recover counts.</summary>
+    private void Recover(SimTime at, AgentId failed)
+    {
+        if (_notRecovered.GetValueOrDefault(failed.Index) > 0)
+        {
+            _notRecovered[failed.Index]--;
+            _recovered++;
+            _recovery.Add((at - _lastCrash[failed.Index]).Seconds);
+        }
     }
 
     /// <summary>The first detection counts; a detection without a crash is a false alarm.</summary>

@@ -19,6 +19,7 @@ public sealed class ContractNetInitiator
     private readonly IInitiatorHost _host;
     private readonly TaskBook _tasks = new();
     private readonly PeerWatch _peers;
+    private readonly Accrual _accrual;
     private readonly Patience _patience;
     private readonly Awards _awards;
     private readonly Rounds _rounds;
@@ -40,10 +41,11 @@ public sealed class ContractNetInitiator
     {
         (_options, _host, _peers) = (options, host, new PeerWatch(options.Lease));
         CallGroups? groups = options.Directory is null ? null : new CallGroups(options, host, _peers);
-        _patience = new Patience(options, host, _tasks);
-        _awards = new Awards(options, host, _tasks, _peers, groups);
+        _accrual = new Accrual(options);
+        _patience = new Patience(options, host, _tasks, _peers);
+        _awards = new Awards(options, host, _tasks, _peers, _accrual, groups);
         _rounds = new Rounds(options, rule, batch, host, _tasks, _peers, groups, _awards, _patience);
-        _holders = new Holders(options, _tasks, _peers, groups, _awards, _rounds, _patience);
+        _holders = new Holders(options, _tasks, _peers, _accrual, groups, _awards, _rounds, _patience);
     }
 
     /// <summary>How many tasks are not yet in a final state.</summary>
@@ -229,10 +231,10 @@ public sealed class ContractNetInitiator
     public void OnRestart(AgentContext context)
     {
         _awards.IsWatching = false;
-        _peers.ExcuseAll(context.Now);
+        _peers.ExcuseAll(context.Now + _accrual.CommonGrace);
         foreach (OpenTask open in _tasks.Open.ToArray())
         {
-            open.HeardAt = context.Now;
+            open.HeardAt = SimTime.Max(open.HeardAt, context.Now + _accrual.CommonGrace);
             ScheduleExpiry(context, open.Task);
             if (open.State == TaskState.Announced)
             {

@@ -156,8 +156,8 @@ public sealed record ParticipantHeartbeat(
 }
 
 /// <summary>Acknowledges a heartbeat and renews the leases of the confirmed awards.</summary>
-/// <param name="SentAt">Send time of that heartbeat. It precedes the arrival, so a holder never overestimates its
-/// lease.</param>
+/// <param name="SentAt">Start of the renewed leases: the send time of that heartbeat, later by a grace where the
+/// network loses messages. The initiator counts from the arrival, so a holder never overestimates its lease.</param>
 /// <param name="Confirmed">Conversation and attempt of each award that the participant still holds.</param>
 public sealed record HeartbeatHeard(
     SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Confirmed) : IMessage

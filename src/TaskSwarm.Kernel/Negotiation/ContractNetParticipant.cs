@@ -101,6 +101,7 @@ public sealed class ContractNetParticipant
         }
 
         _beating = false;
+        SuspendLeases(context);
         DropExpiredLeases(context);
         Beat(context);
         return true;
@@ -152,6 +153,11 @@ public sealed class ContractNetParticipant
 
     private void Accept(AgentContext context, AgentId initiator, AcceptProposal accept)
     {
+        if (IsReported(accept))
+        {
+            return;
+        }
+
         var held = new HeldTask(accept.Conversation, accept.Round, accept.Attempt, accept.Task, Started: false)
         {
             LeasedFrom = accept.LeasedFrom ?? context.Now,
@@ -180,6 +186,11 @@ public sealed class ContractNetParticipant
 
         Beat(context);
     }
+
+    /// <summary>Whether an award is repeated only because the report of it has not arrived.</summary>
+    private bool IsReported(AcceptProposal accept) => _reports.Exists(report =>
+        report.Conversation == accept.Conversation
+        && ((report as InformDone)?.Attempt ?? (report as InformFailure)?.Attempt) == accept.Attempt);
 
     private void TakeBack(AgentContext context, AgentId initiator, Cancel cancel)
     {
@@ -258,6 +269,19 @@ public sealed class ContractNetParticipant
                 && confirmed.Contains((held.Conversation, held.Attempt)))
             {
                 _held[i] = held with { LeasedFrom = heard.SentAt };
+            }
+        }
+    }
+
+    /// <summary>While an initiator is down, nobody can give its tasks to others, and after its restart it counts all
+    /// leases anew. So the holder goes on with them.</summary>
+    private void SuspendLeases(AgentContext context)
+    {
+        for (int i = 0; _options.OutlastsInitiator && i < _held.Count; i++)
+        {
+            if (context.World.DownSince(_held[i].Conversation.Initiator) < SimTime.Never)
+            {
+                _held[i] = _held[i] with { LeasedFrom = SimTime.Max(_held[i].LeasedFrom, context.Now) };
             }
         }
     }
@@ -369,7 +393,7 @@ public readonly record struct BidDecision
 /// <param name="Started">Whether work has started.</param>
 public sealed record HeldTask(ConversationId Conversation, int Round, int Attempt, TaskSpec Task, bool Started)
 {
-    /// <summary>Start of the award's lease, never later than the initiator's grant or confirmation.</summary>
+    /// <summary>Start of the award's lease, never later than the one from which the initiator counts.</summary>
     public SimTime LeasedFrom { get; init; }
 
     /// <summary>Kind-specific data of the award; see <see cref="IInitiatorHost.TermsOf"/>.</summary>

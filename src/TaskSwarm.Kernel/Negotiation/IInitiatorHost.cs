@@ -130,6 +130,14 @@ public sealed record ContractNetOptions
     /// <summary>Missed heartbeats after which a holder is considered failed.</summary>
     public int MissedHeartbeats { get; init; } = 3;
 
+    /// <summary>Whether more heartbeats may be missed where the network loses some; see <see cref="Accrual"/>.
+    /// </summary>
+    internal bool IsAccrual { get; init; }
+
+    /// <summary>Whether holders learn from their supervisor that an initiator is down, and keep its awards meanwhile.
+    /// </summary>
+    internal bool OutlastsInitiator { get; init; }
+
     /// <summary>Re-announcements after which a task has failed, unless it is kept.</summary>
     public int MaxReannouncements { get; init; } = 10;
 

@@ -26,13 +26,15 @@ public sealed partial class AgentCell
                 // A spawned agent whose squad went down before its start is started by its restart.
                 return Incarnation == 1 ? Start(region, now) : null;
             case KernelCommand.Crash crash:
-                return Status == AgentStatus.Up ? CrashByScenario(region, now, crash) : null;
+                return !StrikesFormerHolder(now, crash) && Status == AgentStatus.Up
+                    ? CrashByScenario(region, now, crash)
+                    : null;
             case KernelCommand.RandomCrash random:
                 return Status == AgentStatus.Up && random.Incarnation == Incarnation
                     ? CrashByRate(region, now)
                     : null;
             case KernelCommand.Revive revive:
-                return Status == AgentStatus.Down && revive.Incarnation == Incarnation
+                return Status == AgentStatus.Down && revive.Incarnation == Incarnation && TryFill(region, now)
                     ? Revive(region, now)
                     : null;
             case KernelCommand.SquadRestart restart:
@@ -99,7 +101,7 @@ public sealed partial class AgentCell
         string message = $"{error.GetType().Name}: {error.Message}".ReplaceLineEndings(" ");
         if (region.OnError == ErrorPolicy.Restart)
         {
-            return CrashUnderPolicy(region, now, "error: " + message);
+            return CrashUnderPolicy(region, now, "error: " + message, GoDown);
         }
 
         if (region.OnError == ErrorPolicy.Escalate)
@@ -114,26 +116,30 @@ public sealed partial class AgentCell
     {
         if (crash.Permanent)
         {
-            return GoDown(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never);
+            return Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never);
         }
 
         return crash.RepairAfter is SimDuration repair
-            ? GoDown(region, now, crash.Cause, SupervisionDirective.Restart, now + repair)
-            : CrashUnderPolicy(region, now, crash.Cause);
+            ? Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair)
+            : CrashUnderPolicy(region, now, crash.Cause, Strike);
     }
 
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
     {
         SimTime upAt = now + DrawExponential(region.Run.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
-        return GoDown(region, now, "random failure", SupervisionDirective.Restart, upAt);
+        return Strike(region, now, "random failure", SupervisionDirective.Restart, upAt);
     }
 
-    private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, string cause)
+    /// <summary>Applies the squad's policy by <see cref="Strike"/>, or after a bug by <see cref="GoDown"/>: a successor
+    /// would have the same bug.</summary>
+    private AgentCrash? CrashUnderPolicy(
+        RegionCore region, SimTime now, string cause,
+        Func<RegionCore, SimTime, string, SupervisionDirective, SimTime, AgentCrash?> goDown)
     {
         SupervisionPolicy policy = region.PolicyOf(this);
         if (policy.Directive == SupervisionDirective.Stop)
         {
-            return GoDown(region, now, cause, SupervisionDirective.Stop, SimTime.Never);
+            return goDown(region, now, cause, SupervisionDirective.Stop, SimTime.Never);
         }
 
         if (policy.Directive == SupervisionDirective.Escalate)
@@ -147,12 +153,12 @@ public sealed partial class AgentCell
         if (restarts.Count >= policy.MaxRestarts)
         {
             string bound = $"{cause}; {policy.MaxRestarts} restarts within {policy.Within} are the bound";
-            return GoDown(region, now, bound, SupervisionDirective.Stop, SimTime.Never);
+            return goDown(region, now, bound, SupervisionDirective.Stop, SimTime.Never);
         }
 
         SimTime upAt = now + policy.DelayAfter(restarts.Count);
         restarts.Add(now);
-        return GoDown(region, now, cause, SupervisionDirective.Restart, upAt);
+        return goDown(region, now, cause, SupervisionDirective.Restart, upAt);
     }
 
     private AgentCrash? GoDown(
@@ -229,7 +235,7 @@ public sealed partial class AgentCell
 
     private void DrawNextCrash(RegionCore region, SimTime now)
     {
-        if (region.Run.CrashRateOf(Id) is Fault.RandomCrashes rate)
+        if (Holder == Id && region.Run.CrashRateOf(Id) is Fault.RandomCrashes rate)
         {
             region.Route(NextRandomCrash(rate, now, region.Seed));
         }
@@ -315,6 +321,9 @@ internal sealed class RareState
     public SimTime CheckpointAt { get; set; }
 
     public SimTime CrashedAt { get; set; }
+
+    /// <summary>Null unless the agent is a leader whose role has been in doubt.</summary>
+    public Tenure? Tenure { get; set; }
 
     /// <summary>
     /// Recomputed from all active factors in start order, so that an ended fault leaves no rounding error.

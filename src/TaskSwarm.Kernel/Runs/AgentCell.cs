@@ -13,6 +13,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// One agent with its kernel state: the agent object, its streams, counters, digest and failures. Hosts decide where
 /// and when a cell takes its turn; the cell defines what the turn does, so every host produces the same run.
 /// </summary>
+/// <remarks>Three files: turns, failures, and succession. All change the same fields in the middle of a turn.</remarks>
 public sealed partial class AgentCell
 {
     private readonly AgentBlueprint _blueprint;
@@ -77,7 +78,8 @@ public sealed partial class AgentCell
 
     internal double BidFactor => _rare?.BidFactor ?? 1;
 
-    internal bool IsSilent => _rare is { Silences: > 0 };
+    /// <summary>Whether the machine on which it runs sends nothing.</summary>
+    internal bool IsSilent => _rare is not null && (Holder == Id ? _rare.Silences > 0 : _rare.Tenure!.IsHolderSilent);
 
     /// <summary>Whether the agent's state is checkpointed for a restart.</summary>
     [Transient]
@@ -260,7 +262,15 @@ public sealed partial class AgentCell
             return null;
         }
 
-        if (Checkpoints && envelope.Time - Rare.CheckpointAt >= region.PolicyOf(this).CheckpointEvery)
+        if (MayBeSucceeded && CheckHolder(region, envelope.Time) is AgentCrash deposed)
+        {
+            region.CountDropped(envelope);
+            return deposed;
+        }
+
+        // A journal is later than any checkpoint.
+        if (Checkpoints && !Agent.KeepsJournal
+            && envelope.Time - Rare.CheckpointAt >= region.PolicyOf(this).CheckpointEvery)
         {
             SaveCheckpoint(envelope.Time);
         }

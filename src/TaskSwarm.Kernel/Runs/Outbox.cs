@@ -44,6 +44,9 @@ internal sealed class Outbox
     /// <summary>Agents that went down, with the instant, or came up again, with <see cref="SimTime.Never"/>.</summary>
     public List<(int Agent, SimTime Since)> Outages { get; } = [];
 
+    /// <summary>Roles that were taken over.</summary>
+    public List<(AgentId Leader, AgentId Holder)> Holders { get; } = [];
+
     public List<Escalation> Escalations { get; } = [];
 
     public List<(SimTime At, AgentId Agent, string Reason)> Finishes { get; } = [];
@@ -91,6 +94,7 @@ internal sealed class Outbox
         Bodies.Clear();
         Removed.Clear();
         Outages.Clear();
+        Holders.Clear();
         Spawns.Clear();
         Escalations.Clear();
         Finishes.Clear();

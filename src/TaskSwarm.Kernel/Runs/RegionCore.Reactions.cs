@@ -295,8 +295,16 @@ public sealed partial class RegionCore
 
     private SimTime? Transmit(AgentCell cell, AgentId to, int size)
     {
+        // A role that has been taken over uses the links of its holder.
+        (AgentId from, AgentId target) = (cell.Holder, World.Table.HolderOf(to));
+        if (from == target && cell.Id != to)
+        {
+            return _now + _run.Simulation.Network.Lookahead;
+        }
+
         var crossing = new NetworkModel.Crossing(
-            cell.Id, cell.NetworkGroup, to, _run.NetworkGroupOf(to), size, _now);
+            from, from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from), target, _run.NetworkGroupOf(target),
+            size, _now);
         return _run.Simulation.Network.Transmit(
             crossing, cell.Stream(StreamPurposes.Network, Seed), ref cell.LinkBusyUntil, World);
     }
@@ -325,6 +333,8 @@ public sealed partial class RegionCore
     internal void Withdraw(AgentCell cell) => _outbox.Removed.Add(cell.Id.Index);
 
     internal void PublishOutage(AgentCell cell) => _outbox.Outages.Add((cell.Id.Index, cell.DownSince));
+
+    internal void PublishHolder(AgentCell cell) => _outbox.Holders.Add((cell.Id, cell.Holder));
 
     internal void CountDropped(in Envelope envelope)
     {

@@ -164,6 +164,11 @@ public sealed partial class RunCore
                 World.Table.SetDownSince(agent, since);
             }
 
+            foreach ((AgentId leader, AgentId holder) in region.Outbox.Holders)
+            {
+                World.Table.SetHolder(leader, holder);
+            }
+
             foreach (int agent in region.Outbox.Removed)
             {
                 World.Table.Dismiss(agent);

@@ -75,6 +75,8 @@ public sealed partial class RunCore
             writer.Write(cell.DownSince);
         }
 
+        FieldCodec<IReadOnlyList<(AgentId, AgentId)>>.Write(
+            writer, [.. _cells.Where(static cell => cell.Holder != cell.Id).Select(static c => (c.Id, c.Holder))]);
         CaptureBodies(writer);
         SimTime[] earliest = [.. _regions.Select(static _ => SimTime.Never)];
         foreach (Envelope envelope in Pending)
@@ -103,6 +105,11 @@ public sealed partial class RunCore
             }
 
             World.Table.SetDownSince(cell.Id.Index, state.ReadTime());
+        }
+
+        foreach ((AgentId leader, AgentId holder) in state.Read<IReadOnlyList<(AgentId, AgentId)>>())
+        {
+            World.Table.SetHolder(leader, holder);
         }
 
         RestoreBodies(state);

@@ -140,6 +140,7 @@ public sealed partial class RunCore
         {
             cell.Restore(state, Simulation.Seed);
             World.Table.SetDownSince(cell.Id.Index, cell.DownSince);
+            World.Table.SetHolder(cell.Id, cell.Holder);
         }
 
         RestoreBodies(state);

@@ -53,6 +53,7 @@ public sealed partial class RunCore
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
         Simulation = simulation;
         World = new WorldView(simulation.World);
+        Succession = new Succession(simulation, World);
         _readers = ReadersOf(simulation);
         _ledger = (TaskLedger)_readers[0];
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
@@ -99,6 +100,8 @@ public sealed partial class RunCore
 
     /// <summary>Progress of the run; may be read from any thread at any time.</summary>
     public RunProgress Progress { get; } = new();
+
+    internal Succession Succession { get; }
 
     internal bool ReadsMessages => _messageReaders.Length > 0;
 
@@ -304,7 +307,9 @@ public sealed partial class RunCore
         int squad = RequireSquad(blueprint, name);
         var id = new AgentId(_cells.Count);
         var cell = new AgentCell(id, name, blueprint, squad, _regions[region].IsRemote);
-        cell.Checkpoints = Simulation.Squads[squad].Policy.FromCheckpoint && MayCrash(id);
+        cell.MayBeSucceeded = blueprint.IsLeader && Succession.RoleOf(id) is not null
+            && Simulation.Faults.Count + Simulation.Network.Cuts.Count > 0;
+        cell.Checkpoints = Simulation.Squads[squad].Policy.FromCheckpoint && (cell.MayBeSucceeded || MayCrash(id));
         _cells.Add(cell);
         Reserve(_cells.Count);
         _regionOf[id.Index] = region;
@@ -356,6 +361,7 @@ public sealed partial class RunCore
         if (!interrupted)
         {
             Inspect(end + new SimDuration(1), isEnd: true);
+            _ledger.AddUnannounced(Simulation.Facts?.Unannounced(task => _ledger.Find(task) is not null) ?? [], end);
         }
 
         var metrics = new MetricSet { At = end };

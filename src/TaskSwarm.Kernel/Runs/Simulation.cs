@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -59,11 +60,17 @@ public sealed record Simulation
     /// <summary>How the run handles a bug in an agent.</summary>
     public ErrorPolicy OnError { get; init; } = ErrorPolicy.Escalate;
 
+    /// <summary>The roles of the leaders that are succeeded.</summary>
+    internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
+
     /// <summary>What the strategy minimises, in words for the summary; null if the kind does not say.</summary>
     internal string? Objective { get; init; }
 
     /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
     internal SimDuration? FailureNoticedWithin { get; init; }
+
+    /// <summary>Whether that time grows where heartbeats get lost.</summary>
+    internal bool HasAccrualDetector { get; init; }
 
     /// <summary>The heartbeat if it follows from the work; null if the scenario states it.</summary>
     internal SimDuration? DerivedHeartbeat { get; init; }
@@ -106,6 +113,10 @@ public interface IScenarioFacts
     /// <summary>The constraint that prevents an agent from doing a task even when idle; null if there is
     /// none.</summary>
     UnmetConstraint? WhyUnable(AgentId agent, TaskId task);
+
+    /// <summary>The tasks of the scenario that a run has not announced. They count as not done when it ends.</summary>
+    /// <param name="isAnnounced">Whether the run has announced a task.</param>
+    IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => [];
 
     /// <summary>What an event says of the time of its agent. Work that the event states
     /// (<see cref="IExplainedEvent.Work"/>) counts if this returns nothing.</summary>

@@ -63,8 +63,21 @@ public sealed class TaskLedger : IRunMonitor
             .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key, StringComparer.Ordinal);
     }
 
+    /// <summary>Completes the ledger of a run that has ended, so that its totals are those of the scenario.</summary>
+    internal void AddUnannounced(IEnumerable<TaskSpec> tasks, SimTime end)
+    {
+        foreach (TaskSpec task in tasks.ToArray())
+        {
+            _tasks.Add(task.Id.Number, new TaskRecord(task.Id, task.Name, task.Release, task.Due, SimTime.Never)
+            {
+                Reason = task.Release > end ? "released after the end of the run" : "never announced",
+            });
+        }
+    }
+
     private static string WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
     {
+        TaskState.Announced when task.AnnouncedAt == SimTime.Never => task.Reason!,
         TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",
         TaskState.Awarded when isHolderBusy => "awarded, but its agent was busy until the end",
         TaskState.Awarded => "awarded, but not begun when the run ended",
@@ -204,7 +217,7 @@ public sealed class TaskRecord
     /// <summary>Due date.</summary>
     public SimTime Due { get; }
 
-    /// <summary>When it was first announced.</summary>
+    /// <summary>When it was first announced; <see cref="SimTime.Never"/> if the run ended before.</summary>
     public SimTime AnnouncedAt { get; }
 
     /// <summary>Current state.</summary>

@@ -103,6 +103,7 @@ internal sealed class BodyTable
 {
     private readonly HashSet<int> _left = [];
     private readonly Dictionary<int, SimTime> _down = [];
+    private readonly Dictionary<AgentId, AgentId> _holders = [];
     private Body[] _bodies = [];
     private bool[] _present = [];
 
@@ -131,6 +132,21 @@ internal sealed class BodyTable
         else
         {
             _down[index] = since;
+        }
+    }
+
+    /// <summary>The agent on whose machine another runs: itself, unless its role has been taken over.</summary>
+    public AgentId HolderOf(AgentId agent) => _holders.Count == 0 ? agent : _holders.GetValueOrDefault(agent, agent);
+
+    public void SetHolder(AgentId leader, AgentId holder)
+    {
+        if (holder == leader)
+        {
+            _holders.Remove(leader);
+        }
+        else
+        {
+            _holders[leader] = holder;
         }
     }
 

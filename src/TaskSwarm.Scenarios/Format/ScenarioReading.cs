@@ -269,9 +269,11 @@ public abstract class ScenarioReading
             Agents = [.. members.Select((agent, index) => agent with { NetworkGroup = groups[index] })],
             Squads = squads.Specs,
             Faults = plan.Faults,
+            Roles = RolePlan.Of(members, _common, roster, Allocation.ContractNet.Lease),
             OnError = _common.OnError,
             Objective = ObjectiveText,
             FailureNoticedWithin = _failureNoticedWithin,
+            HasAccrualDetector = Allocation.ContractNet.IsAccrual,
             DerivedHeartbeat = _allocation.Heartbeat is null ? Allocation.ContractNet.Heartbeat : null,
             CreateMonitors = Allocation.ContractNet.Directory is { } directory
                 ? () => [.. StandardMonitors.Create(), new DirectoryMetrics(directory)]

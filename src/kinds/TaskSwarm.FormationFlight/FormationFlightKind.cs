@@ -107,8 +107,11 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         }).ToList();
         if (plan.Ground != AgentId.None)
         {
-            agents.Add(
-                new AgentBlueprint("ground", GroundOf(scenario, plan, options)) { Body = Body.At(plan.Station) });
+            agents.Add(new AgentBlueprint("ground", GroundOf(scenario, plan, options))
+            {
+                Body = Body.At(plan.Station),
+                IsLeader = plan.Control.WithoutStation == WithoutStation.GoOn,
+            });
         }
 
         Simulation simulation = scenario.Assemble(agents);

@@ -147,6 +147,19 @@ internal sealed record WindSection(
         Mean, Gust, Scale, Persistence.Seconds, StableHash.Combine(seed, StableHash.Of("wind")));
 }
 
+/// <summary>What drones do when the ground station is lost.</summary>
+internal enum WithoutStation
+{
+    /// <summary>A drone takes over its role. One that hears no station at all still flies home.</summary>
+    GoOn,
+
+    /// <summary>They fly home.</summary>
+    Return,
+
+    /// <summary>They land where they are.</summary>
+    Land,
+}
+
 /// <summary>The section <c>control</c>: control law, gains, periods and separation.</summary>
 [Section("the control")]
 internal sealed record ControlSection(
@@ -191,7 +204,11 @@ internal sealed record ControlSection(
     [Field("position tolerance for being in a slot", Above = "0m", Max = "1km", Default = "1m")] double Tolerance,
     [Field("cost measure of a bid for a slot", Default = "time")] BidMeasure Bid,
     [Field("drones called for a slot (default: all in a small fleet, the matched drone in a large one)")]
-    SlotCall? Call) : ICheckedSection
+    SlotCall? Call,
+    [Field(
+        "without the ground station, drones go on with one of them in its role, return home, or land where they are",
+        Default = "go-on")]
+    WithoutStation WithoutStation) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {

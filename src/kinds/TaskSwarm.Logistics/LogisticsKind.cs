@@ -135,6 +135,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
             Reauction = isPlain ? reauction.Options with { Rounds = 0 } : reauction.Options,
             DayRounds = reauction.DayRounds,
+            TalkTime = scenario.TalkTime,
             // All planning messages must be answered before the first vehicle leaves.
             PlanningEndMicros = Math.Max(0, day - (20 * settings.ContractNet.ReplyWithin.Micros)),
             Traffic = found.Traffic,
@@ -235,7 +236,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
     private static List<AgentBlueprint> AgentsOf(FleetPlan plan, Func<FleetDispatcher> dispatcher) =>
     [
-        new(FleetDirectory.DispatcherName, dispatcher) { Body = Body.At(plan.Fleet[0].Depot) },
+        new(FleetDirectory.DispatcherName, dispatcher) { Body = Body.At(plan.Fleet[0].Depot), IsLeader = true },
         .. plan.Fleet.Select((vehicle, index) => new AgentBlueprint(vehicle.Name, () => new VehicleAgent(plan, index))
         {
             Body = Body.At(vehicle.Depot),

@@ -14,7 +14,7 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
 {
     /// <summary>Builds the simulation of the members, followed by the protocol's other agents.</summary>
     /// <param name="member">Creates a member by its number.</param>
-    /// <param name="servers">The other agents.</param>
+    /// <param name="servers">The other agents; the first is the leader.</param>
     /// <param name="readers">Creates the readers of a run.</param>
     /// <param name="links">Links of the picture: who talks to whom; null: each member to the first server.</param>
     public Simulation Assemble(
@@ -22,7 +22,8 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
         Func<IEnumerable<AgentLink>>? links = null) =>
         Scenario.Assemble(
         [
-            .. Names.Select((name, number) => new AgentBlueprint(name, () => member(number))), .. servers,
+            .. Names.Select((name, number) => new AgentBlueprint(name, () => member(number))),
+            .. servers.Select((server, place) => server with { IsLeader = place == 0 }),
         ]) with
         {
             CreateReaders = readers,

@@ -126,13 +126,13 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             .. plan.Instances.Select((instance, i) =>
                 new AgentBlueprint(instance.Name, () => new ModelInstance(plan, i))),
             .. NumberedNames.Of("router", plan.Routing.Routers).Select((name, place) =>
-                new AgentBlueprint(name, () => new Router(plan, rule, Allocator(), place))),
+                new AgentBlueprint(name, () => new Router(plan, rule, Allocator(), place)) { IsLeader = true }),
             .. plan.Learning?.Learner is { } learner ? [learner] : Array.Empty<AgentBlueprint>(),
         ]);
         return simulation with
         {
             End = plan.Episodes.Count > 0 ? plan.EarliestEnd + (scenario.End - SimTime.Zero) : simulation.End,
-            Facts = new ServingFacts(plan),
+            Facts = new ServingFacts(plan, scenario.End),
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new LearningLog(learning, scenario.Name)]
                 : [new ServingLog(plan, scenario.Name)],
@@ -142,7 +142,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
 }
 
 /// <summary>The requests by name, for explanations.</summary>
-internal sealed class ServingFacts(ServingPlan plan) : IScenarioFacts
+internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts
 {
     public ServingPlan Plan => plan;
 
@@ -157,4 +157,12 @@ internal sealed class ServingFacts(ServingPlan plan) : IScenarioFacts
         (uint)task.Number < (uint)plan.Requests.Count ? plan.NameOf(plan.Requests[task.Number]) : null;
 
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
+
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
+        .Where(request => !isAnnounced(new TaskId(request.Number)))
+        .Select(request => new TaskSpec(new TaskId(request.Number), plan.NameOf(request))
+        {
+            Release = request.Arrival,
+            Due = request.Arrival + plan.StreamOf(request).LevelFor(request.Output),
+        });
 }

@@ -93,6 +93,13 @@ internal sealed record ServingPlan
 
     public StreamSection StreamOf(Request request) => Streams[request.Stream];
 
+    /// <summary>The requests that arrive whatever the routers do: not the later turns of conversations, which wait for
+    /// an answer.</summary>
+    public IEnumerable<Request> ArrivingBefore(SimTime end) => Requests.Where(
+        request => request.Arrival < end && !IsLaterTurn(request.Number));
+
+    public bool IsLaterTurn(int request) => request > 0 && Requests[request - 1].Turns > 0;
+
     public PriceSection PriceOf(InstancePlan instance) => Models[instance.Model].Price;
 
     public string NameOf(Request request) => Invariant($"{StreamOf(request).Name}-{request.Number + 1}");

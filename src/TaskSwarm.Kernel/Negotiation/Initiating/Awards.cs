@@ -2,12 +2,14 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>Hands tasks to their holders, takes them away, and closes them. An award is a lease.</summary>
 internal sealed class Awards(
-    ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers, CallGroups? groups)
+    ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers, Accrual accrual,
+    CallGroups? groups)
 {
     /// <summary>The round of awards that no call precedes.</summary>
     public const int Direct = 0;
@@ -51,12 +53,20 @@ internal sealed class Awards(
     }
 
     /// <summary>Sends <c>accept-proposal</c> to the holder.</summary>
-    public void Send(AgentContext context, OpenTask open) => context.Send(
-        open.Holder, new AcceptProposal(open.ConversationOf(context), open.Round, open.Task, open.Attempt)
+    public void Send(AgentContext context, OpenTask open) =>
+        Send(context, open, SimTime.Max(context.Now, open.HeardAt));
+
+    /// <summary>Sends an award again that a later heartbeat of its holder does not list, under the same lease.
+    /// </summary>
+    public void RepeatIfLost(AgentContext context, OpenTask open)
+    {
+        if (accrual.HasSeenLoss && open is { State: TaskState.Awarded, AskedBack: null }
+            && open.UnconfirmedSince < accrual.LastSentBy(open.Holder) - options.ReplyWithin)
         {
-            LeasedFrom = context.Now,
-            Terms = host.TermsOf(context, open.Task, open.Holder),
-        });
+            open.Round = Direct;
+            Send(context, open, open.HeardAt);
+        }
+    }
 
     /// <summary>Takes a task from its holder, if it has one.</summary>
     public void End(AgentContext context, OpenTask open)
@@ -91,15 +101,25 @@ internal sealed class Awards(
         return new Outcome.Closed(open.Task, final);
     }
 
+    private void Send(AgentContext context, OpenTask open, SimTime leasedFrom)
+    {
+        open.UnconfirmedSince = context.Now;
+        context.Send(open.Holder, new AcceptProposal(open.ConversationOf(context), open.Round, open.Task, open.Attempt)
+        {
+            LeasedFrom = leasedFrom,
+            Terms = host.TermsOf(context, open.Task, open.Holder),
+        });
+    }
+
     private void HandTo(AgentContext context, OpenTask open, Bid winner)
     {
         End(context, open);
         tasks.SetState(open, TaskState.Awarded);
-        (open.Holder, open.IsPutOff, open.HeardAt) = (winner.Bidder, false, context.Now);
+        (open.Holder, open.IsPutOff, open.HeardAt) = (winner.Bidder, false, accrual.Trust(winner.Bidder, context.Now));
         groups?.BeginAward(open, context.Now);
 
         // The holder is not considered failed before its lease has expired.
-        peers.Excuse(open.Holder, context.Now);
+        peers.Excuse(open.Holder, open.HeardAt);
         open.Attempt++;
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
     }

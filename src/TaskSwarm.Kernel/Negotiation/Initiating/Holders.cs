@@ -9,8 +9,8 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>Follows the holders of awards: takes their results and heartbeats, and announces their tasks again when
 /// they fail.</summary>
 internal sealed class Holders(
-    ContractNetOptions options, TaskBook tasks, PeerWatch peers, CallGroups? groups, Awards awards, Rounds rounds,
-    Patience patience)
+    ContractNetOptions options, TaskBook tasks, PeerWatch peers, Accrual accrual, CallGroups? groups, Awards awards,
+    Rounds rounds, Patience patience)
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
@@ -82,7 +82,8 @@ internal sealed class Holders(
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId sender, ParticipantHeartbeat heartbeat)
     {
         bool wasFailed = peers.IsSuspected(sender);
-        PeerNews news = peers.Hear(sender, context.Now, heartbeat.UpSince);
+        accrual.Hear(sender, heartbeat);
+        PeerNews news = peers.Hear(sender, accrual.Trust(sender, context.Now), heartbeat.UpSince);
         if (news == PeerNews.Outdated)
         {
             return [];
@@ -99,8 +100,8 @@ internal sealed class Holders(
         return [];
     }
 
-    /// <summary>Finds holders that are silent and awards that nobody confirms, and repeats requests to return a task,
-    /// since they or their answers may be lost.</summary>
+    /// <summary>Finds holders that are silent and awards that nobody confirms, and repeats awards and requests to
+    /// return a task, since they or their answers may be lost.</summary>
     public IEnumerable<Outcome> CheckLeases(AgentContext context)
     {
         awards.IsWatching = false;
@@ -116,6 +117,8 @@ internal sealed class Holders(
             {
                 open.AskBack(context, asked);
             }
+
+            awards.RepeatIfLost(context, open);
         }
 
         awards.KeepWatching(context);
@@ -159,7 +162,7 @@ internal sealed class Holders(
         {
             if (FindAward(conversation, holder, attempt) is OpenTask open)
             {
-                open.HeardAt = context.Now;
+                (open.HeardAt, open.UnconfirmedSince) = (accrual.Trust(holder, context.Now), SimTime.Never);
                 confirmed.Add((conversation, attempt));
             }
             else
@@ -170,7 +173,7 @@ internal sealed class Holders(
 
         if (heartbeat.Held.Count > 0 || groups is null)
         {
-            context.Send(holder, new HeartbeatHeard(heartbeat.SentAt, confirmed));
+            context.Send(holder, new HeartbeatHeard(heartbeat.SentAt + accrual.GraceOf(holder), confirmed));
         }
     }
 

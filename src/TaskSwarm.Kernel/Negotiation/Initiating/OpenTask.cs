@@ -62,7 +62,11 @@ internal sealed class OpenTask(TaskSpec task)
 
     public AgentId Holder { get; set; } = AgentId.None;
 
+    /// <summary>The beginning of the award's lease.</summary>
     public SimTime HeardAt { get; set; }
+
+    /// <summary>When the award was last sent; <see cref="SimTime.Never"/> once a heartbeat has listed it.</summary>
+    public SimTime UnconfirmedSince { get; set; } = SimTime.Never;
 
     /// <summary>The unanswered request to the holder to return the task.</summary>
     public ReturnRequest? AskedBack { get; set; }

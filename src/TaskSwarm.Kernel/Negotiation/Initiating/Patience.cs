@@ -1,11 +1,12 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>When, and for how long, a task that no agent takes is announced again.</summary>
-internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, TaskBook tasks)
+internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers)
 {
     /// <summary>The pauses between the calls for a kept task double after so many calls, so their number grows with the
     /// logarithm of the time that it waits.</summary>
@@ -16,10 +17,12 @@ internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, 
     public bool IsKept(OpenTask open) => options.KeepsPossibleTasks && open.Announcement > options.MaxReannouncements;
 
     /// <summary>Whether a task is to be given up. Only the answers to a call tell that nobody will take it: an agent
-    /// that is back has not been asked.</summary>
+    /// that is back has not been asked, and the answer of one that is heard otherwise may have been lost or late.
+    /// </summary>
     public bool IsHopeless(AgentContext context, OpenTask open, bool isRefused) =>
         open.Announcement > options.MaxReannouncements && (!options.KeepsPossibleTasks
-            || ((isRefused || context.Now > open.Task.WindowEnd) && !host.MayStillBeDone(context, open.Task)));
+            || (((isRefused && !open.Awaited.Any(IsHeard)) || context.Now > open.Task.WindowEnd)
+                && !host.MayStillBeDone(context, open.Task)));
 
     /// <summary>Sets the timer for the next announcement.</summary>
     public Outcome PutOff(AgentContext context, OpenTask open, Reason reason)
@@ -40,6 +43,8 @@ internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, 
             }
         }
     }
+
+    private bool IsHeard(AgentId agent) => peers.IsWatched(agent) && !peers.IsSuspected(agent);
 
     private static void RetryAfter(AgentContext context, OpenTask open, SimDuration pause) =>
         context.Schedule(pause, new ContractNetInitiator.RetryTag(open.Task.Id, open.Announcement, open.PutOffFor));

@@ -11,8 +11,10 @@ internal sealed record AllocationSection(
     [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
     [Field("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
     SimDuration? Heartbeat,
-    [Field("missed heartbeats after which an agent counts as failed", Min = 1, Max = 1000, Default = 3)]
-    int MissedHeartbeats,
+    [Field(
+        "missed heartbeats after which an agent counts as failed (default: 3; more where the network loses some)",
+        Min = 1, Max = 1000)]
+    int? MissedHeartbeats,
     [Field(
         "maximum re-announcements of a task before it fails (default: as long as it can still be done)", Min = 0,
         Max = 1_000_000)]
@@ -88,7 +90,9 @@ internal sealed record AllocationSection(
         {
             ReplyWithin = ReplyWithin.Value,
             Heartbeat = Heartbeat ?? DefaultHeartbeat.Shortest,
-            MissedHeartbeats = MissedHeartbeats,
+            MissedHeartbeats = MissedHeartbeats ?? new ContractNetOptions().MissedHeartbeats,
+            IsAccrual = MissedHeartbeats is null,
+            OutlastsInitiator = true,
             MaxReannouncements = MaxReannouncements ?? new ContractNetOptions().MaxReannouncements,
             KeepsPossibleTasks = MaxReannouncements is null,
 

@@ -126,7 +126,11 @@ internal sealed record SupervisionSection(
     [Field("maximum delay before a restart", Above = "0s", Default = "30s")] SimDuration MaxBackoff,
     [Field("maximum restarts within the time window; then the agent is stopped", Min = 0, Max = 1_000_000, Default = 3)]
     int MaxRestarts,
-    [Field("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within)
+    [Field("time window in which restarts are counted", Above = "0s", Default = "60s")] SimDuration Within,
+    [Field("auto (default): another agent takes over from a lost leader, such as a dispatcher; none: nobody does")]
+    SuccessionRule? Succession,
+    [Agents("the agents that take over first, in this order", MinItems = 0, Default = "[]")]
+    IReadOnlyList<Located<string>> Standby)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

@@ -40,6 +40,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     /// <summary>Where it has to land whatever the mission says; null if it follows the mission.</summary>
     private LandingPlace? ForcedLanding =>
         _isEmergency || (_plan.IsFlock && _withdrawal != Withdrawal.None) ? LandingPlace.Here
+        : _isLinkLost && _plan.Control.WithoutStation == WithoutStation.Land ? LandingPlace.Here
         : _withdrawal != Withdrawal.None || _isLinkLost ? LandingPlace.Home
         : null;
 

@@ -136,7 +136,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         base.Settle(context);
         _session.SendCalls(context, isAwaited: HasChanges && _waiting.Count == 0);
         _fleet.LastRound = _session.LastRound;
-        if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour)
+        if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour(context.Now))
         {
             context.FinishRun("every request is closed and the vehicles are back");
         }
@@ -186,7 +186,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private void Record(AgentContext context, int vehicle, VehicleStatus status)
     {
         bool wasOnTour = _fleet.IsOnTour(vehicle);
-        _fleet.Record(vehicle, status.Position, status.OnTour, status.Aboard);
+        _fleet.Record(context.Now, vehicle, status.Position, status.OnTour, status.Aboard);
         if (wasOnTour && !status.OnTour && _kept.Count > 0 && !_fleet.HoldsAny(vehicle))
         {
             ContractNet.HurryKeptTasks(
@@ -224,14 +224,13 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     private bool HasLessImportant(TaskSpec task) => _plan.Requests.Any(r => r.Priority < task.Priority);
 
     /// <summary>Whether a vehicle that is in repair or on tour could serve a request later, or has its load aboard.
-    /// During a session nobody is asked, and the session itself may find a place.</summary>
+    /// </summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec task)
     {
         // Late is better than never, as long as a shift lasts.
         _kept.Add(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
-        return (_session.IsOpen && _plan.Router is null)
-            || Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
+        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null
             || (_fleet.IsAboard(FleetDirectory.Vehicle(v), task.Id.Number)
                 && !context.World.HasLeft(FleetDirectory.Vehicle(v))));
     }
@@ -354,7 +353,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// </summary>
     private void Clear(AgentContext context, int vehicle, VehicleRepaired repaired)
     {
-        _fleet.Record(vehicle, repaired.Position, onTour: true, repaired.Aboard);
+        _fleet.Record(context.Now, vehicle, repaired.Position, onTour: true, repaired.Aboard);
         if (IsNegotiating(context))
         {
             return; // Their reassignment may be under negotiation; the vehicle will ask again.

@@ -18,6 +18,9 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
             ? RouteShortfall.Of(new Route(vehicle), request, plan.Skills)
             : null;
 
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) =>
+        plan.Requests.Where(request => !isAnnounced(new TaskId(request.Id))).Select(FleetPlan.TaskOf);
+
     public IEnumerable<TimeSpent> TimesOf(in EventRecord record) => record.Event switch
     {
         LegDriven leg when VehicleOf(record.Agent) is { } vehicle => TimesOf(vehicle, leg, record.Time),

@@ -17,6 +17,9 @@ internal sealed record FleetPlan
     /// <summary>The name of the allocation strategy.</summary>
     public required string Strategy { get; init; }
 
+    /// <summary>The longest delay of a message.</summary>
+    public SimDuration TalkTime { get; init; }
+
     /// <summary>Rounds per call: more than 1 in the iterated contract net.</summary>
     public int MaxRounds { get; init; } = 1;
 

@@ -5,7 +5,12 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>The dispatcher's knowledge of its vehicles and loads, from their messages and its contract net.</summary>
 internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNet) : IRestorable
 {
-    private readonly (Vec3 Position, bool OnTour)[] _vehicles = [.. plan.Fleet.Select(v => (v.Depot, false))];
+    /// <summary>On tour a vehicle reports with each heartbeat. One that is up and has missed so many is back, and its
+    /// last report was lost.</summary>
+    private const int MostMissedReports = 20;
+
+    private readonly (Vec3 Position, bool OnTour, SimTime At)[] _vehicles =
+        [.. plan.Fleet.Select(v => (v.Depot, false, SimTime.Zero))];
     private readonly SortedDictionary<int, (int Vehicle, int Attempt)> _carriers = [];
 
     /// <summary>The vehicles that a directory has named and that have not been heard since. Only holders are watched
@@ -24,9 +29,6 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     /// <summary>The vehicles that a directory has named since the last session, and the winners.</summary>
     public SortedSet<AgentId> Called { get; } = [];
-
-    /// <summary>Whether any working vehicle has left its depot.</summary>
-    public bool IsAnyOnTour => Available.Any(IsOnTour);
 
     public bool HasOpenRequests => contractNet.OpenCount > 0;
 
@@ -74,6 +76,11 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     public bool IsAvailable(int vehicle) => !contractNet.IsFailed(FleetDirectory.Vehicle(vehicle));
 
+    /// <summary>Whether any working vehicle has left its depot.</summary>
+    public bool IsAnyOnTour(SimTime now) => Available.Any(vehicle => IsOnTour(vehicle)
+        && now - _vehicles[vehicle].At <= plan.ContractNet.Heartbeat * Math.Max(
+            MostMissedReports, 2 * plan.ContractNet.MissedHeartbeats));
+
     public bool IsOnTour(int vehicle) => _vehicles[vehicle].OnTour;
 
     /// <summary>Whether a vehicle is on tour or where its last one has ended, outside its depot.</summary>
@@ -106,9 +113,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
         _carriers.TryGetValue(request, out (int Vehicle, int Attempt) carrier)
             && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
 
-    public void Record(int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
+    public void Record(SimTime now, int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
     {
-        _vehicles[vehicle] = (position, onTour);
+        _vehicles[vehicle] = (position, onTour, now);
         RecordLoads(vehicle, aboard);
     }
 

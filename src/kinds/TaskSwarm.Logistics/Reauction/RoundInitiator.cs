@@ -6,8 +6,8 @@ namespace TaskSwarm.Logistics.Reauction;
 /// </summary>
 internal abstract class RoundInitiator
 {
-    /// <summary>Number of repeats of a call before its vehicle is excluded.</summary>
-    private const int MaxRepeats = 3;
+    /// <summary>Reply times for which a call is repeated before its vehicle is excluded.</summary>
+    private const int Patience = 3;
 
     private RoundStep _watched;
     private int _repeats;
@@ -21,6 +21,9 @@ internal abstract class RoundInitiator
     /// <summary>Whether no round is in progress.</summary>
     public abstract bool IsIdle { get; }
 
+    /// <summary>Whether a repeated call has been answered, so that messages get lost.</summary>
+    public bool HasSeenLoss { get; private set; }
+
     /// <summary>Unanswered calls, by vehicle.</summary>
     protected SortedDictionary<int, RoundCall> Awaited { get; } = [];
 
@@ -31,16 +34,17 @@ internal abstract class RoundInitiator
     public void WatchProgress() => (_watched, _repeats) = (Current, 0);
 
     /// <summary>
-    /// Detects lost messages or vehicles; called at intervals of the reply time. If the step has not changed since, its
-    /// unanswered calls are repeated, and at last it is completed without the silent vehicles.
+    /// Detects lost messages or vehicles. If the step has not changed since the last check, its unanswered calls are
+    /// repeated, and at last it is completed without the silent vehicles.
     /// </summary>
-    public void CheckProgress()
+    /// <param name="perReplyTime">How many checks there are in a reply time.</param>
+    public void CheckProgress(int perReplyTime = 1)
     {
         if (Current != _watched)
         {
             WatchProgress();
         }
-        else if (_repeats < MaxRepeats)
+        else if (_repeats < Patience * perReplyTime)
         {
             _repeats++;
             Outbox.AddRange(Awaited.Select(a => (a.Key, a.Value)));
@@ -67,7 +71,12 @@ internal abstract class RoundInitiator
     protected void NextStep() => Current = Current with { Step = Current.Step + 1 };
 
     /// <summary>Accepts an expected reply once; false for repeated or late ones.</summary>
-    protected bool Take(int vehicle, RoundReply reply) => reply.At == Current && Awaited.Remove(vehicle);
+    protected bool Take(int vehicle, RoundReply reply)
+    {
+        bool isExpected = reply.At == Current && Awaited.Remove(vehicle);
+        HasSeenLoss |= isExpected && _repeats > 0 && _watched == Current;
+        return isExpected;
+    }
 
     protected void Call(int vehicle, RoundCall call)
     {

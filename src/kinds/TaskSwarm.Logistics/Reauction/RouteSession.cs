@@ -10,6 +10,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     private const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
+    private const int MostChecksPerReplyTime = 20;
+
     private bool _isWatching;
 
     /// <summary>Whether a session is in progress.</summary>
@@ -23,6 +25,13 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     protected FleetState Fleet => fleet;
 
     protected abstract RoundInitiator Rounds { get; }
+
+    /// <summary>Where messages get lost, a call is repeated as soon as its answer is overdue. Waiting a reply time for
+    /// each would stretch a session to minutes, in which nobody can be called.</summary>
+    private int ChecksPerReplyTime => !Rounds.HasSeenLoss ? 1 : (int)Math.Clamp(
+        plan.ContractNet.ReplyWithin.Micros / ((2 * plan.TalkTime.Micros) + 1), 1, MostChecksPerReplyTime);
+
+    private SimDuration CheckInterval => new(plan.ContractNet.ReplyWithin.Micros / ChecksPerReplyTime);
 
     /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
     /// announced.</summary>
@@ -40,7 +49,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
         IsOpen = true;
         Rounds.WatchProgress();
-        KeepWatching(context, plan.ContractNet.ReplyWithin);
+        KeepWatching(context, CheckInterval);
         return GoOn(context);
     }
 
@@ -63,8 +72,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
             return [];
         }
 
-        Rounds.CheckProgress();
-        KeepWatching(context, plan.ContractNet.ReplyWithin);
+        Rounds.CheckProgress(ChecksPerReplyTime);
+        KeepWatching(context, CheckInterval);
         return GoOn(context);
     }
 

@@ -20,7 +20,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     private readonly List<InstanceSpan> _spans = [];
     private SimTime _last;
     private double _cost;
-    private long _announced;
+    private long _laterTurns;
     private long _prompts;
     private long _cached;
     private long _preemptions;
@@ -33,7 +33,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
         switch (record.Event)
         {
             case TaskAnnounced announced:
-                _announced++;
+                _laterTurns += plan.IsLaterTurn(announced.Task.Number) ? 1 : 0;
                 _open[announced.Task.Number] = announced.Release;
                 break;
             case RequestAnswered answer:
@@ -69,7 +69,8 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     public void Report(MetricSet metrics)
     {
         ReportLatency(metrics);
-        metrics.Set("requests.within.level.share", (double)_answered.Count(a => a.IsWithinLevel) / _announced);
+        long arrived = plan.ArrivingBefore(metrics.At).Count() + _laterTurns;
+        metrics.Set("requests.within.level.share", (double)_answered.Count(a => a.IsWithinLevel) / arrived);
         metrics.Set("requests.goodput.per.second", _answered.Count(a => a.IsWithinLevel) / _last.Seconds);
         metrics.Set("requests.right.share", (double)_answered.Count(a => a.IsRight) / _answered.Count);
         metrics.Set("requests.preemptions", _preemptions);

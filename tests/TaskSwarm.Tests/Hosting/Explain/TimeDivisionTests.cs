@@ -115,7 +115,7 @@ public sealed class TimeDivisionTests
             times.OnEvent(record);
         }
 
-        account.Lives.Count.ShouldBe(history.Result.Ledger.Count);
+        account.Lives.Count.ShouldBe(history.Result.Ledger.Tasks.Count(task => task.AnnouncedAt < SimTime.Never));
         foreach (TaskLife task in account.Lives.Values.Take(MostTasks))
         {
             var time = new TimeDivision(

@@ -65,10 +65,23 @@ public sealed class FailsafeTests
     [Fact]
     public void Drones_wait_at_home_for_a_station_that_is_down_and_then_go_on()
     {
-        var flown = FlownMission.Of(OutAndBack, "faults=[{ at: 15s, crash: ground, repair: 80s }]");
+        var flown = FlownMission.Of(
+            OutAndBack, "faults=[{ at: 15s, crash: ground, repair: 80s }]", "control.withoutStation=return");
 
         flown.Of<DroneLanded>().Count().ShouldBe(3);
         flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
+    [Fact]
+    public void Without_their_station_drones_fly_the_mission_unless_they_are_to_return_or_land()
+    {
+        static FlownMission Flown(string rule) => FlownMission.Of(
+            OutAndBack, "faults=[{ at: 15s, crash: ground, permanent: true }]", "control.withoutStation=" + rule);
+
+        Flown("go-on").Result.EndReason.ShouldBe("the mission is flown");
+        (FlownMission home, FlownMission here) = (Flown("return"), Flown("land"));
+        (home.Of<DroneLanded>().Count(), here.Of<DroneLanded>().Count()).ShouldBe((3, 3));
+        here.LastPlaceOf(0).X.ShouldBeGreaterThan(home.LastPlaceOf(0).X + 20);
     }
 
     [Fact]

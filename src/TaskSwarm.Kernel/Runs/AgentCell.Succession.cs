@@ -1,0 +1,133 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <content>How the role of a leader moves to another machine; see <see cref="Role"/>.</content>
+public sealed partial class AgentCell
+{
+    /// <summary>Whether the agent has a role that a fault of this run could take from its holder.</summary>
+    [Transient]
+    internal bool MayBeSucceeded { get; set; }
+
+    /// <summary>The agent on whose machine this one runs: itself, unless its role has been taken over.</summary>
+    internal AgentId Holder => _rare?.Tenure?.Holder ?? Id;
+
+    private Tenure Tenure => Rare.Tenure ??= new Tenure { Holder = Id };
+
+    /// <summary>Takes the agent's own machine down. A leader that would be missed for long is succeeded.</summary>
+    private AgentCrash? Strike(
+        RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    {
+        if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Patience
+            || !region.Run.Succession.HasCandidates(Id))
+        {
+            return GoDown(region, now, cause, directive, upAt);
+        }
+
+        Tenure.OwnUpAt = upAt;
+        return Vacate(region, now, cause, now + role.Patience);
+    }
+
+    /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
+    /// <returns>False if the role is on that machine.</returns>
+    private bool StrikesFormerHolder(SimTime now, KernelCommand.Crash crash)
+    {
+        if (_rare?.Tenure is not Tenure tenure || (tenure.Holder == Id && !tenure.IsVacant))
+        {
+            return false;
+        }
+
+        SimTime upAt = crash.Permanent ? SimTime.Never : now + (crash.RepairAfter ?? SimDuration.Zero);
+        tenure.OwnUpAt = SimTime.Max(tenure.OwnUpAt, upAt);
+        return true;
+    }
+
+    /// <summary>
+    /// Ends the term of a holder that is down, or cut off from most agents. Called before each reaction, which is soon
+    /// enough: between its reactions a leader does nothing.
+    /// </summary>
+    private AgentCrash? CheckHolder(RegionCore region, SimTime now)
+    {
+        Succession succession = region.Run.Succession;
+        SimDuration patience = succession.RoleOf(Id)!.Patience;
+        SimTime soon = now + region.Run.Simulation.Network.Lookahead;
+        if (Holder != Id && !succession.IsUp(Holder))
+        {
+            SimTime since = SimTime.Min(region.World.DownSince(Holder), now);
+            return Vacate(
+                region, now, $"its holder {region.Run.NameOf(Holder)} is down", SimTime.Max(soon, since + patience));
+        }
+
+        _rare?.Tenure?.IsHolderSilent = Holder != Id && succession.IsSilent(Holder, now, now);
+        if (!succession.IsHindered(Holder, now - patience, now) || now < Tenure.NextCount)
+        {
+            return null;
+        }
+
+        Tenure.NextCount = now + patience;
+        return succession.IsInMinority(Id, Holder, now - patience, now)
+            && succession.WithMajority(Id, now >= Tenure.OwnUpAt, now) is not null
+                ? Vacate(region, now, "cut off from most agents", soon)
+                : null;
+    }
+
+    private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime until)
+    {
+        Tenure.IsVacant = true;
+        return GoDown(region, now, cause, SupervisionDirective.Restart, until);
+    }
+
+    /// <summary>Gives a vacant role to its next holder.</summary>
+    /// <returns>False if no machine is up: the role waits for one, or ends if none is left.</returns>
+    private bool TryFill(RegionCore region, SimTime now)
+    {
+        if (_rare?.Tenure is not { IsVacant: true } tenure)
+        {
+            return true;
+        }
+
+        Succession succession = region.Run.Succession;
+        if (succession.Choose(Id, now >= tenure.OwnUpAt, now) is AgentId next)
+        {
+            (tenure.Holder, tenure.IsVacant, tenure.IsHolderSilent) = (next, false, false);
+            region.PublishHolder(this);
+            region.Begin(this, now).Emit(new RoleTakenOver(next, ++tenure.Term));
+            region.Commit(this);
+            return true;
+        }
+
+        if (succession.RoleOf(Id) is Role role && (tenure.OwnUpAt < SimTime.Never || succession.HasCandidates(Id)))
+        {
+            region.Route(ToItself(now + role.Patience, new KernelCommand.Revive(Incarnation)));
+        }
+        else
+        {
+            Leave(region, now, "nobody is left to take over");
+        }
+
+        return false;
+    }
+}
+
+/// <summary>Who holds the role of a leader.</summary>
+internal sealed class Tenure
+{
+    /// <summary>The present holder; the last one while the role is vacant.</summary>
+    public AgentId Holder { get; set; }
+
+    public int Term { get; set; } = 1;
+
+    public bool IsVacant { get; set; }
+
+    public bool IsHolderSilent { get; set; }
+
+    /// <summary>When the leader's own machine is up again.</summary>
+    public SimTime OwnUpAt { get; set; }
+
+    /// <summary>When the agents in reach are next counted during a cut; that takes as long as there are agents.
+    /// </summary>
+    public SimTime NextCount { get; set; }
+}

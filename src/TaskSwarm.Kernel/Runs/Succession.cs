@@ -1,0 +1,91 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>
+/// What a supervisor knows when it decides who holds a role. It reads only the scenario and the published world, which
+/// are the same in every region and on every node.
+/// </summary>
+internal sealed class Succession(Simulation simulation, WorldView world)
+{
+    private readonly ILookup<AgentId, Fault.Silence> _silences =
+        simulation.Faults.OfType<Fault.Silence>().ToLookup(static silence => silence.Agent);
+
+    /// <summary>The role of a leader; null if nobody takes it over.</summary>
+    public Role? RoleOf(AgentId leader) => simulation.Roles.GetValueOrDefault(leader);
+
+    public bool IsUp(AgentId agent) => !world.HasLeft(agent) && world.DownSince(agent) == SimTime.Never;
+
+    public bool IsSilent(AgentId agent, SimTime from, SimTime until) =>
+        _silences.Count > 0 && _silences[agent].Any(silence => silence.At <= from && until < silence.Until);
+
+    /// <summary>Whether any agent is left that could hold a role, now or after its repair.</summary>
+    public bool HasCandidates(AgentId leader) => Machines(leader).Any(agent => !world.HasLeft(agent));
+
+    /// <summary>The first in the order of succession that reaches most agents, else the first that is up; null if none
+    /// is up.</summary>
+    /// <param name="leader">Whose role it is.</param>
+    /// <param name="isOwnUp">Whether the leader's own machine is up; it comes first.</param>
+    /// <param name="now">The instant of the decision.</param>
+    public AgentId? Choose(AgentId leader, bool isOwnUp, SimTime now) => WithMajority(leader, isOwnUp, now)
+        ?? InOrder(leader, isOwnUp).Select(static agent => (AgentId?)agent).FirstOrDefault();
+
+    /// <summary>Whether a holder has been cut off for some time, so that it reaches fewer than half of the agents.
+    /// </summary>
+    public bool IsInMinority(AgentId leader, AgentId holder, SimTime from, SimTime now) =>
+        Reach(leader, holder, from, now) < 0;
+
+    /// <summary>Whether a cut or a silence has kept any message of an agent from passing for some time.</summary>
+    public bool IsHindered(AgentId agent, SimTime from, SimTime now)
+    {
+        IReadOnlyList<LinkCut> cuts = simulation.Network.Cuts;
+        for (int i = 0; i < cuts.Count; i++)
+        {
+            if (cuts[i].From <= from && now < cuts[i].Until)
+            {
+                return true;
+            }
+        }
+
+        return IsSilent(agent, from, now);
+    }
+
+    /// <summary>The first in the order of succession that reaches more than half of the agents; null if none does.
+    /// </summary>
+    public AgentId? WithMajority(AgentId leader, bool isOwnUp, SimTime now)
+    {
+        // Agents on the same sides of all cuts reach the same others, so one of them is tried.
+        LinkCut[] cuts = [.. Lasting(now, now)];
+        string SidesOf(AgentId agent) => string.Concat(
+            cuts.Select(cut => cut.SideA.Contains(agent) ? 'a' : cut.SideB?.Contains(agent) == true ? 'b' : '-'));
+        return InOrder(leader, isOwnUp).Where(agent => !IsSilent(agent, now, now)).DistinctBy(SidesOf)
+            .Where(agent => Reach(leader, agent, now, now) > 0).Select(static agent => (AgentId?)agent)
+            .FirstOrDefault();
+    }
+
+    /// <summary>How many more of the agents that are up a holder has reached for some time than it has not.</summary>
+    private int Reach(AgentId leader, AgentId holder, SimTime from, SimTime now)
+    {
+        LinkCut[] cuts = [.. Lasting(from, now)];
+        bool isSilent = IsSilent(holder, from, now);
+        return Machines(leader).Where(IsUp).Sum(agent =>
+            agent == holder || !(isSilent || Array.Exists(cuts, cut => cut.Stops(holder, agent, now))) ? 1 : -1);
+    }
+
+    private IEnumerable<LinkCut> Lasting(SimTime from, SimTime now) =>
+        simulation.Network.Cuts.Where(cut => cut.From <= from && now < cut.Until);
+
+    private IEnumerable<AgentId> InOrder(AgentId leader, bool isOwnUp) => (isOwnUp ? [leader] : (AgentId[])[])
+        .Concat((RoleOf(leader)?.Preferred ?? []).Where(agent => IsMachine(leader, agent)).Concat(Machines(leader))
+            .Where(IsUp));
+
+    private IEnumerable<AgentId> Machines(AgentId leader) => Enumerable.Range(0, simulation.Agents.Count)
+        .Select(static number => new AgentId(number)).Where(agent => IsMachine(leader, agent));
+
+    /// <summary>Another leader whose role has moved is up, but its machine is not.</summary>
+    private bool IsMachine(AgentId leader, AgentId agent) =>
+        agent != leader && !simulation.Agents[agent.Index].IsEnvironment && world.Table.HolderOf(agent) == agent;
+}

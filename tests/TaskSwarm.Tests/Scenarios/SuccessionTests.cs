@@ -1,0 +1,272 @@
+using Shouldly;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Regret;
+using Xunit;
+
+namespace TaskSwarm.Tests.Scenarios;
+
+/// <summary>Three robots get a task every 100 s. With a heartbeat of 10 s, a leader is missed for 30 s before it is
+/// succeeded.</summary>
+public sealed class SuccessionTests
+{
+    private const string Lost = "{ at: 250s, crash: dispatcher, permanent: true }";
+
+    public static TheoryData<string> Kinds => [.. RegretKind.All.Where(kind => kind.HasGoal).Select(kind => kind.Name)];
+
+    [Fact]
+    public void The_first_member_takes_over_from_a_lost_dispatcher_and_all_tasks_are_done()
+    {
+        (RunResult run, string[] terms) = Run(Lost);
+
+        terms.ShouldBe(["2 a 280"]);
+        run.Ledger.Done.ShouldBe(6);
+        run.Metrics.Values["failures.recovery.seconds.mean"].ShouldBe(30);
+    }
+
+    [Fact]
+    public void Without_succession_the_tasks_that_were_never_announced_still_count()
+    {
+        (RunResult run, string[] terms) = Run(Lost, "supervision: { succession: none }");
+
+        terms.ShouldBeEmpty();
+        run.Metrics.Values["tasks.success.rate"].ShouldBe(2 / 6.0);
+        run.Ledger.Undone(isOver: true).Select(undone => (undone.Key, undone.Count()))
+            .ShouldBe([("never announced", 4)]);
+    }
+
+    [Fact]
+    public void Tasks_that_are_released_after_the_end_are_named_as_such() =>
+        TextRuns.Run(Scenario("").Replace("duration: 1h", "duration: 450s", StringComparison.Ordinal))
+            .Ledger.Undone(isOver: true).Select(undone => (undone.Key, undone.Count()))
+            .ShouldBe([("released after the end of the run", 2)]);
+
+    [Theory]
+    [InlineData("supervision: { standby: [c, b] }", "2 c 280")]
+    [InlineData("squads: [{ name: office, agents: [dispatcher, b] }]", "2 b 280")]
+    [InlineData("squads: [{ name: office, agents: [dispatcher, b], supervision: { standby: c } }]", "2 c 280")]
+    public void A_standby_comes_first_and_then_the_squad(string section, string term) =>
+        Run(Lost, section).Terms.ShouldBe([term]);
+
+    [Fact]
+    public void A_standby_that_is_down_is_passed_over() =>
+        Run(Lost + ", { at: 270s, crash: c, repair: 60s }", "supervision: { standby: [c, b] }").Terms
+            .ShouldBe(["2 b 280"]);
+
+    [Fact]
+    public void A_leader_that_is_back_before_it_is_missed_keeps_its_role() =>
+        Run("{ at: 250s, crash: dispatcher, repair: 30s }").Terms.ShouldBeEmpty();
+
+    [Fact]
+    public void A_leader_that_is_back_later_stays_out_until_its_successor_fails()
+    {
+        (RunResult run, string[] terms) =
+            Run("{ at: 250s, crash: dispatcher, repair: 60s }, { at: 450s, crash: a, repair: 100s }");
+
+        terms.ShouldBe(["2 a 280", "3 dispatcher 480"]);
+        run.Ledger.Done.ShouldBe(6);
+    }
+
+    [Fact]
+    public void A_role_waits_while_all_are_down_and_ends_with_the_last_agent()
+    {
+        (RunResult run, string[] terms) = Run(
+            Lost + ", { at: 250s, crash: [a, b], permanent: true }, { at: 250s, crash: c, repair: 70s },"
+            + " { at: 450s, crash: c, permanent: true }");
+
+        terms.ShouldBe(["2 c 340"]);
+        run.Ledger.Done.ShouldBe(4);
+        run.Metrics.Values["failures.agents.stopped"].ShouldBe(4);
+    }
+
+    [Theory]
+    [InlineData("{ at: 250s, cut: { between: [dispatcher] } }", "a")]
+    [InlineData("{ at: 250s, silence: dispatcher }", "a")]
+    [InlineData("{ at: 250s, partition: [[dispatcher, a], [b, c]] }", "b")]
+    public void The_role_moves_to_the_majority_that_its_holder_no_longer_reaches(string fault, string holder)
+    {
+        (RunResult run, string[] terms) = Run(fault);
+
+        terms.ShouldBe([$"2 {holder} 280"]);
+        run.Ledger.Done.ShouldBe(6);
+    }
+
+    [Theory]
+    [InlineData("{ at: 250s, partition: [[dispatcher, a, b], [c]] }")]
+    [InlineData("{ at: 250s, partition: [[dispatcher, a], [b], [c]] }")]
+    [InlineData("{ at: 250s, cut: { between: [dispatcher] }, for: 25s }")]
+    public void It_stays_if_no_other_side_has_a_majority_for_long(string fault) => Run(fault).Terms.ShouldBeEmpty();
+
+    /// <summary>From 350 s on the role is cut off with its holder, and moves on 30 s later.</summary>
+    [Fact]
+    public void A_successor_leads_over_its_own_links() =>
+        Run(Lost + ", { at: 350s, cut: { between: [a] } }").Terms.ShouldBe(["2 a 280", "3 b 380"]);
+
+    [Fact]
+    public void No_crash_with_any_partition_loses_a_task_or_breaks_the_protocol()
+    {
+        string[] agents = ["dispatcher", "a", "b", "c"];
+        string[] sides = ["dispatcher", "a", "b", "c", "dispatcher, a", "dispatcher, b", "dispatcher, c"];
+        foreach ((string agent, string side) in agents.SelectMany(agent => sides.Select(side => (agent, side))))
+        {
+            foreach (string at in (string[])["80s", "100.015s", "110s", "150s"])
+            {
+                string faults = $"{{ at: {at}, crash: {agent}, permanent: true }}, "
+                    + $"{{ at: 100.025s, cut: {{ between: [{side}] }}, for: 150s }}";
+                Run(faults, tasks: 2).Run.Ledger.Done.ShouldBe(2, faults);
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData(260)]
+    [InlineData(290)]
+    [InlineData(370)]
+    public void A_snapshot_or_a_fork_in_other_regions_goes_on_to_the_same_digest(int seconds)
+    {
+        Simulation simulation = TextRuns.Load(Scenario(
+            Lost + ", { at: 350s, cut: { between: [a] } }", "network: { latency: 10ms, jitter: 5ms, loss: 20% }"));
+        var run = new RunCore(simulation, regions: 2);
+        while (run.Now < SimTime.FromSeconds(seconds) && run.TryOpenWindow(out Window window))
+        {
+            SequentialHost.Step(run, window);
+        }
+
+        var state = new StateWriter();
+        run.Capture(state);
+        string digest = SequentialHost.Run(simulation).Digest;
+        SequentialHost.Run(RunCore.Restore(simulation, 4, new StateReader(state.ToArray()))).Digest.ShouldBe(digest);
+        SequentialHost.Run(run.Branch(simulation, 3, run.Now)).Digest.ShouldBe(digest);
+    }
+
+    /// <summary>One robot has both tasks, and begins the second at 100 s, long after its lease would have ended.
+    /// </summary>
+    [Fact]
+    public void Agents_go_on_with_what_they_hold_while_nobody_leads() => TextRuns.Run("""
+        taskswarm: 1
+        kind: assignment
+        name: queue
+        duration: 1h
+        allocation: { heartbeat: 10s }
+        supervision: { succession: none }
+        agents: [{ name: a }]
+        tasks: [{ name: t1, duration: 100s }, { name: t2, duration: 100s }]
+        faults: [{ at: 20s, crash: dispatcher, repair: 400s }]
+        """).Metrics.Values["tasks.makespan.seconds"].ShouldBe(200, tolerance: 1);
+
+    /// <summary>Each unit works for 100 s at 1 a second; the report of the first is cut off.</summary>
+    [Fact]
+    public void Work_that_is_done_on_both_sides_of_a_cut_counts_with_its_cost()
+    {
+        IReadOnlyDictionary<string, double> metrics = TextRuns.Run("""
+            taskswarm: 1
+            kind: workflow
+            name: twice
+            duration: 1h
+            units: [{ name: u, count: 2, price: 1 }]
+            tasks: [{ name: job, work: 100 }]
+            faults: [{ at: 20s, cut: { between: [u-1] }, for: 200s }]
+            """).Metrics.Values;
+
+        (metrics["tasks.redundant"], metrics["crew.cost"]).ShouldBe((1, 200));
+        metrics["crew.utilisation.min"].ShouldBe(metrics["crew.utilisation.max"], tolerance: 1e-9);
+    }
+
+    /// <summary>A call and its bid together take 1 s on average, and seven of eight miss the deadline of 500 ms.
+    /// </summary>
+    [Fact]
+    public void A_task_is_not_given_up_because_the_bids_for_it_come_late() => TextRuns.Run(
+        Scenario("", "network: { latency: 10ms, jitter: 1s }", tasks: 20)
+            .Replace(", { name: b }, { name: c }", "", StringComparison.Ordinal)).Ledger.CountOf(TaskState.Failed)
+        .ShouldBe(0);
+
+    [Fact]
+    public void The_other_router_takes_over_and_without_it_the_requests_still_count()
+    {
+        const string Routers = """
+            taskswarm: 1
+            kind: serving
+            name: routers
+            duration: 3min
+            routing: { routers: 2 }
+            models: [{ name: chat, architecture: Llama-3.1-8B }]
+            instances: [{ name: g, count: 2, model: chat, accelerator: A100 }]
+            requests: [{ name: q, arrivals: { every: 1s, count: 100, prompt: 500, output: 100 }, firstToken: 1s }]
+            faults: [{ at: 20s, crash: router-1, permanent: true }]
+
+            """;
+
+        TextRuns.Run(Routers).Ledger.Done.ShouldBe(100);
+        RunResult alone = TextRuns.Run(Routers + "supervision: { succession: none }");
+        alone.Ledger.Count.ShouldBe(100);
+        alone.Metrics.Values["requests.within.level.share"].ShouldBe(0.6, tolerance: 0.015);
+    }
+
+    /// <summary>Three of 2,000 heartbeats in a row are lost about 30 times, twelve hardly ever.</summary>
+    [Fact]
+    public void The_default_detector_raises_far_fewer_false_alarms_than_a_fixed_count_on_a_bad_network()
+    {
+        static double FalseAlarms(string count) => TextRuns.Run(
+            Scenario("", "network: { latency: 10ms, loss: 25% }")
+                .Replace("heartbeat: 10s", "heartbeat: 1s" + count, StringComparison.Ordinal))
+            .Metrics.Values["failures.false.alarms"];
+
+        FalseAlarms(", missedHeartbeats: 3").ShouldBeGreaterThan(10);
+        FalseAlarms("").ShouldBeLessThanOrEqualTo(1);
+    }
+
+    /// <summary>A part of the benchmark <c>survival</c>.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Kinds))]
+    public void Each_kind_does_its_tasks_without_its_leader_and_with_a_quarter_of_the_messages_lost(string name)
+    {
+        var survival = Survival.Of(RegretKind.All.Single(kind => kind.Name == name), seed: 4);
+
+        survival.WithoutLeader(instants: 2).Append(survival.WithLoss())
+            .ShouldAllBe(ordeal => ordeal.Done >= Survival.Enough);
+    }
+
+    private static string Scenario(string faults, string section = "", int tasks = 6) => $$"""
+        taskswarm: 1
+        kind: assignment
+        name: robots
+        duration: 1h
+        allocation: { heartbeat: 10s }
+        agents: [{ name: a }, { name: b }, { name: c }]
+        faults: [{{faults}}]
+        {{section}}
+        tasks:
+
+        """ + string.Concat(Enumerable.Range(1, tasks).Select(
+            task => $"  - {{ name: t{task}, duration: 20s, known: {task}00s, release: {task}00s }}\n"));
+
+    /// <returns>Each later term as its number, its holder, and the second in which it began.</returns>
+    private static (RunResult Run, string[] Terms) Run(string faults, string section = "", int tasks = 6)
+    {
+        Simulation simulation = TextRuns.Load(Scenario(faults, section, tasks));
+        var terms = new TermLog();
+        RunResult run = SequentialHost.Run(
+            simulation with { CreateReaders = () => [.. simulation.CreateReaders(), terms] });
+        run.Outcome.ShouldBe(RunOutcome.Completed, run.Failure?.ToString());
+        run.Violations.ShouldBeEmpty(faults);
+        return (run, [.. terms.Terms.Select(t => $"{t.Term} {run.AgentNames[t.Holder.Index]} {t.Second}")]);
+    }
+
+    private sealed class TermLog : IRunReader
+    {
+        public List<(int Term, AgentId Holder, long Second)> Terms { get; } = [];
+
+        public void OnEvent(in EventRecord record)
+        {
+            if (record.Event is RoleTakenOver taken)
+            {
+                Terms.Add((taken.Term, taken.Holder, (long)record.Time.Seconds));
+            }
+        }
+    }
+}
