@@ -89,6 +89,7 @@ internal static class CommandLine
             new DiffCommand(terminal, catalog).Build(), new ExportCommand(terminal, catalog).Build(),
             ShippedScenarios.ByName(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
             ShippedScenarios.ByName(new SweepCommand(terminal, catalog).Build()),
+            ShippedScenarios.ByName(new StressCommand(terminal, catalog).Build()),
             new NodeCommand(terminal, catalog).Build(),
             new ClusterCommand(terminal).Build(), ShippedScenarios.ByName(ScenarioCommands.Validate(terminal, catalog)),
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),

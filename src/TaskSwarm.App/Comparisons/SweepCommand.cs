@@ -163,12 +163,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
                 : null;
         }
 
-        if (!PlotFile.IsSupported(file))
-        {
-            throw new UsageException($"--plot {file}: expected a file that ends in .png, .svg or .csv");
-        }
-
-        OutputFile.Require(file, mayReplace: true, "--plot");
+        PlotFile.Require(file);
         string[] paths = [.. design.Parameters.Select(p => p.Path)];
         string over = parsed.GetValue(_over) ?? design.Parameters.OrderBy(p => p.IsFixed)
             .ThenByDescending(p => p is RangeParameter).First().Path;

@@ -1,5 +1,6 @@
 using ScottPlot;
 using SkiaSharp;
+using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Export;
 using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
@@ -20,6 +21,18 @@ internal static class PlotFile
 
     /// <summary>Whether the file extension is a supported format.</summary>
     public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
+
+    /// <summary>Checks the value of <c>--plot</c> before the runs are made.</summary>
+    /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
+    public static void Require(string path)
+    {
+        if (!IsSupported(path))
+        {
+            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
+        }
+
+        OutputFile.Require(path, mayReplace: true, "--plot");
+    }
 
     /// <summary>Draws a plot to a file; the extension selects the format.</summary>
     /// <param name="picture">The plot.</param>

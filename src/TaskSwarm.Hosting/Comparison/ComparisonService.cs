@@ -50,41 +50,23 @@ internal sealed class ComparisonService(ScenarioLoader loader, ILogger log)
             .. Enumerable.Range(0, plan.Seeds.Count).SelectMany(s => runs.Select(column => column[s]))
                 .Where(run => run.Digest is null),
         ];
-        int next = -1;
         ComparedRun MakeHere(int column, int seed)
         {
             progress.Begin();
             return Make(plan, column, seed, cancellation);
         }
 
-        void Work()
+        void MakeOne(int i)
         {
-            for (int i; (i = Interlocked.Increment(ref next)) < open.Length && !cancellation.IsCancellationRequested;)
-            {
-                ComparedRun run = Elsewhere is null
-                    ? MakeHere(open[i].Column, open[i].Seed)
-                    : Elsewhere(plan, open[i], progress.Begin, cancellation);
-                runs[run.Column][run.Seed] = run;
-                results?.Add(run);
-                progress.End(run);
-            }
+            ComparedRun run = Elsewhere is null
+                ? MakeHere(open[i].Column, open[i].Seed)
+                : Elsewhere(plan, open[i], progress.Begin, cancellation);
+            runs[run.Column][run.Seed] = run;
+            results?.Add(run);
+            progress.End(run.IsComplete);
         }
 
-        Thread[] threads =
-        [
-            .. Enumerable.Range(0, Math.Min(workers, open.Length)).Select(
-                i => new Thread(Work, StackBytes) { Name = "compare-" + i.ToString(CultureInfo.InvariantCulture) }),
-        ];
-        foreach (Thread thread in threads)
-        {
-            thread.Start();
-        }
-
-        foreach (Thread thread in threads)
-        {
-            thread.Join();
-        }
-
+        RunThreads.ForEach(open.Length, workers, MakeOne, cancellation);
         return ComparisonResult.Of(plan, runs);
     }
 
@@ -196,9 +178,9 @@ internal sealed class ComparisonProgress(int total, int kept = 0)
 
     internal void Begin() => Interlocked.Increment(ref _begun);
 
-    internal void End(ComparedRun run)
+    internal void End(bool isComplete)
     {
-        if (!run.IsComplete)
+        if (!isComplete)
         {
             Interlocked.Increment(ref _failed);
         }

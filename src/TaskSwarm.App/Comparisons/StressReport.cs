@@ -1,0 +1,94 @@
+using System.Text;
+using TaskSwarm.App.Pictures;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Stress;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.App.Comparisons;
+
+/// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
+/// <param name="calm">The run without a trouble.</param>
+/// <param name="result">What the search has found.</param>
+/// <param name="commandOf">The command that repeats a trouble.</param>
+internal sealed class StressReport(RunResult calm, StressResult result, Func<Trouble, string> commandOf)
+{
+    private string LateThing => calm.Metrics.Find("stops.late") is null ? "task" : "stop";
+
+    public string Text()
+    {
+        int harmful = result.Tried.Count(static trial => trial.Harm != default);
+        int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
+        var text = new StringBuilder().AppendLine(
+            $"{calm.Simulation.Name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
+            + $"cost tasks and {Readable.Count(harmful - losing)} only time");
+        if (result.Untried > 0)
+        {
+            text.AppendLine($"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them");
+        }
+
+        text.AppendLine(
+            $"  without trouble: {Readable.Count(result.Calm.Done)} of {Readable.Of(calm.Ledger.Count, "task")} done "
+            + $"in {Readable.Time(result.Calm.Seconds)}"
+            + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : ""));
+        foreach (Trial trial in result.Worst)
+        {
+            text.AppendLine().AppendLine(trial.Trouble.Text).Append("  ").AppendJoin(", ", CostOf(trial)).AppendLine()
+                .Append("  ").AppendLine(commandOf(trial.Trouble));
+        }
+
+        return text.ToString();
+    }
+
+    public string Json() => RunJson.Text(new
+    {
+        scenario = calm.Simulation.Name,
+        seed = calm.Simulation.Seed,
+        version = RunReport.Version,
+        tasks = calm.Ledger.Count,
+        calm = new { done = result.Calm.Done, late = result.Calm.Late, seconds = result.Calm.Seconds },
+        untried = result.Untried,
+        worst = result.Worst.Select(Fields),
+        tried = result.Tried.Select(Fields),
+    }) + Environment.NewLine;
+
+    /// <summary>The tasks done over the loss of messages, from the scenario's own loss on.</summary>
+    public RunPlot Plot()
+    {
+        IEnumerable<BandPoint> points = result.Tried
+            .Select(static trial => (Loss: trial.Trouble as Trouble.Loss, trial.Achievement.Done))
+            .Where(static point => point.Loss is not null)
+            .Select(static point => new BandPoint(point.Loss!.Percent, point.Done, 0))
+            .Append(new BandPoint(100 * calm.Simulation.Network.Link(0, 0).Loss, result.Calm.Done, 0));
+        return new RunPlot(
+            $"{calm.Simulation.Name}, seed {calm.Simulation.Seed}",
+            [
+                new BandPanel(
+                    $"Done of {Readable.Of(calm.Ledger.Count, "task")}", "messages lost (%)", "tasks done",
+                    [new Band("", [.. points.OrderBy(static point => point.X)])]),
+            ]);
+    }
+
+    private object Fields(Trial trial) => new
+    {
+        trouble = trial.Trouble.Text,
+        settings = trial.Trouble.Settings,
+        done = trial.Achievement.Done,
+        late = trial.Achievement.Late,
+        seconds = trial.Achievement.Seconds,
+        failure = trial.Achievement.Failure,
+        command = commandOf(trial.Trouble),
+    };
+
+    private IEnumerable<string> CostOf(Trial trial)
+    {
+        Harm harm = trial.Harm;
+        return new[]
+        {
+            harm.Fails ? $"the run fails: {trial.Achievement.Failure}" : null,
+            harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "task")} fewer done" : null,
+            harm.Late > 0 ? $"{Readable.Of(harm.Late, "more " + LateThing)} late" : null,
+            harm.Delay > 0 ? $"the last task ends {Readable.Count((long)Math.Round(100 * harm.Delay))} % later" : null,
+        }.OfType<string>();
+    }
+}
