@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -187,8 +188,18 @@ internal sealed partial class RunArchive(
         new([], (await PastAsync(run, run.Record.Id, null, long.MaxValue, cancellation)).Inputs);
 
     /// <summary>Whether windows of this version can follow those of a stored run.</summary>
-    private bool MayAppend(PersistedRun run) =>
-        run.Former?.Suits(StoredLayout.OfRecords(loader.AssemblyOf(run.Record.Kind))) != false;
+    private bool MayAppend(PersistedRun run)
+    {
+        if (run.Former is null)
+        {
+            return true;
+        }
+
+        var layout = StoredLayout.OfRecords(loader.AssemblyOf(run.Record.Kind));
+        return run.Former.Suits(run.Timeline.Last.Agents.Any(static agent => agent.IsLeader)
+            ? layout
+            : layout.Without(typeof(RoleTakenOver)));
+    }
 
     /// <summary>The latest snapshot from which this version's agents can go on; null for the start of the
     /// run.</summary>

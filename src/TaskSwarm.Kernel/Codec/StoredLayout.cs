@@ -56,6 +56,9 @@ public sealed class StoredLayout
     /// <summary>The text of the layout.</summary>
     public override string ToString() => _text.Value;
 
+    /// <summary>The layout for runs in which a type cannot occur.</summary>
+    internal StoredLayout Without(Type type) => new(Types.Where(shape => shape.Type != type));
+
     /// <summary>An event, a message, or a type within them; null if the layout has none of that name.</summary>
     internal TypeShape? Find(string name) => _types.GetValueOrDefault(name);
 

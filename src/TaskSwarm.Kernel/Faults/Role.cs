@@ -16,4 +16,5 @@ internal sealed record Role(IReadOnlyList<AgentId> Preferred, SimDuration Patien
 /// <summary>The role of the agent that emits this has a new holder.</summary>
 /// <param name="Holder">The agent on whose machine it runs; the leader itself if it has returned to its own.</param>
 /// <param name="Term">From 2: the first holder has term 1.</param>
-internal sealed record RoleTakenOver(AgentId Holder, int Term) : DomainEvent;
+/// <param name="MissedSince">When the former holder went down or was cut off.</param>
+internal sealed record RoleTakenOver(AgentId Holder, int Term, SimTime MissedSince) : DomainEvent;

@@ -50,8 +50,9 @@ internal sealed class FailureMetrics : IRunReader
             case FailureRecovered recovered:
                 Recover(record.Time, recovered.Failed);
                 break;
-            case RoleTakenOver:
+            case RoleTakenOver taken:
                 _successions++;
+                _openCrash[record.Agent.Index] = _lastCrash[record.Agent.Index] = taken.MissedSince;
                 Detect(record.Time, record.Agent);
                 Recover(record.Time, record.Agent);
                 break;

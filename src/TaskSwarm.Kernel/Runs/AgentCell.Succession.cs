@@ -28,7 +28,7 @@ public sealed partial class AgentCell
         }
 
         Tenure.OwnUpAt = upAt;
-        return Vacate(region, now, cause, now + role.Patience);
+        return Vacate(region, now, cause, now, now + role.Patience);
     }
 
     /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
@@ -57,12 +57,12 @@ public sealed partial class AgentCell
         if (Holder != Id && !succession.IsUp(Holder))
         {
             SimTime since = SimTime.Min(region.World.DownSince(Holder), now);
-            return Vacate(
-                region, now, $"its holder {region.Run.NameOf(Holder)} is down", SimTime.Max(soon, since + patience));
+            string cause = $"its holder {region.Run.NameOf(Holder)} is down";
+            return Vacate(region, now, cause, since, SimTime.Max(soon, since + patience));
         }
 
         _rare?.Tenure?.IsHolderSilent = Holder != Id && succession.IsSilent(Holder, now, now);
-        if (!succession.IsHindered(Holder, now - patience, now) || now < Tenure.NextCount)
+        if (succession.HinderedSince(Holder, now - patience, now) is not SimTime hindered || now < Tenure.NextCount)
         {
             return null;
         }
@@ -70,13 +70,13 @@ public sealed partial class AgentCell
         Tenure.NextCount = now + patience;
         return succession.IsInMinority(Id, Holder, now - patience, now)
             && succession.WithMajority(Id, now >= Tenure.OwnUpAt, now) is not null
-                ? Vacate(region, now, "cut off from most agents", soon)
+                ? Vacate(region, now, "cut off from most agents", hindered, soon)
                 : null;
     }
 
-    private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime until)
+    private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime missedSince, SimTime until)
     {
-        Tenure.IsVacant = true;
+        (Tenure.IsVacant, Tenure.MissedSince) = (true, missedSince);
         return GoDown(region, now, cause, SupervisionDirective.Restart, until);
     }
 
@@ -94,7 +94,7 @@ public sealed partial class AgentCell
         {
             (tenure.Holder, tenure.IsVacant, tenure.IsHolderSilent) = (next, false, false);
             region.PublishHolder(this);
-            region.Begin(this, now).Emit(new RoleTakenOver(next, ++tenure.Term));
+            region.Begin(this, now).Emit(new RoleTakenOver(next, ++tenure.Term, tenure.MissedSince));
             region.Commit(this);
             return true;
         }
@@ -121,6 +121,8 @@ internal sealed class Tenure
     public int Term { get; set; } = 1;
 
     public bool IsVacant { get; set; }
+
+    public SimTime MissedSince { get; set; }
 
     public bool IsHolderSilent { get; set; }
 

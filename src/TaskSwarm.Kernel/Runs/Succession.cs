@@ -20,7 +20,7 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     public bool IsUp(AgentId agent) => !world.HasLeft(agent) && world.DownSince(agent) == SimTime.Never;
 
     public bool IsSilent(AgentId agent, SimTime from, SimTime until) =>
-        _silences.Count > 0 && _silences[agent].Any(silence => silence.At <= from && until < silence.Until);
+        _silences.Count > 0 && SilencesOf(agent, from, until).Any();
 
     /// <summary>Whether any agent is left that could hold a role, now or after its repair.</summary>
     public bool HasCandidates(AgentId leader) => Machines(leader).Any(agent => !world.HasLeft(agent));
@@ -38,20 +38,12 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     public bool IsInMinority(AgentId leader, AgentId holder, SimTime from, SimTime now) =>
         Reach(leader, holder, from, now) < 0;
 
-    /// <summary>Whether a cut or a silence has kept any message of an agent from passing for some time.</summary>
-    public bool IsHindered(AgentId agent, SimTime from, SimTime now)
-    {
-        IReadOnlyList<LinkCut> cuts = simulation.Network.Cuts;
-        for (int i = 0; i < cuts.Count; i++)
-        {
-            if (cuts[i].From <= from && now < cuts[i].Until)
-            {
-                return true;
-            }
-        }
-
-        return IsSilent(agent, from, now);
-    }
+    /// <summary>The beginning of the latest cut, or silence of an agent, that has lasted for some time; null if there
+    /// is none.</summary>
+    public SimTime? HinderedSince(AgentId agent, SimTime from, SimTime now) =>
+        simulation.Network.Cuts.Count + _silences.Count == 0 ? null : Lasting(from, now)
+            .Select(static cut => (SimTime?)cut.From)
+            .Concat(SilencesOf(agent, from, now).Select(static silence => (SimTime?)silence.At)).Max();
 
     /// <summary>The first in the order of succession that reaches more than half of the agents; null if none does.
     /// </summary>
@@ -74,6 +66,9 @@ internal sealed class Succession(Simulation simulation, WorldView world)
         return Machines(leader).Where(IsUp).Sum(agent =>
             agent == holder || !(isSilent || Array.Exists(cuts, cut => cut.Stops(holder, agent, now))) ? 1 : -1);
     }
+
+    private IEnumerable<Fault.Silence> SilencesOf(AgentId agent, SimTime from, SimTime until) =>
+        _silences[agent].Where(silence => silence.At <= from && until < silence.Until);
 
     private IEnumerable<LinkCut> Lasting(SimTime from, SimTime now) =>
         simulation.Network.Cuts.Where(cut => cut.From <= from && now < cut.Until);

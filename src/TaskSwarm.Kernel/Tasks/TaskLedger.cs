@@ -81,7 +81,7 @@ public sealed class TaskLedger : IRunMonitor
         TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",
         TaskState.Awarded when isHolderBusy => "awarded, but its agent was busy until the end",
         TaskState.Awarded => "awarded, but not begun when the run ended",
-        TaskState.Started => "begun, but not finished when the run ended",
+        TaskState.Started => "begun, but not reported done when the run ended",
         _ => $"{task.State.ToString().ToLowerInvariant()}, {task.Reason ?? "no reason given"}",
     };
 

@@ -92,6 +92,7 @@ public sealed class SuccessionTests
         (RunResult run, string[] terms) = Run(fault);
 
         terms.ShouldBe([$"2 {holder} 280"]);
+        run.Metrics.Values["failures.detection.seconds.mean"].ShouldBe(30, tolerance: 0.1);
         run.Ledger.Done.ShouldBe(6);
     }
 
@@ -205,6 +206,42 @@ public sealed class SuccessionTests
         alone.Ledger.Count.ShouldBe(100);
         alone.Metrics.Values["requests.within.level.share"].ShouldBe(0.6, tolerance: 0.015);
     }
+
+    /// <summary>The first van delivers behind the cut, and the second drives there too.</summary>
+    [Fact]
+    public void A_request_that_two_vans_deliver_is_served_once()
+    {
+        IReadOnlyDictionary<string, double> metrics = TextRuns.Run("""
+            taskswarm: 1
+            kind: logistics
+            name: twice
+            duration: 3h
+            allocation: { heartbeat: 10s }
+            planning: 1min
+            depots: { hub: [0m, 0m] }
+            vehicles: [{ name: van, count: 3, depot: hub, speed: 36km/h, capacity: { kg: 100 }, costPerKm: 1 }]
+            requests: [{ name: parcel, load: { kg: 10 }, delivery: { at: [6km, 0km] } }]
+            faults: [{ at: 5min, cut: { between: [van-1] } }]
+            """).Metrics.Values;
+
+        (metrics["requests.served"], metrics["tasks.redundant"]).ShouldBe((1, 1));
+    }
+
+    /// <summary>Without a fault the six rounds take 15 s; a round that is ignored would wait for an hour.</summary>
+    [Theory]
+    [InlineData("permanent: true")]
+    [InlineData("repair: 2s")]
+    public void Training_goes_on_at_once_after_a_crash_of_the_server(string outage) => TextRuns.Run($$"""
+        taskswarm: 1
+        kind: model-collaboration
+        name: phones
+        duration: 10min
+        data: { source: mnist-2000, split: identical }
+        model: { hidden: [10] }
+        members: [{ name: phone, count: 4, speed: 0.005 }]
+        collaboration: { protocol: federated-averaging, rounds: 6, share: 100%, rate: 0.1 }
+        faults: [{ at: 8s, crash: server, {{outage}} }]
+        """).SimulatedTime.Seconds.ShouldBeLessThan(25);
 
     /// <summary>Three of 2,000 heartbeats in a row are lost about 30 times, twelve hardly ever.</summary>
     [Fact]

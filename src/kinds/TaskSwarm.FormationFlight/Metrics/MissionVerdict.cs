@@ -14,6 +14,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>When each target was first found, s.</summary>
     private readonly SortedDictionary<int, double> _found = [];
+
+    /// <summary>The drones that have lost contact with the station, and have begun no task since.</summary>
+    private readonly SortedSet<AgentId> _unlinked = [];
     private MissionGivenUp? _givenUp;
 
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
@@ -61,6 +64,12 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 break;
             case TaskCompleted done when plan.LegOf(done.Task) is SearchLeg leg && leg.IsStrip(done.Task):
                 _swept += LengthOf(leg.Strips[leg.IndexOf(done.Task)]);
+                break;
+            case LinkLost:
+                _unlinked.Add(record.Agent);
+                break;
+            case TaskStarted:
+                _unlinked.Remove(record.Agent);
                 break;
             case MissionGivenUp givenUp:
                 _givenUp = givenUp;
@@ -146,7 +155,10 @@ internal sealed class MissionVerdict(FlightPlan plan)
         }
         else if (_legsEnded < plan.Legs.Count)
         {
-            yield return Invariant($"time ran out in leg {_legsEnded + 1} of {plan.Legs.Count}");
+            string cause = _unlinked.Count == 0
+                ? "time ran out"
+                : $"{Some(_unlinked.Count, "drone")} lost contact with the station; mission unfinished";
+            yield return Invariant($"{cause} in leg {_legsEnded + 1} of {plan.Legs.Count}");
         }
 
         if (_missed.MaxBy(missed => missed.Metres) is { } worst)

@@ -22,9 +22,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly VehicleLog[] _logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
     private readonly List<(double Seconds, int Vehicle)> _failures = [];
     private readonly Distribution _lateness = new();
+    private readonly HashSet<int> _delivered = [];
     private long _onTime;
     private long _served;
-    private long _deliveries;
+    private long _deliveredAgain;
     private long _rounds;
     private long _improvements;
     private long _swaps;
@@ -111,7 +112,14 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("vehicles.used", used);
         metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
         metrics.Set("requests.total", plan.Requests.Count);
-        metrics.Set("requests.served", _deliveries);
+        metrics.Set("requests.served", _delivered.Count);
+
+        // The dispatcher counts only what is reported to it before the run ends.
+        if (_deliveredAgain > 0)
+        {
+            metrics.Set("tasks.redundant", _deliveredAgain);
+        }
+
         metrics.Set("stops.served", _served);
         metrics.Set("stops.on.time.share", _served > 0 ? (double)_onTime / _served : double.NaN);
         metrics.Set("stops.late", _served - _onTime);
@@ -185,7 +193,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private void Count(StopServed stop)
     {
         _served++;
-        _deliveries += stop.Kind == StopKind.Pickup ? 0 : 1;
+        _deliveredAgain += stop.Kind == StopKind.Pickup || _delivered.Add(stop.Request) ? 0 : 1;
         _onTime += stop.LateMicros == 0 ? 1 : 0;
         _lateMicros += stop.LateMicros;
         if (stop.LateMicros > 0)

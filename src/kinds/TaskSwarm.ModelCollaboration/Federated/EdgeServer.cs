@@ -40,6 +40,9 @@ internal sealed class EdgeServer : Agent
 
     private int Rounds => _plan.Options.Edges!.Value.Value.Rounds;
 
+    /// <summary>Members ignore a round whose number they know, so no number may be used twice.</summary>
+    public override bool KeepsJournal => true;
+
     public override void OnStart(AgentContext context)
     {
         _members.Begin(context);

@@ -32,6 +32,9 @@ internal sealed class FederatedServer : Agent
         _stopping = new EarlyStopping(plan.Options.Round.Target, plan.Options.Rounds);
     }
 
+    /// <summary>Members ignore a round whose number they know, so no number may be used twice.</summary>
+    public override bool KeepsJournal => true;
+
     public override void OnStart(AgentContext context)
     {
         _aggregator.Model = _plan.DrawModel(context);
@@ -44,12 +47,6 @@ internal sealed class FederatedServer : Agent
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        if (!restored)
-        {
-            OnStart(context);
-            return;
-        }
-
         // Timers are lost; models still in training for the open round will arrive late.
         _members.Begin(context);
         BeginRound(context);

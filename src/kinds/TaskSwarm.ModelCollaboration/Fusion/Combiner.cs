@@ -20,6 +20,9 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options) : Agent
     private int _form;
     private double _accuracy;
 
+    /// <summary>Members ignore a round whose number they know, so no number may be used twice.</summary>
+    public override bool KeepsJournal => true;
+
     public override void OnStart(AgentContext context)
     {
         _members.Begin(context);

@@ -43,6 +43,7 @@ public sealed class PlainWordsTests
     [InlineData("nobody has it: holder unheard", "still waiting: the agent stopped answering")]
     [InlineData("awarded, but not begun when the run ended", "assigned, but not begun when the run ended")]
     [InlineData("begun, but not finished when the run ended", "still in progress when the run ended")]
+    [InlineData("begun, but not reported done when the run ended", "begun, but not reported done when the run ended")]
     [InlineData("failed, no bids (it fits into no route)", "nobody made a bid (no route has room)")]
     [InlineData("expired, deadline passed", "the deadline passed")]
     [InlineData("failed, stuck since 76s", "stuck since 1 min 16 s")]

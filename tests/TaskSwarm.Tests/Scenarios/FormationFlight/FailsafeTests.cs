@@ -81,6 +81,7 @@ public sealed class FailsafeTests
         Flown("go-on").Result.EndReason.ShouldBe("the mission is flown");
         (FlownMission home, FlownMission here) = (Flown("return"), Flown("land"));
         (home.Of<DroneLanded>().Count(), here.Of<DroneLanded>().Count()).ShouldBe((3, 3));
+        here.Troubles.ShouldContain(trouble => trouble.StartsWith("3 drones lost contact", StringComparison.Ordinal));
         here.LastPlaceOf(0).X.ShouldBeGreaterThan(home.LastPlaceOf(0).X + 20);
     }
 
