@@ -13,18 +13,32 @@ namespace TaskSwarm.App.Comparisons;
 /// <param name="commandOf">The command that repeats a trouble.</param>
 internal sealed class StressReport(RunResult calm, StressResult result, Func<Trouble, string> commandOf)
 {
+    /// <summary>Whether the scenario has links that the troubles of the whole network may not reach.</summary>
+    private bool HasOwnLinks => calm.Simulation.Network.Groups > 1;
+
     private string LateThing => calm.Metrics.Find("stops.late") is null ? "task" : "stop";
 
     public string Text()
     {
         int harmful = result.Tried.Count(static trial => trial.Harm != default);
         int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
-        var text = new StringBuilder().AppendLine(
+        var text = new StringBuilder();
+        if (result.Calm.Failure is string failure)
+        {
+            text.AppendLine($"{calm.Simulation.Name} fails without any trouble: {failure}");
+        }
+
+        text.AppendLine(
             $"{calm.Simulation.Name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
             + $"cost tasks and {Readable.Count(harmful - losing)} only time");
         if (result.Untried > 0)
         {
             text.AppendLine($"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them");
+        }
+
+        if (HasOwnLinks)
+        {
+            text.AppendLine("  links that state their own loss or jitter have kept it");
         }
 
         text.AppendLine(
@@ -46,8 +60,16 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
         seed = calm.Simulation.Seed,
         version = RunReport.Version,
         tasks = calm.Ledger.Count,
-        calm = new { done = result.Calm.Done, late = result.Calm.Late, seconds = result.Calm.Seconds },
+        calm = new
+        {
+            done = result.Calm.Done,
+            undone = result.Calm.Undone,
+            late = result.Calm.Late,
+            seconds = result.Calm.Seconds,
+            failure = result.Calm.Failure,
+        },
         untried = result.Untried,
+        hasOwnLinks = HasOwnLinks,
         worst = result.Worst.Select(Fields),
         tried = result.Tried.Select(Fields),
     }) + Environment.NewLine;
@@ -56,24 +78,27 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
     public RunPlot Plot()
     {
         IEnumerable<BandPoint> points = result.Tried
-            .Select(static trial => (Loss: trial.Trouble as Trouble.Loss, trial.Achievement.Done))
+            .Select(static trial => (Loss: trial.Trouble as Trouble.Loss, trial.Achievement))
             .Where(static point => point.Loss is not null)
-            .Select(static point => new BandPoint(point.Loss!.Percent, point.Done, 0))
-            .Append(new BandPoint(100 * calm.Simulation.Network.Link(0, 0).Loss, result.Calm.Done, 0));
+            .Select(static point => new BandPoint(point.Loss!.Percent, PercentDone(point.Achievement), 0))
+            .Append(new BandPoint(100 * calm.Simulation.Network.Link(0, 0).Loss, PercentDone(result.Calm), 0));
         return new RunPlot(
             $"{calm.Simulation.Name}, seed {calm.Simulation.Seed}",
             [
                 new BandPanel(
-                    $"Done of {Readable.Of(calm.Ledger.Count, "task")}", "messages lost (%)", "tasks done",
+                    "Work done on a lossy network", "messages lost (%)", "tasks done (%)",
                     [new Band("", [.. points.OrderBy(static point => point.X)])]),
             ]);
     }
+
+    private static double PercentDone(Achievement run) => 100.0 * run.Done / Math.Max(1, run.Done + run.Undone);
 
     private object Fields(Trial trial) => new
     {
         trouble = trial.Trouble.Text,
         settings = trial.Trouble.Settings,
         done = trial.Achievement.Done,
+        undone = trial.Achievement.Undone,
         late = trial.Achievement.Late,
         seconds = trial.Achievement.Seconds,
         failure = trial.Achievement.Failure,
@@ -86,7 +111,7 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
         return new[]
         {
             harm.Fails ? $"the run fails: {trial.Achievement.Failure}" : null,
-            harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "task")} fewer done" : null,
+            harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "more task")} not done" : null,
             harm.Late > 0 ? $"{Readable.Of(harm.Late, "more " + LateThing)} late" : null,
             harm.Delay > 0 ? $"the last task ends {Readable.Count((long)Math.Round(100 * harm.Delay))} % later" : null,
         }.OfType<string>();

@@ -16,6 +16,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     private readonly List<CrewExecution> _worked = [];
     private readonly SortedDictionary<(int Task, int Attempt), CrewExecution> _committed = [];
     private readonly SortedDictionary<int, int> _parts = [];
+    private readonly SortedSet<int> _givenUp = [];
     private readonly List<Moment> _moments = [];
     private int _takenBack;
     private int _reallocated;
@@ -62,6 +63,15 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         .Where(task => task.Count() >= _parts.GetValueOrDefault(task.Key, 1))
         .ToDictionary(task => task.Key, task => task.Max(d => d.End));
 
+    /// <summary>Whether a job of consecutive tasks is late: it was not done when it was due, or never will be.
+    /// </summary>
+    /// <param name="first">The index of its first task in the plan.</param>
+    /// <param name="tasks">The number of its tasks.</param>
+    /// <param name="due">When it is due.</param>
+    /// <param name="end">When it was done, or else the present time.</param>
+    internal bool IsLate(int first, int tasks, SimTime due, SimTime end) =>
+        end > due || (due < SimTime.Never && Enumerable.Range(first, tasks).Any(_givenUp.Contains));
+
     /// <summary>Reports the gap to the best known result, if there is one and all tasks are done.</summary>
     /// <param name="metrics">Receives the metrics.</param>
     /// <param name="best">The best known result.</param>
@@ -87,6 +97,9 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
                 break;
             case TaskCompleted completed when Find(completed) is CrewExecution done:
                 _done.Add(done);
+                break;
+            case TaskFailed or TaskExpired:
+                _givenUp.Add(PlaceOf(((TaskEvent)record.Event).Task).Task);
                 break;
             case TaskSplit split:
                 _parts[PlaceOf(split.Task).Task] = split.Parts;

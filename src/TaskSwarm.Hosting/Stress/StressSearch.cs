@@ -87,7 +87,7 @@ internal sealed class StressSearch(
         var trials = new Trial?[open.Length];
         RunThreads.ForEach(open.Length, workers, number =>
         {
-            if (AchievementUnder(open[number]) is Achievement achievement)
+            if (AchievementUnder(open[number], calm) is Achievement achievement)
             {
                 trials[number] = new Trial(open[number], achievement, Harm.Of(achievement, calm));
             }
@@ -98,7 +98,7 @@ internal sealed class StressSearch(
     }
 
     /// <returns>Null if the run was interrupted.</returns>
-    private Achievement? AchievementUnder(Trouble trouble)
+    private Achievement? AchievementUnder(Trouble trouble, Achievement calm)
     {
         try
         {
@@ -108,7 +108,7 @@ internal sealed class StressSearch(
         catch (Exception e)
         {
             // A bug that one trouble reveals is a finding, and must not discard the others.
-            return new Achievement(0, 0, 0, e.Message.ReplaceLineEndings(" "));
+            return new Achievement(0, calm.Done + calm.Undone, 0, 0, e.Message.ReplaceLineEndings(" "));
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
@@ -28,7 +29,7 @@ internal abstract record Trouble
     private static string Quoted(string name) =>
         char.IsAsciiLetter(name[0]) && name.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '*')
             ? name
-            : JsonSerializer.Serialize(name);
+            : $"\"{JsonEncodedText.Encode(name, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
 
     private static SimDuration Shorter(SimDuration time) => RoundTime.Of(time.Seconds / Step);
 
@@ -77,7 +78,6 @@ internal abstract record Trouble
 
         public override string Subject => "loss";
 
-        /// <summary>Whoever doubts the network tries several levels anyway.</summary>
         public override IEnumerable<Trouble> Milder => Percent > 5 ? [new Loss(Percent - 5)] : [];
     }
 

@@ -26,7 +26,8 @@ public sealed partial class AgentCell
                 // A spawned agent whose squad went down before its start is started by its restart.
                 return Incarnation == 1 ? Start(region, now) : null;
             case KernelCommand.Crash crash:
-                return !StrikesFormerHolder(now, crash) && Status == AgentStatus.Up
+                SimTime repaired = crash.Permanent ? SimTime.Never : now + (crash.RepairAfter ?? SimDuration.Zero);
+                return !StrikesFormerHolder(repaired) && Status == AgentStatus.Up
                     ? CrashByScenario(region, now, crash)
                     : null;
             case KernelCommand.RandomCrash random:
@@ -41,7 +42,7 @@ public sealed partial class AgentCell
                 return GoDown(
                     region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, restart.UpAt);
             case KernelCommand.SquadStop stop:
-                return GoDown(
+                return StrikesFormerHolder(upAt: SimTime.Never) ? null : Strike(
                     region, now, $"squad {stop.Squad} is stopped", SupervisionDirective.Stop, SimTime.Never);
             case KernelCommand.Silence silence:
                 Rare.Silences += silence.Begins ? 1 : -1;

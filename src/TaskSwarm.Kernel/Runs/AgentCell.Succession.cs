@@ -33,14 +33,13 @@ public sealed partial class AgentCell
 
     /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
     /// <returns>False if the role is on that machine.</returns>
-    private bool StrikesFormerHolder(SimTime now, KernelCommand.Crash crash)
+    private bool StrikesFormerHolder(SimTime upAt)
     {
         if (_rare?.Tenure is not Tenure tenure || (tenure.Holder == Id && !tenure.IsVacant))
         {
             return false;
         }
 
-        SimTime upAt = crash.Permanent ? SimTime.Never : now + (crash.RepairAfter ?? SimDuration.Zero);
         tenure.OwnUpAt = SimTime.Max(tenure.OwnUpAt, upAt);
         return true;
     }

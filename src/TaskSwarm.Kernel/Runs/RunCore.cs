@@ -383,7 +383,7 @@ public sealed partial class RunCore
         {
             Simulation = Simulation,
             Outcome = outcome,
-            EndReason = interrupted ? "interrupted" : _ended ? _endReason : "end of the simulated time",
+            EndReason = interrupted ? "interrupted" : _ended ? _endReason : "end of the simulated time" + LostLeader(),
             Failure = _failure,
             Digest = Digest(),
             SimulatedTime = end,
@@ -411,6 +411,11 @@ public sealed partial class RunCore
 
         return true;
     }
+
+    /// <summary>Says why a run has had to wait for its end, if a leader has left it.</summary>
+    private string LostLeader() => Simulation.Agents.Index()
+        .Where(agent => agent.Item.IsLeader && World.HasLeft(new AgentId(agent.Index)))
+        .Select(static agent => $"; {agent.Item.Name} was lost, and nobody took over").FirstOrDefault("");
 
     private bool NothingLeft() => _regions.All(r => r.Earliest == SimTime.Never);
 

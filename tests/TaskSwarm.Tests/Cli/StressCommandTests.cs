@@ -59,9 +59,25 @@ public sealed class StressCommandTests : CommandLineTest
         string plot = Path.Combine(_folder, "loss.csv");
 
         Call(Shipped.Catalog, "stress", Write(), "--runs", "10", "--plot", plot).ShouldBe(0);
-        _out.ToString().ShouldContain("3 tasks fewer done");
+        _out.ToString().ShouldContain("3 more tasks not done");
         File.ReadAllLines(plot).Length.ShouldBeGreaterThanOrEqualTo(5);
         Call(Shipped.Catalog, "stress", Write(), "--runs", "10", "--strict").ShouldBe(1);
+    }
+
+    [Fact]
+    public void A_task_that_is_split_into_fewer_parts_is_not_lost()
+    {
+        string file = Path.Combine(_folder, "split.yaml");
+        File.WriteAllText(file, """
+            taskswarm: 1
+            kind: workflow
+            name: split
+            duration: 1h
+            units: [{ name: u, count: 4 }]
+            tasks: [{ name: read, work: 40 }, { name: map, work: 200, after: [read], divisible: { greatest: 4 } }]
+            """);
+
+        Call(Shipped.Catalog, "stress", file, "--runs", "12", "--strict").ShouldBe(0, _out.ToString());
     }
 
     [Fact]

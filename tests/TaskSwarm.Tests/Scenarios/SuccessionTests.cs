@@ -34,6 +34,7 @@ public sealed class SuccessionTests
         (RunResult run, string[] terms) = Run(Lost, "supervision: { succession: none }");
 
         terms.ShouldBeEmpty();
+        run.EndReason.ShouldEndWith("dispatcher was lost, and nobody took over");
         run.Metrics.Values["tasks.success.rate"].ShouldBe(2 / 6.0);
         run.Ledger.Undone(isOver: true).Select(undone => (undone.Key, undone.Count()))
             .ShouldBe([("never announced", 4)]);
@@ -51,6 +52,24 @@ public sealed class SuccessionTests
     [InlineData("squads: [{ name: office, agents: [dispatcher, b], supervision: { standby: c } }]", "2 c 280")]
     public void A_standby_comes_first_and_then_the_squad(string section, string term) =>
         Run(Lost, section).Terms.ShouldBe([term]);
+
+    [Fact]
+    public void A_leader_that_is_stopped_with_its_squad_is_succeeded_from_another() => Run(
+        "{ at: 250s, crash: a }",
+        "squads: [{ name: office, agents: [dispatcher, a], supervision: { policy: escalate }, "
+        + "onEscalation: { policy: stop } }]").Terms.ShouldBe(["2 b 280"]);
+
+    [Theory]
+    [InlineData("50min", 0)]
+    [InlineData("90min", 1)]
+    public void An_open_job_is_late_only_once_it_is_due(string duration, int late) => TextRuns.Run($$"""
+        taskswarm: 1
+        kind: manufacturing
+        name: open
+        duration: {{duration}}
+        machines: [{ name: saw }]
+        jobs: [{ name: door, due: 1h, operations: [{ on: saw, takes: 2h }] }]
+        """).Metrics.Values["jobs.late"].ShouldBe(late);
 
     [Fact]
     public void A_standby_that_is_down_is_passed_over() =>

@@ -37,8 +37,9 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         {
             lastOperation += job.Operations;
             bool isDone = ends.TryGetValue(lastOperation, out SimTime end);
-            long over = Math.Max(0, ((isDone ? end : metrics.At) - job.Due).Micros);
-            late += over > 0 || (!isDone && job.Due < SimTime.Never) ? 1 : 0;
+            SimTime until = isDone ? end : metrics.At;
+            long over = Math.Max(0, (until - job.Due).Micros);
+            late += crew.IsLate(lastOperation + 1 - job.Operations, job.Operations, job.Due, until) ? 1 : 0;
             (tardy, weighted) = (tardy + over, weighted + (over / 1e6 * job.Routing.Weight));
             if (isDone)
             {

@@ -48,7 +48,7 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
         _crew.Report(metrics);
         _splits.Report(metrics, _tasks);
         _lost.Report(metrics);
-        JobMetrics.Report(metrics, _jobs, _crew.Ends());
+        JobMetrics.Report(metrics, _jobs, _crew);
         _crew.ReportGap(metrics, _best);
     }
 
@@ -71,13 +71,14 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
 /// <summary>Metrics of the jobs that arrived during the run: in total and per phase.</summary>
 internal static class JobMetrics
 {
-    public static void Report(MetricSet metrics, IReadOnlyList<PlannedJob> jobs, Dictionary<int, SimTime> ends)
+    public static void Report(MetricSet metrics, IReadOnlyList<PlannedJob> jobs, CrewLog crew)
     {
         if (jobs.Count == 0)
         {
             return;
         }
 
+        Dictionary<int, SimTime> ends = crew.Ends();
         (PlannedJob Job, SimTime End)[] ended =
         [
             .. jobs.Select(job => (job, Enumerable.Range(job.FirstTask, job.Tasks)
@@ -93,7 +94,8 @@ internal static class JobMetrics
 
         if (jobs.Any(j => j.Due < SimTime.Never))
         {
-            metrics.Set("jobs.deadline.misses", ended.Count(j => j.End > j.Job.Due));
+            metrics.Set("jobs.deadline.misses", ended.Count(
+                j => crew.IsLate(j.Job.FirstTask, j.Job.Tasks, j.Job.Due, SimTime.Min(j.End, metrics.At))));
             metrics.Set("jobs.tardiness.seconds", ended.Sum(
                 j => Math.Max(0, SimTime.Min(j.End, metrics.At).Micros - j.Job.Due.Micros)) / 1e6);
         }
