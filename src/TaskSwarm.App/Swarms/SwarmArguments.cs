@@ -14,7 +14,7 @@ internal static class SwarmArguments
             args = ["run", .. args];
         }
 
-        return args is ["run" or "sweep" or "validate", .. var rest]
+        return args is ["run" or "sweep" or "stress" or "validate", .. var rest]
             && (rest is [] || rest[0].StartsWith('-')) && !rest.Any(word => word == scenario || IsScenarioFile(word))
             ? [args[0], scenario, .. rest]
             : args;
