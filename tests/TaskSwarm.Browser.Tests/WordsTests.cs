@@ -32,7 +32,7 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
         IPage page = await ShowAsync(run, "task=mViewer_ID0000058");
         await Expect(page.Locator(".conclusion strong")).ToHaveTextAsync("done");
 
-        page = await ShowAsync(Store.Run, "task=order-40");
+        page = await ShowAsync(Store.Run, "task=order-04");
         await Expect(page.Locator(".conclusion strong")).ToHaveTextAsync("done in time");
         await Expect(page.Locator(".story .entries")).ToContainTextAsync("taken back: van-1 stopped answering");
         (await page.Locator(".story").InnerTextAsync()).ShouldNotMatch(Jargon);

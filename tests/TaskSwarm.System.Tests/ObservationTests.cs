@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "e1cbf20c30b0b4659daa33c51a8681f1";
+    private const string CouriersDigest = "12c60ec5602ba8910344e37aad4e867e";
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 

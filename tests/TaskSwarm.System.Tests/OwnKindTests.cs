@@ -8,7 +8,7 @@ namespace TaskSwarm.System.Tests;
 public sealed class OwnKindTests : IDisposable
 {
     private const string Depot = "samples/Warehouse/depot.yaml";
-    private const string Digest = "abe72586e5c5e519ae933d7d89928107";
+    private const string Digest = "f1a3bee53d6fbfac77b445326569c4b3";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-own-").FullName;
 

@@ -4,7 +4,6 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stress;
@@ -74,7 +73,8 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
         string typed = parsed.GetResult(_file)!.Tokens[0].Value;
         var report = new StressReport(calm, result, trouble => ShellCommand.Run(
             typed, overrides with { Set = [.. overrides.Set, .. trouble.Settings] }, calm.Simulation.Seed));
-        terminal.Out.Write(parsed.GetValue(_format) == "json" ? report.Json() : report.Text());
+        terminal.Out.WriteLine(
+            parsed.GetValue(_format) == "json" ? report.Json() : string.Join(Environment.NewLine, report.Lines()));
         int written = plot is null
             ? ExitCode.Done
             : OutputFile.Report(

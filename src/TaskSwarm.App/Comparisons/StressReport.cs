@@ -1,4 +1,3 @@
-using System.Text;
 using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Hosting;
@@ -18,40 +17,38 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
 
     private string LateThing => calm.Metrics.Find("stops.late") is null ? "task" : "stop";
 
-    public string Text()
+    public IEnumerable<string> Lines()
     {
-        int harmful = result.Tried.Count(static trial => trial.Harm != default);
-        int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
-        var text = new StringBuilder();
+        string name = calm.Simulation.Name;
         if (result.Calm.Failure is string failure)
         {
-            text.AppendLine($"{calm.Simulation.Name} fails without any trouble: {failure}");
+            yield return $"{name} fails without any trouble: {failure}";
         }
 
-        text.AppendLine(
-            $"{calm.Simulation.Name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
-            + $"cost tasks and {Readable.Count(harmful - losing)} only time");
+        int harmful = result.Tried.Count(static trial => trial.Harm != default);
+        int losing = result.Tried.Count(static trial => trial.Harm is { Undone: > 0 } or { Fails: true });
+        yield return $"{name}: of {Readable.Of(result.Tried.Count, "trouble")}, {Readable.Count(losing)} "
+            + $"cost tasks and {Readable.Count(harmful - losing)} only time";
         if (result.Untried > 0)
         {
-            text.AppendLine($"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them");
+            yield return $"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them";
         }
 
         if (HasOwnLinks)
         {
-            text.AppendLine("  links that state their own loss or jitter have kept it");
+            yield return "  links that state their own loss or jitter have kept it";
         }
 
-        text.AppendLine(
-            $"  without trouble: {Readable.Count(result.Calm.Done)} of {Readable.Of(calm.Ledger.Count, "task")} done "
-            + $"in {Readable.Time(result.Calm.Seconds)}"
-            + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : ""));
+        yield return $"  without trouble: {Readable.Count(result.Calm.Done)} of "
+            + $"{Readable.Of(calm.Ledger.Count, "task")} done in {Readable.Time(result.Calm.Seconds)}"
+            + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : "");
         foreach (Trial trial in result.Worst)
         {
-            text.AppendLine().AppendLine(trial.Trouble.Text).Append("  ").AppendJoin(", ", CostOf(trial)).AppendLine()
-                .Append("  ").AppendLine(commandOf(trial.Trouble));
+            yield return "";
+            yield return trial.Trouble.Text;
+            yield return "  " + string.Join(", ", CostOf(trial));
+            yield return "  " + commandOf(trial.Trouble);
         }
-
-        return text.ToString();
     }
 
     public string Json() => RunJson.Text(new
@@ -72,7 +69,7 @@ internal sealed class StressReport(RunResult calm, StressResult result, Func<Tro
         hasOwnLinks = HasOwnLinks,
         worst = result.Worst.Select(Fields),
         tried = result.Tried.Select(Fields),
-    }) + Environment.NewLine;
+    });
 
     /// <summary>The tasks done over the loss of messages, from the scenario's own loss on.</summary>
     public RunPlot Plot()

@@ -55,7 +55,7 @@ public sealed partial class AgentCell
         SimTime soon = now + region.Run.Simulation.Network.Lookahead;
         if (Holder != Id && !succession.IsUp(Holder))
         {
-            SimTime since = SimTime.Min(region.World.DownSince(Holder), now);
+            var since = SimTime.Min(region.World.DownSince(Holder), now);
             string cause = $"its holder {region.Run.NameOf(Holder)} is down";
             return Vacate(region, now, cause, since, SimTime.Max(soon, since + patience));
         }

@@ -17,7 +17,9 @@ internal sealed class Succession(Simulation simulation, WorldView world)
     /// <summary>The role of a leader; null if nobody takes it over.</summary>
     public Role? RoleOf(AgentId leader) => simulation.Roles.GetValueOrDefault(leader);
 
-    public bool IsUp(AgentId agent) => !world.HasLeft(agent) && world.DownSince(agent) == SimTime.Never;
+    /// <summary>Whether an agent's own machine is up, as far as the supervisor knows.</summary>
+    public bool IsUp(AgentId agent) =>
+        !world.HasLeft(agent) && world.DownSince(agent) == SimTime.Never && world.Table.HolderOf(agent) == agent;
 
     public bool IsSilent(AgentId agent, SimTime from, SimTime until) =>
         _silences.Count > 0 && SilencesOf(agent, from, until).Any();
