@@ -1,4 +1,6 @@
 using System.Numerics;
+using TaskSwarm.Crews.Peers;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 
@@ -16,14 +18,47 @@ public static class CrewAgents
     internal static IReadOnlyList<AgentBlueprint> Of(CrewPlan plan)
     {
         var tasks = new CrewTasks(plan);
-        bool hasPlaces = plan.Whole.HasTravel && plan.Whole.Travel is null;
-        AgentBlueprint Worker(AllocationAgent agent, int index) =>
-            new(agent.Name, () => new WorkerAgent(new CrewMember(tasks, index)))
-            {
-                Body = hasPlaces ? Body.At(agent.Place) : null,
-            };
         var dispatcher = new AgentBlueprint(DispatcherName, () => new DispatcherAgent(tasks)) { IsLeader = true };
-        return [dispatcher, .. plan.Whole.Agents.Select(Worker)];
+        return [dispatcher, .. Members(plan, index => new WorkerAgent(new CrewMember(tasks, index)))];
+    }
+
+    private static IEnumerable<AgentBlueprint> Members(CrewPlan plan, Func<int, Agent> create)
+    {
+        bool hasPlaces = plan.Whole.HasTravel && plan.Whole.Travel is null;
+        return plan.Whole.Agents.Select((agent, index) => new AgentBlueprint(agent.Name, () => create(index))
+        {
+            Body = hasPlaces ? Body.At(agent.Place) : null,
+        });
+    }
+
+    private static Simulation? AssembleAround(ScenarioReading scenario, CrewPlan plan)
+    {
+        if (Objection(plan) is string reason)
+        {
+            scenario.RefuseStrategy(reason);
+            return null;
+        }
+
+        return scenario.Assemble(Of(plan));
+    }
+
+    private static Simulation? AssemblePeers(ScenarioReading scenario, CrewPlan plan)
+    {
+        if (CrewPeers.Objection(plan) is string reason)
+        {
+            scenario.RefusePeers(reason);
+            return null;
+        }
+
+        if (scenario.PeersOf(DispatcherId, [.. plan.Whole.Agents.Select(a => a.Name)], plan.ContractNet) is not { } all)
+        {
+            return null;
+        }
+
+        var peers = new CrewPeers(all, new CrewTasks(plan));
+        var world = new AgentBlueprint(DispatcherName, () => new PeerWorld(peers));
+        return scenario.AssemblePeers(
+            [world, .. Members(plan, index => new PeerAgent(new CrewWork(peers, index)))], DispatcherId);
     }
 
     internal static AgentId[] WorkersOf(CrewPlan plan) =>
@@ -46,14 +81,9 @@ public static class CrewAgents
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(plan);
         plan = plan.ForItsSize(scenario);
-        if (Objection(plan) is string reason)
-        {
-            scenario.RefuseStrategy(reason);
-            return null;
-        }
-
-        Simulation simulation = scenario.Assemble(Of(plan));
-        return simulation with
+        bool hasPeers = scenario.HasPeers;
+        Simulation? simulation = hasPeers ? AssemblePeers(scenario, plan) : AssembleAround(scenario, plan);
+        return simulation is null ? null : simulation with
         {
             Facts = new CrewFacts(plan),
             Scene = () => CrewScene.Of(plan),
@@ -63,7 +93,7 @@ public static class CrewAgents
                 return
                 [
                     readerOf(log, simulation.Faults), new CrewMonitor(log, simulation.Faults),
-                    new OptimumReader(log, simulation.Faults), .. ReadersOfProtocol(plan),
+                    new OptimumReader(log, simulation.Faults), .. hasPeers ? [] : ReadersOfProtocol(plan),
                 ];
             },
         };

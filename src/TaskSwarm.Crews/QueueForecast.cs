@@ -110,6 +110,14 @@ internal sealed class QueueForecast
         return best;
     }
 
+    /// <summary>The waiting tasks and their times, with another in its best place.</summary>
+    public IEnumerable<(QueuedTask Task, SimTime Start, SimTime End)> With(QueuedTask added)
+    {
+        int place = Cheapest(added).Index;
+        var queue = new QueueForecast(_begun, [.. Waiting.Take(place), added, .. Waiting.Skip(place)]);
+        return queue.Waiting.Zip(queue._times, static (task, times) => (task, times.Start, times.End));
+    }
+
     /// <summary>A task comes after coalitions, and after what ends before its inputs, which may depend on it.</summary>
     private int FirstPlaceFor(QueuedTask added)
     {

@@ -15,6 +15,20 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
 
     private readonly List<(int Agent, double Cost, double Time)> _bids = [];
 
+    /// <summary>Awards a task to the cheapest team, or to nobody; the member with the lowest number leads.</summary>
+    public static AwardDecision Decide(AllocationProblem problem, int task, IEnumerable<Bid> bids)
+    {
+        var offers = new TeamBids(problem, task);
+        foreach (Bid bid in bids)
+        {
+            offers.Add(CrewAgents.PlaceOf(bid.Bidder), bid.Cost);
+        }
+
+        return offers.Compose(out double cost)?.Select(CrewAgents.AgentOf).ToArray() is [var leader, .. var others]
+            ? AwardDecision.Award(new Bid(leader, cost), others)
+            : AwardDecision.Nobody;
+    }
+
     public void Add(int agent, double cost)
     {
         double own = problem.Objective.Cost * problem.Cost[agent, task];

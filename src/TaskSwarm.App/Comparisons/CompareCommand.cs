@@ -11,10 +11,13 @@ namespace TaskSwarm.App.Comparisons;
 internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string[]> _subjects = Options.Several(
-        "FILE|RUN", "A scenario file, with --strategies, or two or more stored runs");
+        "FILE|RUN", "A scenario file, with --strategies or --initiators, or two or more stored runs");
 
     private readonly Option<string?> _strategies = Options.Text(
         "--strategies", "a,b,c", $"Strategies to compare (see '{CommandLine.Program} kinds')");
+
+    private readonly Option<string?> _initiators = Options.Text(
+        "--initiators", "a,b,c", "Forms to compare under the same faults: centre, succession, peers");
 
     private readonly StoreOption _store = new(terminal, catalog);
 
@@ -26,31 +29,56 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         "compare", "Compare strategies or stored runs",
         "compare city-couriers --strategies contract-net,iterated-contract-net",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
+        "compare two-valleys --initiators centre,succession,peers",
         "compare k7f2 p3ab")
     {
-        _subjects, _strategies, _set, _store, _common.All,
+        _subjects, _strategies, _initiators, _set, _store, _common.All,
     }.Does(Compare);
 
     private int Compare(ParseResult parsed)
     {
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = parsed.GetRequiredValue(_subjects);
-        if (parsed.GetValue(_strategies) is not string strategies)
+        (string[] strategies, string[] initiators) = (Names(parsed, _strategies), Names(parsed, _initiators));
+        if (parsed.GetValue(_strategies) is null && initiators.Length == 0)
         {
             return subjects.Length > 1
                 ? _store.Use(parsed, archive => session.Show(StoredComparison.Of(
                     archive, [.. subjects.Select(id => archive.FindAsync(id).GetAwaiter().GetResult())],
                     _common.Metrics(parsed))))
-                : throw new UsageException("compare: expected --strategies with a scenario, or two or more runs");
+                : throw new UsageException(
+                    "compare: expected --strategies or --initiators with a scenario, or two or more runs");
         }
 
-        return subjects is not [string file]
-            ? throw new UsageException("--strategies: expected one scenario; to compare stored runs, omit this option")
-            : session.Make(file, "strategy",
-            [
-                .. strategies.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-                    .Distinct().Select(name => new ComparisonColumn(
-                        name, new ScenarioOverrides { Set = parsed.GetValue(_set) ?? [], Strategy = name })),
-            ]);
+        if (subjects is not [string file])
+        {
+            throw new UsageException($"{(initiators.Length > 0 ? _initiators : _strategies).Name}: expected one "
+                + "scenario; to compare stored runs, omit this option");
+        }
+
+        string[] set = parsed.GetValue(_set) ?? [];
+        return session.Make(file, "strategy",
+        [
+            .. from initiator in initiators.DefaultIfEmpty()
+               from strategy in initiator is null ? strategies : strategies.DefaultIfEmpty()
+               select new ComparisonColumn(
+                   $"{initiator} {strategy}".Trim(),
+                   new ScenarioOverrides { Set = [.. set, .. SettingsOf(initiator)], Strategy = strategy }),
+        ]);
     }
+
+    private static string[] Names(ParseResult parsed, Option<string?> option) =>
+    [
+        .. (parsed.GetValue(option) ?? "")
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Distinct(),
+    ];
+
+    private static string[] SettingsOf(string? initiator) => initiator switch
+    {
+        null => [],
+        "centre" => ["allocation.initiator=centre", "supervision.succession=none"],
+        "succession" => ["allocation.initiator=centre", "supervision.succession=auto"],
+        "peers" => ["allocation.initiator=peers"],
+        _ => throw new UsageException($"--initiators: found \"{initiator}\", expected centre, succession or peers"),
+    };
 }

@@ -119,20 +119,14 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
             return null;
         }
 
-        TeamBids offers = new(Plan.Whole, Tasks.WholeOf(task));
-        foreach (Bid bid in bids)
+        AwardDecision decision = TeamBids.Decide(Plan.Whole, Tasks.WholeOf(task), bids);
+        if (decision.Winner is Bid leader)
         {
-            offers.Add(PlaceOf(bid.Bidder), bid.Cost);
+            _queues.Append(context.Now, task, [PlaceOf(leader.Bidder), .. decision.Team!.Select(PlaceOf)]);
+            Note(AllocationChange.Awarded);
         }
 
-        if (offers.Compose(out double cost) is not { } team)
-        {
-            return AwardDecision.Nobody;
-        }
-
-        _queues.Append(context.Now, task, team);
-        Note(AllocationChange.Awarded);
-        return AwardDecision.Award(new Bid(AgentOf(team[0]), cost), [.. team.Skip(1).Select(AgentOf)]);
+        return decision;
     }
 
     public void OnPutOff(AgentContext context, TaskSpec spec, Reason reason)

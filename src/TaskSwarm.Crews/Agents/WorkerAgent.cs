@@ -38,6 +38,12 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     public CrewMember Member { get; }
 
+    public ContractNetParticipant Participant => _participant;
+
+    public bool IsBroken => _upkeep.IsBroken;
+
+    public bool IsIdle => _queue.Jobs.Count + _queue.Parts.Count == 0;
+
     public override void OnStart(AgentContext context)
     {
         _participant.Register(context, DispatcherId);
@@ -149,6 +155,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     public SimTime ExpectedAt(CrewTerms terms, SimTime now) => _supplies.ExpectedAt(terms, now);
 
+    public Kernel.World.Vec3 PositionAt(SimTime at) => _journey.Leg.PositionAt(at);
+
+    public void Reorder(IEnumerable<(int Task, QueuePosition Order)> orders) => _queue.Reorder(orders);
+
     public AgentForecast Forecast(AgentContext context) => ForecastQueue(context).Whole;
 
     public AgentDescription Describe(AgentContext context)
@@ -241,7 +251,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
         return false;
     }
 
-    private QueueForecast ForecastQueue(AgentContext context) =>
+    public QueueForecast ForecastQueue(AgentContext context) =>
         _queue.Forecast(context.Now, context.SpeedFactor, _journey, _supplies);
 
     private void Handle(AgentContext context, AgentId sender, IMessage message)

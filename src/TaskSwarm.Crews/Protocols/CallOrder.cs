@@ -8,15 +8,13 @@ namespace TaskSwarm.Crews.Protocols;
 internal sealed class CallOrder
 {
     private readonly CrewState _crew;
-    private readonly bool _isShortestFirst;
 
     /// <summary>All tasks that can be called for, and some that could be when they last moved.</summary>
     private readonly SortedSet<int> _candidates;
 
     public CallOrder(CrewState crew)
     {
-        AllocationObjective weights = crew.Plan.Whole.Objective;
-        (_crew, _isShortestFirst) = (crew, crew.Plan.ImprovesQueues && weights.Response > weights.Makespan);
+        _crew = crew;
         _candidates = new SortedSet<int>(crew.In(TaskPhase.Open), Comparer<int>.Create(Compare));
         crew.Follow(OnMoved);
     }
@@ -46,13 +44,15 @@ internal sealed class CallOrder
         ? [task]
         : _crew.SuccessorsOf(task).Where(successor => _crew[successor].Phase == TaskPhase.Open));
 
-    private int Compare(int task, int other) => KeyOf(task).CompareTo(KeyOf(other));
+    private int Compare(int task, int other) => KeyOf(_crew.Tasks, task).CompareTo(KeyOf(_crew.Tasks, other));
 
-    private (int Priority, double Due, double Rank, int Task) KeyOf(int task)
+    /// <summary>Sorts tasks into this order.</summary>
+    public static (int Priority, double Due, double Rank, int Task) KeyOf(CrewTasks tasks, int task)
     {
-        CrewObjective objective = _crew.Tasks.Objective;
+        (CrewObjective objective, AllocationObjective weights) = (tasks.Objective, tasks.Plan.Whole.Objective);
+        bool isShortestFirst = weights.Response > weights.Makespan && tasks.Plan.ImprovesQueues;
         return (
-            -_crew.Tasks[task].Priority, _crew.Plan.Whole.Objective.Tardiness > 0 ? objective.DueOf(task) : 0,
-            _isShortestFirst ? objective.RankOf(task) : -objective.RankOf(task), task);
+            -tasks[task].Priority, weights.Tardiness > 0 ? objective.DueOf(task) : 0,
+            isShortestFirst ? objective.RankOf(task) : -objective.RankOf(task), task);
     }
 }

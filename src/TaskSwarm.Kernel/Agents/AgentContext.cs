@@ -113,6 +113,17 @@ public sealed class AgentContext
     /// <param name="reason">Display text.</param>
     public void FinishRun(string reason) => Acting.Finish(reason);
 
+    /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
+    internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
+
+    /// <summary>Records for readers a message that the agent has passed to itself without the network.</summary>
+    internal void RecordOwn(IMessage message, bool isSent) =>
+        Acting.RecordMessage(Acting.Reacting, isSent, Self, message);
+
+    /// <summary>Whether another agent is within the range of the link to it.</summary>
+    internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
+        new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
+
     /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
     internal bool IsA<TAgent>(AgentId agent) => Reading.Run.CellAt(agent).Agent is TAgent;
 

@@ -105,6 +105,24 @@ public sealed partial class RegionCore
         NextOutgoing().Set(to, message, SimTime.Never, _reacting.Sequence++);
     }
 
+    internal void Intercept(AgentId to, Queue<IMessage> taken)
+    {
+        int kept = 0;
+        foreach (Outgoing outgoing in _outgoing.AsSpan(0, _outgoingCount))
+        {
+            if (outgoing.To == to && outgoing.DueAt == SimTime.Never)
+            {
+                taken.Enqueue(outgoing.Payload);
+            }
+            else
+            {
+                _outgoing[kept++] = outgoing;
+            }
+        }
+
+        _outgoingCount = kept;
+    }
+
     internal TimerId Schedule(SimDuration delay, IMessage tag)
     {
         if (delay.Micros <= 0)
@@ -259,7 +277,9 @@ public sealed partial class RegionCore
 
     private void CommitOverLink(AgentCell cell, in Outgoing message, int size)
     {
-        if (Transmit(cell, message.To, size) is not SimTime at || cell.IsSilent)
+        // What a silent peer does still happens in its world.
+        if (Transmit(cell, message.To, size) is not SimTime at
+            || (cell.IsSilent && message.To != _run.Simulation.PeerWorld))
         {
             _outbox.Traffic.Lost++;
         }

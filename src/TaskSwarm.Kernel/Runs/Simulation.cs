@@ -63,6 +63,9 @@ public sealed record Simulation
     /// <summary>The roles of the leaders that are succeeded.</summary>
     internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
 
+    /// <summary>The agent in the leader's place if the others are peers; null if they are not.</summary>
+    internal AgentId? PeerWorld { get; init; }
+
     /// <summary>What the strategy minimises, in words for the summary; null if the kind does not say.</summary>
     internal string? Objective { get; init; }
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
@@ -44,6 +45,11 @@ public sealed class TaskLedger : IRunMonitor
 
     /// <summary>Forbidden state transitions. Empty in a correct run.</summary>
     public IReadOnlyList<Violation> Violations => _violations;
+
+    /// <summary>Whether initiators that do not hear each other may award a task at the same time, or after its end.
+    /// It must still be announced once and end once.</summary>
+    [Transient]
+    internal bool HasRivalInitiators { get; init; }
 
     /// <summary>A task's record, or null.</summary>
     public TaskRecord? Find(TaskId task) => _tasks.GetValueOrDefault(task.Number);
@@ -109,7 +115,7 @@ public sealed class TaskLedger : IRunMonitor
             {
                 _overtaken++;
             }
-            else
+            else if (!HasRivalInitiators || taskEvent is not (TaskAwarded or TaskReannounced))
             {
                 Forbid(record, task, taskEvent);
             }
@@ -146,11 +152,16 @@ public sealed class TaskLedger : IRunMonitor
         SimTime at = record.Time;
         switch (step)
         {
-            case TaskAwarded awarded when task.State != TaskState.Started && awarded.Attempt == task.Attempts + 1:
+            case TaskAwarded awarded when HasRivalInitiators
+                ? awarded.Attempt <= task.Attempts + 1
+                : task.State != TaskState.Started && awarded.Attempt == task.Attempts + 1:
                 task.State = TaskState.Awarded;
-                task.Attempts = awarded.Attempt;
+                task.Attempts++;
                 task.Holder = awarded.Winner;
                 task.FirstAwardAt = SimTime.Min(task.FirstAwardAt, at);
+                break;
+            case TaskStarted started when HasRivalInitiators && started.Attempt <= task.Attempts:
+                (task.State, task.Holder, task.StartedAt) = (TaskState.Started, record.Agent, at);
                 break;
             case TaskStarted started when started.Attempt < task.Attempts || task.State == TaskState.Announced:
                 _overtaken++;

@@ -107,6 +107,11 @@ public sealed class NetworkModel
         return departure + link.Latency + new SimDuration(jitter);
     }
 
+    /// <summary>Whether the range of its link lets a message between two agents pass.</summary>
+    internal bool IsInRange(in Crossing crossing, WorldView world) =>
+        Link(crossing.SenderGroup, crossing.ReceiverGroup).Range is var range
+        && (range <= 0 || InRange(crossing, range, world));
+
     private static bool InRange(in Crossing crossing, double range, WorldView world)
     {
         if (!world.HasBody(crossing.Sender) || !world.HasBody(crossing.Receiver))

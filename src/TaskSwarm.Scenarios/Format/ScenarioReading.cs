@@ -42,7 +42,7 @@ public sealed class ScenarioReading<TSections> : ScenarioReading
 }
 
 /// <summary>The part of a scenario that is common to all kinds.</summary>
-public abstract class ScenarioReading
+public abstract partial class ScenarioReading
 {
     private readonly CommonSections _common;
     private readonly AllocationSection _allocation;
@@ -92,7 +92,7 @@ public abstract class ScenarioReading
     /// <returns>The settings, which <see cref="Allocation"/> has from now on.</returns>
     public AllocationSettings ForFleet(int agents, int directoryAbove, int? first = null)
     {
-        if (_allocation.Directory.IsAutomatic && IsByAwardRule && agents > directoryAbove)
+        if (_allocation.Directory.IsAutomatic && IsByAwardRule && !HasPeers && agents > directoryAbove)
         {
             DirectoryOptions directory =
                 first is { } count ? new DirectoryOptions { First = count } : new DirectoryOptions();
@@ -228,6 +228,16 @@ public abstract class ScenarioReading
     /// <param name="agents">The agents. Squads set by the kind must be declared in the file.</param>
     /// <returns>The simulation; not usable if problems were reported.</returns>
     public Simulation Assemble(IReadOnlyList<AgentBlueprint> agents)
+    {
+        if (HasPeers)
+        {
+            RefusePeers($"scenarios of the kind {_context.Kind.Name} have no form without a centre");
+        }
+
+        return Combine(agents);
+    }
+
+    private Simulation Combine(IReadOnlyList<AgentBlueprint> agents)
     {
         if (agents.Count > ScenarioLimits.Agents)
         {

@@ -1,7 +1,9 @@
 using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.FormationFlight.Peers;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Import;
 
@@ -13,6 +15,8 @@ namespace TaskSwarm.FormationFlight;
 /// </summary>
 public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
 {
+    private const string GroundName = "ground";
+
     /// <inheritdoc/>
     public string Name => "formation-flight";
 
@@ -96,33 +100,63 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             return null;
         }
 
+        bool hasStation = !scenario.HasPeers;
+        Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
+        return simulation is null ? null : simulation with
+        {
+            CreateReaders = () => [new FlightReader(plan)],
+            Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },
+        };
+    }
+
+    private static Simulation AssembleAround(ScenarioReading scenario, FlightPlan plan)
+    {
         // The station knows where every drone is, so a directory could only name worse ones.
         ContractNetOptions options = plan.Call == SlotCall.All && plan.Legs.All(leg => leg is FormationLeg)
             ? scenario.Allocation.ContractNet
             : scenario.Allocation.ContractNet with { Directory = null };
-        var agents = plan.Pads.Select((pad, i) => new AgentBlueprint(
-            FlightPlan.NameOf(i, plan.Pads.Count), () => new DroneAgent(plan, options, i))
-        {
-            Body = Body.At(pad),
-        }).ToList();
+        List<AgentBlueprint> agents = DronesOf(plan, number => new DroneAgent(plan, options, number));
         if (plan.Ground != AgentId.None)
         {
-            agents.Add(new AgentBlueprint("ground", GroundOf(scenario, plan, options))
+            agents.Add(new AgentBlueprint(GroundName, GroundOf(scenario, plan, options))
             {
                 Body = Body.At(plan.Station),
                 IsLeader = plan.Control.WithoutStation == WithoutStation.GoOn,
             });
         }
 
+        // A directory that is not asked is not reported.
         Simulation simulation = scenario.Assemble(agents);
-        return simulation with
-        {
-            // A directory that is not asked is not reported.
-            CreateMonitors = options.Directory is null ? StandardMonitors.Create : simulation.CreateMonitors,
-            CreateReaders = () => [new FlightReader(plan)],
-            Scene = () => FlightScene.Of(plan),
-        };
+        return options.Directory is null ? simulation with { CreateMonitors = StandardMonitors.Create } : simulation;
     }
+
+    private static Simulation? AssemblePeers(ScenarioReading scenario, FlightPlan plan)
+    {
+        if (!SearchPeers.CanFly(plan))
+        {
+            scenario.RefusePeers("drones are peers in a search only, not in formations, shows or flocks");
+            return null;
+        }
+
+        string[] names = [.. plan.Drones.Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count))];
+        if (scenario.PeersOf(plan.Ground, names, scenario.Allocation.ContractNet) is not { } settings)
+        {
+            return null;
+        }
+
+        var peers = new SearchPeers(settings, plan);
+        var world = new AgentBlueprint(GroundName, () => new SearchWorld(peers));
+        return scenario.AssemblePeers(
+            [.. DronesOf(plan, number => new PeerAgent(new DroneWork(peers, number))), world], plan.Ground);
+    }
+
+    private static List<AgentBlueprint> DronesOf(FlightPlan plan, Func<int, Agent> create) =>
+    [
+        .. plan.Pads.Select((pad, i) => new AgentBlueprint(FlightPlan.NameOf(i, plan.Pads.Count), () => create(i))
+        {
+            Body = Body.At(pad),
+        }),
+    ];
 
     /// <summary>The strategy's ground station: other strategies and the contract net of a small fleet decide in
     /// batches, the other contract nets call by call.</summary>

@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.Logistics;
@@ -144,9 +146,12 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
-        scenario.ObjectiveText = ObjectiveOf(plan, scenario.IsByAwardRule);
+        scenario.ObjectiveText = ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
         var background = Background.Read(scenario, scenario.Sections.Background);
-        return scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan))) with
+        Simulation? simulation = scenario.HasPeers
+            ? AssemblePeers(scenario, plan)
+            : scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan)));
+        return simulation is null ? null : simulation with
         {
             Facts = new FleetFacts(plan),
             CreateReaders = () =>
@@ -237,9 +242,23 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     private static List<AgentBlueprint> AgentsOf(FleetPlan plan, Func<FleetDispatcher> dispatcher) =>
     [
         new(FleetDirectory.DispatcherName, dispatcher) { Body = Body.At(plan.Fleet[0].Depot), IsLeader = true },
-        .. plan.Fleet.Select((vehicle, index) => new AgentBlueprint(vehicle.Name, () => new VehicleAgent(plan, index))
-        {
-            Body = Body.At(vehicle.Depot),
-        }),
+        .. VehiclesOf(plan, index => new VehicleAgent(plan, index)),
     ];
+
+    private static IEnumerable<AgentBlueprint> VehiclesOf(FleetPlan plan, Func<int, Agent> create) => plan.Fleet.Select(
+        (vehicle, index) => new AgentBlueprint(vehicle.Name, () => create(index)) { Body = Body.At(vehicle.Depot) });
+
+    private static Simulation? AssemblePeers(ScenarioReading scenario, FleetPlan plan)
+    {
+        AgentId centre = FleetDirectory.Dispatcher;
+        if (scenario.PeersOf(centre, [.. plan.Fleet.Select(v => v.Name)], plan.ContractNet) is not { } settings)
+        {
+            return null;
+        }
+
+        var peers = new FleetPeers(settings, plan);
+        var world = new AgentBlueprint(FleetDirectory.DispatcherName, () => new PeerWorld(peers));
+        return scenario.AssemblePeers(
+            [world, .. VehiclesOf(plan, index => new PeerAgent(new VehicleWork(peers, index)))], centre);
+    }
 }

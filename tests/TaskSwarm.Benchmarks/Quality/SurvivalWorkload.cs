@@ -1,46 +1,54 @@
 using TaskSwarm.Regret;
-using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Benchmarks.Quality;
 
-/// <summary>What is done when the leader is lost, or a quarter of all messages: on the random scenarios of the table of
-/// regret, or on scenario files.</summary>
+/// <summary>What is done when the leader is lost, or another agent, or a quarter of all messages: on the random
+/// scenarios of the table of regret, or on scenario files.</summary>
 internal static class SurvivalWorkload
 {
     public const string Name = "survival";
 
     /// <summary>Prints the table, and on the standard error each run that falls short.</summary>
-    /// <param name="option">The values of <c>--kind</c>, and of <c>--scenario</c>: files, separated by commas.</param>
-    /// <param name="number">The values of <c>--count</c> and <c>--instants</c>, or their defaults.</param>
+    /// <param name="option">The values of <c>--kind</c>, <c>--scenario</c> and <c>--set</c>, separated by commas.
+    /// </param>
+    /// <param name="number">The values of <c>--count</c>, <c>--instants</c> and <c>--agents</c> (how many are lost at
+    /// each instant), or their defaults.</param>
     /// <returns>0 if no run falls short; else 1.</returns>
     public static int Run(Func<string, string?> option, Func<string, int, int> number)
     {
-        int instants = number("--instants", 10);
+        (int instants, int agents) = (number("--instants", 10), number("--agents", 1));
         Console.WriteLine(
-            "| scenarios | leader lost: runs with 95 % done | least done | 25 % of messages lost: runs with 95 % done "
-            + "in twice the time | least done | longest |");
-        Console.WriteLine("|---|---:|---:|---:|---:|---:|");
+            "| scenarios | leader lost: runs with 95 % done | least done | another agent lost | least done | "
+            + "25 % of messages lost: runs with 95 % done in twice the time | least done | longest |");
+        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|");
         int shortRuns = 0;
-        foreach ((string name, Func<Survival>[] scenarios) in Groups(option, number("--count", 40)))
+        foreach ((string name, Func<Survival?>[] scenarios) in Groups(option, number("--count", 40)))
         {
-            var outcomes = scenarios.AsParallel().AsOrdered().Select(make => make()).Where(each => each.HasTasks)
-                .Select(each => (Leaderless: each.WithoutLeader(instants).ToArray(), Lossy: each.WithLoss())).ToList();
-            Ordeal[] leaderless = [.. outcomes.SelectMany(outcome => outcome.Leaderless)];
-            Ordeal[] lossy = [.. outcomes.Select(outcome => outcome.Lossy)];
-            if (lossy.Length > 0)
+            Outcome[] outcomes =
+            [
+                .. scenarios.AsParallel().AsOrdered().Select((make, index) => make() is { } each
+                    ? new Outcome(
+                        index + 1, [.. each.WithoutLeader(instants)], [.. each.WithoutWorkers(instants, agents)],
+                        each.WithLoss())
+                    : null).OfType<Outcome>(),
+            ];
+            if (outcomes.Length > 0)
             {
                 Console.WriteLine(
-                    $"| {name} | {Cells(leaderless, IsDone)} | {Cells(lossy, IsDoneInTime)} | "
-                    + Invariant($"{lossy.Max(ordeal => ordeal.Time):0.00} x |"));
+                    $"| {name} | {Cells(outcomes.SelectMany(outcome => outcome.Leader), IsDone)} | "
+                    + $"{Cells(outcomes.SelectMany(outcome => outcome.Workers), IsDone)} | "
+                    + $"{Cells(outcomes.Select(outcome => outcome.Loss), IsDoneInTime)} | "
+                    + Invariant($"{outcomes.Max(outcome => outcome.Loss.Time):0.00} x |"));
             }
 
-            foreach ((int index, (Ordeal[] without, Ordeal loss)) in outcomes.Index())
+            foreach ((int seed, Ordeal[] leader, Ordeal[] workers, Ordeal loss) in outcomes)
             {
-                foreach (Ordeal ordeal in without.Where(o => !IsDone(o)).Concat(IsDoneInTime(loss) ? [] : [loss]))
+                foreach (Ordeal ordeal in
+                    leader.Concat(workers).Where(each => !IsDone(each)).Concat(IsDoneInTime(loss) ? [] : [loss]))
                 {
                     shortRuns++;
-                    Console.Error.WriteLine($"{name} {index + 1}: {ordeal}");
+                    Console.Error.WriteLine($"{name} {seed}: {ordeal}");
                 }
             }
         }
@@ -52,20 +60,24 @@ internal static class SurvivalWorkload
 
     private static bool IsDoneInTime(Ordeal ordeal) => IsDone(ordeal) && ordeal.Time <= Survival.Slowest;
 
-    private static string Cells(Ordeal[] ordeals, Func<Ordeal, bool> holds) => ordeals.Length == 0
-        ? "no leader | "
-        : Invariant($"{ordeals.Count(holds)} of {ordeals.Length} | {ordeals.Min(ordeal => ordeal.Done):0 %}");
+    private static string Cells(IEnumerable<Ordeal> ordeals, Func<Ordeal, bool> holds) =>
+        ordeals.ToArray() is [_, ..] all
+            ? Invariant($"{all.Count(holds)} of {all.Length} | {all.Min(ordeal => ordeal.Done):0 %}")
+            : "none | ";
 
-    private static IEnumerable<(string Name, Func<Survival>[] Scenarios)> Groups(
+    private static IEnumerable<(string Name, Func<Survival?>[] Scenarios)> Groups(
         Func<string, string?> option, int count)
     {
-        string[]? kinds = option("--kind")?.Split(',');
+        (string[]? kinds, string[] set) = (option("--kind")?.Split(','), option("--set")?.Split(',') ?? []);
         return option("--scenario")?.Split(',').Select(file => (Path.GetFileNameWithoutExtension(file), Files(file)))
             ?? RegretKind.All.Where(kind => kinds?.Contains(kind.Name) ?? kind.HasGoal).Select(kind => (
                 kind.Name,
-                Enumerable.Range(1, count).Select(seed => (Func<Survival>)(() => Survival.Of(kind, seed))).ToArray()));
+                Enumerable.Range(1, count).Select(seed => (Func<Survival?>)(() => Survival.Of(kind, seed, set)))
+                    .ToArray()));
 
-        static Func<Survival>[] Files(string file) =>
-            [() => new Survival((ScenarioOverrides overrides) => Shipped.Loader.LoadFile(file, overrides))];
+        Func<Survival?>[] Files(string file) =>
+            [() => Survival.Of(overrides => Shipped.Loader.LoadFile(file, overrides), set)];
     }
+
+    private sealed record Outcome(int Seed, Ordeal[] Leader, Ordeal[] Workers, Ordeal Loss);
 }

@@ -281,7 +281,7 @@ public sealed class SuccessionTests
     [MemberData(nameof(Kinds))]
     public void Each_kind_does_its_tasks_without_its_leader_and_with_a_quarter_of_the_messages_lost(string name)
     {
-        var survival = Survival.Of(RegretKind.All.Single(kind => kind.Name == name), seed: 4);
+        Survival survival = Survival.Of(RegretKind.All.Single(kind => kind.Name == name), seed: 4)!;
 
         survival.WithoutLeader(instants: 2).Append(survival.WithLoss())
             .ShouldAllBe(ordeal => ordeal.Done >= Survival.Enough);

@@ -31,7 +31,11 @@ internal sealed class Accrual(ContractNetOptions options)
     /// <summary>The grace of an agent whose own gaps are like those of all.</summary>
     public SimDuration CommonGrace => GraceAt(_common.Loss);
 
-    public void Hear(AgentId agent, ParticipantHeartbeat heartbeat)
+    /// <summary>With a directory, idle agents beat rarely.</summary>
+    public void Hear(AgentId agent, ParticipantHeartbeat heartbeat) =>
+        Hear(agent, heartbeat.SentAt, heartbeat.UpSince, options.Directory is null || heartbeat.Held.Count > 0);
+
+    public void Hear(AgentId agent, SimTime sentAt, SimTime upSince, bool isBeating)
     {
         if (!options.IsAccrual)
         {
@@ -39,22 +43,21 @@ internal sealed class Accrual(ContractNetOptions options)
         }
 
         ref Peer peer = ref CollectionsMarshal.GetValueRefOrAddDefault(_peers, agent.Index, out _);
-        if (heartbeat.SentAt < peer.SentAt)
+        if (sentAt < peer.SentAt)
         {
             return;
         }
 
         // A longer gap was an outage, which says nothing about the next heartbeats.
-        SimDuration gap = heartbeat.SentAt - peer.SentAt;
-        if (peer.IsBeating && heartbeat.UpSince <= peer.SentAt && gap <= options.Lease + GraceAt(LossOf(peer)))
+        SimDuration gap = sentAt - peer.SentAt;
+        if (peer.IsBeating && upSince <= peer.SentAt && gap <= options.Lease + GraceAt(LossOf(peer)))
         {
             bool isLong = gap >= options.Heartbeat * 2;
             peer.Own = peer.Own.With(isLong, OwnMemory);
             _common = _common.With(isLong, CommonMemory);
         }
 
-        // With a directory, idle agents beat rarely.
-        (peer.SentAt, peer.IsBeating) = (heartbeat.SentAt, options.Directory is null || heartbeat.Held.Count > 0);
+        (peer.SentAt, peer.IsBeating) = (sentAt, isBeating);
     }
 
     /// <summary>When the latest heartbeat that has arrived was sent.</summary>

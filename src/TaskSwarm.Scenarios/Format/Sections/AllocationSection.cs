@@ -8,6 +8,10 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 [Section("the allocation")]
 internal sealed record AllocationSection(
     [Field("task allocation strategy")] Located<string> Strategy,
+    [Field(
+        "who calls for bids: a centre, such as the dispatcher, or the peers themselves (crews, vehicles, searches)",
+        Default = "centre")]
+    Located<InitiatorChoice> Initiator,
     [Field("timeout for bids", Above = "0s", Default = "500ms")] Located<SimDuration> ReplyWithin,
     [Field("heartbeat interval of agents that hold tasks (default: 1s; longer for long work)", Above = "0s")]
     SimDuration? Heartbeat,
@@ -51,6 +55,8 @@ internal sealed record AllocationSection(
         Default = 0)]
     int Window)
 {
+    public bool HasPeers => Initiator.Value == InitiatorChoice.Peers;
+
     /// <summary>The shape of the section for a kind.</summary>
     public static Shape<AllocationSection> ShapedFor(IScenarioKind kind, StrategyCatalog strategies)
     {
@@ -97,7 +103,7 @@ internal sealed record AllocationSection(
             KeepsPossibleTasks = MaxReannouncements is null,
 
             // Other strategies need the bids, loads or heartbeats of all agents.
-            Directory = strategy.Family == StrategyFamily.ContractNet ? Directory.Options : null,
+            Directory = strategy.Family == StrategyFamily.ContractNet && !HasPeers ? Directory.Options : null,
         })
     {
         Thinking = Thinking,
@@ -130,6 +136,16 @@ internal sealed record AllocationSection(
                     : $"{rule.Value} is a variant of another strategy"));
         }
     }
+}
+
+/// <summary>The values of <c>allocation.initiator</c>.</summary>
+internal enum InitiatorChoice
+{
+    /// <summary>A leader announces and awards all tasks.</summary>
+    Centre,
+
+    /// <summary>The workers do so among themselves.</summary>
+    Peers,
 }
 
 /// <summary>The value of <c>allocation.directory</c>.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 
@@ -33,7 +34,21 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         _contracts = new ContractNetParticipant(options, this);
     }
 
+    public ContractNetParticipant Participant => _contracts;
+
+    /// <summary>Where it takes itself to be.</summary>
+    public Vec3 Position => _body.Estimate.Position;
+
+    public bool IsAirborne => _body.IsAirborne;
+
+    public bool HasWithdrawn => _withdrawal != Withdrawal.None;
+
+    /// <inheritdoc cref="Searcher.Found"/>
+    public ImmutableArray<int> Found => _pilot.Search.Found;
+
     private bool HasGround => _plan.Ground != AgentId.None;
+
+    private Withdrawal Shortage => EnergyBudget.IsTooWindy(_plan) ? Withdrawal.Wind : Withdrawal.Battery;
 
     private Vec3 Pad => _plan.Pads[_number];
 
@@ -105,30 +120,39 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         }
     }
 
+    /// <summary>The station calls the nearest drones, so one that could not get home from that task has no other.
+    /// </summary>
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
+    {
+        BidDecision bid = Quote(context, call.Task, isLanding: false);
+        if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range)
+        {
+            Withdraw(context, Shortage);
+        }
+
+        return bid;
+    }
+
+    /// <summary>Its answer to a call, without consequences. A landing needs no energy for the way home.</summary>
+    public BidDecision Quote(AgentContext context, TaskSpec task, bool isLanding)
     {
         if (_contracts.Held.Count > 0)
         {
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
-        Vec3 position = _body.Estimate.Position;
-        double needed = EnergyBudget.ForTask(_plan, call.Task, position, Pad, _pilot.Flown(context.Now));
-        if (_withdrawal == Withdrawal.None && !_plan.Ideal && _body.State.EnergyJoules < needed)
-        {
-            Withdraw(context, EnergyBudget.IsTooWindy(_plan) ? Withdrawal.Wind : Withdrawal.Battery);
-        }
-
-        if (_withdrawal != Withdrawal.None)
+        if (HasWithdrawn || (!isLanding && !_plan.Ideal
+            && _body.State.EnergyJoules < EnergyBudget.ForTask(_plan, task, Position, Pad, _pilot.Flown(context.Now))))
         {
             return BidDecision.Refuse(
-                _withdrawal.Text(), new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
+                (HasWithdrawn ? _withdrawal : Shortage).Text(),
+                new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
         }
 
-        Vec3 nearest = call.Task.Locations.MinBy(position.DistanceTo);
+        Vec3 nearest = task.Locations.MinBy(Position.DistanceTo);
         return BidDecision.Propose(
-            BidCost.Of(_plan.Control.Bid, _plan.Model, position, nearest),
-            new BidTerms { Metres = position.DistanceTo(nearest) });
+            BidCost.Of(_plan.Control.Bid, _plan.Model, Position, nearest),
+            new BidTerms { Metres = Position.DistanceTo(nearest) });
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)
@@ -235,7 +259,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         bool isLow = joules < EnergyBudget.ForHome(_plan, position, _plan.IsFlock ? position : Pad);
         if (isTooWindy || (isLow && !_pilot.IsLanding))
         {
-            Withdraw(context, isTooWindy ? Withdrawal.Wind : Withdrawal.Battery);
+            Withdraw(context, Shortage);
         }
 
         _isEmergency |= isTooWindy

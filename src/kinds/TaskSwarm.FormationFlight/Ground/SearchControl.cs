@@ -24,11 +24,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     {
         (_leg, _idleSince) = (leg.Number, SimTime.Never);
         context.Emit(new LegBegan(_leg, leg.Name, 0));
-        return
-        [
-            .. Leg.Strips.Select(
-                (strip, i) => leg.MakeTask(i, Invariant($"strip-{i + 1:00}"), context.Now, strip.From, strip.To)),
-        ];
+        return [.. Leg.StripTasks(context.Now)];
     }
 
     public bool Proceed(AgentContext context)
@@ -86,21 +82,11 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         }
     }
 
-    /// <summary>Announces the visits to a target: places on a ring around it, above the strips so that they go on.
-    /// </summary>
     private void CallTo(AgentContext context, int target)
     {
-        SearchSection search = Leg.Search;
-        double apart = Math.Max(1, 2 * plan.Control.Separation);
-        double height = Math.Min(plan.Airspace.Ceiling, search.Height + apart);
-        Vec3 above = search.Targets[target] + new Vec3(0, 0, height);
-        foreach ((int k, Vec3 place) in Polygon.Regular(above, apart, search.Call).Index())
+        foreach (TaskSpec visit in Leg.VisitsTo(plan, target, context.Now))
         {
-            TaskSpec visit = Leg.MakeTask(
-                Leg.Strips.Count + (target * search.Call) + k, Invariant($"target-{target + 1}-visit-{k + 1}"),
-                context.Now,
-                plan.Airspace.IsFree(place) ? place : plan.Airspace.LandingSpot(place) with { Z = height });
-            contracts.Announce(context, visit with { Duration = search.Inspect });
+            contracts.Announce(context, visit);
         }
     }
 }

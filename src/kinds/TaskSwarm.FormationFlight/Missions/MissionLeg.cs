@@ -68,6 +68,23 @@ internal sealed record SearchLeg(
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
 
     public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
+
+    public IEnumerable<TaskSpec> StripTasks(SimTime now) =>
+        Strips.Select((strip, i) => MakeTask(i, Invariant($"strip-{i + 1:00}"), now, strip.From, strip.To));
+
+    /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>
+    public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
+    {
+        double apart = Math.Max(1, 2 * plan.Control.Separation);
+        double height = Math.Min(plan.Airspace.Ceiling, Search.Height + apart);
+        Vec3 above = Search.Targets[target] + new Vec3(0, 0, height);
+        return Polygon.Regular(above, apart, Search.Call).Select((place, k) => MakeTask(
+            Strips.Count + (target * Search.Call) + k, Invariant($"target-{target + 1}-visit-{k + 1}"), now,
+            plan.Airspace.IsFree(place) ? place : plan.Airspace.LandingSpot(place) with { Z = height }) with
+        {
+            Duration = Search.Inspect,
+        });
+    }
 }
 
 /// <summary>The formations of a shape for the numbers of slots that were asked for last, shared by all agents: one for

@@ -71,12 +71,17 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         Settle(context);
     }
 
+    /// <summary>Requests in the order of their calls.</summary>
+    public static IEnumerable<TransportRequest> InOrder(FleetPlan plan, IEnumerable<TransportRequest> requests)
+    {
+        var depots = plan.Fleet.Select(v => v.Depot).ToHashSet();
+        return requests.OrderByDescending(r => r.Priority)
+            .ThenBy(r => Bearing(r, plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id);
+    }
+
     private void AnnounceFrom(AgentContext context, int first)
     {
-        var depots = _plan.Fleet.Select(v => v.Depot).ToHashSet();
-        foreach (TransportRequest request in _plan.Requests.Skip(first)
-            .OrderByDescending(r => r.Priority)
-            .ThenBy(r => Bearing(r, _plan.Fleet[0].Depot, depots)).ThenBy(r => r.Id))
+        foreach (TransportRequest request in InOrder(_plan, _plan.Requests.Skip(first)))
         {
             Announce(context, FleetPlan.TaskOf(request));
         }

@@ -39,6 +39,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
 
     public override bool KeepsJournal => true;
 
+    public ContractNetParticipant Participant => _participant;
+
+    /// <inheritdoc cref="Driver.IsBack"/>
+    public bool IsBack => _driver.IsBack;
+
+    public IReadOnlyList<LoadAboard> Loads => _cargo.Loads();
+
     private long ReplyMicros => _plan.ContractNet.ReplyWithin.Micros;
 
     private long ClosingMicros => 4 * ReplyMicros;
@@ -94,6 +101,20 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
         _participant.OnRestart(context);
         _recovery.ReportRepair(context);
         GoOn(context);
+    }
+
+    public Vec3 PositionAt(SimTime time) => _driver.PositionAt(time);
+
+    /// <summary>The route from now on, which must not be changed; null while the vehicle takes no requests.</summary>
+    public Route? OpenRoute(SimTime now)
+    {
+        if (IsClosed(now.Micros))
+        {
+            return null;
+        }
+
+        _driver.AdvanceTo(now.Micros);
+        return _bidder.Route;
     }
 
     public AgentDescription Describe(AgentContext context) => new() { Capacity = FleetPlan.DemandOf(_spec.Capacity) };

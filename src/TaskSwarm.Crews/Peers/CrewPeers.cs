@@ -1,0 +1,37 @@
+using TaskSwarm.Kernel.Peers;
+using static TaskSwarm.Crews.CrewAgents;
+
+namespace TaskSwarm.Crews.Peers;
+
+/// <summary>The tasks of a crew without a dispatcher. They are called for in the order that a dispatcher would take,
+/// each once its inputs are done.</summary>
+internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : PeerPlan(settings, TasksOf(tasks))
+{
+    public CrewTasks Crew => tasks;
+
+    /// <summary>Why peers cannot do a plan; null if they can.</summary>
+    public static string? Objection(CrewPlan plan) =>
+        plan.Divisible is [var first, ..]
+            ? $"{plan.Whole.Tasks[first.Task].Name} may be split into parts, which only a dispatcher does"
+        : plan.Strategy.Family == StrategyFamily.Consensus && plan.Whole.Tasks.Any(static task => task.IsCoalition)
+            ? "peers form teams by contract-net only"
+        : null;
+
+    public override bool CanDo(AgentId peer, TaskId task) => tasks.CanDo(PlaceOf(peer), task.Number);
+
+    public override bool AreEnough(IEnumerable<AgentId> able, TaskId task) => base.AreEnough(able, task)
+        && able.Aggregate(tasks[task.Number].Skills, (missing, peer) => missing & ~SkillsOf(peer)) == 0;
+
+    public override AwardDecision Decide(TaskId task, IReadOnlyList<Bid> bids) => tasks[task.Number].IsCoalition
+        ? TeamBids.Decide(tasks.Plan.Whole, task.Number, bids)
+        : base.Decide(task, bids);
+
+    private static PeerTask[] TasksOf(CrewTasks tasks) =>
+    [
+        .. Enumerable.Range(0, tasks.Count).OrderBy(task => CallOrder.KeyOf(tasks, task)).Index()
+            .OrderBy(static task => task.Item)
+            .Select(task => new PeerTask(tasks.SpecOf(task.Item), tasks.KnownFrom(task.Item), task.Index)),
+    ];
+
+    private ulong SkillsOf(AgentId peer) => tasks.Plan.Whole.Agents[PlaceOf(peer)].Skills;
+}

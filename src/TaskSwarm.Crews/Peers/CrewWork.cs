@@ -1,0 +1,122 @@
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.World;
+using static TaskSwarm.Crews.CrewAgents;
+
+namespace TaskSwarm.Crews.Peers;
+
+/// <summary>A worker of a crew as a peer: it orders its own queue, and finds its inputs by what it has heard.</summary>
+internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, AgentOf(index))
+{
+    private readonly WorkerAgent _worker = new(new CrewMember(plan.Crew, index));
+
+    public override Agent Worker => _worker;
+
+    public override bool IsBroken => _worker.IsBroken;
+
+    public override bool IsIdle => _worker.IsIdle;
+
+    protected override ContractNetParticipant Participant => _worker.Participant;
+
+    private CrewTasks Tasks => plan.Crew;
+
+    /// <summary>Publishes the place too, since radio range and the tasks that it learns of depend on it.</summary>
+    public override Vec3? Locate(AgentContext context)
+    {
+        if (!context.World.HasBody(context.Self))
+        {
+            return null;
+        }
+
+        Vec3 place = _worker.PositionAt(context.Now);
+        if (place != context.World.BodyOf(context.Self).Position)
+        {
+            context.Publish(Body.At(place));
+        }
+
+        return place;
+    }
+
+    public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)
+    {
+        AgentForecast forecast = _worker.Forecast(context);
+        foreach (TaskSpec task in taken)
+        {
+            forecast.Append(task.Id.Number, parts: 1, InputsAt(context, task));
+        }
+
+        var queue = new QueueForecast(forecast, []);
+        return task => queue.Bid(task.Id.Number, parts: 1, InputsAt(context, task)) is { Refusal: null } bid
+            ? bid.Cost
+            : null;
+    }
+
+    protected override BidDecision Quote(AgentContext context, TaskSpec task) =>
+        _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
+
+    protected override void Hand(AgentContext context, AcceptProposal accept, PeerAward? award)
+    {
+        int task = accept.Task.Id.Number;
+        CrewTerms terms = TermsOf(context, task);
+        if (award is { Team.Count: > 0 })
+        {
+            // All members sort their queues by the same position, so that two teams cannot wait for each other.
+            terms = terms with
+            {
+                Order = PositionOf(task, award.Start, award.Start),
+                Team = [index, .. award.Team.Select(PlaceOf)],
+            };
+            context.Broadcast(award.Team, new Join(task, accept.Attempt, terms));
+            Tell(context, accept with { Terms = terms });
+            return;
+        }
+
+        var added = new QueuedTask(task, Parts: 1, InputsAt(context, accept.Task), IsFixed: false);
+        (int Task, QueuePosition Order)[] orders =
+        [
+            .. _worker.ForecastQueue(context).With(added).Where(static planned => !planned.Task.IsFixed)
+                .Select(planned => (planned.Task.Task, PositionOf(planned.Task.Task, planned.Start, planned.End))),
+        ];
+        _worker.Reorder(orders);
+        Tell(context, accept with { Terms = terms with { Order = orders.First(each => each.Task == task).Order } });
+    }
+
+    /// <summary>Answers as <see cref="WorkerUpdates"/> does for a dispatcher.</summary>
+    protected override void OnSaid(AgentContext context, IMessage message)
+    {
+        IMessage? answer = message switch
+        {
+            Fetch fetch when Board.ClosingOf(new TaskId(fetch.Task)) is { } done && done.By != AgentId.None =>
+                new Output(fetch.Task, SimTime.Max(done.At, context.Now)),
+            StillWaiting job when !IsClaimed(job) => new Disband(job.Task, job.Attempt),
+            PartDone part when Board.ClosingOf(new TaskId(part.Task)) is { } closed => closed.Attempt == part.Attempt
+                ? new TeamDone(part.Task, part.Attempt, closed.At)
+                : new PartWasted(part.Task, part.Attempt),
+            _ => null,
+        };
+        if (answer is not null)
+        {
+            Tell(context, answer);
+        }
+    }
+
+    private bool IsClaimed(StillWaiting job) =>
+        Board.Find(new TaskId(job.Task))?.Claims.Values.Any(claim => claim.Attempt == job.Attempt) == true;
+
+    private QueuePosition PositionOf(int task, SimTime start, SimTime end) => new(start, end, Tasks.RankOf(task));
+
+    private SimTime InputsAt(AgentContext context, TaskSpec task) =>
+        task.After.Count == 0 ? SimTime.Zero : _worker.ExpectedAt(TermsOf(context, task.Id.Number), context.Now);
+
+    /// <summary>An input comes from its maker; from the shared store if the maker is lost or out of reach.</summary>
+    private CrewTerms TermsOf(AgentContext context, int task)
+    {
+        InputSource SourceOf(TaskInput input)
+        {
+            Completion made = Board.ClosingOf(new TaskId(input.Task))!.Value;
+            bool isThere = made.By == context.Self || (Contacts.IsLive(made.By) && context.IsInRange(made.By));
+            return new InputSource(input.Task, input.Bytes, isThere ? PlaceOf(made.By) : InputSource.Store, made.At);
+        }
+
+        return new CrewTerms(Parts: 1, [.. Tasks[task].Inputs.Select(SourceOf)], default, [index], Repeat: 0);
+    }
+}

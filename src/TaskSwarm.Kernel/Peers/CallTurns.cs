@@ -1,0 +1,149 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>A call that a peer is to make.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Called">Whom it calls.</param>
+/// <param name="Ceiling">Only lower bids count.</param>
+internal sealed record CallTurn(TaskId Task, IReadOnlyList<AgentId> Called, double Ceiling = double.PositiveInfinity);
+
+/// <summary>
+/// Decides when a peer calls, and for what. Peers take turns by the rank of their tasks, so that each bid knows the
+/// awards before it. When no call has been heard for a while, a peer calls out of turn, and takes up any task for
+/// which it can bid itself: its initiator may be lost, or out of reach. Last, it offers idle peers a task of its own.
+/// </summary>
+internal sealed class CallTurns(PeerWork work)
+{
+    /// <summary>The tasks that this peer has offered to idle ones, each once.</summary>
+    private readonly SortedSet<(int Task, int Peer)> _offered = [];
+    private SimTime _lastCallHeard;
+    private int _changesSeen = -1;
+
+    /// <summary>When a turn may come if nothing changes.</summary>
+    public SimTime Next { get; private set; } = SimTime.Never;
+
+    private PeerBoard Board => work.Board;
+
+    private PeerPlan Plan => Board.Plan;
+
+    /// <summary>The longest time from a call until its winner's claim has arrived.</summary>
+    private SimDuration Cycle => Plan.Options.ReplyWithin + (Plan.Arrival * 3);
+
+    public void LookAgain() => _changesSeen = -1;
+
+    public void OnCallHeard(AgentContext context, AgentId initiator, TaskId task)
+    {
+        _lastCallHeard = initiator == context.Self ? _lastCallHeard : context.Now;
+        if (Board.VacancyOf(task) is Vacancy vacancy)
+        {
+            (vacancy.CalledAt, vacancy.Reason) = (context.Now, null);
+        }
+    }
+
+    /// <summary>Leaves a task without a winner to whoever can bid for it later.</summary>
+    public void OnFruitless(SimTime now, TaskId task)
+    {
+        if (Board.VacancyOf(task) is Vacancy vacancy)
+        {
+            (vacancy.IsMine, vacancy.From) = (false, now + Plan.PauseAfter(Board.Find(task)!.Setbacks++));
+        }
+    }
+
+    /// <returns>Null if it is not this peer's turn.</returns>
+    public CallTurn? Take(AgentContext context)
+    {
+        if (_changesSeen == Board.Changes && context.Now < Next)
+        {
+            return null;
+        }
+
+        Next = SimTime.Never;
+        CallTurn? turn = (Own(context.Now) ?? TakenUp(context)) is TaskId task
+            ? new CallTurn(task, [.. Plan.Settings.Agents.Where(peer => MayCall(context, peer, task))])
+            : Offer(context);
+        _changesSeen = turn is null ? Board.Changes : -1;
+        return turn;
+    }
+
+    private bool MayCall(AgentContext context, AgentId peer, TaskId task) => Plan.CanDo(peer, task)
+        && (peer == context.Self || (work.Contacts.IsLive(peer) && work.Contacts.IsInReach(context, peer)));
+
+    private TaskId? Own(SimTime now)
+    {
+        bool isInTurn = true;
+        foreach (Vacancy vacancy in Board.Vacancies)
+        {
+            // Tasks that appear at once are known to all after one message.
+            if (vacancy.IsMine && IsDue(
+                now, isInTurn ? SimTime.Max(vacancy.From, vacancy.Since + Plan.Arrival) : OutOfTurn(vacancy)))
+            {
+                return vacancy.Task;
+            }
+
+            isInTurn &= vacancy.IsMine || (vacancy.CalledAt < SimTime.Never && now >= vacancy.CalledAt + Cycle);
+        }
+
+        return null;
+    }
+
+    /// <summary>Of the first rank with a task for which the peer can bid, the one that costs it least.</summary>
+    private TaskId? TakenUp(AgentContext context)
+    {
+        (TaskId Task, double Cost)? best = null;
+        foreach (Vacancy vacancy in Board.Vacancies.Where(vacancy => !vacancy.IsMine))
+        {
+            if (best is { } found && Plan[found.Task].Rank < Plan[vacancy.Task].Rank)
+            {
+                break;
+            }
+
+            SimTime from = Plan.IsKnownToAll
+                ? SimTime.Max(vacancy.From, vacancy.Since + Plan.Arrival)
+                : OutOfTurn(vacancy);
+            if (IsDue(context.Now, from) && work.Bid(context, Board.SpecOf(vacancy.Task)) is { Refusal: null } bid
+                && !(best?.Cost <= bid.Cost))
+            {
+                best = (vacancy.Task, bid.Cost);
+            }
+        }
+
+        return best?.Task;
+    }
+
+    /// <summary>Offers the task that the peer would finish last to idle peers, at no more than its own bid.</summary>
+    private CallTurn? Offer(AgentContext context)
+    {
+        Claim[] waiting = [.. work.Contacts.Own.Claims.Where(c => !c.IsStarted && !Plan[c.Task].Spec.IsTeamwork)];
+        if (waiting.Length == 0 || work.Contacts.Own.Claims.Length < 2
+            || !IsDue(context.Now, AfterSilence(work.TookAt)))
+        {
+            return null;
+        }
+
+        Claim last = waiting.MaxBy(static claim => claim.End);
+        AgentId[] idle =
+        [
+            .. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(context, peer, last.Task)
+                && _offered.Add((last.Task.Number, peer.Index))),
+        ];
+        return idle.Length > 0 && Board.Find(last.Task) is not null ? new CallTurn(last.Task, idle, last.Cost) : null;
+    }
+
+    /// <summary>Calls that never cease hold nobody up for longer than two leases.</summary>
+    private SimTime OutOfTurn(Vacancy vacancy) => SimTime.Max(
+        vacancy.From, SimTime.Min(AfterSilence(vacancy.Since), Staggered(vacancy.Since + (Plan.Options.Lease * 2))));
+
+    private SimTime AfterSilence(SimTime from) => Staggered(SimTime.Max(from, _lastCallHeard));
+
+    /// <summary>Each peer waits a message longer than the one before it, so that it hears that one's call.</summary>
+    private SimTime Staggered(SimTime from) => from + Cycle + (Plan.Arrival * Plan.IndexOf(Board.Self));
+
+    private bool IsDue(SimTime now, SimTime at)
+    {
+        Next = at > now ? SimTime.Min(Next, at) : Next;
+        return at <= now;
+    }
+}

@@ -1,0 +1,214 @@
+using System.Collections.Immutable;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>
+/// What one peer knows of the others, by gossip: with each heartbeat it passes on the latest status of every peer, and
+/// a peer counts as failed when no later status of it has come by any way for a lease (van Renesse, Minsky and Hayden,
+/// Middleware 1998). The lease grows with the gaps; see <see cref="Accrual"/>.
+/// </summary>
+internal sealed class PeerContacts(PeerBoard board)
+{
+    /// <summary>The most receivers of a heartbeat.</summary>
+    private const int FanOut = 8;
+
+    /// <summary>The heartbeats that a status needs to reach the largest swarm with that fan-out.</summary>
+    private const int Spreading = 3;
+
+    private readonly Contact[] _contacts = [.. board.Plan.Settings.Agents.Select(
+        static agent => new Contact { Status = new PeerStatus(agent, SimTime.Zero, SimTime.Zero, null) })];
+
+    private readonly Accrual _accrual = new(board.Plan.Options);
+    private int _sentRevision;
+
+    public PeerStatus Own
+    {
+        get => this[board.Self].Status;
+        private set => this[board.Self].Status = value;
+    }
+
+    /// <summary>The other peers that count as up.</summary>
+    public IEnumerable<AgentId> Live => Plan.Settings.Agents.Where(peer => peer != board.Self && IsLive(peer));
+
+    /// <summary>Whether no peer with a lower number counts as up. That peer records what all of them notice.</summary>
+    public bool IsFirst => Array.Find(_contacts, static contact => !contact.IsSuspected) == this[board.Self];
+
+    public Gossip All => new([.. _contacts.Select(static contact => contact.Status)]);
+
+    private PeerPlan Plan => board.Plan;
+
+    private Contact this[AgentId peer] => _contacts[Plan.IndexOf(peer)];
+
+    public bool IsLive(AgentId peer) => !this[peer].IsSuspected;
+
+    public bool IsIdle(AgentId peer) => this[peer].Status.Claims.IsEmpty;
+
+    /// <summary>Whether a message would get to a peer as far as distance goes, as a radio's does without knowing.
+    /// </summary>
+    public bool IsInReach(AgentContext context, AgentId peer) => peer != board.Self
+        && Plan.Settings.Links?.Contains((board.Self, peer)) != false && context.IsInRange(peer);
+
+    public AgentId[] InReach(AgentContext context) => [.. Plan.Settings.Agents.Where(p => IsInReach(context, p))];
+
+    /// <summary>Changes this peer's own lists; the others hear of it at the end of the reaction.</summary>
+    public void Revise(PeerStatus own) => Own = own with { Revision = Own.Revision + 1 };
+
+    public void SendChanges(AgentContext context)
+    {
+        if (_sentRevision < Own.Revision)
+        {
+            _sentRevision = Own.Revision;
+            context.Broadcast(InReach(context), new Gossip([Own]));
+        }
+    }
+
+    /// <summary>Nobody was silent while this peer was down.</summary>
+    public void OnStart(SimTime now)
+    {
+        Own = Own with { UpSince = now };
+        foreach (Contact contact in _contacts)
+        {
+            contact.HeardAt = SimTime.Max(contact.HeardAt, now + _accrual.CommonGrace);
+        }
+    }
+
+    public void Beat(AgentContext context, Vec3? place)
+    {
+        Own = Own with { Beat = context.Now, Place = place };
+        AgentId[] hearers = InReach(context);
+        for (int i = 0; hearers.Length > FanOut && i < FanOut; i++)
+        {
+            int drawn = i + context.Random.NextInt(hearers.Length - i);
+            (hearers[i], hearers[drawn]) = (hearers[drawn], hearers[i]);
+        }
+
+        context.Broadcast(hearers[..Math.Min(FanOut, hearers.Length)], All);
+        int spreading = _contacts.Length > FanOut + 1 ? Spreading : 0;
+        SimDuration lease = Plan.Options.Lease + (Plan.Options.Heartbeat * spreading);
+        foreach (Contact contact in _contacts.Where(contact => contact != this[board.Self]))
+        {
+            if (context.Now - contact.HeardAt > lease)
+            {
+                Suspect(context, contact);
+            }
+
+            if (contact.Unrecovered?.Any(task => board.VacancyOf(task) is not null) == false)
+            {
+                contact.Unrecovered = null;
+                context.Emit(new FailureRecovered(contact.Status.Agent));
+            }
+        }
+    }
+
+    public void Hear(AgentContext context, AgentId sender, Gossip gossip)
+    {
+        (bool wasSuspected, SimTime upSince) = (this[sender].IsSuspected, this[sender].Status.UpSince);
+        foreach (PeerStatus status in gossip.Statuses)
+        {
+            Contact contact = this[status.Agent];
+            if (status.Beat > contact.Status.Beat || status.Revision > contact.Status.Revision)
+            {
+                Renew(context.Now, contact, status);
+            }
+        }
+
+        if (wasSuspected != this[sender].IsSuspected || upSince < this[sender].Status.UpSince)
+        {
+            // It has missed much, and should not act on that until the next heartbeat.
+            context.Send(sender, All);
+        }
+    }
+
+    private void Renew(SimTime now, Contact contact, PeerStatus status)
+    {
+        PeerStatus former = contact.Status;
+        if (status.Beat > former.Beat)
+        {
+            _accrual.Hear(status.Agent, status.Beat, status.UpSince, isBeating: true);
+        }
+
+        bool hasNews = status.Revision > former.Revision || contact.HasLapsed;
+        (contact.Status, contact.HeardAt) = (status, _accrual.Trust(status.Agent, now));
+        (contact.IsSuspected, contact.HasLapsed) = (false, false);
+        if (!hasNews)
+        {
+            return;
+        }
+
+        foreach (Completion completion in status.Done.Skip(former.Done.Length))
+        {
+            board.Close(now, completion);
+        }
+
+        foreach (Claim claim in status.Claims)
+        {
+            board.Add(now, status.Agent, claim);
+        }
+
+        foreach (TaskId task in TasksOf(former.Claims).Except(TasksOf(status.Claims)))
+        {
+            board.Remove(now, status.Agent, task);
+        }
+
+        foreach (TaskId task in status.Learnt.Skip(former.Learnt.Length))
+        {
+            board.Learn(now, task);
+        }
+    }
+
+    /// <summary>Where radios have a range, silence is no sign of failure: a peer keeps its tasks until it should have
+    /// done them.</summary>
+    private void Suspect(AgentContext context, Contact contact)
+    {
+        contact.IsSuspected = true;
+        PeerStatus last = contact.Status;
+        bool mayBeAway = Plan.Settings.HasRange && context.World.HasBody(board.Self);
+        if (contact.HasLapsed || (mayBeAway && last.Claims.Any(claim => context.Now < claim.End + Plan.Options.Lease)))
+        {
+            return;
+        }
+
+        contact.HasLapsed = true;
+        List<TaskId> lost = [];
+        foreach (Claim claim in last.Claims)
+        {
+            if (board.Remove(context.Now, last.Agent, claim.Task) is Vacancy vacancy)
+            {
+                lost.Add(claim.Task);
+                vacancy.Reason = ReasonCode.HolderUnheard;
+                KnownTask known = board.Find(claim.Task)!;
+                known.LeftAt = Plan.AreLoads && claim.IsStarted ? last.Place : known.LeftAt;
+            }
+        }
+
+        if (IsFirst && (lost.Count > 0 || !mayBeAway))
+        {
+            contact.Unrecovered = lost;
+            context.Emit(new FailureDetected(last.Agent));
+        }
+    }
+
+    private static IEnumerable<TaskId> TasksOf(ImmutableArray<Claim> claims) => claims.Select(static c => c.Task);
+
+    private sealed class Contact
+    {
+        public required PeerStatus Status { get; set; }
+
+        /// <summary>The instant from which its silence counts.</summary>
+        public SimTime HeardAt { get; set; }
+
+        public bool IsSuspected { get; set; }
+
+        /// <summary>Whether its claims no longer count.</summary>
+        public bool HasLapsed { get; set; }
+
+        /// <summary>The tasks that it held, from the detection of its failure until none of them is vacant.</summary>
+        public List<TaskId>? Unrecovered { get; set; }
+    }
+}

@@ -1,0 +1,80 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>What a scenario's common sections say about its peers.</summary>
+/// <param name="World">The agent that stands in the leader's place; see <see cref="PeerWorld"/>.</param>
+/// <param name="Agents">The peers, ascending and without gaps.</param>
+/// <param name="ContractNet">Timeouts and the heartbeat.</param>
+/// <param name="TalkTime">The longest delay of a message.</param>
+internal sealed record PeerSettings(
+    AgentId World, IReadOnlyList<AgentId> Agents, ContractNetOptions ContractNet, SimDuration TalkTime)
+{
+    /// <summary>Whether distance can part two peers.</summary>
+    public bool HasRange { get; init; }
+
+    /// <summary>Creates a peer's side of CBBA; null in a contract net.</summary>
+    public Func<AgentId, IBundleConsensus>? Consensus { get; init; }
+
+    /// <summary>The pairs that talk to each other, in both directions; null: all.</summary>
+    public IReadOnlySet<(AgentId From, AgentId To)>? Links { get; init; }
+}
+
+/// <summary>A task that peers share out.</summary>
+/// <param name="Spec">The task; its number is its index in the plan.</param>
+/// <param name="KnownFrom">When it appears; <see cref="SimTime.Never"/> if a peer has to come upon it.</param>
+/// <param name="Rank">Tasks of a lower rank are called for first.</param>
+internal sealed record PeerTask(TaskSpec Spec, SimTime KnownFrom, int Rank);
+
+/// <summary>The tasks and rules of a swarm without a centre, shared by all its agents.</summary>
+[Immutable]
+internal abstract class PeerPlan(PeerSettings settings, IReadOnlyList<PeerTask> tasks)
+{
+    public PeerSettings Settings => settings;
+
+    public ContractNetOptions Options => settings.ContractNet;
+
+    public IReadOnlyList<PeerTask> Tasks => tasks;
+
+    public ILookup<TaskId, TaskId> Successors { get; } = tasks
+        .SelectMany(static task => task.Spec.After, static (task, input) => (Input: input, task.Spec.Id))
+        .ToLookup(static edge => edge.Input, static edge => edge.Id);
+
+    public ILookup<SimTime, TaskId> Arrivals { get; } = tasks.Where(static task => task.KnownFrom < SimTime.Never)
+        .ToLookup(static task => task.KnownFrom, static task => task.Spec.Id);
+
+    /// <summary>After this time a message has arrived or is lost.</summary>
+    public SimDuration Arrival => settings.TalkTime + new SimDuration(1);
+
+    /// <summary>Whether the tasks are a mission that all peers are given; otherwise one peer learns of each.</summary>
+    public virtual bool IsKnownToAll => false;
+
+    /// <summary>Whether a task that has begun is a load, which is where its holder is.</summary>
+    public virtual bool AreLoads => false;
+
+    public PeerTask this[TaskId task] => tasks[task.Number];
+
+    public int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;
+
+    /// <summary>Whether all peers learn of a task when it appears.</summary>
+    public bool IsCommon(TaskId task) => IsKnownToAll && this[task].KnownFrom < SimTime.Never;
+
+    /// <summary>How long a peer leaves a task alone after it has got nowhere with it so many times before.</summary>
+    public SimDuration PauseAfter(int setbacks) =>
+        Options.RetryAfter * (1L << Math.Min(setbacks, Options.MaxBackoffDoublings));
+
+    /// <summary>Whether an agent could take part in a task if it had nothing else to do.</summary>
+    public abstract bool CanDo(AgentId peer, TaskId task);
+
+    /// <summary>Whether some agents, each of which could take part in a task, suffice for it.</summary>
+    public virtual bool AreEnough(IEnumerable<AgentId> able, TaskId task) => able.Any();
+
+    /// <summary>The winner of a call among bids that are not empty.</summary>
+    public virtual AwardDecision Decide(TaskId task, IReadOnlyList<Bid> bids) =>
+        AwardDecision.Award(LowestCost.Best(bids)!.Value);
+}

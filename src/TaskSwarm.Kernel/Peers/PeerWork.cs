@@ -1,0 +1,226 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>
+/// Lets the worker of a kind do a peer's tasks. The worker is the same as under a centre: the peer gives it awards in
+/// the centre's name, and takes what it sends there before that reaches the network.
+/// </summary>
+internal abstract class PeerWork
+{
+    /// <summary>Empty between two reactions.</summary>
+    private readonly Queue<IMessage> _said = new();
+
+    protected PeerWork(PeerPlan plan, AgentId self)
+    {
+        Board = new PeerBoard(plan, self);
+        Contacts = new PeerContacts(Board);
+    }
+
+    public PeerBoard Board { get; }
+
+    public PeerContacts Contacts { get; }
+
+    /// <summary>What the world is told at the end of the reaction.</summary>
+    public List<Deed> Deeds { get; } = [];
+
+    /// <summary>When the peer last took a task; its bids from before may be too low.</summary>
+    public SimTime TookAt { get; private set; } = new(-1);
+
+    public abstract Agent Worker { get; }
+
+    /// <summary>Whether the worker has broken down, so that the peer is as good as crashed.</summary>
+    public virtual bool IsBroken => false;
+
+    /// <summary>Whether the run has to wait for the worker even if all tasks are closed.</summary>
+    public virtual bool IsUnderWay => false;
+
+    /// <summary>Whether the worker will never be able to do more than it can now.</summary>
+    public virtual bool IsIdle => Participant.Held.Count == 0;
+
+    protected abstract ContractNetParticipant Participant { get; }
+
+    private AgentId Self => Board.Self;
+
+    private AgentId Centre => Board.Plan.Settings.World;
+
+    /// <summary>Where the worker is; null where nothing moves. Called with each heartbeat.</summary>
+    public abstract Vec3? Locate(AgentContext context);
+
+    /// <summary>What tasks would cost once the worker had taken some others; null for those that it could not do.
+    /// </summary>
+    public abstract Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken);
+
+    /// <summary>The peer's answer to a call.</summary>
+    public BidDecision Bid(AgentContext context, TaskSpec task)
+    {
+        if (Board.Find(task.Id)?.Refusal is string refusal)
+        {
+            return BidDecision.Refuse(refusal);
+        }
+
+        BidDecision bid = Board.HasInputs(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
+        return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
+    }
+
+    /// <summary>Tells the world of the vacant tasks that the worker cannot do although it is idle.</summary>
+    public void RefuseWhatIsImpossible(AgentContext context)
+    {
+        foreach (Vacancy vacancy in IsIdle ? Board.Vacancies : [])
+        {
+            KnownTask known = Board.Find(vacancy.Task)!;
+            if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is string reason)
+            {
+                known.Refusal = reason;
+                Deeds.Add(new Deed.Refused(vacancy.Task, reason));
+            }
+        }
+    }
+
+    /// <summary>Learns of a task before others do.</summary>
+    public void Learn(SimTime now, TaskId task)
+    {
+        bool isCommon = Board.Plan.IsCommon(task);
+        if (Board.Find(task) is null && Board.Learn(now, task, isFirst: !isCommon) is not null && !isCommon)
+        {
+            Contacts.Revise(Contacts.Own with { Learnt = Contacts.Own.Learnt.Add(task) });
+        }
+    }
+
+    /// <summary>Claims a task and gives it to the worker.</summary>
+    public void Take(AgentContext context, TaskSpec task, int attempt, BidDecision bid, PeerAward? award)
+    {
+        attempt = Math.Max(attempt, Board.Find(task.Id)!.Attempt + 1);
+        var claim = new Claim(task.Id, attempt, bid.Cost, bid.Terms?.End ?? context.Now);
+        context.Emit(new TaskAwarded(task.Id, attempt, Self, bid.Cost));
+        TookAt = context.Now;
+        Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.Add(claim) });
+        Board.Add(context.Now, Self, claim);
+        Hand(context, new AcceptProposal(new ConversationId(Centre, task.Id, attempt), 1, task, attempt), award);
+    }
+
+    /// <summary>Gives up the tasks that another peer has done or has the better claim to.</summary>
+    public void SettleDisputes(AgentContext context)
+    {
+        while (Board.Disputed.Count > 0)
+        {
+            TaskId task = Board.Disputed.Min;
+            Board.Disputed.Remove(task);
+            if (Board.RightfulHolderOf(task) != Self && Participant.Find(task) is HeldTask held)
+            {
+                Tell(context, new Cancel(held.Conversation, held.Round, held.Attempt, "held by another or closed"));
+            }
+        }
+    }
+
+    /// <summary>Handles what the worker has sent to the centre; to be called after each of its reactions.</summary>
+    public void Listen(AgentContext context)
+    {
+        context.Intercept(Centre, _said);
+        while (_said.TryDequeue(out IMessage? message))
+        {
+            Hear(context, message);
+        }
+
+        foreach ((int index, Claim claim) in Contacts.Own.Claims.Index())
+        {
+            if (!claim.IsStarted && Participant.Find(claim.Task) is { Started: true })
+            {
+                Claim started = claim with { IsStarted = true };
+                Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.SetItem(index, started) });
+                Board.Add(context.Now, Self, started);
+            }
+        }
+    }
+
+    /// <summary>Called once in each reaction of a peer that is not broken, before it allocates.</summary>
+    public virtual void GoOn(AgentContext context)
+    {
+    }
+
+    /// <summary>The worker's marginal cost of a task whose inputs are done.</summary>
+    protected abstract BidDecision Quote(AgentContext context, TaskSpec task);
+
+    /// <summary>Sends an award to the worker, with the terms that it expects.</summary>
+    protected virtual void Hand(AgentContext context, AcceptProposal accept, PeerAward? award) => Tell(context, accept);
+
+    /// <summary>Handles a message of the worker that is the kind's own, or a refusal to give up a task.</summary>
+    protected abstract void OnSaid(AgentContext context, IMessage message);
+
+    protected void Tell(AgentContext context, IMessage message)
+    {
+        Worker.OnMessage(context, Centre, message);
+        Listen(context);
+    }
+
+    /// <summary>Comes upon a task that the world has not announced.</summary>
+    protected void Discover(AgentContext context, TaskId task)
+    {
+        if (Board.Find(task) is null && Board.ClosingOf(task) is null)
+        {
+            Deeds.Add(new Deed.Found(task));
+            Learn(context.Now, task);
+        }
+    }
+
+    private void Hear(AgentContext context, IMessage message)
+    {
+        switch (message)
+        {
+            case ParticipantHeartbeat heartbeat:
+                Tell(context, new HeartbeatHeard(context.Now, heartbeat.Held));
+                break;
+            case InformDone done:
+                Complete(context, new Completion(done.Conversation.Task, done.Attempt, Self, done.CompletedAt));
+                Tell(context, new Acknowledge(done.Conversation, done.Round, done.Attempt));
+                break;
+            case InformFailure failure:
+                GiveUp(context, failure.Conversation.Task, failure.Reason);
+                OnSaid(context, failure);
+                Tell(context, new Acknowledge(failure.Conversation, failure.Round, failure.Attempt));
+                break;
+            case CancelAnswer { GivenUp: true } answer:
+                Drop(context, answer.Conversation.Task);
+                break;
+            default:
+                OnSaid(context, message);
+                break;
+        }
+    }
+
+    private void Complete(AgentContext context, Completion completion)
+    {
+        Board.Close(context.Now, completion);
+        Drop(context, completion.Task);
+        Contacts.Revise(Contacts.Own with { Done = Contacts.Own.Done.Add(completion) });
+        Deeds.Add(new Deed.Did(completion));
+    }
+
+    private void GiveUp(AgentContext context, TaskId task, Reason reason)
+    {
+        if (reason.Code == ReasonCode.Scrapped)
+        {
+            Board.Close(context.Now, new Completion(task, 0, AgentId.None, context.Now));
+            Deeds.Add(new Deed.Spoilt(task, reason));
+        }
+
+        if (Drop(context, task) is Vacancy vacancy)
+        {
+            // After a restart, the answers to its first heartbeat tell whether another has the task by now.
+            int setbacks = Board.Find(task)!.Setbacks++;
+            vacancy.Reason = reason;
+            vacancy.From = context.Now + (setbacks == 0 ? Board.Plan.Arrival * 2 : Board.Plan.PauseAfter(setbacks));
+        }
+    }
+
+    private Vacancy? Drop(AgentContext context, TaskId task)
+    {
+        Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.RemoveAll(claim => claim.Task == task) });
+        return Board.Remove(context.Now, Self, task);
+    }
+}

@@ -1,0 +1,271 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Peers;
+
+/// <summary>
+/// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
+/// learns of it; the next does if that peer is down or cannot. It records what is done, withdraws what nobody can do
+/// any more, and ends the run. It never tells a peer what another has done.
+/// </summary>
+internal class PeerWorld(PeerPlan plan) : Agent
+{
+    private readonly SortedDictionary<TaskId, Order> _open = [];
+    private readonly SortedDictionary<TaskId, TaskState> _closed = [];
+    private readonly SortedSet<AgentId> _underWay = [];
+    private readonly SortedSet<AgentId> _broken = [];
+    private ulong _scheduled;
+    private int _awaited;
+    private int _left;
+
+    public override bool IsOutdated => _scheduled != Timetable;
+
+    /// <summary>The tasks that have appeared and are not closed.</summary>
+    protected IEnumerable<TaskId> OpenTasks => _open.Keys;
+
+    private ulong Timetable => plan.Tasks.Aggregate(
+        0UL, static (hash, task) => StableHash.Combine(hash, (ulong)task.KnownFrom.Micros));
+
+    public override void OnStart(AgentContext context)
+    {
+        context.Schedule(plan.Options.Heartbeat, new LookTag());
+        OnScenarioChanged(context);
+    }
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        _scheduled = Timetable;
+        _awaited = plan.Arrivals.Sum(arrival => arrival.Count(IsUnknown));
+        foreach (IGrouping<SimTime, TaskId> arrival in plan.Arrivals.Where(arrival => arrival.Key > context.Now))
+        {
+            context.Schedule(arrival.Key - context.Now, new ArrivalTag());
+        }
+
+        Arrive(context, plan.Arrivals.Where(arrival => arrival.Key <= context.Now).SelectMany(static tasks => tasks));
+        Settle(context);
+    }
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        switch (message)
+        {
+            case Deed.Found found when IsUnknown(found.Task):
+                Announce(context, found.Task).Told = sender;
+                break;
+            case Deed.Did did:
+                Record(context, did.Completion);
+                break;
+            case Deed.Refused refused when _open.TryGetValue(refused.Task, out Order? order):
+                order.Refusals[sender] = refused.Reason;
+                Reconsider(context, [refused.Task]);
+                break;
+            case Deed.Spoilt spoilt:
+                Withdraw(context, new TaskFailed(spoilt.Task, spoilt.Reason));
+                break;
+            case Deed.Changed changed:
+                _ = changed.IsUnderWay ? _underWay.Add(sender) : _underWay.Remove(sender);
+                _ = changed.IsBroken ? _broken.Add(sender) : _broken.Remove(sender);
+                break;
+            case Deed.Restarted:
+                context.Send(sender, new TaskNews(
+                    [.. _open.Keys.Where(task => _open[task].Told == sender || plan.IsCommon(task))],
+                    [.. _closed.Keys.Where(IsUndone)]));
+                break;
+        }
+
+        Settle(context);
+    }
+
+    public override void OnTimer(AgentContext context, IMessage tag)
+    {
+        switch (tag)
+        {
+            case ArrivalTag:
+                Arrive(context, plan.Arrivals[context.Now]);
+                break;
+            case ExpiryTag expiry:
+                Withdraw(context, new TaskExpired(expiry.Task));
+                break;
+            default:
+                context.Schedule(plan.Options.Heartbeat, tag);
+                Look(context);
+                break;
+        }
+
+        Settle(context);
+    }
+
+    /// <summary>Ends the run if nothing is left to do; called after each reaction.</summary>
+    protected void Settle(AgentContext context)
+    {
+        if (Proceed(context, _awaited + _open.Count == 0 && !_underWay.Any(peer => IsUp(context, peer))))
+        {
+            context.FinishRun("every task is closed");
+        }
+    }
+
+    /// <summary>Lets a kind follow the run.</summary>
+    /// <returns>Whether the run is over; by default, if all tasks are closed and all peers are back.</returns>
+    protected virtual bool Proceed(AgentContext context, bool isAllDone) => isAllDone;
+
+    /// <summary>How a task ends that nobody can do.</summary>
+    protected virtual TaskEvent EndOf(TaskId task, Reason reason) => new TaskFailed(task, reason);
+
+    private bool IsUnknown(TaskId task) => !_open.ContainsKey(task) && !_closed.ContainsKey(task);
+
+    private bool IsUp(AgentContext context, AgentId peer) =>
+        !context.World.HasLeft(peer) && context.World.DownSince(peer) == SimTime.Never && !_broken.Contains(peer);
+
+    private void Arrive(AgentContext context, IEnumerable<TaskId> tasks)
+    {
+        TaskId[] appeared = [.. tasks.Where(IsUnknown)];
+        _awaited -= appeared.Length;
+        Array.ForEach(appeared, task => Announce(context, task));
+        if (plan.IsKnownToAll)
+        {
+            context.Broadcast(plan.Settings.Agents, new TaskNews(appeared, []));
+        }
+
+        Reconsider(context, appeared);
+    }
+
+    private Order Announce(AgentContext context, TaskId task)
+    {
+        TaskSpec spec = plan[task].Spec;
+        SimTime release = plan[task].KnownFrom < SimTime.Never ? spec.Release : context.Now;
+        context.Emit(new TaskAnnounced(task, spec.Name, release, spec.Due));
+        if (spec.Deadline < SimTime.Never)
+        {
+            // Work that ends at the deadline is heard of a message later.
+            context.Schedule(SimTime.Max(spec.Deadline, context.Now) + plan.Arrival - context.Now, new ExpiryTag(task));
+        }
+
+        return _open[task] = new Order();
+    }
+
+    private void Look(AgentContext context)
+    {
+        int left = plan.Settings.Agents.Count(context.World.HasLeft);
+        bool hasAnyLeft = left > _left;
+        _left = left;
+        Reconsider(context, [.. _open.Where(open => hasAnyLeft || NeedsFinder(context, open.Key)).Select(o => o.Key)]);
+    }
+
+    private bool NeedsFinder(AgentContext context, TaskId task) => !plan.IsCommon(task) && _open[task] is var order
+        && (order.Told == AgentId.None || !IsUp(context, order.Told) || order.Refusals.ContainsKey(order.Told));
+
+    /// <summary>Withdraws the tasks that nobody can do, and lets a peer learn of each other that needs one.</summary>
+    private void Reconsider(AgentContext context, TaskId[] tasks)
+    {
+        List<(AgentId Peer, TaskId Task)> told = [];
+        foreach (TaskId task in tasks.Where(_open.ContainsKey))
+        {
+            Order order = _open[task];
+            AgentId[] able =
+            [
+                .. plan.Settings.Agents.Except(order.Refusals.Keys)
+                    .Where(peer => plan.CanDo(peer, task) && !context.World.HasLeft(peer)),
+            ];
+            if (plan[task].Spec.After.Where(IsUndone).ToArray() is [var input, ..])
+            {
+                Withdraw(context, new TaskFailed(task, new Reason(ReasonCode.InputNotDone, plan[input].Spec.Name)));
+            }
+            else if (!plan.AreEnough(able, task))
+            {
+                Withdraw(context, EndOf(task, order.WhyNobody()));
+            }
+            else if (NeedsFinder(context, task) && Nearest(context, able, task) is AgentId finder)
+            {
+                told.Add((order.Told = finder, task));
+            }
+        }
+
+        foreach (IGrouping<AgentId, TaskId> news in told.GroupBy(static each => each.Peer, static each => each.Task))
+        {
+            context.Send(news.Key, new TaskNews([.. news], []));
+        }
+    }
+
+    private bool IsUndone(TaskId task) => _closed.GetValueOrDefault(task, TaskState.Done) != TaskState.Done;
+
+    /// <summary>Tasks without a place, or equally near to several peers, go to them in turn.</summary>
+    private AgentId? Nearest(AgentContext context, AgentId[] able, TaskId task)
+    {
+        AgentId[] up = [.. able.Where(peer => IsUp(context, peer))];
+        double DistanceOf(AgentId peer) => plan[task].Spec.Locations is [Vec3 place, ..] && context.World.HasBody(peer)
+            ? context.World.BodyOf(peer).Position.DistanceTo(place)
+            : 0;
+        return up.Index()
+            .OrderBy(peer => DistanceOf(peer.Item)).ThenBy(peer => peer.Index == task.Number % up.Length ? 0 : 1)
+            .Select(static peer => (AgentId?)peer.Item).FirstOrDefault();
+    }
+
+    private void Record(AgentContext context, Completion done)
+    {
+        if (!_open.ContainsKey(done.Task))
+        {
+            if (!IsUndone(done.Task))
+            {
+                context.Emit(new WorkWasRedundant(done.Task, done.By));
+            }
+        }
+        else if (done.At > plan[done.Task].Spec.Deadline)
+        {
+            Withdraw(context, new TaskExpired(done.Task));
+        }
+        else
+        {
+            _open.Remove(done.Task);
+            _closed[done.Task] = TaskState.Done;
+            context.Emit(new TaskCompleted(done.Task, done.Attempt, done.By, done.At));
+        }
+    }
+
+    /// <summary>Closes a task as not done, and all that need its output.</summary>
+    private void Withdraw(AgentContext context, TaskEvent end)
+    {
+        List<TaskId> gone = [];
+        var ends = new Queue<TaskEvent>([end]);
+        while (ends.TryDequeue(out TaskEvent? next))
+        {
+            if (_open.Remove(next.Task))
+            {
+                _closed[next.Task] = TaskState.Failed;
+                context.Emit(next);
+                gone.Add(next.Task);
+                var reason = new Reason(ReasonCode.InputNotDone, plan[next.Task].Spec.Name);
+                foreach (TaskId successor in plan.Successors[next.Task])
+                {
+                    ends.Enqueue(new TaskFailed(successor, reason));
+                }
+            }
+        }
+
+        context.Broadcast(gone.Count > 0 ? plan.Settings.Agents : [], new TaskNews([], gone));
+    }
+
+    private sealed class Order
+    {
+        /// <summary>The peer that has learnt of it last.</summary>
+        public AgentId Told { get; set; } = AgentId.None;
+
+        public SortedDictionary<AgentId, string> Refusals { get; } = [];
+
+        public Reason WhyNobody() => Refusals.Count == 0 ? ReasonCode.NobodyToCall : new Reason(
+            ReasonCode.NoBids,
+            string.Join(", ", Refusals.Values.Order(StringComparer.Ordinal).CountBy(static reason => reason)
+                .Select(static count => Invariant($"{count.Value} refused: {count.Key}"))));
+    }
+
+    private sealed record ArrivalTag : IMessage;
+
+    private sealed record LookTag : IMessage;
+
+    private sealed record ExpiryTag(TaskId Task) : IMessage;
+}

@@ -1,0 +1,90 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Runs;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Format;
+
+/// <content>For kinds whose workers can do without a centre: <c>allocation.initiator: peers</c>.</content>
+public abstract partial class ScenarioReading
+{
+    /// <summary>Each peer follows all others, so a heartbeat takes time by the square of their number.</summary>
+    private const int MostPeers = 200;
+
+    /// <summary>The name of the <see cref="PeerWorld"/> and of its squad; no name in a file can have brackets.
+    /// </summary>
+    private const string WorldName = "(world)";
+
+    internal bool HasPeers => _allocation.HasPeers;
+
+    /// <summary>Rejects the scenario because peers cannot do it.</summary>
+    internal void RefusePeers(string reason) =>
+        _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
+
+    /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported.</summary>
+    /// <param name="leader">The agent that would be the centre, before or after all peers.</param>
+    /// <param name="names">The names of the peers.</param>
+    /// <param name="options">The kind's timeouts.</param>
+    internal PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
+    {
+        (Strategy strategy, StrategyCatalog strategies) = (Allocation.Strategy, Strategies);
+        bool isConsensus = strategy.Family == StrategyFamily.Consensus;
+        string? objection =
+            !isConsensus && strategy.Name != "contract-net"
+                ? $"{strategy.Name} needs a centre; peers can use contract-net or cbba"
+            : names.Count > MostPeers ? Invariant($"there can be at most {MostPeers} peers, not {names.Count}")
+            : null;
+        if (objection is not null)
+        {
+            RefusePeers(objection);
+            return null;
+        }
+
+        AgentId[] peers = [.. Enumerable.Range(leader.Index == 0 ? 1 : 0, names.Count).Select(n => new AgentId(n))];
+        return new PeerSettings(leader, peers, options, TalkTime)
+        {
+            HasRange = _common.Network.Range is not null || _common.Network.Links.Any(link => link.Range is not null),
+            Consensus = isConsensus ? peer => strategies.CreateConsensus(strategy.Name, peer, int.MaxValue) : null,
+            Links = (isConsensus ? Allocation.Topology.LinksOf(this, names) : null)
+                ?.SelectMany(link => new[] { (peers[link.From], peers[link.To]), (peers[link.To], peers[link.From]) })
+                .ToHashSet(),
+        };
+    }
+
+    /// <summary>Like <see cref="Assemble"/>. The file may still name the leader, so that one file serves with and
+    /// without it, but no fault strikes the world that takes its place.</summary>
+    /// <param name="agents">The agents, the world under the leader's name.</param>
+    /// <param name="world">Its number.</param>
+    internal Simulation AssemblePeers(IReadOnlyList<AgentBlueprint> agents, AgentId world)
+    {
+        Simulation simulation = Combine(agents);
+        Fault[] faults = [.. simulation.Faults.Where(fault => VictimOf(fault) != world)];
+        if (faults.Length < simulation.Faults.Count)
+        {
+            Note($"peers have no {agents[world.Index].Name}, so its faults have no effect");
+        }
+
+        AgentBlueprint[] members = [.. simulation.Agents];
+        members[world.Index] = members[world.Index] with { Name = WorldName, Squad = WorldName, IsEnvironment = true };
+        return simulation with
+        {
+            Agents = members,
+            Squads = [.. simulation.Squads, new SquadSpec(WorldName, SupervisionPolicy.Default)],
+            Faults = faults,
+            PeerWorld = world,
+        };
+    }
+
+    private static AgentId VictimOf(Fault fault) => fault switch
+    {
+        Fault.Crash crash => crash.Agent,
+        Fault.RandomCrashes crashes => crashes.Agent,
+        Fault.SlowDown slow => slow.Agent,
+        Fault.Silence silence => silence.Agent,
+        Fault.Lie lie => lie.Agent,
+        _ => AgentId.None,
+    };
+}

@@ -1,0 +1,81 @@
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
+
+namespace TaskSwarm.FormationFlight.Peers;
+
+/// <summary>A searching drone as a peer. It holds one task at a time, and needs no radio contact to go on.</summary>
+internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, new AgentId(number))
+{
+    private readonly DroneAgent _drone = new(plan.Flight, plan.Options, number);
+
+    /// <summary>The tasks that it could not get to.</summary>
+    private readonly SortedSet<TaskId> _unreachable = [];
+    private int _found;
+    private bool _isLanding;
+
+    public override Agent Worker => _drone;
+
+    public override bool IsUnderWay => _drone.IsAirborne && (_drone.HasWithdrawn || plan.Landing is not null);
+
+    protected override ContractNetParticipant Participant => _drone.Participant;
+
+    public override Vec3? Locate(AgentContext context) => _drone.Position;
+
+    public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken) =>
+        taken.Any() ? static _ => null : task => Quote(context, task) is { Refusal: null } bid ? bid.Cost : null;
+
+    public override void GoOn(AgentContext context)
+    {
+        for (; _found < _drone.Found.Length; _found++)
+        {
+            foreach (TaskSpec visit in plan.Search.VisitsTo(plan.Flight, _drone.Found[_found], context.Now))
+            {
+                Discover(context, visit.Id);
+            }
+        }
+
+        // Before the first message of the world, it knows of no strip either.
+        if (!_isLanding && !_drone.HasWithdrawn && plan.Landing is { } landing
+            && Board.ClosingOf(plan.Search.TaskOf(0)) is not null && Board.Unfinished.All(plan.IsLanding))
+        {
+            _isLanding = true;
+            Discover(context, landing.TaskOf(number));
+        }
+    }
+
+    protected override BidDecision Quote(AgentContext context, TaskSpec task)
+    {
+        if (!plan.CanDo(context.Self, task.Id) || _unreachable.Contains(task.Id)
+            || _isLanding != plan.IsLanding(task.Id))
+        {
+            return BidDecision.Refuse(_isLanding ? "is landing" : Searcher.Unreachable);
+        }
+
+        // The promised end tells those who lose contact how long to wait.
+        BidDecision bid = _drone.Quote(context, task, isLanding: _isLanding);
+        return bid.Refusal is not null ? bid : BidDecision.Propose(bid.Cost, bid.Terms! with
+        {
+            End = context.Now + task.Duration + SimDuration.FromSeconds(SecondsFor(task)),
+        });
+    }
+
+    protected override void OnSaid(AgentContext context, IMessage message)
+    {
+        if (message is StatusReport)
+        {
+            int leg = _isLanding ? 1 : 0;
+            Tell(context, MissionState.None with { Version = leg + 1, Leg = leg });
+        }
+        else if (message is InformFailure { Reason.Detail: Searcher.Unreachable } failure)
+        {
+            _unreachable.Add(failure.Conversation.Task);
+        }
+    }
+
+    private double SecondsFor(TaskSpec task)
+    {
+        (Vec3 start, Vec3 end) = Searcher.EndsOf(task, _drone.Position);
+        return BidCost.Of(BidMeasure.Time, plan.Flight.Model, _drone.Position, start)
+            + (start.DistanceTo(end) / plan.Search.Search.Speed);
+    }
+}

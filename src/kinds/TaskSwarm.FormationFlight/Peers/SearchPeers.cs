@@ -1,0 +1,74 @@
+using TaskSwarm.Kernel.Peers;
+
+namespace TaskSwarm.FormationFlight.Peers;
+
+/// <summary>The tasks of a search without a ground station. All drones know the strips; the finder of a target comes
+/// upon its visits, and each drone upon its own landing once it knows of nothing left to do.</summary>
+internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : PeerPlan(settings, [.. TasksOf(flight)])
+{
+    public FlightPlan Flight => flight;
+
+    public SearchLeg Search => (SearchLeg)flight.Legs[0];
+
+    public LandingLeg? Landing => flight.LegAt(1) as LandingLeg;
+
+    public override bool IsKnownToAll => true;
+
+    public static bool CanFly(FlightPlan flight) => flight.Legs is [SearchLeg] or [SearchLeg, LandingLeg];
+
+    public bool IsLanding(TaskId task) => task.Number >= Search.Tasks;
+
+    public override bool CanDo(AgentId peer, TaskId task) => IsLanding(task)
+        ? Landing!.IndexOf(task) == peer.Index
+        : !Search.IsStrip(task) || Search.Detection[peer.Index] > 0;
+
+    /// <summary>Visits come before strips.</summary>
+    private static IEnumerable<PeerTask> TasksOf(FlightPlan flight)
+    {
+        var search = (SearchLeg)flight.Legs[0];
+        IEnumerable<TaskSpec> visits = Enumerable.Range(0, search.Search.Targets.Count)
+            .SelectMany(target => search.VisitsTo(flight, target, SimTime.Zero));
+        IEnumerable<TaskSpec> landings = flight.Legs.OfType<LandingLeg>().SelectMany(leg => flight.Drones.Select(
+            drone => leg.MakeTask(
+                drone.Index, FlightPlan.NameOf(drone.Index, flight.Drones.Count), SimTime.Zero,
+                VectorMath.Horizontal(flight.Pads[drone.Index]))));
+        return search.StripTasks(SimTime.Zero).Select(static strip => new PeerTask(strip, SimTime.Zero, Rank: 1))
+            .Concat(visits.Select(static visit => new PeerTask(visit with { Priority = 1 }, SimTime.Never, Rank: 0)))
+            .Concat(landings.Select(static landing => new PeerTask(landing, SimTime.Never, Rank: 2)));
+    }
+}
+
+/// <summary>Records the legs of a search among peers.</summary>
+internal sealed class SearchWorld(SearchPeers plan) : PeerWorld(plan)
+{
+    private int _leg;
+
+    public override void OnStart(AgentContext context)
+    {
+        context.Emit(new LegBegan(0, plan.Search.Name, 0));
+        base.OnStart(context);
+    }
+
+    protected override bool Proceed(AgentContext context, bool isAllDone)
+    {
+        if (_leg == 0 && OpenTasks.All(plan.IsLanding))
+        {
+            context.Emit(new LegEnded(_leg++));
+            if (plan.Landing is { } landing)
+            {
+                context.Emit(new LegBegan(_leg, landing.Name, 0));
+            }
+        }
+
+        if (isAllDone && _leg < plan.Flight.Legs.Count)
+        {
+            context.Emit(new LegEnded(_leg++));
+        }
+
+        return isAllDone;
+    }
+
+    /// <summary>A drone that is lost, or has gone home before, owes no landing.</summary>
+    protected override TaskEvent EndOf(TaskId task, Reason reason) =>
+        plan.IsLanding(task) ? new TaskCancelled(task, reason) : base.EndOf(task, reason);
+}

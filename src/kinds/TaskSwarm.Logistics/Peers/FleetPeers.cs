@@ -1,0 +1,22 @@
+using TaskSwarm.Kernel.Peers;
+
+namespace TaskSwarm.Logistics.Peers;
+
+/// <summary>The requests of a fleet without a dispatcher, in the order in which one would call for them.</summary>
+internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : PeerPlan(settings, TasksOf(fleet))
+{
+    public FleetPlan Fleet => fleet;
+
+    public override bool AreLoads => true;
+
+    public override bool CanDo(AgentId peer, TaskId task) =>
+        (fleet.Fleet[FleetDirectory.IndexOf(peer)], fleet.Requests[task.Number]) is var (vehicle, request)
+        && vehicle.IsSkilledFor(request) && request.Load.FitsIn(vehicle.Capacity);
+
+    private static PeerTask[] TasksOf(FleetPlan fleet) =>
+    [
+        .. FleetDispatcher.InOrder(fleet, fleet.Requests).Index().OrderBy(static request => request.Item.Id).Select(
+            static request => new PeerTask(
+                FleetPlan.TaskOf(request.Item), new SimTime(request.Item.ReleaseMicros), request.Index)),
+    ];
+}
