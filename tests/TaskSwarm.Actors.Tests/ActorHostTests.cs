@@ -120,13 +120,16 @@ public sealed class ActorHostTests
     public void Nothing_of_a_run_stays_when_it_is_over()
     {
         WeakReference run = RunAndForget();
-        for (int i = 0; i < 20 && run.IsAlive; i++)
+
+        // The parent of all runs lets go of this one on a thread of the pool, which may get its turn much later.
+        SpinWait.SpinUntil(IsCollected, TimeSpan.FromSeconds(30)).ShouldBeTrue();
+
+        bool IsCollected()
         {
             GC.Collect();
             GC.WaitForPendingFinalizers();
+            return !run.IsAlive;
         }
-
-        run.IsAlive.ShouldBeFalse();
     }
 
     [Fact]
