@@ -94,6 +94,7 @@ public static class CrewAgents
                 [
                     readerOf(log, simulation.Faults), new CrewMonitor(log, simulation.Faults),
                     new OptimumReader(log, simulation.Faults), .. hasPeers ? [] : ReadersOfProtocol(plan),
+                    .. simulation.Faults.OfType<Fault.Lie>().Take(1).Select(_ => new PromiseLog(plan)),
                 ];
             },
         };

@@ -92,7 +92,7 @@ internal sealed class CrewState
 
     public CrewState(CrewTasks tasks)
     {
-        Tasks = tasks;
+        (Tasks, Promises) = (tasks, new Promises(this));
         int agents = tasks.Plan.Whole.Agents.Count;
         (_up, _speedFactor) = (new bool[agents], new double[agents]);
         _legs = [.. Enumerable.Range(0, agents).Select(agent => (Leg.AtStart(tasks.Plan, agent), SimTime.Zero))];
@@ -101,6 +101,8 @@ internal sealed class CrewState
     }
 
     public CrewTasks Tasks { get; }
+
+    public Promises Promises { get; }
 
     public CrewPlan Plan => Tasks.Plan;
 

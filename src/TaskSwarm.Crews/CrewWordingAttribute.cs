@@ -24,6 +24,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         BundleClaimed e => $"agrees with the others on its share of the tasks: {e.Items.Count}",
         ConsensusReached e => $"hears what the agents agreed: {e.Claimed} of {e.Offered} tasks are taken",
         ReauctionDecided { Moved: 0 } => $"holds a re-auction, in which no task moves",
+        BidderDiscounted e => $"multiplies the bids of {CrewAgents.AgentOf(e.Agent)} by {e.Factor}: it broke its word",
         ReauctionOvertaken => $"drops the result of a re-auction, which is out of date",
         _ => null,
     };

@@ -72,9 +72,10 @@ internal sealed class Survival
     private Ordeal Without(AgentId lost, int instant, int instants)
     {
         long at = (long)(LastDone(Calm) * 1000 * (instant + 0.5) / instants);
-        return Under(
-            Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}"),
-            run => Excused(run, lost));
+        string crash = Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}");
+        return Under(crash, run => Calm.Simulation.Agents[lost.Index].IsLeader
+            ? 0
+            : Math.Max(Excused(run, lost), BeyondPlanner(run, crash)));
     }
 
     /// <summary>The referee: how many of the calm run's tasks no other agent could do. By the scenario, no other is
@@ -109,6 +110,14 @@ internal sealed class Survival
 
         return impossible.Count;
     }
+
+    /// <summary>The referee for vehicles, whose shifts may be full: how many tasks the loss of one costs even a central
+    /// planner.</summary>
+    private int BeyondPlanner(RunResult run, string crash) =>
+        run.Simulation.Kind != "logistics" || run.Ledger.Done >= Enough * Calm.Ledger.Done
+            ? 0
+            : Calm.Ledger.Done - Run(
+                [crash, "allocation.initiator=centre", "allocation.strategy=large-neighbourhood-search"]).Ledger.Done;
 
     private Ordeal Under(string trouble, Func<RunResult, int> excused)
     {

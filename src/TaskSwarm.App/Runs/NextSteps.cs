@@ -33,17 +33,21 @@ internal static class NextSteps
         return [.. watch, .. explain, .. further, new("see all", ["runs", "show", report.Run, "--all", .. where])];
     }
 
-    /// <summary>The comparison of a run's strategy with another one of its kind; empty if there is none.</summary>
+    /// <summary>The comparison of a run's strategy with another one of its kind, or of peers with a centre; empty if
+    /// there is none.</summary>
     public static NextStep[] Compare(ScenarioCatalog catalog, RunOptions options, Simulation simulation)
     {
+        string[] compare =
+            ["compare", ShippedScenarios.AsTyped(options.File), .. ShellCommand.Changes(options.Overrides)];
+        if (simulation.PeerWorld is not null)
+        {
+            return [new("compare", [.. compare, "--initiators", "centre,succession,peers"])];
+        }
+
         // "learned" needs a policy, and "static" may need a table.
         string? other = catalog.Kinds.FirstOrDefault(k => k.Name == simulation.Kind)?.StrategiesFrom(catalog.Strategies)
             .Select(s => s.Name).Except([simulation.Strategy, "learned", "static"]).FirstOrDefault();
-        return other is null ? [] : [new("compare",
-        [
-            "compare", ShippedScenarios.AsTyped(options.File), .. ShellCommand.Changes(options.Overrides),
-            "--strategies", $"{simulation.Strategy},{other}",
-        ])];
+        return other is null ? [] : [new("compare", [.. compare, "--strategies", $"{simulation.Strategy},{other}"])];
     }
 
     /// <summary>Writes the steps, never wrapped, so that they can be copied.</summary>

@@ -6,7 +6,7 @@ namespace TaskSwarm.Crews.Agents;
 /// Announces tasks, carries out the decisions of the plan's strategy, and keeps the shared store. Knows the state of
 /// agents from their messages only.
 /// </summary>
-internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
+internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
 {
     private readonly AllocationInitiator _protocol;
     private readonly TaskSplitter _splitter;
@@ -110,6 +110,12 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
         return Crew.TermsOf(task);
     }
 
+    public double Weigh(AgentId bidder, Propose proposal)
+    {
+        Crew.Promises.NoteBid(PlaceOf(bidder), proposal.Conversation.Task.Number, proposal.Terms);
+        return proposal.Cost * Crew.Promises.DiscountOf(PlaceOf(bidder));
+    }
+
     /// <summary>Selects the cheapest team for a coalition task; null leaves other tasks to the award rule.</summary>
     public AwardDecision? Decide(AgentContext context, TaskSpec spec, IReadOnlyList<Bid> bids)
     {
@@ -200,6 +206,12 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost
     public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
     {
         TaskProgress progress = Crew[spec.Id.Number];
+        if (progress is { Phase: TaskPhase.Running, Team: [int alone] } && alone == PlaceOf(by)
+            && Crew.Promises.NoteDone(context, alone, spec.Id.Number, report.CompletedAt - progress.Start))
+        {
+            Note(AllocationChange.Outdated);
+        }
+
         Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
         (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
     }

@@ -179,17 +179,20 @@ internal sealed class Reauction(CrewState crew)
         int[] asked = [.. snapshot.Tasks.Select(_tasks.BinarySearch)];
         IReadOnlyList<TaskCost>?[] answers =
             [.. snapshot.Agents.Select(a => _costs.Answers.GetValueOrDefault(AgentOf(a)))];
-        PairTable TableOf(Func<TaskCost, double> value) => PairTable.Of(
-            answers.Length, asked.Length, (a, t) => value(answers[a]?[asked[t]] ?? new(double.PositiveInfinity, 0, 0)));
+        double[] discounts = [.. snapshot.Agents.Select(crew.Promises.DiscountOf)];
+        PairTable TableOf(Func<TaskCost, double, double> value) => PairTable.Of(
+            answers.Length, asked.Length,
+            (a, t) => value(answers[a]?[asked[t]] ?? new(double.PositiveInfinity, 0, 0), discounts[a]));
+        bool isTimed = Plan.Whole.Objective.IsTimed;
         AllocationProblem stated = snapshot.Problem;
         return new AllocationProblem
         {
             Now = stated.Now,
             Agents = stated.Agents,
             Tasks = stated.Tasks,
-            Duration = TableOf(c => c.Micros),
-            Cost = TableOf(c => c.Cost),
-            Need = TableOf(c => c.Need),
+            Duration = TableOf((c, discount) => Math.Round(c.Micros * (isTimed ? discount : 1))),
+            Cost = TableOf((c, discount) => c.Cost * discount),
+            Need = TableOf((c, _) => c.Need),
             Objective = stated.Objective,
             Travel = stated.Travel,
         };

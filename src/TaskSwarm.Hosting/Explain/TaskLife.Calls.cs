@@ -8,7 +8,7 @@ namespace TaskSwarm.Hosting.Explain;
 
 internal sealed partial class TaskLife
 {
-    private SortedDictionary<(int Announcement, int Number, string Market), CallRound>? _rounds;
+    private SortedDictionary<(int Announcement, int Number, string Market, int Initiator), CallRound>? _rounds;
 
     /// <summary>The task's latest specification from a call or an award; null if there is none.</summary>
     public TaskSpec? Spec { get; private set; }
@@ -111,5 +111,7 @@ internal sealed partial class TaskLife
     }
 
     private CallRound RoundOf((int Announcement, int Number, string Market) key, AgentId initiator) =>
-        (_rounds ??= []).GetOrAdd(key, k => new CallRound(k.Market, k.Announcement, k.Number, initiator));
+        (_rounds ??= []).GetOrAdd(
+            (key.Announcement, key.Number, key.Market, initiator.Index),
+            k => new CallRound(k.Market, k.Announcement, k.Number, initiator));
 }

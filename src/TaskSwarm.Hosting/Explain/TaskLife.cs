@@ -65,6 +65,10 @@ internal sealed partial class TaskLife(TaskId id)
     /// <summary>An award by its number; null if it is unknown.</summary>
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
 
+    /// <summary>Peers that do not hear each other can take a task under the same number.</summary>
+    private AwardRecord? Find(int attempt, AgentId holder) =>
+        Awards.FindLast(a => a.Attempt == attempt && a.Winner == holder) ?? Find(attempt);
+
     /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
     /// <param name="at">The instant.</param>
     /// <param name="reason">Why the task was announced again; null if it ended.</param>
@@ -89,6 +93,9 @@ internal sealed partial class TaskLife(TaskId id)
                     (announced.TaskName, announced.Release, announced.Due, record.Time);
                 Change(record.Time, TaskChangeKind.Announced);
                 break;
+            case TaskAwarded or TaskReannounced when End is not null:
+                // By a peer that has not heard of the end.
+                break;
             case TaskAwarded awarded:
                 CloseAward(record.Time, null);
                 Awards.Add(new AwardRecord(awarded.Attempt, record.Time, awarded.Winner, awarded.Cost)
@@ -97,7 +104,7 @@ internal sealed partial class TaskLife(TaskId id)
                 });
                 Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
                 break;
-            case TaskStarted started when Find(started.Attempt) is AwardRecord award:
+            case TaskStarted started when Find(started.Attempt, record.Agent) is AwardRecord award:
                 award.StartedAt = SimTime.Min(award.StartedAt, record.Time);
                 if (award.OverAt == SimTime.Never)
                 {

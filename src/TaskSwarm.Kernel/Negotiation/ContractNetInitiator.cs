@@ -44,7 +44,7 @@ public sealed class ContractNetInitiator
         _accrual = new Accrual(options);
         _patience = new Patience(options, host, _tasks, _peers);
         _awards = new Awards(options, host, _tasks, _peers, _accrual, groups);
-        _rounds = new Rounds(options, rule, batch, host, _tasks, _peers, groups, _awards, _patience);
+        _rounds = new Rounds(options, rule, batch, host, _tasks, _peers, _accrual, groups, _awards, _patience);
         _holders = new Holders(options, _tasks, _peers, _accrual, groups, _awards, _rounds, _patience);
     }
 
@@ -272,6 +272,7 @@ public sealed class ContractNetInitiator
                 : [],
         ExpiryTag expiry => _tasks.Find(expiry.Task) is OpenTask open ? [_awards.Expire(context, open)] : [],
         WatchTag => _holders.CheckLeases(context),
+        InsistTag insist => _tasks.Find(insist.Task) is OpenTask open ? _awards.Insist(context, open, insist) : [],
         _ => null,
     });
 
@@ -334,6 +335,8 @@ public sealed class ContractNetInitiator
     internal sealed record RetryTag(TaskId Task, int Announcement, Reason Reason) : IMessage;
 
     internal sealed record ExpiryTag(TaskId Task) : IMessage;
+
+    internal sealed record InsistTag(TaskId Task, int Attempt, int Repeats) : IMessage;
 
     internal sealed record WatchTag : IMessage;
 }

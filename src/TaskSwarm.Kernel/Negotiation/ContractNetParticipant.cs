@@ -147,9 +147,15 @@ public sealed class ContractNetParticipant
         }
 
         context.Send(initiator, refusal is null
-            ? new Propose(call.Conversation, call.Round, cost) { Terms = decision.Terms }
+            ? new Propose(call.Conversation, call.Round, cost) { Terms = AsPromised(decision.Terms, context) }
             : new Refuse(call.Conversation, call.Round, refusal) { UnmetConstraint = decision.UnmetConstraint });
     }
+
+    /// <summary>An agent that bids too little promises to work that much faster.</summary>
+    private static BidTerms? AsPromised(BidTerms? terms, AgentContext context) =>
+        terms is { Start: SimTime start, End: SimTime end } && context.BidFactor < 1
+            ? terms with { End = start + new SimDuration((long)((end - start).Micros * context.BidFactor)) }
+            : terms;
 
     private void Accept(AgentContext context, AgentId initiator, AcceptProposal accept)
     {

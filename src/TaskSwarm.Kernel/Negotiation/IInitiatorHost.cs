@@ -118,6 +118,13 @@ public interface IInitiatorHost
     }
 }
 
+/// <summary>A host that does not take every bid at its word.</summary>
+internal interface IBidJudge
+{
+    /// <summary>The cost with which a proposal competes.</summary>
+    double Weigh(AgentId bidder, Propose proposal);
+}
+
 /// <summary>Timeouts and limits of a contract net.</summary>
 public sealed record ContractNetOptions
 {

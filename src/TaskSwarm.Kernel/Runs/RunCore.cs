@@ -361,7 +361,9 @@ public sealed partial class RunCore
         if (!interrupted)
         {
             Inspect(end + new SimDuration(1), isEnd: true);
-            _ledger.AddUnannounced(Simulation.Facts?.Unannounced(task => _ledger.Find(task) is not null) ?? [], end);
+            bool IsAnnounced(TaskId task) => _ledger.Find(task) is not null;
+            _ledger.AddUnannounced(
+                Simulation.Facts?.Unannounced(IsAnnounced) ?? Simulation.Unannounced?.Invoke(IsAnnounced) ?? [], end);
         }
 
         var metrics = new MetricSet { At = end };

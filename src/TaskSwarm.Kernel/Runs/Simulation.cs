@@ -81,6 +81,9 @@ public sealed record Simulation
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 
+    /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
+    internal Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
+
     /// <summary>Describes the fixed parts of the run's animation. Called only when somebody watches.</summary>
     public Func<Scene> Scene { get; init; } = static () => new Scene();
 

@@ -104,6 +104,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
         return simulation is null ? null : simulation with
         {
+            Unannounced = plan.Unannounced,
             CreateReaders = () => [new FlightReader(plan)],
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },
         };

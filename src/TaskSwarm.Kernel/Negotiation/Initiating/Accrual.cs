@@ -19,14 +19,24 @@ internal sealed class Accrual(ContractNetOptions options)
     /// <summary>Limits the time to notice a failure, in heartbeats. Reached at a loss of 50 %.</summary>
     private const int MostBeats = 32;
 
+    /// <summary>The share of calls that stay unanswered if a tenth of all messages is lost.</summary>
+    private const double HeavyLoss = 0.19;
+
     /// <summary>About how many gaps are remembered of each agent, and of all together.</summary>
     private const double OwnMemory = 100, CommonMemory = 500;
 
     private readonly Dictionary<int, Peer> _peers = [];
     private Gaps _common;
 
+    /// <summary>The answers to calls, of which the missing ones count as long gaps.</summary>
+    private Gaps _answers;
+
     /// <summary>Whether heartbeats have been lost.</summary>
     public bool HasSeenLoss => _common.Long > 0;
+
+    /// <summary>Whether so many calls go unanswered that a lost message should be repeated without waiting for
+    /// heartbeats. Calls reveal that long before heartbeats do.</summary>
+    public bool IsLossHeavy => _answers.Loss > HeavyLoss;
 
     /// <summary>The grace of an agent whose own gaps are like those of all.</summary>
     public SimDuration CommonGrace => GraceAt(_common.Loss);
@@ -58,6 +68,16 @@ internal sealed class Accrual(ContractNetOptions options)
         }
 
         (peer.SentAt, peer.IsBeating) = (sentAt, isBeating);
+    }
+
+    /// <summary>Counts the answers to a call. Programs keep the timing that they were written for.</summary>
+    public void NoteRound(int called, int silent)
+    {
+        if (options.OutlastsInitiator)
+        {
+            double kept = Math.Max(0, 1 - (called / CommonMemory));
+            _answers = new Gaps((_answers.All * kept) + called, (_answers.Long * kept) + silent);
+        }
     }
 
     /// <summary>When the latest heartbeat that has arrived was sent.</summary>

@@ -14,6 +14,8 @@ internal sealed class Awards(
     /// <summary>The round of awards that no call precedes.</summary>
     public const int Direct = 0;
 
+    private const int MostInsisted = 4;
+
     /// <summary>Whether the timer is set at which leases are checked.</summary>
     public bool IsWatching { get; set; }
 
@@ -68,6 +70,20 @@ internal sealed class Awards(
         }
     }
 
+    /// <summary>On a bad network, repeats an award a few times until a heartbeat lists it.</summary>
+    public IEnumerable<Outcome> Insist(AgentContext context, OpenTask open, ContractNetInitiator.InsistTag tag)
+    {
+        if (open is { State: TaskState.Awarded, AskedBack: null } && open.Attempt == tag.Attempt
+            && open.UnconfirmedSince < SimTime.Never)
+        {
+            open.Round = Direct;
+            Send(context, open, open.HeardAt);
+            AwaitConfirmation(context, open, tag.Repeats + 1);
+        }
+
+        return [];
+    }
+
     /// <summary>Takes a task from its holder, if it has one.</summary>
     public void End(AgentContext context, OpenTask open)
     {
@@ -111,6 +127,17 @@ internal sealed class Awards(
         });
     }
 
+    /// <summary>Half the time for bids is usually several round trips.</summary>
+    private void AwaitConfirmation(AgentContext context, OpenTask open, int repeats)
+    {
+        if (accrual.IsLossHeavy && repeats < MostInsisted && options.Heartbeat > options.ReplyWithin)
+        {
+            context.Schedule(
+                new SimDuration(options.ReplyWithin.Micros / 2),
+                new ContractNetInitiator.InsistTag(open.Task.Id, open.Attempt, repeats));
+        }
+    }
+
     private void HandTo(AgentContext context, OpenTask open, Bid winner)
     {
         End(context, open);
@@ -122,6 +149,7 @@ internal sealed class Awards(
         peers.Excuse(open.Holder, open.HeardAt);
         open.Attempt++;
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
+        AwaitConfirmation(context, open, repeats: 0);
     }
 
     /// <summary>A failure is recovered when the last task that it affected has a new holder or is closed.</summary>

@@ -10,8 +10,11 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// pending rounds together by <paramref name="batch"/>.</summary>
 internal sealed class Rounds(
     ContractNetOptions options, IAwardRule? rule, IBatchRule? batch, IInitiatorHost host, TaskBook tasks,
-    PeerWatch peers, CallGroups? groups, Awards awards, Patience patience)
+    PeerWatch peers, Accrual accrual, CallGroups? groups, Awards awards, Patience patience)
 {
+    /// <summary>How often a call that has brought no bid is repeated at once on a bad network.</summary>
+    private const int QuickRepeats = 3;
+
     public SimTime? LastCallAt { get; private set; }
 
     /// <summary>Opens a new conversation about a task, and calls unless the host or <paramref name="waits"/> says
@@ -80,7 +83,7 @@ internal sealed class Rounds(
             return [];
         }
 
-        open.Bids[bidder.Index] = propose.Cost;
+        open.Bids[bidder.Index] = host is IBidJudge judge ? judge.Weigh(bidder, propose) : propose.Cost;
         groups?.NoteProposal(open, bidder, propose);
         return AfterAnswer(context, open, bidder);
     }
@@ -190,6 +193,14 @@ internal sealed class Rounds(
         }
 
         open.RejectBids(context);
+        if (accrual.IsLossHeavy && open.Awaited.Count > 0 && open.Round - open.Groups <= QuickRepeats)
+        {
+            // The wait for the lost answers was pause enough.
+            open.ForgetAnswers();
+            return CallGroup(
+                context, open, groups is null ? host.ParticipantsFor(context, open.Task) : [.. open.Called]);
+        }
+
         return Retry(context, open, hasBids ? ReasonCode.NoSufficientBid : open.WhyNobody());
     }
 
@@ -203,6 +214,7 @@ internal sealed class Rounds(
         context.Emit(new RoundDecided(
             open.Task.Id, open.Round, open.Called.Count, answered - open.RefusalsOfRound, open.RefusalsOfRound));
         open.Silent += open.Awaited.Count;
+        accrual.NoteRound(open.Called.Count, open.Awaited.Count);
         groups?.NoteSilent(open, context.Now);
         IEnumerable<Bid> bids = open.Bids.Select(static bid => new Bid(new AgentId(bid.Key), bid.Value));
         return [.. bids.Where(bid => !peers.IsSuspected(bid.Bidder))];

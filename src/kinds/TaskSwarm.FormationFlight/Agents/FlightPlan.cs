@@ -81,6 +81,21 @@ internal sealed record FlightPlan
     /// <summary>A leg by its number; null before the first.</summary>
     public MissionLeg? LegAt(int number) => number >= 0 && number < Legs.Count ? Legs[number] : null;
 
+    /// <summary>The tasks of the legs that a flight has not begun, as planned for all drones.</summary>
+    public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Legs
+        .Where(leg => !Enumerable.Range(0, leg.Tasks).Any(task => isAnnounced(leg.TaskOf(task))))
+        .SelectMany(leg => leg switch
+        {
+            SearchLeg search => search.StripTasks(SimTime.Zero),
+            FormationLeg => Enumerable.Range(0, leg.Tasks)
+                .Select(slot => leg.MakeTask(slot, Invariant($"slot-{slot:00}"), SimTime.Zero)),
+            _ => OwnTasks(leg),
+        });
+
+    /// <summary>The task of each drone in a landing or a show.</summary>
+    public IEnumerable<TaskSpec> OwnTasks(MissionLeg leg) => Pads.Select(
+        (pad, drone) => leg.MakeTask(drone, NameOf(drone, Pads.Count), SimTime.Zero, VectorMath.Horizontal(pad)));
+
     public MissionLeg LegOf(TaskId task) => Legs[Sorted.LastUpTo(Legs, task.Number, static leg => leg.FirstTask)];
 }
 

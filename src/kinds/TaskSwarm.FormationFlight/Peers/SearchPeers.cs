@@ -28,10 +28,7 @@ internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : Pe
         var search = (SearchLeg)flight.Legs[0];
         IEnumerable<TaskSpec> visits = Enumerable.Range(0, search.Search.Targets.Count)
             .SelectMany(target => search.VisitsTo(flight, target, SimTime.Zero));
-        IEnumerable<TaskSpec> landings = flight.Legs.OfType<LandingLeg>().SelectMany(leg => flight.Drones.Select(
-            drone => leg.MakeTask(
-                drone.Index, FlightPlan.NameOf(drone.Index, flight.Drones.Count), SimTime.Zero,
-                VectorMath.Horizontal(flight.Pads[drone.Index]))));
+        IEnumerable<TaskSpec> landings = flight.Legs.OfType<LandingLeg>().SelectMany(flight.OwnTasks);
         return search.StripTasks(SimTime.Zero).Select(static strip => new PeerTask(strip, SimTime.Zero, Rank: 1))
             .Concat(visits.Select(static visit => new PeerTask(visit with { Priority = 1 }, SimTime.Never, Rank: 0)))
             .Concat(landings.Select(static landing => new PeerTask(landing, SimTime.Never, Rank: 2)));

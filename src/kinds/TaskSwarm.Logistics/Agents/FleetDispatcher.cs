@@ -45,6 +45,10 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override IAllocationProtocol Protocol => _session;
 
+    /// <summary>Nobody can be called during a session, and a stated limit of announcements is not spent on that.
+    /// </summary>
+    private bool AwaitsSession => _session.IsOpen && _plan is { Router: null, ContractNet.KeepsPossibleTasks: false };
+
     public override bool IsOutdated => _planned != _plan.Requests.Count || _strategy != _plan.Strategy;
 
     public override void OnStart(AgentContext context)
@@ -119,7 +123,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected override void Settle(AgentContext context)
     {
-        while (_returned.Count > 0 && !ContractNet.IsCalling)
+        while (_returned.Count > 0 && !ContractNet.IsCalling && !AwaitsSession)
         {
             var id = new TaskId(_returned.Min);
             _returned.Remove(id.Number);
@@ -139,6 +143,13 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         base.Settle(context);
+        if (!Options.KeepsPossibleTasks && _returned.Count > 0 && !ContractNet.IsCalling && !AwaitsSession)
+        {
+            // A session has just ended.
+            Settle(context);
+            return;
+        }
+
         _session.SendCalls(context, isAwaited: HasChanges && _waiting.Count == 0);
         _fleet.LastRound = _session.LastRound;
         if (OpenTasks + _waiting.Count == 0 && !_fleet.IsAnyOnTour(context.Now))
@@ -304,7 +315,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
         _replacing.Remove(task.Id.Number);
-        if (lastHolder != AgentId.None && !_callsTogether && ContractNet.IsCalling)
+        if (AwaitsSession || (lastHolder != AgentId.None && !_callsTogether && ContractNet.IsCalling))
         {
             _returned.Add(task.Id.Number);
         }
