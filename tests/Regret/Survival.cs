@@ -21,6 +21,10 @@ internal sealed class Survival
     /// <summary>The multiple of the calm run's time that a run with lost messages may take.</summary>
     public const double Slowest = 2;
 
+    /// <summary>It plans anew for each request, so a fiftieth of its usual effort takes seconds.</summary>
+    private static readonly string[] Planner =
+        ["allocation.initiator=centre", "allocation.strategy=large-neighbourhood-search", "allocation.effort=0.02"];
+
     private readonly Func<ScenarioOverrides, ScenarioResult> _load;
     private readonly string[] _settings;
 
@@ -116,8 +120,7 @@ internal sealed class Survival
     private int BeyondPlanner(RunResult run, string crash) =>
         run.Simulation.Kind != "logistics" || run.Ledger.Done >= Enough * Calm.Ledger.Done
             ? 0
-            : Calm.Ledger.Done - Run(
-                [crash, "allocation.initiator=centre", "allocation.strategy=large-neighbourhood-search"]).Ledger.Done;
+            : Calm.Ledger.Done - Run([crash, .. Planner]).Ledger.Done;
 
     private Ordeal Under(string trouble, Func<RunResult, int> excused)
     {

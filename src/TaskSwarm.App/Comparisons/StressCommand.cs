@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Serilog.Core;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
@@ -7,7 +6,6 @@ using TaskSwarm.App.Scenarios;
 using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stress;
-using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
@@ -91,19 +89,18 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         int runs = parsed.GetValue(_runs) ?? UsualRuns;
         var progress = new ComparisonProgress(runs + 1);
-        using Logger log = RunLog.Open(LogSettings.Quiet, terminal.Error);
         using var display = new ProgressDisplay(
             terminal, (elapsed, width) => StatusLine.Of("stress", progress, elapsed, width));
-        RunResult Run(IReadOnlyList<string> settings)
+        RunResult Run(RunCore run)
         {
             progress.Begin();
-            RunResult result = new RunService(log).Run(
-                load(settings), new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
+            RunResult result = SequentialHost.Run(run, cancellation);
             progress.End(result.Outcome != RunOutcome.Failed);
             return result;
         }
 
-        RunResult calm = Run([]);
+        RunResult calm = Run(new RunCore(load([]), regions: 1));
+        var past = new CalmPast(calm.Simulation);
         if (calm.Outcome == RunOutcome.Interrupted)
         {
             return null;
@@ -111,7 +108,8 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
 
         return calm.Failure is null && calm.Ledger.Done > 0
             ? (calm, new StressSearch(
-                Run, runs, parsed.GetValue(_workers) ?? Environment.ProcessorCount, cancellation).From(calm))
+                trouble => Run(past.Fork(load(trouble.Settings), trouble.SameUntil)), runs,
+                parsed.GetValue(_workers) ?? Environment.ProcessorCount, cancellation).From(calm))
             : throw new UsageException(
                 $"{parsed.GetRequiredValue(_file)}: " + (calm.Failure is { } failure
                     ? $"fails without any trouble: {failure.Message}"

@@ -18,12 +18,12 @@ internal sealed record StressResult(
 /// Searches for what breaks a swarm: tries single troubles, then pairs of the worst, and shrinks those that cost most,
 /// as property testing does (Claessen and Hughes, ICFP 2000). The result does not depend on the number of workers.
 /// </summary>
-/// <param name="run">Runs the scenario with some more settings; called on several threads.</param>
+/// <param name="run">Runs the scenario with a trouble; called on several threads.</param>
 /// <param name="budget">Most runs with a trouble.</param>
 /// <param name="workers">Number of concurrent runs.</param>
 /// <param name="cancellation">Ends the search with the trials so far.</param>
 internal sealed class StressSearch(
-    Func<IReadOnlyList<string>, RunResult> run, int budget, int workers, CancellationToken cancellation)
+    Func<Trouble, RunResult> run, int budget, int workers, CancellationToken cancellation)
 {
     private const int MostReported = 5;
     private const int MostPaired = 3;
@@ -102,7 +102,7 @@ internal sealed class StressSearch(
     {
         try
         {
-            RunResult result = run(trouble.Settings);
+            RunResult result = run(trouble);
             return result.Outcome == RunOutcome.Interrupted ? null : Achievement.Of(result);
         }
         catch (Exception e)

@@ -23,6 +23,10 @@ internal abstract record Trouble
     /// <summary>The troubles that are one step milder.</summary>
     public abstract IEnumerable<Trouble> Milder { get; }
 
+    /// <summary>Until when a run with the trouble is the calm one. An agent that will restart takes checkpoints from
+    /// the start on.</summary>
+    public virtual SimTime SameUntil => SimTime.Zero;
+
     private static string TimeOf(SimDuration time) => Readable.Time(time.Seconds);
 
     /// <summary>Names may contain any character, so all but plain ones are quoted.</summary>
@@ -50,6 +54,8 @@ internal abstract record Trouble
 
         public override string Subject => "crash " + Agent;
 
+        public override SimTime SameUntil => IsPermanent ? SimTime.Zero + At : SimTime.Zero;
+
         public override IEnumerable<Trouble> Milder => IsPermanent
             ? [this with { IsPermanent = false }]
             : Shorter(Repair) < Repair ? [this with { Repair = Shorter(Repair) }] : [];
@@ -61,10 +67,13 @@ internal abstract record Trouble
         public override IReadOnlyList<string> Settings =>
             [$"faults[]={{at: {At}, cut: {{between: [{string.Join(", ", Agents.Select(Quoted))}]}}, for: {For}}}"];
 
-        public override string Text => (Agents.Count == 1 ? $"{Agents[0]} is" : $"{Agents[0]} to {Agents[^1]} are")
+        public override string Text =>
+            (Agents.Count == 1 ? $"{Agents[0]} is" : Invariant($"{Agents[0]} and {Agents.Count - 1} more are"))
             + $" cut off for {TimeOf(For)} at {TimeOf(At)}";
 
         public override string Subject => Invariant($"cut {Agents[0]} {Agents.Count}");
+
+        public override SimTime SameUntil => SimTime.Zero + At;
 
         public override IEnumerable<Trouble> Milder => Shorter(For) < For ? [this with { For = Shorter(For) }] : [];
     }
@@ -101,6 +110,8 @@ internal abstract record Trouble
         public override string Text => $"{First.Text}, and {Second.Text}";
 
         public override string Subject => $"{First.Subject}, {Second.Subject}";
+
+        public override SimTime SameUntil => SimTime.Min(First.SameUntil, Second.SameUntil);
 
         public override IEnumerable<Trouble> Milder => First.Milder.Select(milder => this with { First = milder })
             .Concat(Second.Milder.Select(milder => this with { Second = milder }));

@@ -17,8 +17,8 @@ internal sealed record CallTurn(TaskId Task, IReadOnlyList<AgentId> Called, doub
 /// </summary>
 internal sealed class CallTurns(PeerWork work)
 {
-    /// <summary>The tasks that this peer has offered to idle ones, each once.</summary>
-    private readonly SortedSet<(int Task, int Peer)> _offered = [];
+    /// <summary>The tasks that this peer has offered to idle ones, each once while it hears of them.</summary>
+    private readonly SortedSet<(TaskId Task, AgentId Peer)> _offered = [];
     private SimTime _lastCallHeard;
     private int _changesSeen = -1;
 
@@ -32,7 +32,11 @@ internal sealed class CallTurns(PeerWork work)
     /// <summary>The longest time from a call until its winner's claim has arrived.</summary>
     private SimDuration Cycle => Plan.Options.ReplyWithin + (Plan.Arrival * 3);
 
-    public void LookAgain() => _changesSeen = -1;
+    public void LookAgain()
+    {
+        _changesSeen = -1;
+        _offered.RemoveWhere(offer => !work.Contacts.IsLive(offer.Peer) || !Board.IsHeld(offer.Task));
+    }
 
     public void OnCallHeard(AgentContext context, AgentId initiator, TaskId task)
     {
@@ -127,7 +131,7 @@ internal sealed class CallTurns(PeerWork work)
         AgentId[] idle =
         [
             .. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(context, peer, last.Task)
-                && _offered.Add((last.Task.Number, peer.Index))),
+                && _offered.Add((last.Task, peer))),
         ];
         return idle.Length > 0 && Board.Find(last.Task) is not null ? new CallTurn(last.Task, idle, last.Cost) : null;
     }

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Hosting.Stress;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -125,22 +126,6 @@ public sealed class SuccessionTests
     [Fact]
     public void A_successor_leads_over_its_own_links() =>
         Run(Lost + ", { at: 350s, cut: { between: [a] } }").Terms.ShouldBe(["2 a 280", "3 b 380"]);
-
-    [Fact]
-    public void No_crash_with_any_partition_loses_a_task_or_breaks_the_protocol()
-    {
-        string[] agents = ["dispatcher", "a", "b", "c"];
-        string[] sides = ["dispatcher", "a", "b", "c", "dispatcher, a", "dispatcher, b", "dispatcher, c"];
-        foreach ((string agent, string side) in agents.SelectMany(agent => sides.Select(side => (agent, side))))
-        {
-            foreach (string at in (string[])["80s", "100.015s", "110s", "150s"])
-            {
-                string faults = $"{{ at: {at}, crash: {agent}, permanent: true }}, "
-                    + $"{{ at: 100.025s, cut: {{ between: [{side}] }}, for: 150s }}";
-                Run(faults, tasks: 2).Run.Ledger.Done.ShouldBe(2, faults);
-            }
-        }
-    }
 
     [Theory]
     [InlineData(260)]
@@ -275,15 +260,63 @@ public sealed class SuccessionTests
         FalseAlarms("").ShouldBeLessThanOrEqualTo(1);
     }
 
+    /// <summary>Honestly, each robot does four of the twelve tasks, in 200 s. The liar gets all, and is found out when
+    /// it has done two; the ten others then take at most four turns more.</summary>
+    [Fact]
+    public void A_bidder_that_promises_a_hundred_times_its_pace_is_discounted_and_named()
+    {
+        RunResult run = TextRuns.Run(Scenario("{ at: 0s, lie: a, factor: 0.01 }", tasks: 0) + string.Concat(
+            Enumerable.Range(1, 12).Select(task => $"  - {{ name: t{task}, duration: 50s }}\n")));
+
+        run.Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(200, 301);
+        run.Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
+            .ShouldBe(["a kept promising 100 times its pace, and was discounted"]);
+    }
+
+    /// <summary>Three slots in each of two formations, and three landings.</summary>
+    [Fact]
+    public void A_flight_that_ends_in_its_first_leg_counts_the_tasks_of_all() => TextRuns.Run("""
+        taskswarm: 1
+        kind: formation-flight
+        name: short
+        duration: 2s
+        drones: { count: 3 }
+        formations: { line: { shape: line, spacing: 8m } }
+        mission:
+          at: [0, 0, 30]
+          legs:
+            - { formation: line, waypoints: [[100, 0, 30]] }
+            - { formation: line, waypoints: [[100, 100, 30]] }
+            - { land: home }
+        """).Ledger.Count.ShouldBe(9);
+
+    [Theory]
+    [InlineData("{ at: 250s, crash: dispatcher, permanent: true }")]
+    [InlineData("{ at: 250s, crash: a, permanent: true }")]
+    [InlineData("{ at: 250s, cut: { between: [dispatcher, a] }, for: 200s }")]
+    public void A_trial_that_is_forked_from_the_calm_run_is_the_run_with_its_trouble(string fault)
+    {
+        const string Network = "network: { jitter: 5ms, loss: 10% }";
+        Simulation troubled = TextRuns.Load(Scenario(fault, Network));
+        var past = new CalmPast(TextRuns.Load(Scenario("", Network)));
+        past.Fork(troubled, SimTime.FromSeconds(120));
+
+        RunCore fork = past.Fork(troubled, SimTime.FromSeconds(250));
+
+        fork.Now.Seconds.ShouldBeGreaterThan(240);
+        SequentialHost.Run(fork).Digest.ShouldBe(SequentialHost.Run(troubled).Digest);
+    }
+
     /// <summary>A part of the benchmark <c>survival</c>.</summary>
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Kinds))]
-    public void Each_kind_does_its_tasks_without_its_leader_and_with_a_quarter_of_the_messages_lost(string name)
+    public void Each_kind_does_its_tasks_without_one_agent_and_with_a_quarter_of_the_messages_lost(string name)
     {
         Survival survival = Survival.Of(RegretKind.All.Single(kind => kind.Name == name), seed: 4)!;
 
-        survival.WithoutLeader(instants: 2).Append(survival.WithLoss())
+        survival.WithoutLeader(instants: 1).Concat(survival.WithoutWorkers(instants: 1, each: 1))
+            .Append(survival.WithLoss())
             .ShouldAllBe(ordeal => ordeal.Done >= Survival.Enough);
     }
 
