@@ -39,6 +39,11 @@ public static class CrewAgents
             return null;
         }
 
+        if (scenario.HasRange)
+        {
+            scenario.Note("a dispatcher has no place, so it reaches every agent whatever the network's range");
+        }
+
         return scenario.Assemble(Of(plan));
     }
 

@@ -8,8 +8,13 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
 
-    /// <summary>Each window costs an exchange. Two hours have two crashes and a third of the day's windows.</summary>
-    private static readonly string[] Morning = ["run", Couriers, "--duration", "2h", "--format", "json"];
+    /// <summary>Each window costs an exchange. Two hours have two crashes and a third of the day's windows. The
+    /// dispatcher is lost early, so that a run is resumed with its successor.</summary>
+    private static readonly string[] Morning =
+    [
+        "run", Couriers, "--duration", "2h", "--format", "json", "--set",
+        "faults[]={ at: 2s, crash: dispatcher, permanent: true }",
+    ];
 
     private static readonly Lazy<TaskSwarmProcess.Ended> Oracle = new(
         static () => InProcess.Run([.. Morning, "--store", "none", "--host", "sequential"]));
@@ -25,6 +30,8 @@ public sealed class ClusterTests(ClusterTests.Nodes nodes) : IClassFixture<Clust
     [SkippableTheory]
     [Trait("Category", "Long")]
     [InlineData("scenarios/assignment/three-resources.yaml")]
+    [InlineData("scenarios/assignment/two-valleys.yaml", "--duration", "15min")]
+    [InlineData("scenarios/assignment/two-valleys.yaml", "--duration", "10min", "--strategy", "cbba")]
     [InlineData("scenarios/formation-flight/v-formation.yaml")]
     [InlineData(
         "scenarios/assignment/repairs.yaml", "--set", "network.loss=10%", "--set",

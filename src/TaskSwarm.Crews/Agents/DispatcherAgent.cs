@@ -110,11 +110,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
         return Crew.TermsOf(task);
     }
 
-    public double Weigh(AgentId bidder, Propose proposal)
-    {
-        Crew.Promises.NoteBid(PlaceOf(bidder), proposal.Conversation.Task.Number, proposal.Terms);
-        return proposal.Cost * Crew.Promises.DiscountOf(PlaceOf(bidder));
-    }
+    public double Weigh(AgentId bidder, Propose proposal) => Crew.Promises.Weigh(PlaceOf(bidder), proposal);
 
     /// <summary>Selects the cheapest team for a coalition task; null leaves other tasks to the award rule.</summary>
     public AwardDecision? Decide(AgentContext context, TaskSpec spec, IReadOnlyList<Bid> bids)
@@ -206,12 +202,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
     public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
     {
         TaskProgress progress = Crew[spec.Id.Number];
-        if (progress is { Phase: TaskPhase.Running, Team: [int alone] } && alone == PlaceOf(by)
-            && Crew.Promises.NoteDone(context, alone, spec.Id.Number, report.CompletedAt - progress.Start))
-        {
-            Note(AllocationChange.Outdated);
-        }
-
+        Note(Crew.Promises.Judge(context, PlaceOf(by), report));
         Crew.Move(spec.Id.Number, progress.Phase, progress.TeamOf(report.Attempt, PlaceOf(by)));
         (progress.End, progress.DoneAttempt) = (report.CompletedAt, report.Attempt);
     }

@@ -22,14 +22,14 @@ internal sealed class Promises(CrewState crew)
             ? record.Haste
             : 1;
 
-    public void NoteBid(int agent, int task, BidTerms? terms)
+    /// <summary>Notes what a proposal promises.</summary>
+    /// <returns>The cost with which it competes.</returns>
+    public double Weigh(int agent, Propose proposal)
     {
-        if (terms is not { Start: SimTime start, End: SimTime end } || crew.ExpectedMicros(agent, task) == 0)
-        {
-            return;
-        }
-
-        double haste = (double)crew.ExpectedMicros(agent, task) / Math.Max(1, (end - start).Micros);
+        long planned = crew.ExpectedMicros(agent, proposal.Conversation.Task.Number);
+        double haste = proposal.Terms is { Start: SimTime start, End: SimTime end }
+            ? (double)planned / Math.Max(1, (end - start).Micros)
+            : 1;
         if (haste > Tolerance)
         {
             _records[agent] = (haste, _records.GetValueOrDefault(agent).Broken);
@@ -38,25 +38,31 @@ internal sealed class Promises(CrewState crew)
         {
             _records.Remove(agent);
         }
+
+        return proposal.Cost * DiscountOf(agent);
     }
 
-    /// <summary>Judges a task that an agent has done alone.</summary>
-    /// <returns>Whether the agent is discounted from now on.</returns>
-    public bool NoteDone(AgentContext context, int agent, int task, SimDuration took)
+    /// <summary>Judges the report of a task that an agent has done alone.</summary>
+    /// <returns>That the plan is outdated, if the agent is discounted from now on.</returns>
+    public AllocationChange Judge(AgentContext context, int agent, InformDone report)
     {
-        if (!_records.TryGetValue(agent, out (double Haste, int Broken) record))
+        int task = report.Conversation.Task.Number;
+        if (!_records.TryGetValue(agent, out (double Haste, int Broken) record)
+            || crew[task] is not { Phase: TaskPhase.Running, Team: [int holder] } || holder != agent)
         {
-            return false;
+            return AllocationChange.None;
         }
 
-        bool isBroken = took.Micros * record.Haste > Tolerance * crew.ExpectedMicros(agent, task);
-        _records[agent] = record = record with { Broken = isBroken ? record.Broken + 1 : 0 };
-        if (record.Broken == MostBroken)
+        long took = (report.CompletedAt - crew[task].Start).Micros;
+        int broken = took * record.Haste > Tolerance * crew.ExpectedMicros(agent, task) ? record.Broken + 1 : 0;
+        _records[agent] = (record.Haste, broken);
+        if (broken != MostBroken)
         {
-            context.Emit(new BidderDiscounted(agent, Math.Round(record.Haste, 3)));
+            return AllocationChange.None;
         }
 
-        return record.Broken == MostBroken;
+        context.Emit(new BidderDiscounted(agent, Math.Round(record.Haste, 3)));
+        return AllocationChange.Outdated;
     }
 }
 

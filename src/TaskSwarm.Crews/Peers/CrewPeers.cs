@@ -5,7 +5,7 @@ namespace TaskSwarm.Crews.Peers;
 
 /// <summary>The tasks of a crew without a dispatcher. They are called for in the order that a dispatcher would take,
 /// each once its inputs are done.</summary>
-internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : PeerPlan(settings, TasksOf(tasks))
+internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmPlan(settings, TasksOf(tasks))
 {
     public CrewTasks Crew => tasks;
 

@@ -19,21 +19,14 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
 
     private CrewTasks Tasks => plan.Crew;
 
-    /// <summary>Publishes the place too, since radio range and the tasks that it learns of depend on it.</summary>
-    public override Vec3? Locate(AgentContext context)
+    /// <summary>Radio range, and the tasks that it learns of, depend on its place.</summary>
+    public override void Locate(AgentContext context)
     {
-        if (!context.World.HasBody(context.Self))
-        {
-            return null;
-        }
-
         Vec3 place = _worker.PositionAt(context.Now);
-        if (place != context.World.BodyOf(context.Self).Position)
+        if (context.World.HasBody(context.Self) && place != context.World.BodyOf(context.Self).Position)
         {
             context.Publish(Body.At(place));
         }
-
-        return place;
     }
 
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)

@@ -202,7 +202,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         a, d.Start.Seconds, d.End.Seconds, Plan.Whole.Tasks[d.Task].Name, Plan.Whole.Tasks[d.Task].Name)));
 
     /// <summary>The finished work on tasks that another execution has done too.</summary>
-    private IEnumerable<CrewExecution> Redundant()
+    internal IEnumerable<CrewExecution> Redundant()
     {
         if (_worked.Count == _done.Count)
         {

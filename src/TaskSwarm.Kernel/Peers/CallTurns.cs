@@ -27,7 +27,7 @@ internal sealed class CallTurns(PeerWork work)
 
     private PeerBoard Board => work.Board;
 
-    private PeerPlan Plan => Board.Plan;
+    private SwarmPlan Plan => Board.Plan;
 
     /// <summary>The longest time from a call until its winner's claim has arrived.</summary>
     private SimDuration Cycle => Plan.Options.ReplyWithin + (Plan.Arrival * 3);

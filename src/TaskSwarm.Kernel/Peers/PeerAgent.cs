@@ -32,7 +32,7 @@ internal sealed class PeerAgent(PeerWork work) : Agent
 
     public override bool KeepsJournal => true;
 
-    private PeerPlan Plan => work.Board.Plan;
+    private SwarmPlan Plan => work.Board.Plan;
 
     public override void OnStart(AgentContext context)
     {
@@ -59,6 +59,10 @@ internal sealed class PeerAgent(PeerWork work) : Agent
         if (message is TaskNews news)
         {
             Hear(context.Now, news);
+        }
+        else if (message is Whereabouts load)
+        {
+            work.Board.Track(context.Now, load);
         }
         else if (work.IsBroken)
         {
@@ -128,7 +132,8 @@ internal sealed class PeerAgent(PeerWork work) : Agent
             return;
         }
 
-        work.Contacts.Beat(context, work.Locate(context));
+        work.Locate(context);
+        work.Contacts.Beat(context);
         work.RefuseWhatIsImpossible(context);
         _protocol.OnHeartbeat(context);
     }

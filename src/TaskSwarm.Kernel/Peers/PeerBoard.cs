@@ -9,13 +9,13 @@ namespace TaskSwarm.Kernel.Peers;
 /// What one peer knows of the tasks. Nobody keeps a list of awards: a task is held while a peer that counts as up
 /// claims it, and vacant otherwise. So no lost message leaves a trace once a later status has arrived.
 /// </summary>
-internal sealed class PeerBoard(PeerPlan plan, AgentId self)
+internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
 {
     private readonly SortedDictionary<TaskId, KnownTask> _known = [];
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
     private readonly SortedDictionary<(int Rank, int Task), Vacancy> _vacant = [];
 
-    public PeerPlan Plan => plan;
+    public SwarmPlan Plan => plan;
 
     public AgentId Self => self;
 
@@ -68,13 +68,29 @@ internal sealed class PeerBoard(PeerPlan plan, AgentId self)
     {
         if (Learn(now, claim.Task) is KnownTask known)
         {
+            // Two that repeat their claims to each other must come to an end.
+            bool isNews = known.Claims.GetValueOrDefault(holder) != claim;
             (known.Claims[holder], known.Attempt) = (claim, Math.Max(known.Attempt, claim.Attempt));
-            if (known.Claims.Count > 1 && known.Claims.ContainsKey(self))
+            if (isNews && known.Claims.Count > 1 && known.Claims.ContainsKey(self))
             {
                 Disputed.Add(claim.Task);
             }
 
             Refresh(now, claim.Task, isMine: false);
+        }
+    }
+
+    public void Track(SimTime now, Whereabouts load)
+    {
+        if (Learn(now, load.Task) is KnownTask known)
+        {
+            (known.Carrier, known.LeftAt) = (load.Carrier, load.Carrier == AgentId.None ? load.Place : null);
+            if (load.Carrier != AgentId.None && load.Carrier != self && IsHeld(load.Task))
+            {
+                Disputed.Add(load.Task);
+            }
+
+            Refresh(now, load.Task, isMine: false);
         }
     }
 
@@ -111,20 +127,25 @@ internal sealed class PeerBoard(PeerPlan plan, AgentId self)
         }
     }
 
-    /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: work that has
-    /// begun comes first, and then the later claim, which was made in knowledge of the earlier one. Of two that have
-    /// begun, the one that ends first goes on; a load is with the later one, which has fetched it.</summary>
-    public AgentId? RightfulHolderOf(TaskId task) => Find(task)?.Claims
-        .OrderByDescending(static held => held.Value.IsStarted)
-        .ThenBy(held => held.Value.IsStarted && !plan.AreLoads ? held.Value.End.Micros : -held.Value.Attempt)
-        .ThenBy(static held => held.Value.Cost).Select(static held => (AgentId?)held.Key).FirstOrDefault();
+    /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: the carrier of a
+    /// load, else one that has begun, else the lowest bid. Of two that have begun, the one that ends first.</summary>
+    public AgentId? RightfulHolderOf(TaskId task) => Find(task) is not KnownTask known ? null
+        : known.Carrier != AgentId.None ? known.Carrier
+        : known.Claims.OrderBy(held => HasBegun(held.Value) ? held.Value.End : SimTime.Never)
+            .ThenBy(static held => held.Value.Cost).Select(static held => (AgentId?)held.Key).FirstOrDefault();
+
+    /// <summary>Whether a task can no longer change hands.</summary>
+    public bool IsUnderWay(KnownTask known) => known.Carrier != AgentId.None || known.Claims.Values.Any(HasBegun);
+
+    /// <summary>Of loads the world says that.</summary>
+    private bool HasBegun(Claim claim) => claim.IsStarted && !plan.AreLoads;
 
     private (int, int) KeyOf(TaskId task) => (plan[task].Rank, task.Number);
 
     private void Refresh(SimTime now, TaskId task, bool isMine)
     {
         Changes++;
-        if (Find(task) is { Claims.Count: 0 } && HasInputs(task))
+        if (Find(task) is { Claims.Count: 0 } known && known.Carrier == AgentId.None && HasInputs(task))
         {
             _vacant.TryAdd(KeyOf(task), new Vacancy { Task = task, Since = now, From = now, IsMine = isMine });
         }
@@ -150,10 +171,13 @@ internal sealed class KnownTask
     /// <summary>How often this peer has called for it in vain, or given it up.</summary>
     public int Setbacks { get; set; }
 
-    /// <summary>Whether this peer has told the world that it will never take it.</summary>
+    /// <summary>Why this peer will never take it, once it has told the world so.</summary>
     public string? Refusal { get; set; }
 
-    /// <summary>Where a load lies whose carrier was lost.</summary>
+    /// <summary>The working vehicle that has a load aboard.</summary>
+    public AgentId Carrier { get; set; } = AgentId.None;
+
+    /// <summary>Where a load lies whose carrier has broken down.</summary>
     public Vec3? LeftAt { get; set; }
 }
 

@@ -107,7 +107,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
     {
         TaskId task = call.Conversation.Task;
         bool isSettled = Board.Find(task) is not KnownTask known || known.Attempt > call.Attempt
-            || known.Claims.Any(held => held.Key != context.Self || held.Value.IsStarted);
+            || Board.IsUnderWay(known) || known.Claims.Keys.Any(holder => holder != context.Self);
         if (!isSettled && context.Now < call.Until && (call.IsAwarded || call.Awaited.Count > 0))
         {
             return false;
@@ -162,7 +162,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
         }
 
         _turns.OnCallHeard(context, initiator, call.Task.Id);
-        BidDecision bid = BidFor(context, initiator, call.Task);
+        BidDecision bid = BidFor(context, initiator, call.Task.Id);
         Say(context, initiator, bid.Refusal is null && bid.Cost < call.Ceiling
             ? new Propose(call.Conversation, call.Round, bid.Cost) { Terms = bid.Terms }
             : new Refuse(call.Conversation, call.Round, bid.Refusal ?? "not below the ceiling")
@@ -176,10 +176,10 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
     private void Accept(AgentContext context, AgentId initiator, AcceptProposal accept)
     {
         var award = (PeerAward)accept.Terms!;
-        BidDecision bid = BidFor(context, initiator, accept.Task);
+        BidDecision bid = BidFor(context, initiator, accept.Task.Id);
         if (bid.Refusal is null && (work.TookAt < award.CalledAt || bid.Cost <= award.NextBest))
         {
-            work.Take(context, accept.Task, accept.Attempt, bid, award);
+            work.Take(context, Board.SpecOf(accept.Task.Id), accept.Attempt, bid, award);
         }
         else
         {
@@ -188,11 +188,11 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
         }
     }
 
-    private BidDecision BidFor(AgentContext context, AgentId initiator, TaskSpec task)
+    private BidDecision BidFor(AgentContext context, AgentId initiator, TaskId task)
     {
-        if (Board.Find(task.Id)?.Claims.Any(held => held.Key == context.Self || held.Value.IsStarted) == false)
+        if (Board.Find(task) is KnownTask known && !Board.IsUnderWay(known) && !Board.IsHeld(task))
         {
-            return work.Bid(context, task);
+            return work.Bid(context, Board.SpecOf(task));
         }
 
         if (initiator != context.Self)

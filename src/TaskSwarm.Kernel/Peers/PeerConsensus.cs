@@ -28,7 +28,7 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
 
     private PeerBoard Board => work.Board;
 
-    private PeerPlan Plan => Board.Plan;
+    private SwarmPlan Plan => Board.Plan;
 
     public void OnHeartbeat(AgentContext context)
     {

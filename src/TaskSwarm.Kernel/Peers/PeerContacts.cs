@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
@@ -22,7 +21,7 @@ internal sealed class PeerContacts(PeerBoard board)
     private const int Spreading = 3;
 
     private readonly Contact[] _contacts = [.. board.Plan.Settings.Agents.Select(
-        static agent => new Contact { Status = new PeerStatus(agent, SimTime.Zero, SimTime.Zero, null) })];
+        static agent => new Contact { Status = new PeerStatus(agent, SimTime.Zero, SimTime.Zero) })];
 
     private readonly Accrual _accrual = new(board.Plan.Options);
     private int _sentRevision;
@@ -41,7 +40,7 @@ internal sealed class PeerContacts(PeerBoard board)
 
     public Gossip All => new([.. _contacts.Select(static contact => contact.Status)]);
 
-    private PeerPlan Plan => board.Plan;
+    private SwarmPlan Plan => board.Plan;
 
     private Contact this[AgentId peer] => _contacts[Plan.IndexOf(peer)];
 
@@ -78,9 +77,9 @@ internal sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    public void Beat(AgentContext context, Vec3? place)
+    public void Beat(AgentContext context)
     {
-        Own = Own with { Beat = context.Now, Place = place };
+        Own = Own with { Beat = context.Now };
         AgentId[] hearers = InReach(context);
         for (int i = 0; hearers.Length > FanOut && i < FanOut; i++)
         {
@@ -182,8 +181,6 @@ internal sealed class PeerContacts(PeerBoard board)
             {
                 lost.Add(claim.Task);
                 vacancy.Reason = ReasonCode.HolderUnheard;
-                KnownTask known = board.Find(claim.Task)!;
-                known.LeftAt = Plan.AreLoads && claim.IsStarted ? last.Place : known.LeftAt;
             }
         }
 

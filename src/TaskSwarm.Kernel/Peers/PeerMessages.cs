@@ -23,8 +23,7 @@ internal readonly record struct Completion(TaskId Task, int Attempt, AgentId By,
 /// <param name="Agent">The peer.</param>
 /// <param name="Beat">The time of its last heartbeat.</param>
 /// <param name="UpSince">When it last started.</param>
-/// <param name="Place">Where it was at that heartbeat; null where nothing moves.</param>
-internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince, Vec3? Place)
+internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
 {
     /// <summary>Counts the changes of the lists.</summary>
     public int Revision { get; init; }
@@ -37,7 +36,7 @@ internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince, 
     /// <summary>The tasks that it has done; the list only grows.</summary>
     public ImmutableArray<Completion> Done { get; init; } = [];
 
-    public int SizeBytes => 40 + (20 * Claims.Length) + (2 * Learnt.Length) + (8 * Done.Length);
+    public int SizeBytes => 24 + (20 * Claims.Length) + (2 * Learnt.Length) + (8 * Done.Length);
 }
 
 /// <summary>The statuses of the sender and of others that it has heard of.</summary>
@@ -60,6 +59,13 @@ internal sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyLis
 /// <summary>From the world to a peer: tasks that it learns of, and tasks that nobody wants any longer.</summary>
 internal sealed record TaskNews(IReadOnlyList<TaskId> Appeared, IReadOnlyList<TaskId> Gone) : IMessage;
 
+/// <summary>From the world to a peer: where a load is. Nobody can load what is aboard another vehicle, or elsewhere.
+/// </summary>
+/// <param name="Task">The load.</param>
+/// <param name="Carrier">Who has it aboard; <see cref="AgentId.None"/> if it lies in a broken-down vehicle.</param>
+/// <param name="Place">Where it was last.</param>
+internal sealed record Whereabouts(TaskId Task, AgentId Carrier, Vec3 Place) : IMessage;
+
 /// <summary>From a peer to the world: something that has happened, of which other peers learn nothing this way.
 /// </summary>
 internal abstract record Deed : IMessage
@@ -67,7 +73,10 @@ internal abstract record Deed : IMessage
     /// <summary>The peer has come upon a task.</summary>
     public sealed record Found(TaskId Task) : Deed;
 
-    /// <summary>It has done one.</summary>
+    /// <summary>It has loads aboard at a place.</summary>
+    public sealed record Carries(IReadOnlyList<TaskId> Loads, Vec3 Place) : Deed;
+
+    /// <summary>It has done a task.</summary>
     public sealed record Did(Completion Completion) : Deed;
 
     /// <summary>It will never take a task, since it cannot even now that it is idle.</summary>

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
@@ -16,7 +15,7 @@ internal abstract class PeerWork
     /// <summary>Empty between two reactions.</summary>
     private readonly Queue<IMessage> _said = new();
 
-    protected PeerWork(PeerPlan plan, AgentId self)
+    protected PeerWork(SwarmPlan plan, AgentId self)
     {
         Board = new PeerBoard(plan, self);
         Contacts = new PeerContacts(Board);
@@ -49,8 +48,11 @@ internal abstract class PeerWork
 
     private AgentId Centre => Board.Plan.Settings.World;
 
-    /// <summary>Where the worker is; null where nothing moves. Called with each heartbeat.</summary>
-    public abstract Vec3? Locate(AgentContext context);
+    /// <summary>Lets the world know where the worker is, unless it does so itself. Called with each heartbeat, and
+    /// when it begins a task.</summary>
+    public virtual void Locate(AgentContext context)
+    {
+    }
 
     /// <summary>What tasks would cost once the worker had taken some others; null for those that it could not do.
     /// </summary>
@@ -95,7 +97,10 @@ internal abstract class PeerWork
     /// <summary>Claims a task and gives it to the worker.</summary>
     public void Take(AgentContext context, TaskSpec task, int attempt, BidDecision bid, PeerAward? award)
     {
-        attempt = Math.Max(attempt, Board.Find(task.Id)!.Attempt + 1);
+        // The initiator has given up on other holders. One that is there and has the better claim repeats it.
+        KnownTask known = Board.Find(task.Id)!;
+        known.Claims.Clear();
+        attempt = Math.Max(attempt, known.Attempt + 1);
         var claim = new Claim(task.Id, attempt, bid.Cost, bid.Terms?.End ?? context.Now);
         context.Emit(new TaskAwarded(task.Id, attempt, Self, bid.Cost));
         TookAt = context.Now;
@@ -111,7 +116,11 @@ internal abstract class PeerWork
         {
             TaskId task = Board.Disputed.Min;
             Board.Disputed.Remove(task);
-            if (Board.RightfulHolderOf(task) != Self && Participant.Find(task) is HeldTask held)
+            if (Board.RightfulHolderOf(task) == Self)
+            {
+                Contacts.Revise(Contacts.Own);
+            }
+            else if (Participant.Find(task) is HeldTask held)
             {
                 Tell(context, new Cancel(held.Conversation, held.Round, held.Attempt, "held by another or closed"));
             }
@@ -127,6 +136,7 @@ internal abstract class PeerWork
             Hear(context, message);
         }
 
+        int revision = Contacts.Own.Revision;
         foreach ((int index, Claim claim) in Contacts.Own.Claims.Index())
         {
             if (!claim.IsStarted && Participant.Find(claim.Task) is { Started: true })
@@ -135,6 +145,11 @@ internal abstract class PeerWork
                 Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.SetItem(index, started) });
                 Board.Add(context.Now, Self, started);
             }
+        }
+
+        if (revision < Contacts.Own.Revision)
+        {
+            Locate(context);
         }
     }
 

@@ -11,10 +11,10 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
 /// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
-/// learns of it; the next does if that peer is down or cannot. It records what is done, withdraws what nobody can do
-/// any more, and ends the run. It never tells a peer what another has done.
+/// learns of it; the next does if that peer is down or cannot. It tracks loads, records what is done, withdraws what
+/// nobody can do any more, and ends the run. It never tells a peer who holds or has done a task.
 /// </summary>
-internal class PeerWorld(PeerPlan plan) : Agent
+internal class PeerWorld(SwarmPlan plan) : Agent
 {
     private readonly SortedDictionary<TaskId, Order> _open = [];
     private readonly SortedDictionary<TaskId, TaskState> _closed = [];
@@ -58,6 +58,9 @@ internal class PeerWorld(PeerPlan plan) : Agent
             case Deed.Found found when IsUnknown(found.Task):
                 Announce(context, found.Task).Told = sender;
                 break;
+            case Deed.Carries carries:
+                Track(context, sender, carries);
+                break;
             case Deed.Did did:
                 Record(context, did.Completion);
                 break;
@@ -76,6 +79,11 @@ internal class PeerWorld(PeerPlan plan) : Agent
                 context.Send(sender, new TaskNews(
                     [.. _open.Keys.Where(task => _open[task].Told == sender || plan.IsCommon(task))],
                     [.. _closed.Keys.Where(IsUndone)]));
+                foreach (Whereabouts load in _open.Values.Select(static order => order.Load).OfType<Whereabouts>())
+                {
+                    context.Send(sender, load);
+                }
+
                 break;
         }
 
@@ -149,8 +157,35 @@ internal class PeerWorld(PeerPlan plan) : Agent
         return _open[task] = new Order();
     }
 
+    /// <summary>A load is with the first that takes it, until that one breaks down.</summary>
+    private void Track(AgentContext context, AgentId carrier, Deed.Carries carries)
+    {
+        foreach (TaskId task in carries.Loads.Where(_open.ContainsKey))
+        {
+            Order order = _open[task];
+            AgentId former = order.Load?.Carrier ?? AgentId.None;
+            if (former == AgentId.None || former == carrier)
+            {
+                order.Load = new Whereabouts(task, carrier, carries.Place);
+            }
+
+            if (former != carrier)
+            {
+                context.Broadcast(former == AgentId.None ? plan.Settings.Agents : [carrier], order.Load!);
+            }
+        }
+    }
+
     private void Look(AgentContext context)
     {
+        foreach (Order order in _open.Values)
+        {
+            if (order.Load is { } load && load.Carrier != AgentId.None && !IsUp(context, load.Carrier))
+            {
+                context.Broadcast(plan.Settings.Agents, order.Load = load with { Carrier = AgentId.None });
+            }
+        }
+
         int left = plan.Settings.Agents.Count(context.World.HasLeft);
         bool hasAnyLeft = left > _left;
         _left = left;
@@ -254,6 +289,9 @@ internal class PeerWorld(PeerPlan plan) : Agent
     {
         /// <summary>The peer that has learnt of it last.</summary>
         public AgentId Told { get; set; } = AgentId.None;
+
+        /// <summary>Null unless it is a load that has left its origin.</summary>
+        public Whereabouts? Load { get; set; }
 
         public SortedDictionary<AgentId, string> Refusals { get; } = [];
 

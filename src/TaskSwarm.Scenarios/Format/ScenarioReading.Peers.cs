@@ -20,6 +20,9 @@ public abstract partial class ScenarioReading
 
     internal bool HasPeers => _allocation.HasPeers;
 
+    /// <summary>Whether any link has a range.</summary>
+    internal bool HasRange => _common.Network.Range is not null || _common.Network.Links.Any(l => l.Range is not null);
+
     /// <summary>Rejects the scenario because peers cannot do it.</summary>
     internal void RefusePeers(string reason) =>
         _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
@@ -46,7 +49,7 @@ public abstract partial class ScenarioReading
         AgentId[] peers = [.. Enumerable.Range(leader.Index == 0 ? 1 : 0, names.Count).Select(n => new AgentId(n))];
         return new PeerSettings(leader, peers, options, TalkTime)
         {
-            HasRange = _common.Network.Range is not null || _common.Network.Links.Any(link => link.Range is not null),
+            HasRange = HasRange,
             Consensus = isConsensus ? peer => strategies.CreateConsensus(strategy.Name, peer, int.MaxValue) : null,
             Links = (isConsensus ? Allocation.Topology.LinksOf(this, names) : null)
                 ?.SelectMany(link => new[] { (peers[link.From], peers[link.To]), (peers[link.To], peers[link.From]) })

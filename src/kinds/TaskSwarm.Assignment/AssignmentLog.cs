@@ -20,7 +20,10 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     public void Report(MetricSet metrics)
     {
         log.Report(metrics);
-        double sum = log.Done.OrderBy(d => d.Task).Sum(d => d.Agents.Sum(a => written[a, d.Task]));
+
+        // Work that is done twice costs twice, but earns once.
+        double sum = log.Done.Concat(isProfit ? [] : log.Redundant()).OrderBy(d => d.Task)
+            .Sum(d => d.Agents.Sum(a => written[a, d.Task]));
         metrics.Set("crew.cost", isProfit ? -sum : sum);
         if (isProfit)
         {

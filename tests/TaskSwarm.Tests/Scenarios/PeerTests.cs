@@ -1,8 +1,10 @@
 using Shouldly;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Regret;
 using TaskSwarm.Scenarios.Format;
 using Xunit;
@@ -16,6 +18,8 @@ public sealed class PeerTests
         + "{ name: t2, at: [110m, 0m], duration: 20s }, { name: t3, at: [210m, 0m], duration: 20s }";
 
     private const string Long = "{ name: t, at: [10m, 0m], duration: 300s }";
+
+    private const string Parcel = "{ name: parcel, load: { kg: 10 }, delivery: { at: [6km, 0km] } }";
 
     public static TheoryData<string> Strategies => ["contract-net", "cbba"];
 
@@ -71,10 +75,11 @@ public sealed class PeerTests
     public void Work_on_both_sides_of_a_lasting_cut_is_done_once_and_counted_twice()
     {
         RunResult run = TextRuns.Run(Robots(
-            "contract-net", Long + ", { name: u, at: [200m, 0m], duration: 10s, known: 600s }",
+            "contract-net",
+            "{ name: t, at: [10m, 0m], duration: 300s, cost: 7 }, { name: u, duration: 10s, cost: 1, known: 600s }",
             "faults: [{ at: 100s, cut: { between: [a] } }]"));
 
-        (run.Ledger.Done, run.Metrics.Values["tasks.redundant"]).ShouldBe((2, 1));
+        (run.Ledger.Done, run.Metrics.Values["tasks.redundant"], run.Metrics.Values["crew.cost"]).ShouldBe((2, 1, 15));
     }
 
     /// <summary>c has the skill too, but a learns of the task, and is 80 m from it where c is 120 m away. Its lie makes
@@ -126,28 +131,49 @@ public sealed class PeerTests
         run.SimulatedTime.Seconds.ShouldBeLessThan(5);
     }
 
-    /// <summary>van-1 leaves at 1 min and stops after 3 km. van-2 drives there and on to the customer, 6 km in all,
-    /// and 6 km back.</summary>
+    /// <summary>van-1 leaves at 1 min and stops after 3 km, whether or not it is heard. van-2 drives there and on to
+    /// the customer, 6 km in all, and 6 km back.</summary>
     [Theory]
-    [MemberData(nameof(Strategies))]
-    public void A_load_is_fetched_from_a_lost_van(string strategy)
+    [InlineData("contract-net", "")]
+    [InlineData("cbba", "")]
+    [InlineData("contract-net", "network: { range: 500m }")]
+    public void A_load_is_fetched_from_where_its_van_was_lost(string strategy, string network)
     {
-        RunResult run = TextRuns.Run($$"""
-            taskswarm: 1
-            kind: logistics
-            name: vans
-            duration: 3h
-            allocation: { initiator: peers, strategy: {{strategy}}, heartbeat: 10s }
-            planning: 1min
-            depots: { hub: [0m, 0m] }
-            vehicles: [{ name: van, count: 2, depot: hub, speed: 36km/h, capacity: { kg: 100 }, costPerKm: 1 }]
-            requests: [{ name: parcel, load: { kg: 10 }, delivery: { at: [6km, 0km] } }]
-            faults: [{ at: 365s, crash: van-1, permanent: true }]
-            """);
+        Simulation simulation = TextRuns.Load(Vans(
+            strategy, 2, Parcel, "faults: [{ at: 365s, crash: van-1, permanent: true }]\n" + network));
+        var stops = new StopLog();
 
-        (run.Ledger.Done, run.Metrics.Values["stops.served"]).ShouldBe((1, 2));
+        RunResult run = SequentialHost.Run(
+            simulation with { CreateReaders = () => [.. simulation.CreateReaders(), stops] });
+
+        stops.Metres.ShouldBe([3000, 6000]);
         run.Metrics.Values["vehicle.van-2.distance.km"].ShouldBe(12, tolerance: 0.01);
     }
+
+    [Theory]
+    [MemberData(nameof(Strategies))]
+    public void A_load_in_a_van_that_is_only_cut_off_is_not_loaded_again(string strategy) =>
+        TextRuns.Run(Vans(strategy, 2, Parcel, "faults: [{ at: 30s, cut: { between: [van-1] } }]"))
+            .Metrics.Values["stops.served"].ShouldBe(1);
+
+    /// <summary>The two customers are 80 min apart, and the van is still in its depot when the second orders.</summary>
+    [Theory]
+    [MemberData(nameof(Strategies))]
+    public void A_request_gives_way_to_a_more_important_one_that_comes_later(string strategy) => Done(TextRuns.Run(Vans(
+            strategy, 1,
+            "{ name: plain, load: { kg: 1 }, delivery: { at: [24km, 0km], window: [60min, 70min] } }, { name: express, "
+            + "priority: high, release: 5min, load: { kg: 1 }, delivery: { at: [-24km, 0km], window: [1h, 70min] } }",
+            "lateService: false")))
+        .ShouldHaveSingleItem().ShouldStartWith("express");
+
+    /// <summary>At 60 s a is 50 m from the task, and b, which has taken it up, 200 m.</summary>
+    [Theory]
+    [MemberData(nameof(Strategies))]
+    public void After_a_cut_the_nearer_of_two_on_their_way_keeps_the_task(string strategy) => Done(TextRuns.Run(
+            Robots(
+                strategy, "{ name: t, at: [-100m, 0m], duration: 10s }",
+                "faults: [{ at: 50s, cut: { between: [a] }, for: 10s }]")))
+        .ShouldBe(["t a 120"]);
 
     [Theory]
     [MemberData(nameof(Strategies))]
@@ -280,4 +306,31 @@ public sealed class PeerTests
         tasks: [{{tasks}}]
         {{sections}}
         """;
+
+    private static string Vans(string strategy, int count, string requests, string sections) => $$"""
+        taskswarm: 1
+        kind: logistics
+        name: vans
+        duration: 3h
+        allocation: { initiator: peers, strategy: {{strategy}}, heartbeat: 10s }
+        planning: 1min
+        depots: { hub: [0m, 0m] }
+        vehicles: [{ name: van, count: {{count}}, depot: hub, speed: 36km/h, capacity: { kg: 100 }, costPerKm: 1 }]
+        requests: [{{requests}}]
+        {{sections}}
+        """;
+
+    /// <summary>How far east of the hub each stop is.</summary>
+    private sealed class StopLog : IRunReader
+    {
+        public List<double> Metres { get; } = [];
+
+        public void OnEvent(in EventRecord record)
+        {
+            if (record.Event is StopServed stop)
+            {
+                Metres.Add(Math.Round(stop.At.X));
+            }
+        }
+    }
 }

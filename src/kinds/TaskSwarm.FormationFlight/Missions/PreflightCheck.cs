@@ -39,7 +39,7 @@ internal static class PreflightCheck
         }
 
         double farthest = plan.RadioRange > 0 ? Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max() : 0;
-        if (farthest > plan.RadioRange)
+        if (farthest > plan.RadioRange && !scenario.HasPeers)
         {
             scenario.Note(Invariant($"the mission leads {farthest:0} m from the ground station, but network.range is ")
                 + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));

@@ -19,8 +19,6 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
 
     protected override ContractNetParticipant Participant => _drone.Participant;
 
-    public override Vec3? Locate(AgentContext context) => _drone.Position;
-
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken) =>
         taken.Any() ? static _ => null : task => Quote(context, task) is { Refusal: null } bid ? bid.Cost : null;
 

@@ -4,7 +4,7 @@ namespace TaskSwarm.FormationFlight.Peers;
 
 /// <summary>The tasks of a search without a ground station. All drones know the strips; the finder of a target comes
 /// upon its visits, and each drone upon its own landing once it knows of nothing left to do.</summary>
-internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : PeerPlan(settings, [.. TasksOf(flight)])
+internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : SwarmPlan(settings, [.. TasksOf(flight)])
 {
     public FlightPlan Flight => flight;
 

@@ -105,6 +105,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
 
     public Vec3 PositionAt(SimTime time) => _driver.PositionAt(time);
 
+    public bool MayGiveUp(int request) => _bidder.IsOpen(request);
+
     /// <summary>The route from now on, which must not be changed; null while the vehicle takes no requests.</summary>
     public Route? OpenRoute(SimTime now)
     {

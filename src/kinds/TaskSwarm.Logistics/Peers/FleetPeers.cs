@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Peers;
 namespace TaskSwarm.Logistics.Peers;
 
 /// <summary>The requests of a fleet without a dispatcher, in the order in which one would call for them.</summary>
-internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : PeerPlan(settings, TasksOf(fleet))
+internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : SwarmPlan(settings, TasksOf(fleet))
 {
     public FleetPlan Fleet => fleet;
 

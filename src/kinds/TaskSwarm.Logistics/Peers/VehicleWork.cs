@@ -3,11 +3,15 @@ using TaskSwarm.Kernel.Peers;
 namespace TaskSwarm.Logistics.Peers;
 
 /// <summary>A vehicle as a peer. One call settles what a dispatcher asks in several: each vehicle bids for its best
-/// way to serve a request, and a way in time beats any that is late.</summary>
+/// way to serve a request. Room in a route beats the place of a less important request, and that beats being late.
+/// </summary>
 internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, FleetDirectory.Vehicle(index))
 {
     /// <summary>Added to a bid for each second by which its window has to be extended; above any cost.</summary>
     private const double LateCost = 1e6;
+
+    /// <summary>Added to a bid for which other requests give way; above any cost, and below any lateness.</summary>
+    private const double DisplacementCost = 1e7;
 
     private static readonly SimDuration FirstExtension = SimDuration.FromMillis(300_000);
 
@@ -26,7 +30,14 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     private FleetPlan Fleet => plan.Fleet;
 
-    public override Vec3? Locate(AgentContext context) => _vehicle.PositionAt(context.Now);
+    public override void Locate(AgentContext context)
+    {
+        if (_vehicle.Loads is { Count: > 0 } loads)
+        {
+            Deeds.Add(new Deed.Carries(
+                [.. loads.Select(static load => new TaskId(load.Request))], _vehicle.PositionAt(context.Now)));
+        }
+    }
 
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)
     {
@@ -36,8 +47,8 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
             route = route is null ? null : Fit(route, task, context.Now)?.With ?? route;
         }
 
-        return task => route is not null && Fit(route, task, context.Now) is var (served, with)
-            ? ((with.Cost - route.Cost) / 1e9) + LatenessOf(served, task)
+        return task => route is not null && Fit(route, task, context.Now) is { } fit
+            ? ((fit.With.Cost - route.Cost) / 1e9) + fit.Penalty
             : null;
     }
 
@@ -52,16 +63,16 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
-        TaskSpec served = AsServed(task, context.Now);
-        BidDecision bid = _vehicle.Evaluate(
-            context, new CallForProposals(default, 1, served, context.Now) { Terms = AdditionalTours.Instance });
-        return bid.Refusal is null ? BidDecision.Propose(bid.Cost + LatenessOf(served, task), bid.Terms) : bid;
+        Fitting? fit = FitNow(task, context.Now);
+        var call = new CallForProposals(default, 1, fit?.Task ?? task, context.Now) { Terms = PlacesOfOthers.Instance };
+        BidDecision bid = _vehicle.Evaluate(context, call);
+        return bid.Refusal is null ? BidDecision.Propose(bid.Cost + (fit?.Penalty ?? 0), bid.Terms) : bid;
     }
 
     protected override void Hand(AgentContext context, AcceptProposal accept, PeerAward? award) =>
         Tell(context, accept with
         {
-            Task = AsServed(accept.Task, context.Now),
+            Task = FitNow(accept.Task, context.Now)?.Task ?? accept.Task,
             Terms = context.Now.Micros >= Fleet.PlanningEndMicros && Board.Vacancies.Count() is > 0 and int more
                 ? new MoreCalls(more)
                 : null,
@@ -79,25 +90,25 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
         }
     }
 
-    private static double LatenessOf(TaskSpec served, TaskSpec task) =>
-        LateCost * (served.WindowEnd - task.WindowEnd).Seconds;
+    private Fitting? FitNow(TaskSpec task, SimTime now) =>
+        _vehicle.OpenRoute(now) is { } route ? Fit(route, task, now) : null;
 
-    private TaskSpec AsServed(TaskSpec task, SimTime now) =>
-        (_vehicle.OpenRoute(now) is { } route ? Fit(route, task, now)?.Served : null) ?? task;
-
-    /// <summary>A route with a request, in its tours or in another. If the request may be late, its window is extended
-    /// in doubling steps until it fits.</summary>
-    private (TaskSpec Served, Route With)? Fit(Route route, TaskSpec task, SimTime now)
+    /// <summary>If a request may be late, its window is extended in doubling steps until it fits.</summary>
+    private Fitting? Fit(Route route, TaskSpec task, SimTime now)
     {
-        (TaskSpec, Route)? Until(SimTime end)
+        Fitting? Until(SimTime end)
         {
             TaskSpec served = task with { WindowEnd = end };
             TransportRequest request = Fleet.RequestOf(served);
-            return (route.With(request) ?? route.WithTourFor(request)) is { } with ? (served, with) : null;
+            double late = LateCost * (end - task.WindowEnd).Seconds;
+            return (route.With(request) ?? route.WithTourFor(request)) is { } with ? new(served, with, late)
+                : route.InPlaceOfOthers(request, _vehicle.MayGiveUp) is { } instead
+                    ? new(served, instead, late + DisplacementCost)
+                : null;
         }
 
         var latest = new SimTime(TimeWindow.Latest);
-        (TaskSpec, Route)? fit = Until(task.WindowEnd);
+        Fitting? fit = Until(task.WindowEnd);
         bool mayBeLate = fit is null && Fleet.ServesLate && Until(latest) is not null;
         for (SimDuration more = FirstExtension; mayBeLate && fit is null; more *= 2)
         {
@@ -106,4 +117,7 @@ internal sealed class VehicleWork(FleetPeers plan, int index) : PeerWork(plan, F
 
         return fit;
     }
+
+    /// <summary>A task as it would be served, the route with it, and what is added to the bid for that.</summary>
+    private sealed record Fitting(TaskSpec Task, Route With, double Penalty);
 }

@@ -33,7 +33,7 @@ internal sealed record PeerTask(TaskSpec Spec, SimTime KnownFrom, int Rank);
 
 /// <summary>The tasks and rules of a swarm without a centre, shared by all its agents.</summary>
 [Immutable]
-internal abstract class PeerPlan(PeerSettings settings, IReadOnlyList<PeerTask> tasks)
+internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> tasks)
 {
     public PeerSettings Settings => settings;
 
