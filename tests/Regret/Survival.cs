@@ -1,6 +1,8 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -20,10 +22,6 @@ internal sealed class Survival
 
     /// <summary>The multiple of the calm run's time that a run with lost messages may take.</summary>
     public const double Slowest = 2;
-
-    /// <summary>It plans anew for each request, so a fiftieth of its usual effort takes seconds.</summary>
-    private static readonly string[] Planner =
-        ["allocation.initiator=centre", "allocation.strategy=large-neighbourhood-search", "allocation.effort=0.02"];
 
     private readonly Func<ScenarioOverrides, ScenarioResult> _load;
     private readonly string[] _settings;
@@ -76,15 +74,14 @@ internal sealed class Survival
     private Ordeal Without(AgentId lost, int instant, int instants)
     {
         long at = (long)(LastDone(Calm) * 1000 * (instant + 0.5) / instants);
-        string crash = Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}");
-        return Under(crash, run => Calm.Simulation.Agents[lost.Index].IsLeader
-            ? 0
-            : Math.Max(Excused(run, lost), BeyondPlanner(run, crash)));
+        return Under(
+            Invariant($"faults[]={{at: {at}ms, crash: {Calm.AgentNames[lost.Index]}, permanent: true}}"),
+            run => Calm.Simulation.Agents[lost.Index].IsLeader ? 0 : Excused(run, lost));
     }
 
     /// <summary>The referee: how many of the calm run's tasks no other agent could do. By the scenario, no other is
-    /// able to do the task even when idle, or the task needs the output of such a one. A flight has a slot and a
-    /// landing for each drone, and goes on without those of a lost one.</summary>
+    /// able to do the task even when idle, or no other vehicle has time left for it, or it needs the output of such
+    /// a task. A flight has a slot and a landing for each drone, and goes on without those of a lost one.</summary>
     private int Excused(RunResult run, AgentId lost)
     {
         TaskRecord[] missing =
@@ -101,8 +98,10 @@ internal sealed class Survival
 
         HashSet<string> impossible =
         [
-            .. missing.Where(task => facts.Workers.All(
-                other => other == lost || facts.WhyUnable(other, task.Id) is not null)).Select(task => task.Name),
+            .. missing.Where(task => facts.Workers.All(other => other == lost
+                || facts.WhyUnable(other, task.Id) is not null
+                || (facts is FleetFacts fleet && !HasTimeLeft(run, fleet.Plan, other, task.Id))))
+                .Select(task => task.Name),
         ];
         for (int known = 0; known < impossible.Count;)
         {
@@ -112,15 +111,23 @@ internal sealed class Survival
                 missing.Where(task => reasons.Contains(run.Ledger.Find(task.Id)?.Reason)).Select(task => task.Name));
         }
 
-        return impossible.Count;
+        // A task that only the troubled run has done makes up for a missing one, which is not excused as well.
+        return Math.Clamp(Calm.Ledger.Done - run.Ledger.Done, 0, impossible.Count);
     }
 
-    /// <summary>The referee for vehicles, whose shifts may be full: how many tasks the loss of one costs even a central
-    /// planner.</summary>
-    private int BeyondPlanner(RunResult run, string crash) =>
-        run.Simulation.Kind != "logistics" || run.Ledger.Done >= Enough * Calm.Ledger.Done
-            ? 0
-            : Calm.Ledger.Done - Run([crash, .. Planner]).Ledger.Done;
+    /// <summary>Whether a vehicle could have served a request after all that it has served, within its shift and, if
+    /// lateness is not allowed, the request's window.</summary>
+    private static bool HasTimeLeft(RunResult run, FleetPlan plan, AgentId agent, TaskId task)
+    {
+        VehicleSpec vehicle = plan.Fleet[FleetDirectory.IndexOf(agent)];
+        long back = run.Ledger.Tasks.Where(done => done.State == TaskState.Done && done.Holder == agent)
+            .Select(done => done.EndedAt.Micros
+                + vehicle.StraightTrip(plan.Requests[done.Id.Number].Delivery.Place, vehicle.Depot).Micros)
+            .Append(plan.Requests[task.Number].ReleaseMicros).Max();
+        TaskSpec spec = FleetPlan.TaskOf(plan.Requests[task.Number]);
+        return new Route(vehicle, Route.StartInDepot(vehicle, back), []).BestInsertion(
+            plan.RequestOf(plan.ServesLate ? spec with { WindowEnd = new(TimeWindow.Latest) } : spec)).IsFeasible;
+    }
 
     private Ordeal Under(string trouble, Func<RunResult, int> excused)
     {
