@@ -42,6 +42,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
 
     public bool IsBroken => _upkeep.IsBroken;
 
+    public IReadOnlyList<Job> Jobs => _queue.Jobs;
+
     public bool IsIdle => _queue.Jobs.Count + _queue.Parts.Count == 0;
 
     public override void OnStart(AgentContext context)

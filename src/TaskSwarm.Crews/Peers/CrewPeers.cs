@@ -9,6 +9,8 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
 {
     public CrewTasks Crew => tasks;
 
+    public bool HasTeams { get; } = tasks.Plan.Whole.Tasks.Any(static task => task.IsCoalition);
+
     /// <summary>Why peers cannot do a plan; null if they can.</summary>
     public static string? Objection(CrewPlan plan) =>
         plan.Divisible is [var first, ..]

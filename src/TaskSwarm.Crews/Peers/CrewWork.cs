@@ -43,6 +43,16 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             : null;
     }
 
+    /// <summary>Leaves a team of which a member has failed. Members that may only be out of range are awaited for as
+    /// long as <see cref="Teamwork"/> waits.</summary>
+    public override void GoOn(AgentContext context)
+    {
+        while (plan.HasTeams && !plan.Settings.HasRange && _worker.Jobs.FirstOrDefault(HasLostMember) is Job job)
+        {
+            Tell(context, new Disband(job.Task, job.Attempt));
+        }
+    }
+
     protected override BidDecision Quote(AgentContext context, TaskSpec task) =>
         _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
 
@@ -91,6 +101,9 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             Tell(context, answer);
         }
     }
+
+    private bool HasLostMember(Job job) =>
+        !job.Committed && job.Terms.Team.Any(member => !Contacts.IsLive(AgentOf(member)));
 
     private bool IsClaimed(StillWaiting job) =>
         Board.Find(new TaskId(job.Task))?.Claims.Values.Any(claim => claim.Attempt == job.Attempt) == true;

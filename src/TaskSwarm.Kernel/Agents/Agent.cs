@@ -62,6 +62,13 @@ public abstract class Agent
     }
 }
 
+/// <summary>An agent that records work only when it ends, and so has some to record when it is lost for good.</summary>
+internal interface IRecordsLoss
+{
+    /// <summary>Called before the agent leaves the run after a simulated crash. It emits events only.</summary>
+    void OnLost(AgentContext context);
+}
+
 /// <summary>Describes how to create an agent: at the start of the run, for a restart, and for spawning.</summary>
 /// <param name="Name">Unique in the run, such as <c>drone-07</c>. For spawned agents, the part after the parent's
 /// name.</param>

@@ -22,7 +22,7 @@ internal interface IPeerProtocol : IStrategyPart
 
 /// <summary>A worker that shares out tasks with its peers, without a centre. It keeps a journal of what it knows.
 /// </summary>
-internal sealed class PeerAgent(PeerWork work) : Agent
+internal sealed class PeerAgent(PeerWork work) : Agent, IRecordsLoss
 {
     private readonly IPeerProtocol _protocol =
         work.Board.Plan.Settings.Consensus is null ? new PeerCalls(work) : new PeerConsensus(work);
@@ -46,6 +46,8 @@ internal sealed class PeerAgent(PeerWork work) : Agent
         work.Deeds.Add(new Deed.Restarted());
         Begin(context);
     }
+
+    public void OnLost(AgentContext context) => (work.Worker as IRecordsLoss)?.OnLost(context);
 
     public override void OnSpeedChanged(AgentContext context)
     {
@@ -113,14 +115,14 @@ internal sealed class PeerAgent(PeerWork work) : Agent
 
     private void Hear(SimTime now, TaskNews news)
     {
+        foreach (Completion completion in news.Closed)
+        {
+            work.Board.Close(now, completion);
+        }
+
         foreach (TaskId task in news.Appeared)
         {
             work.Learn(now, task);
-        }
-
-        foreach (TaskId task in news.Gone)
-        {
-            work.Board.Close(now, new Completion(task, 0, AgentId.None, now));
         }
     }
 

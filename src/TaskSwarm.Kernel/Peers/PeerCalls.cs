@@ -79,8 +79,8 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
     }
 
     private bool IsAwaited(AgentContext context, AgentId sender, ContractNetMessage answer) =>
-        _call is { IsAwarded: false } call && call.Conversation == answer.Conversation && context.Now <= call.Until
-        && call.Awaited.Remove(sender);
+        _call is { IsAwarded: false } call && (call.Conversation, call.Round) == (answer.Conversation, answer.Round)
+        && context.Now <= call.Until && call.Awaited.Remove(sender);
 
     private void Call(AgentContext context, CallTurn turn)
     {
@@ -91,12 +91,19 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
             Conversation = new ConversationId(context.Self, turn.Task, ++known.Announcement),
             Attempt = known.Attempt,
             At = context.Now,
-            Until = context.Now + Board.Plan.Options.ReplyWithin,
+            Ceiling = turn.Ceiling,
             Called = turn.Called.Count,
             Awaited = [.. turn.Called],
         };
-        var call = new CallForProposals(_call.Conversation, 1, Board.SpecOf(turn.Task), _call.Until, turn.Ceiling);
-        foreach (AgentId peer in turn.Called)
+        CallAwaited(context, _call);
+    }
+
+    private void CallAwaited(AgentContext context, OpenCall open)
+    {
+        open.Until = context.Now + Board.Plan.Options.ReplyWithin;
+        var call = new CallForProposals(
+            open.Conversation, ++open.Round, Board.SpecOf(open.Conversation.Task), open.Until, open.Ceiling);
+        foreach (AgentId peer in open.Awaited)
         {
             Say(context, peer, call);
         }
@@ -113,6 +120,12 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
             return false;
         }
 
+        if (!isSettled && !call.IsAwarded && call.Awaited.Count > 0 && call.Round < Board.Plan.MostRounds)
+        {
+            CallAwaited(context, call);
+            return true;
+        }
+
         _call = null;
         if (!call.IsAwarded)
         {
@@ -125,7 +138,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
     private void Decide(AgentContext context, OpenCall call, bool isWanted)
     {
         TaskId task = call.Conversation.Task;
-        context.Emit(new RoundDecided(task, 1, call.Called, call.Bids.Count, call.Refusals));
+        context.Emit(new RoundDecided(task, call.Round, call.Called, call.Bids.Count, call.Refusals));
         Bid[] bids = [.. call.Bids.Select(static bid => new Bid(bid.Key, bid.Value.Cost))];
         AwardDecision decision = isWanted && bids.Length > 0 ? Board.Plan.Decide(task, bids) : AwardDecision.Nobody;
         IReadOnlyList<AgentId> team = decision.Team ?? [];
@@ -135,8 +148,8 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
             var terms = new PeerAward(
                 call.At, LowestCost.Best(team.Count > 0 ? [] : others)?.Cost ?? double.PositiveInfinity, team,
                 team.Append(winner.Bidder).Max(member => call.Bids[member].Start));
-            Say(context, winner.Bidder,
-                new AcceptProposal(call.Conversation, 1, Board.SpecOf(task), call.Attempt + 1) { Terms = terms });
+            var accept = new AcceptProposal(call.Conversation, call.Round, Board.SpecOf(task), call.Attempt + 1);
+            Say(context, winner.Bidder, accept with { Terms = terms });
 
             // The winner's claim ends the call. If it or the award is lost, the task is called for again.
             (call.IsAwarded, call.Until, _call) = (true, context.Now + Board.Plan.Options.ReplyWithin, call);
@@ -149,7 +162,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
         foreach (Bid bid in others)
         {
             Say(context, bid.Bidder, new RejectProposal(
-                call.Conversation, 1, decision.Winner is null ? RejectionReason.NotWanted
+                call.Conversation, call.Round, decision.Winner is null ? RejectionReason.NotWanted
                 : team.Contains(bid.Bidder) ? RejectionReason.Joined : RejectionReason.Outbid));
         }
     }
@@ -227,6 +240,10 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
 
         /// <summary>The end of the wait for bids, and then for the winner's claim.</summary>
         public SimTime Until { get; set; }
+
+        public double Ceiling { get; init; }
+
+        public int Round { get; set; }
 
         public int Called { get; init; }
 

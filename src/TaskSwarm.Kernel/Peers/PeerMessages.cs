@@ -15,7 +15,8 @@ namespace TaskSwarm.Kernel.Peers;
 /// <param name="IsStarted">Whether it has begun.</param>
 internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
 
-/// <summary>That a task is done, under which claim, and when the work ends.</summary>
+/// <summary>That a task is done, under which claim, and when the work ends; by <see cref="AgentId.None"/> if it has
+/// ended undone.</summary>
 internal readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
 
 /// <summary>All that a peer says of itself. Only that peer changes it, so the latest copy is right, whoever passes it
@@ -56,8 +57,9 @@ internal sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyLis
     public int SizeBytes => 24 + (4 * Team.Count);
 }
 
-/// <summary>From the world to a peer: tasks that it learns of, and tasks that nobody wants any longer.</summary>
-internal sealed record TaskNews(IReadOnlyList<TaskId> Appeared, IReadOnlyList<TaskId> Gone) : IMessage;
+/// <summary>From the world to a peer: tasks that it learns of, and tasks that are over: their inputs, or tasks that
+/// nobody wants any longer.</summary>
+internal sealed record TaskNews(IReadOnlyList<TaskId> Appeared, IReadOnlyList<Completion> Closed) : IMessage;
 
 /// <summary>From the world to a peer: where a load is. Nobody can load what is aboard another vehicle, or elsewhere.
 /// </summary>

@@ -12,12 +12,12 @@ namespace TaskSwarm.Kernel.Peers;
 /// <summary>
 /// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
 /// learns of it; the next does if that peer is down or cannot. It tracks loads, records what is done, withdraws what
-/// nobody can do any more, and ends the run. It never tells a peer who holds or has done a task.
+/// nobody can do any more, and ends the run. It tells a peer nothing else of what others do.
 /// </summary>
 internal class PeerWorld(SwarmPlan plan) : Agent
 {
     private readonly SortedDictionary<TaskId, Order> _open = [];
-    private readonly SortedDictionary<TaskId, TaskState> _closed = [];
+    private readonly SortedDictionary<TaskId, Completion> _closed = [];
     private readonly SortedSet<AgentId> _underWay = [];
     private readonly SortedSet<AgentId> _broken = [];
     private ulong _scheduled;
@@ -76,9 +76,8 @@ internal class PeerWorld(SwarmPlan plan) : Agent
                 _ = changed.IsBroken ? _broken.Add(sender) : _broken.Remove(sender);
                 break;
             case Deed.Restarted:
-                context.Send(sender, new TaskNews(
-                    [.. _open.Keys.Where(task => _open[task].Told == sender || plan.IsCommon(task))],
-                    [.. _closed.Keys.Where(IsUndone)]));
+                Tell(context, sender, [.. _open.Keys.Where(task => _open[task].Told == sender || plan.IsCommon(task))]);
+                context.Send(sender, new TaskNews([], [.. _closed.Values.Where(end => IsUndone(end.Task))]));
                 foreach (Whereabouts load in _open.Values.Select(static order => order.Load).OfType<Whereabouts>())
                 {
                     context.Send(sender, load);
@@ -223,11 +222,17 @@ internal class PeerWorld(SwarmPlan plan) : Agent
 
         foreach (IGrouping<AgentId, TaskId> news in told.GroupBy(static each => each.Peer, static each => each.Task))
         {
-            context.Send(news.Key, new TaskNews([.. news], []));
+            Tell(context, news.Key, [.. news]);
         }
     }
 
-    private bool IsUndone(TaskId task) => _closed.GetValueOrDefault(task, TaskState.Done) != TaskState.Done;
+    /// <summary>Whoever learns of a task also sees whether its inputs are there.</summary>
+    private void Tell(AgentContext context, AgentId peer, TaskId[] tasks) => context.Send(peer, new TaskNews(
+        tasks, [.. tasks.Where(HasInputs).SelectMany(task => plan[task].Spec.After).Select(input => _closed[input])]));
+
+    private bool HasInputs(TaskId task) => plan[task].Spec.After.All(_closed.ContainsKey);
+
+    private bool IsUndone(TaskId task) => _closed.TryGetValue(task, out Completion end) && end.By == AgentId.None;
 
     /// <summary>Tasks without a place, or equally near to several peers, go to them in turn.</summary>
     private AgentId? Nearest(AgentContext context, AgentId[] able, TaskId task)
@@ -257,23 +262,29 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         else
         {
             _open.Remove(done.Task);
-            _closed[done.Task] = TaskState.Done;
+            _closed[done.Task] = done;
             context.Emit(new TaskCompleted(done.Task, done.Attempt, done.By, done.At));
+            foreach (TaskId next in plan.Successors[done.Task].Where(_open.ContainsKey).Where(HasInputs))
+            {
+                if (_open[next].Told != AgentId.None)
+                {
+                    Tell(context, _open[next].Told, [next]);
+                }
+            }
         }
     }
 
     /// <summary>Closes a task as not done, and all that need its output.</summary>
     private void Withdraw(AgentContext context, TaskEvent end)
     {
-        List<TaskId> gone = [];
+        List<Completion> gone = [];
         var ends = new Queue<TaskEvent>([end]);
         while (ends.TryDequeue(out TaskEvent? next))
         {
             if (_open.Remove(next.Task))
             {
-                _closed[next.Task] = TaskState.Failed;
+                gone.Add(_closed[next.Task] = new Completion(next.Task, 0, AgentId.None, context.Now));
                 context.Emit(next);
-                gone.Add(next.Task);
                 var reason = new Reason(ReasonCode.InputNotDone, plan[next.Task].Spec.Name);
                 foreach (TaskId successor in plan.Successors[next.Task])
                 {

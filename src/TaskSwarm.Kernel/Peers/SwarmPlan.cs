@@ -57,6 +57,9 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     /// <summary>Whether a task that has begun is a load, which is where its holder is.</summary>
     public virtual bool AreLoads => false;
 
+    /// <summary>How often a peer that does not answer is called for one task.</summary>
+    public virtual int MostRounds => 1;
+
     public PeerTask this[TaskId task] => tasks[task.Number];
 
     public int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;

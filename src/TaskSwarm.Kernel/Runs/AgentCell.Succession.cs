@@ -24,6 +24,13 @@ public sealed partial class AgentCell
         if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Patience
             || !region.Run.Succession.HasCandidates(Id))
         {
+            if (directive == SupervisionDirective.Stop && Status == AgentStatus.Up && Agent is IRecordsLoss
+                && Guarded(region, now, "Lost", static (agent, context) => ((IRecordsLoss)agent).OnLost(context))
+                    is AgentCrash bug)
+            {
+                return bug;
+            }
+
             return GoDown(region, now, cause, directive, upAt);
         }
 

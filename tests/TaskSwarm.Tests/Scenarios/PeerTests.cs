@@ -118,6 +118,29 @@ public sealed class PeerTests
             + "{ name: paint, at: [100m, 0m], duration: 20s, skills: [lift], after: [frame] }")))
         .ShouldBe(["frame a 140", "paint b 160"]);
 
+    /// <summary>a and b would begin at 110 s. a is missed at 54 s, and c then comes 100 m.</summary>
+    [Theory]
+    [InlineData("a", "frame b 184")]
+    [InlineData("c", "frame a 140")]
+    public void A_team_is_formed_anew_when_one_of_it_is_lost(string lost, string done) => Done(TextRuns.Run(Robots(
+            "contract-net", "{ name: frame, at: [100m, 0m], duration: 30s, team: true, skills: [weld, lift] }",
+            $"faults: [{{ at: 50.5s, crash: {lost}, permanent: true }}]")))
+        .ShouldBe([done]);
+
+    /// <summary>a and b begin at 110 s, and again for 300 s soon after b is back at 170 s.</summary>
+    [Fact]
+    public void A_leader_does_not_work_on_with_a_lost_member() => TextRuns.Run(Robots(
+            "contract-net", "{ name: frame, at: [100m, 0m], duration: 300s, team: true, skills: [weld, lift] }",
+            "faults: [{ at: 150s, crash: b, repair: 20s }]"))
+        .Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(460, 500);
+
+    [Theory]
+    [MemberData(nameof(Strategies))]
+    public void A_peer_out_of_range_sees_that_the_input_of_its_task_is_done(string strategy) => TextRuns.Run(Robots(
+            strategy, Long + ", { name: next, at: [100m, 0m], duration: 10s, skills: [lift], after: [t] }",
+            "network: { range: 20m }"))
+        .Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(320, 323);
+
     [Theory]
     [MemberData(nameof(Strategies))]
     public void What_nobody_can_do_fails_with_all_that_needs_it_and_the_run_ends(string strategy)
@@ -147,7 +170,7 @@ public sealed class PeerTests
             simulation with { CreateReaders = () => [.. simulation.CreateReaders(), stops] });
 
         stops.Metres.ShouldBe([3000, 6000]);
-        run.Metrics.Values["vehicle.van-2.distance.km"].ShouldBe(12, tolerance: 0.01);
+        run.Metrics.Values["distance.km"].ShouldBe(3 + 12, tolerance: 0.01);
     }
 
     [Theory]

@@ -5,7 +5,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// <see cref="Driver"/> follows it, and <see cref="Recovery"/> resumes it after a breakdown. The agent keeps a journal,
 /// so that a restart does not lose the loads aboard.
 /// </summary>
-internal sealed class VehicleAgent : Agent, IParticipantHost
+internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
 {
     /// <summary>An open round is abandoned after this many reply times.</summary>
     private const int LapseFactor = 12;
@@ -102,6 +102,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost
         _recovery.ReportRepair(context);
         GoOn(context);
     }
+
+    public void OnLost(AgentContext context) => _driver.Halt(context, _lastFix);
 
     public Vec3 PositionAt(SimTime time) => _driver.PositionAt(time);
 
