@@ -118,6 +118,8 @@ internal sealed class QueueForecast
         return queue.Waiting.Zip(queue._times, static (task, times) => (task, times.Start, times.End));
     }
 
+    public QueueForecast Without(int task) => new(_begun, [.. Waiting.Where(waiting => waiting.Task != task)]);
+
     /// <summary>A task comes after coalitions, and after what ends before its inputs, which may depend on it.</summary>
     private int FirstPlaceFor(QueuedTask added)
     {

@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "12c60ec5602ba8910344e37aad4e867e";
+    private const string CouriersDigest = "e67c48ffa2e7de313fc366474fb43adf";
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 

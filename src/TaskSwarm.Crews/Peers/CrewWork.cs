@@ -56,6 +56,9 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
     protected override BidDecision Quote(AgentContext context, TaskSpec task) =>
         _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
 
+    protected override BidDecision? Requote(AgentContext context, TaskId task) => _worker.ForecastQueue(context)
+        .Without(task.Number).Bid(task.Number, parts: 1, InputsAt(context, Board.SpecOf(task)));
+
     protected override void Hand(AgentContext context, AcceptProposal accept, PeerAward? award)
     {
         int task = accept.Task.Id.Number;

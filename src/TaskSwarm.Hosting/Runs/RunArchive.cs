@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -195,10 +197,12 @@ internal sealed partial class RunArchive(
             return true;
         }
 
-        var layout = StoredLayout.OfRecords(loader.AssemblyOf(run.Record.Kind));
-        return run.Former.Suits(run.Timeline.Last.Agents.Any(static agent => agent.IsLeader)
-            ? layout
-            : layout.Without(typeof(RoleTakenOver)));
+        // Types that this version has added matter only if the run could record them. It records no timer.
+        Simulation last = run.Timeline.Last;
+        bool IsAbsent(Type type) => type == typeof(ContractNetInitiator.InsistTag)
+            || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
+            || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);
+        return run.Former.Suits(StoredLayout.OfRecordsWithout(loader.AssemblyOf(run.Record.Kind), IsAbsent));
     }
 
     /// <summary>The latest snapshot from which this version's agents can go on; null for the start of the

@@ -14,12 +14,16 @@ internal sealed class LayoutBuilder
     private readonly HashSet<Type> _met = [];
     private readonly List<Type> _open = [];
 
-    private LayoutBuilder(Assembly assembly) =>
-        _known = [.. RecordTypes.ConcreteTypes([assembly]).Except([typeof(FormerEvent), typeof(FormerMessage)])];
+    private LayoutBuilder(Assembly assembly, Predicate<Type>? isAbsent = null) => _known =
+    [
+        .. RecordTypes.ConcreteTypes([assembly]).Except([typeof(FormerEvent), typeof(FormerMessage)])
+            .Where(type => isAbsent?.Invoke(type) != true),
+    ];
 
-    public static IEnumerable<TypeShape> OfRecords(Assembly assembly, IEnumerable<Type> records)
+    public static IEnumerable<TypeShape> OfRecords(
+        Assembly assembly, IEnumerable<Type> records, Predicate<Type>? isAbsent = null)
     {
-        var builder = new LayoutBuilder(assembly);
+        var builder = new LayoutBuilder(assembly, isAbsent);
         builder.Add(builder.SubtypesOf(typeof(DomainEvent)));
         builder.Add(builder.SubtypesOf(typeof(INegotiationMessage)));
         builder.Add(records);

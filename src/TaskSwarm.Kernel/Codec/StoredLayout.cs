@@ -56,8 +56,10 @@ public sealed class StoredLayout
     /// <summary>The text of the layout.</summary>
     public override string ToString() => _text.Value;
 
-    /// <summary>The layout for runs in which a type cannot occur.</summary>
-    internal StoredLayout Without(Type type) => new(Types.Where(shape => shape.Type != type));
+    /// <summary>The layout of <see cref="OfRecords"/> for runs in which some events and messages cannot occur.
+    /// </summary>
+    internal static StoredLayout OfRecordsWithout(Assembly assembly, Predicate<Type> isAbsent) =>
+        new(LayoutBuilder.OfRecords(assembly, [], isAbsent));
 
     /// <summary>An event, a message, or a type within them; null if the layout has none of that name.</summary>
     internal TypeShape? Find(string name) => _types.GetValueOrDefault(name);

@@ -17,8 +17,8 @@ internal sealed record CallTurn(TaskId Task, IReadOnlyList<AgentId> Called, doub
 /// </summary>
 internal sealed class CallTurns(PeerWork work)
 {
-    /// <summary>The tasks that this peer has offered to idle ones, each once while it hears of them.</summary>
-    private readonly SortedSet<(TaskId Task, AgentId Peer)> _offered = [];
+    /// <summary>The tasks that this peer has offered to idle ones, at each price once.</summary>
+    private readonly SortedSet<(TaskId Task, AgentId Peer, double Cost)> _offered = [];
     private SimTime _lastCallHeard;
     private int _changesSeen = -1;
 
@@ -52,6 +52,7 @@ internal sealed class CallTurns(PeerWork work)
     {
         if (Board.VacancyOf(task) is Vacancy vacancy)
         {
+            work.Deeds.Add(new Deed.PassedOn(task));
             (vacancy.IsMine, vacancy.From) = (false, now + Plan.PauseAfter(Board.Find(task)!.Setbacks++));
         }
     }
@@ -129,11 +130,15 @@ internal sealed class CallTurns(PeerWork work)
 
         Claim last = waiting.MaxBy(static claim => claim.End);
         AgentId[] idle =
-        [
-            .. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(context, peer, last.Task)
-                && _offered.Add((last.Task, peer))),
-        ];
-        return idle.Length > 0 && Board.Find(last.Task) is not null ? new CallTurn(last.Task, idle, last.Cost) : null;
+            [.. work.Contacts.Live.Where(peer => work.Contacts.IsIdle(peer) && MayCall(context, peer, last.Task))];
+        if (idle.Length == 0 || Board.Find(last.Task) is null)
+        {
+            return null;
+        }
+
+        last = work.Reprice(context, last);
+        idle = [.. idle.Where(peer => _offered.Add((last.Task, peer, last.Cost)))];
+        return idle.Length > 0 ? new CallTurn(last.Task, idle, last.Cost) : null;
     }
 
     /// <summary>Calls that never cease hold nobody up for longer than two leases.</summary>

@@ -84,6 +84,9 @@ internal abstract record Deed : IMessage
     /// <summary>It will never take a task, since it cannot even now that it is idle.</summary>
     public sealed record Refused(TaskId Task, string Reason) : Deed;
 
+    /// <summary>It has found nobody for a task.</summary>
+    public sealed record PassedOn(TaskId Task) : Deed;
+
     /// <summary>It has made a task impossible for all.</summary>
     public sealed record Spoilt(TaskId Task, Reason Reason) : Deed;
 

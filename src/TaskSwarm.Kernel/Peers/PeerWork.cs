@@ -109,6 +109,23 @@ internal abstract class PeerWork
         Hand(context, new AcceptProposal(new ConversationId(Centre, task.Id, attempt), 1, task, attempt), award);
     }
 
+    /// <summary>Raises the bid in a claim if the task has become clearly dearer, as for a worker that is slowed down.
+    /// </summary>
+    /// <returns>The claim as it is now.</returns>
+    public Claim Reprice(AgentContext context, Claim claim)
+    {
+        const double Clearly = 0.05;
+        if (Requote(context, claim.Task) is not { Refusal: null } bid
+            || (bid.Cost * context.BidFactor) - claim.Cost <= Clearly * Math.Abs(claim.Cost))
+        {
+            return claim;
+        }
+
+        Claim raised = claim with { Cost = bid.Cost * context.BidFactor, End = bid.Terms?.End ?? claim.End };
+        Replace(context, claim, raised);
+        return raised;
+    }
+
     /// <summary>Gives up the tasks that another peer has done or has the better claim to.</summary>
     public void SettleDisputes(AgentContext context)
     {
@@ -137,13 +154,11 @@ internal abstract class PeerWork
         }
 
         int revision = Contacts.Own.Revision;
-        foreach ((int index, Claim claim) in Contacts.Own.Claims.Index())
+        foreach (Claim claim in Contacts.Own.Claims)
         {
             if (!claim.IsStarted && Participant.Find(claim.Task) is { Started: true })
             {
-                Claim started = claim with { IsStarted = true };
-                Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.SetItem(index, started) });
-                Board.Add(context.Now, Self, started);
+                Replace(context, claim, claim with { IsStarted = true });
             }
         }
 
@@ -160,6 +175,9 @@ internal abstract class PeerWork
 
     /// <summary>The worker's marginal cost of a task whose inputs are done.</summary>
     protected abstract BidDecision Quote(AgentContext context, TaskSpec task);
+
+    /// <summary>What the worker would bid now for a task that it holds; null if the kind cannot say.</summary>
+    protected virtual BidDecision? Requote(AgentContext context, TaskId task) => null;
 
     /// <summary>Sends an award to the worker, with the terms that it expects.</summary>
     protected virtual void Hand(AgentContext context, AcceptProposal accept, PeerAward? award) => Tell(context, accept);
@@ -181,6 +199,12 @@ internal abstract class PeerWork
             Deeds.Add(new Deed.Found(task));
             Learn(context.Now, task);
         }
+    }
+
+    private void Replace(AgentContext context, Claim claim, Claim changed)
+    {
+        Contacts.Revise(Contacts.Own with { Claims = Contacts.Own.Claims.Replace(claim, changed) });
+        Board.Add(context.Now, Self, changed);
     }
 
     private void Hear(AgentContext context, IMessage message)

@@ -11,7 +11,7 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
 /// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
-/// learns of it; the next does if that peer is down or cannot. It tracks loads, records what is done, withdraws what
+/// learns of it; the next does if that peer is down or finds nobody. It tracks loads, records what is done, withdraws what
 /// nobody can do any more, and ends the run. It tells a peer nothing else of what others do.
 /// </summary>
 internal class PeerWorld(SwarmPlan plan) : Agent
@@ -67,6 +67,9 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             case Deed.Refused refused when _open.TryGetValue(refused.Task, out Order? order):
                 order.Refusals[sender] = refused.Reason;
                 Reconsider(context, [refused.Task]);
+                break;
+            case Deed.PassedOn passed when _open.TryGetValue(passed.Task, out Order? order) && order.Tried.Add(sender):
+                Reconsider(context, [passed.Task]);
                 break;
             case Deed.Spoilt spoilt:
                 Withdraw(context, new TaskFailed(spoilt.Task, spoilt.Reason));
@@ -192,7 +195,8 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     }
 
     private bool NeedsFinder(AgentContext context, TaskId task) => !plan.IsCommon(task) && _open[task] is var order
-        && (order.Told == AgentId.None || !IsUp(context, order.Told) || order.Refusals.ContainsKey(order.Told));
+        && (order.Told == AgentId.None || !IsUp(context, order.Told) || order.Refusals.ContainsKey(order.Told)
+            || order.Tried.Contains(order.Told));
 
     /// <summary>Withdraws the tasks that nobody can do, and lets a peer learn of each other that needs one.</summary>
     private void Reconsider(AgentContext context, TaskId[] tasks)
@@ -214,7 +218,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             {
                 Withdraw(context, EndOf(task, order.WhyNobody()));
             }
-            else if (NeedsFinder(context, task) && Nearest(context, able, task) is AgentId finder)
+            else if (NeedsFinder(context, task) && Nearest(context, able.Except(order.Tried), task) is AgentId finder)
             {
                 told.Add((order.Told = finder, task));
             }
@@ -235,7 +239,7 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     private bool IsUndone(TaskId task) => _closed.TryGetValue(task, out Completion end) && end.By == AgentId.None;
 
     /// <summary>Tasks without a place, or equally near to several peers, go to them in turn.</summary>
-    private AgentId? Nearest(AgentContext context, AgentId[] able, TaskId task)
+    private AgentId? Nearest(AgentContext context, IEnumerable<AgentId> able, TaskId task)
     {
         AgentId[] up = [.. able.Where(peer => IsUp(context, peer))];
         double DistanceOf(AgentId peer) => plan[task].Spec.Locations is [Vec3 place, ..] && context.World.HasBody(peer)
@@ -300,6 +304,9 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     {
         /// <summary>The peer that has learnt of it last.</summary>
         public AgentId Told { get; set; } = AgentId.None;
+
+        /// <summary>The peers that have called for it in vain.</summary>
+        public SortedSet<AgentId> Tried { get; } = [];
 
         /// <summary>Null unless it is a load that has left its origin.</summary>
         public Whereabouts? Load { get; set; }

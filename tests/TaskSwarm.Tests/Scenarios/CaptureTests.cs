@@ -3,6 +3,7 @@ using Shouldly;
 using TaskSwarm.Crews;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Policies;
 using TaskSwarm.Scenarios.Format;
@@ -29,10 +30,21 @@ public sealed class CaptureTests
                 .Take(20).ShouldBeEmpty(Path.GetFileName(file));
         }
 
+        foreach ((string name, string strategy) in
+            from name in (string[])["formation-flight/search-and-rescue", "logistics/city-couriers"]
+            from strategy in (string[])["contract-net", "cbba"]
+            select (name, strategy))
+        {
+            var peers = new ScenarioOverrides { Set = ["allocation.initiator=peers"], Strategy = strategy };
+            Simulation simulation = Shipped.Loader.LoadFile(WorkingCopy.PathOf($"scenarios/{name}.yaml"), peers)
+                .Simulation.ShouldNotBeNull();
+            CaptureCheck.Run(simulation, IsEarlyOrLate, IsScratch, seen).Take(20).ShouldBeEmpty(name);
+        }
+
         seen.ShouldBe(
             Shipped.Kinds.Select(k => k.GetType().Assembly).Append(typeof(CrewPlan).Assembly)
                 .Append(typeof(LearningPlan).Assembly)
-                .SelectMany(a => a.GetTypes())
+                .SelectMany(a => a.GetTypes()).Concat([typeof(PeerAgent), typeof(PeerWorld)])
                 .Where(t => !t.IsAbstract && typeof(Agent).IsAssignableFrom(t)),
             ignoreOrder: true);
     }

@@ -110,6 +110,31 @@ public sealed class PeerTests
             "faults: [{ at: 0s, cut: { between: [a] }, for: 20s }]")))
         .Select(task => task[..3]).ShouldBe(["t a", "u b"]);
 
+    /// <summary>Each has two tasks of 50 s. a needs 410 s for its first, and keeps no other.</summary>
+    [Fact]
+    public void So_does_a_peer_that_is_slowed_down() => TextRuns.Run(Robots(
+            "contract-net", string.Join(", ", Enumerable.Range(1, 6).Select(t => $"{{ name: t{t}, duration: 50s }}")),
+            "faults: [{ at: 20s, slow: a, factor: 0.1 }]"))
+        .Metrics.Values["crew.makespan.seconds"].ShouldBe(410, tolerance: 0.1);
+
+    /// <summary>c is nearest, but cut off from the only one that lifts. a then has 300 m to go.</summary>
+    [Fact]
+    public void A_task_for_which_its_finder_has_no_team_reaches_others() => Done(TextRuns.Run(Robots(
+            "contract-net", "{ name: frame, at: [300m, 0m], duration: 30s, team: true, skills: [weld, lift] }",
+            "faults: [{ at: 0s, cut: { between: [c] } }]")))
+        .ShouldBe(["frame a 340"]);
+
+    [Fact]
+    public void A_return_that_is_fetched_from_a_lost_van_is_not_done_twice()
+    {
+        RunResult run = TextRuns.Run(Vans(
+            "contract-net", 2, "{ name: crate, load: { kg: 10 }, pickup: { at: [6km, 0km] } }",
+            "faults: [{ at: 15min, crash: van-1, permanent: true }]"));
+
+        IReadOnlyDictionary<string, double> metrics = run.Metrics.Values;
+        (run.Ledger.Done, metrics["stops.served"], metrics["tasks.redundant"]).ShouldBe((1, 2, 0));
+    }
+
     /// <summary>The team meets at 110 s, when a and c have come to b's place.</summary>
     [Fact]
     public void Peers_form_a_team_and_keep_to_precedence() => Done(TextRuns.Run(Robots(

@@ -39,6 +39,16 @@ public sealed class ReaderCaptureTests
         Check("wages", Shipped.Loader.LoadText(
             "town.yaml", Shipped.Kind("logistics").Template,
             ScenarioOverrides.None with { Set = ["vehicles[0].costPerHour=28"] }), bytes);
+        Check("liar", Shipped.Loader.LoadText("liar.yaml", """
+            taskswarm: 1
+            kind: assignment
+            name: liar
+            duration: 10min
+            agents: [{ name: a }]
+            tasks: [{ name: t1, duration: 5s }, { name: t2, duration: 5s }, { name: t3, duration: 5min }]
+            allocation: { objective: { response: 1 } }
+            faults: [{ at: 0s, lie: a, factor: 0.1 }]
+            """, ScenarioOverrides.None), bytes);
 
         bytes.Keys.ShouldBe(
             Readers().Except(Parts), ignoreOrder: true, "each reader needs a scenario here in which it reads");

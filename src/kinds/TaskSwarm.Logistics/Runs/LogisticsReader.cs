@@ -193,7 +193,11 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private void Count(StopServed stop)
     {
         _served++;
-        _deliveredAgain += stop.Kind == StopKind.Pickup || _delivered.Add(stop.Request) ? 0 : 1;
+
+        // A return that is fetched from a broken-down vehicle is collected a second time, but elsewhere.
+        bool isFetched = stop.Kind == StopKind.Pickup
+            || (stop.Kind == StopKind.Collection && stop.At != plan.Requests[stop.Request].Delivery.Place);
+        _deliveredAgain += isFetched || _delivered.Add(stop.Request) ? 0 : 1;
         _onTime += stop.LateMicros == 0 ? 1 : 0;
         _lateMicros += stop.LateMicros;
         if (stop.LateMicros > 0)
