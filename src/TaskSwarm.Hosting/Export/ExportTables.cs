@@ -81,7 +81,7 @@ internal static class ExportTables
                 r => r.Run.SquadOf(r.Value));
 
     public static ExportTable<ExportRow<TaskRecord>> Tasks { get; } =
-        new ExportTable<ExportRow<TaskRecord>>("tasks", "One row per task, with its state at the end.")
+        new ExportTable<ExportRow<TaskRecord>>("tasks", "One row per announced task, with its state at the end.")
             .Column("task", "Task number.", r => r.Value.Id.Number)
             .Column("task_name", "Task name, unique in the run.", r => r.Value.Name)
             .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.State.Word())

@@ -11,8 +11,8 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
 /// The world in which peers work; it allocates nothing. Tasks appear in it, and the nearest peer that could do one
-/// learns of it; the next does if that peer is down or finds nobody. It tracks loads, records what is done, withdraws what
-/// nobody can do any more, and ends the run. It tells a peer nothing else of what others do.
+/// learns of it; the next does if that peer is down or finds nobody. It tracks loads, records what is done, withdraws
+/// what nobody can do any more, and ends the run. It tells a peer nothing else of what others do.
 /// </summary>
 internal class PeerWorld(SwarmPlan plan) : Agent
 {
