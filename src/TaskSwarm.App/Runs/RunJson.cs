@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;
@@ -41,6 +42,7 @@ internal static class RunJson
             ["shortfall"] = shortfall.Text,
             ["undone"] = shortfall.Undone.Select(
                 u => new { reason = u.Reason, count = u.Tasks.Count, tasks = u.Tasks.Select(t => t.Name) }),
+            ["audit"] = Audit(result.Audit),
             ["run"] = report.Run,
             ["version"] = RunReport.Version,
             ["scenario"] = simulation.Name,
@@ -97,6 +99,19 @@ internal static class RunJson
 
         return Text(json);
     }
+
+    private static object? Audit(AuditReport? audit) => audit is null ? null : new
+    {
+        @checked = audit.Rules,
+        count = audit.Count,
+        findings = audit.Findings.Select(f => new
+        {
+            rule = f.Rule,
+            subject = f.Subject,
+            simulatedSeconds = f.At?.Seconds,
+            message = $"{f.Subject} {f.Text}",
+        }),
+    };
 
     private static Dictionary<string, int> Tasks(TaskLedger ledger)
     {

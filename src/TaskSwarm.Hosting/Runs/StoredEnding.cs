@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -77,7 +78,8 @@ internal sealed record EndingData(
     RunFailure? Failure, string Digest, SimTime SimulatedTime, long Events, long Messages, long Windows,
     SimDuration Lookahead, IReadOnlyList<KeyValuePair<string, double>> Metrics, IReadOnlyList<Violation> Violations,
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
-    IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false)
+    IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
+    AuditReport? Audit = null)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -92,7 +94,7 @@ internal sealed record EndingData(
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Tasks],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
-            Shortfall.IsFailure(result));
+            Shortfall.IsFailure(result), result.Audit);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -156,6 +158,7 @@ internal sealed record EndingData(
             Metrics = metrics,
             Readers = readers,
             AgentNames = Agents,
+            Audit = Audit,
         };
         return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
     }

@@ -12,7 +12,9 @@ namespace TaskSwarm.Kernel.Runs;
 /// </summary>
 public sealed class MetricReplay(Simulation simulation)
 {
-    private readonly IRunReader[] _readers = RunCore.ReadersOf(simulation with { CreateMonitors = static () => [] });
+    private readonly IRunReader[] _readers =
+        RunCore.ReadersOf(simulation with { CreateMonitors = static () => [], CreateAudits = static () => [] });
+
     private readonly WorldView _world = new(simulation.World);
     private SimTime _now;
 

@@ -87,6 +87,7 @@ public sealed partial class RunCore
     [
         new TaskLedger { HasRivalInitiators = simulation.PeerWorld is not null }, new FailureMetrics(),
         new NegotiationMetrics(), .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
+        .. simulation.CreateAudits(),
     ];
 
     /// <summary>The simulation.</summary>
@@ -395,7 +396,7 @@ public sealed partial class RunCore
             Metrics = metrics,
             Readers = _readers,
             AgentNames = [.. _cells.Select(c => c.Name)],
-        };
+        }.Audited();
     }
 
     /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>

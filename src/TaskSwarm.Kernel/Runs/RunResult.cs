@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
@@ -58,6 +59,10 @@ public sealed record RunResult
     [Transient]
     public required IReadOnlyList<string> AgentNames { get; init; }
 
+    /// <summary>What the audit found; null if the run has not reached its end, or its version had no audit.</summary>
+    [Transient]
+    internal AuditReport? Audit { get; init; }
+
     /// <summary>The first reader of a type, or null.</summary>
     public T? Reader<T>()
         where T : class
@@ -90,13 +95,16 @@ public sealed record RunResult
         }
 
         RunCore.RestoreReaders(reader, readers);
-        return result with
+        result = result with
         {
             Simulation = simulation,
             Readers = readers,
             AgentNames = [.. simulation.Agents.Select(a => a.Name), .. spawned],
         };
+        return reader.Former is null ? result.Audited() : result;
     }
+
+    internal RunResult Audited() => this with { Audit = AuditReport.Of(this) };
 }
 
 /// <summary>How a run ended.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -99,6 +100,9 @@ public sealed record Simulation
     /// <summary>Makes the monitors that runs of every kind have; scenarios get
     /// <see cref="StandardMonitors.Create"/>.</summary>
     public Func<IReadOnlyList<IRunReader>> CreateMonitors { get; init; } = static () => [];
+
+    /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
+    internal Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
 }
 
 /// <summary>

@@ -21,6 +21,7 @@ internal static class TextRuns
         RunResult result = SequentialHost.Run(Load(text));
         result.Outcome.ShouldBe(RunOutcome.Completed, result.Failure?.ToString());
         result.Violations.ShouldBeEmpty();
+        result.Audit!.Findings.ShouldBeEmpty();
         return result;
     }
 }

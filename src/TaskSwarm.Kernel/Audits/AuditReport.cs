@@ -1,0 +1,57 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Audits;
+
+/// <summary>What the audits of a run have checked and found.</summary>
+/// <param name="Rules">What was checked.</param>
+/// <param name="Count">Number of findings, listed or not.</param>
+/// <param name="Findings">The first findings, in the order of time.</param>
+internal sealed record AuditReport(IReadOnlyList<string> Rules, int Count, IReadOnlyList<AuditFinding> Findings)
+{
+    /// <summary>A faulty agent may cause a finding with each event.</summary>
+    public const int MostListed = 1000;
+
+    /// <summary>Audits a run of any kind; null if it has not reached its end.</summary>
+    public static AuditReport? Of(RunResult result)
+    {
+        if (result.Outcome != RunOutcome.Completed)
+        {
+            return null;
+        }
+
+        RunAudit[] audits = [.. result.Readers.OfType<RunAudit>()];
+        AuditFinding[] all =
+        [
+            .. audits.SelectMany(audit => audit.Found.Concat(audit.Conclude(result))), .. OfTasks(result),
+            .. OfShares(result),
+        ];
+        string[] common = [AuditFinding.Tasks, AuditFinding.Totals];
+        return new AuditReport(
+            [.. common.Union(audits.SelectMany(audit => audit.Rules))], all.Length + audits.Sum(a => a.Unlisted),
+            [.. all.OrderBy(finding => finding.At ?? SimTime.Never).Take(MostListed)]);
+    }
+
+    private static IEnumerable<AuditFinding> OfTasks(RunResult result)
+    {
+        foreach (TaskRecord task in result.Ledger.Tasks)
+        {
+            string? wrong = task.State != TaskState.Done ? null
+                : task.EndedAt < task.Release ? $"is done {(task.Release - task.EndedAt).InWords()} before its release"
+                : task.EndedAt > result.SimulatedTime ? "counts as done, but its work ends after the run"
+                : null;
+            if (wrong is not null)
+            {
+                yield return new AuditFinding(AuditFinding.Tasks, task.Name, wrong, task.EndedAt);
+            }
+        }
+    }
+
+    private static IEnumerable<AuditFinding> OfShares(RunResult result) => result.Metrics.Values
+        .Where(static metric => metric.Value is < -1e-6 or > 1 + 1e-6
+            && metric.Key.EndsWith(".share", StringComparison.Ordinal))
+        .Select(static metric => new AuditFinding(
+            AuditFinding.Totals, metric.Key, Invariant($"is {100 * metric.Value:0.##} %, which no share can be")));
+}

@@ -1,0 +1,79 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Audits;
+
+/// <summary>
+/// Holds the outcome of a run against its scenario as written. It shares no planning code with the agents, so an error
+/// there cannot excuse itself.
+/// </summary>
+/// <remarks>An audit is a reader: a fork makes it anew for the changed scenario, and restores its fields. So it judges
+/// each event by the scenario that held at the time.</remarks>
+internal abstract class RunAudit : IRunReader
+{
+    private readonly List<AuditFinding> _found = [];
+
+    /// <summary>What it checks, a word or two each: the <see cref="AuditFinding.Rule"/>s that it can find broken.
+    /// </summary>
+    public abstract IReadOnlyList<string> Rules { get; }
+
+    /// <summary>The first findings of <see cref="Find"/>.</summary>
+    public IReadOnlyList<AuditFinding> Found => _found;
+
+    /// <summary>How many of them were not kept.</summary>
+    public int Unlisted { get; private set; }
+
+    public abstract void OnEvent(in EventRecord record);
+
+    public virtual void OnWindow(in Window window, WorldView world)
+    {
+    }
+
+    public virtual void OnScenarioChanged(SimTime at)
+    {
+    }
+
+    /// <summary>What can only be judged at the end. It changes no field, since it may be called again.</summary>
+    public virtual IEnumerable<AuditFinding> Conclude(RunResult result) => [];
+
+    /// <summary>A finding if the run reports a metric with another value than the events give.</summary>
+    /// <param name="result">The run.</param>
+    /// <param name="metric">The metric's name.</param>
+    /// <param name="right">What the events give.</param>
+    /// <param name="tolerance">The greatest difference that rounding explains, in the metric's unit.</param>
+    protected static IEnumerable<AuditFinding> Total(RunResult result, string metric, double right, double tolerance) =>
+        result.Metrics.Find(metric) is double told && Math.Abs(told - right) > tolerance
+            ? [new(AuditFinding.Totals, metric, Invariant($"is {told:0.####}, but the events give {right:0.####}"))]
+            : [];
+
+    /// <summary>Records a finding; see <see cref="AuditFinding"/>.</summary>
+    protected void Find(string rule, string subject, string text, SimTime at)
+    {
+        if (_found.Count < AuditReport.MostListed)
+        {
+            _found.Add(new AuditFinding(rule, subject, text, at));
+        }
+        else
+        {
+            Unlisted++;
+        }
+    }
+}
+
+/// <summary>Something in the outcome of a run that its scenario does not allow.</summary>
+/// <param name="Rule">What was not kept, in a word or two: <c>windows</c>.</param>
+/// <param name="Subject">The name of the task, agent or metric.</param>
+/// <param name="Text">Continues the subject: <c>is served 3 h 24 min before its window</c>. It names no instants, since
+/// only reports know the clock.</param>
+/// <param name="At">When; null if it concerns the whole run.</param>
+internal sealed record AuditFinding(string Rule, string Subject, string Text, SimTime? At = null)
+{
+    /// <summary>The rule that every task is accounted for, and counts as done only if it was.</summary>
+    public const string Tasks = "tasks";
+
+    /// <summary>The rule that the metrics are those of the events.</summary>
+    public const string Totals = "totals";
+}

@@ -1,0 +1,17 @@
+using static System.FormattableString;
+
+namespace TaskSwarm.Kernel.Time;
+
+/// <summary>Writes durations for the sentences of kinds.</summary>
+internal static class DurationWords
+{
+    /// <summary>A duration that is not negative: <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>. Minutes are rounded
+    /// up, so that a remedy in these words is enough.</summary>
+    public static string InWords(this SimDuration duration)
+    {
+        long minutes = (long)Math.Ceiling(duration.Seconds / 60);
+        return duration.Seconds < 120 ? Invariant($"{duration.Seconds:0.###} s")
+            : minutes < 120 ? Invariant($"{minutes} min")
+            : Invariant($"{minutes / 60} h") + (minutes % 60 == 0 ? "" : Invariant($" {minutes % 60:00} min"));
+    }
+}
