@@ -88,9 +88,11 @@ public static class CrewAgents
         plan = plan.ForItsSize(scenario);
         bool hasPeers = scenario.HasPeers;
         Simulation? simulation = hasPeers ? AssemblePeers(scenario, plan) : AssembleAround(scenario, plan);
+        var facts = new CrewFacts(plan);
         return simulation is null ? null : simulation with
         {
-            Facts = new CrewFacts(plan),
+            Facts = facts,
+            CreateAudits = () => [new CrewAudit(facts.Tasks)],
             Scene = () => CrewScene.Of(plan),
             CreateReaders = () =>
             {
@@ -133,6 +135,8 @@ public static class CrewAgents
 internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts
 {
     private readonly CrewTasks _tasks = new(plan);
+
+    public CrewTasks Tasks => _tasks;
 
     public IReadOnlyList<AgentId> Workers { get; } = CrewAgents.WorkersOf(plan);
 

@@ -91,12 +91,13 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     private readonly ClusterRunOptions _nodes = new();
     private readonly Option<string?> _format = Options.Format("a summary");
     private readonly Option<bool> _all = Options.AllMetrics();
+    private readonly Option<bool> _strict = RunOutput.StrictOption();
     private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Argument<string> Run { get; } = StoreOption.Run();
 
-    public IReadOnlyList<Option> All => [_format, _all, _view, _store, .. _host.All, .. _nodes.All];
+    public IReadOnlyList<Option> All => [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All];
 
     /// <summary>Opens the stored run for a command, and returns its exit code.</summary>
     public int Use(ParseResult parsed, Func<Continuation, int> use)
@@ -109,6 +110,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
         terminal, from.Parsed.GetValue(_format) == "json", from.Parsed.GetValue(_all), from.Parsed.GetValue(_store))
     {
         Nodes = from.Nodes,
+        IsStrict = from.Parsed.GetValue(_strict),
     };
 
     /// <summary>Continues the run or a fork of it, here or on nodes, and returns the exit code.</summary>

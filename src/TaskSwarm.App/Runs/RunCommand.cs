@@ -50,6 +50,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string?> _format = Options.Format("a summary");
 
     private readonly Option<bool> _all = Options.AllMetrics();
+    private readonly Option<bool> _strict = RunOutput.StrictOption();
 
     private readonly Option<string?> _plot = Options.Text(
         "--plot", "FILE.png|svg|csv", "Plot the run, or write its curves as CSV");
@@ -87,7 +88,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
         _file, _vehicles, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All, _format,
-        _all, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with { Vehicles = parsed.GetValue(_vehicles) }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
@@ -98,7 +99,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "train signals.yaml --out 'signals/{agent}.onnx' --plot curve.png")
     {
         _file, _training.Out, _training.Episodes, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All,
-        _format, _all, _plot, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _format, _all, _strict, _plot, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
     }.Does(parsed => Make(parsed, _training.Change(parsed, Read(parsed))));
 
     private int Make(ParseResult parsed, RunOptions options)
@@ -133,6 +134,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
                 : null,
             Json = parsed.GetValue(_format) == "json",
             ShowsAll = parsed.GetValue(_all),
+            IsStrict = parsed.GetValue(_strict),
             IsWatched = parsed.GetValue(_view),
             Plot = parsed.GetValue(_plot),
             Plan = parsed.GetValue(_plan),
@@ -163,6 +165,9 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     /// <summary>Whether the summary has all metrics.</summary>
     public bool ShowsAll { get; init; }
 
+    /// <inheritdoc cref="RunOutput.IsStrict"/>
+    public bool IsStrict { get; init; }
+
     /// <summary>Whether to open the page on which the run is watched.</summary>
     public bool IsWatched { get; init; }
 
@@ -188,8 +193,11 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
 /// <summary>One run from the command line: validates the input, shows progress, and reports the result.</summary>
 internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, RunOptions options)
 {
-    private readonly RunOutput _output =
-        new(terminal, options.Json, options.ShowsAll, options.Store) { Nodes = options.Nodes };
+    private readonly RunOutput _output = new(terminal, options.Json, options.ShowsAll, options.Store)
+    {
+        Nodes = options.Nodes,
+        IsStrict = options.IsStrict,
+    };
 
     /// <summary>Executes the run.</summary>
     /// <returns>The exit code.</returns>

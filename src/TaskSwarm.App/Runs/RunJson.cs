@@ -104,13 +104,16 @@ internal static class RunJson
     {
         @checked = audit.Rules,
         count = audit.Count,
-        findings = audit.Findings.Select(f => new
-        {
-            rule = f.Rule,
-            subject = f.Subject,
-            simulatedSeconds = f.At?.Seconds,
-            message = $"{f.Subject} {f.Text}",
-        }),
+        findings = audit.Findings.Select(Finding),
+        delays = audit.Delays.Select(Finding),
+    };
+
+    private static object Finding(AuditFinding finding) => new
+    {
+        rule = finding.Rule,
+        subject = finding.Subject,
+        simulatedSeconds = finding.At?.Seconds,
+        message = $"{finding.Subject} {finding.Text}",
     };
 
     private static Dictionary<string, int> Tasks(TaskLedger ledger)

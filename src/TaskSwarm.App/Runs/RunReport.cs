@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Globalization;
 using System.Reflection;
 using Spectre.Console;
@@ -7,6 +8,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -51,6 +53,22 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     /// <summary>What the run did not achieve.</summary>
     public Shortfall Shortfall => Shortfall.Of(Result);
 
+    /// <summary>What was late, a line each.</summary>
+    public IEnumerable<string> Lateness
+    {
+        get
+        {
+            // Misses include the tasks that were given up, which are a shortfall. Where tasks have stops, a pickup can
+            // be late although its task is not.
+            int givenUp = Result.Ledger.CountOf(TaskState.Failed) + Result.Ledger.CountOf(TaskState.Expired);
+            (double late, string what) = Result.Metrics.Find("stops.late") is double stops
+                ? (stops, "stop")
+                : ((Result.Metrics.Find("tasks.deadline.misses") ?? 0) - givenUp, "task");
+            string[] delays = Shortfall.Sentences(Result.Audit?.Delays, RunClock.Of(Result.Simulation));
+            return late > 0 ? delays.Prepend($"{Readable.Of((long)late, what)} late") : delays;
+        }
+    }
+
     /// <summary>The exit code, which depends on the outcome and on the store's failure.</summary>
     public int ExitCode => (Outcome, Trouble) switch
     {
@@ -85,6 +103,9 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
 /// <param name="store">The store option; null for the user's default store.</param>
 internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
+    /// <summary>Whether a finding of the audit, a shortfall or lateness makes the exit code 1.</summary>
+    public bool IsStrict { get; init; }
+
     /// <summary>The nodes that execute the run; null for this process.</summary>
     public ClusterRunSettings? Nodes { get; init; }
 
@@ -160,8 +181,14 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));
         }
 
-        return report.ExitCode;
+        return IsStrict && report.ExitCode == ExitCode.Done && (!report.Shortfall.IsNone || report.Lateness.Any())
+            ? ExitCode.Failed
+            : report.ExitCode;
     }
+
+    /// <summary>The option for <see cref="IsStrict"/>.</summary>
+    public static Option<bool> StrictOption() =>
+        Options.Flag("--strict", "Exit with 1 if the audit finds something, or anything is undone or late");
 
     /// <summary>Reports why a run failed, with everything needed to reproduce the failure.</summary>
     /// <param name="console">The console.</param>

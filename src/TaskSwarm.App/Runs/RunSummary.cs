@@ -98,6 +98,7 @@ internal static class RunSummary
                 + $"[bold {colour}]{Markup.Escape(Readable.Times(shortfall.Text))}[/]"
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
+        WriteLines(console, shortfall.Findings, shortfall.FindingCount, "other findings");
         foreach (UndoneTasks undone in shortfall.Undone.Take(MostListed))
         {
             console.Write(new Padder(new Markup(Line(undone)), new Padding(2, 0, 0, 0)));
@@ -105,22 +106,22 @@ internal static class RunSummary
 
         MetricTables.WriteRest(console, shortfall.Undone.Count - MostListed, "other reasons");
 
-        // Misses include the tasks that were given up, which stand above. Where tasks have stops, a pickup can be late
-        // although its task is not.
-        int givenUp = report.Result.Ledger.CountOf(TaskState.Failed) + report.Result.Ledger.CountOf(TaskState.Expired);
-        MetricSet metrics = report.Result.Metrics;
-        (long late, string what) = metrics.Find("stops.late") is double stops
-            ? ((long)stops, "stop")
-            : (Whole(metrics, "tasks.deadline.misses") - givenUp, "task");
-        if (late > 0)
-        {
-            console.MarkupLine($"  [yellow]{Readable.Of(late, what)} late[/]");
-        }
-
+        string[] late = [.. report.Lateness];
+        WriteLines(console, late, late.Length, "other delays");
         if (isShort)
         {
             console.MarkupLine($"  [grey]The run ended: {Markup.Escape(reason)}[/]");
         }
+    }
+
+    private static void WriteLines(IAnsiConsole console, IReadOnlyList<string> lines, int count, string rest)
+    {
+        foreach (string line in lines.Take(MostListed))
+        {
+            console.MarkupLine($"  [yellow]{Markup.Escape(line)}[/]");
+        }
+
+        MetricTables.WriteRest(console, count - MostListed, rest);
     }
 
     private static string Line(UndoneTasks undone)

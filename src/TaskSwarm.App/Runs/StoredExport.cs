@@ -53,6 +53,7 @@ internal sealed class StoredExport(
         var sheet = RouteSheet.Of(new StoredHistory(archive, run));
         RouteFile.Check(sheet, path);
         WarnIfUnfinished("routes");
+        terminal.Error.WriteLines(sheet.Findings.Select(finding => "audit: " + finding));
         string undone = sheet.Undone.Count == 0 ? "" : $", and {Readable.Of(sheet.Undone.Count, "order")} not done";
         return OutputFile.Export(
             terminal, path, $"written, with the stops of {Readable.Of(sheet.Vehicles.Count(), "vehicle")}{undone}",

@@ -147,7 +147,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
             d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task]) / _parts.GetValueOrDefault(d.Task, 1));
         foreach (IGrouping<int, CrewExecution> task in _done.GroupBy(d => d.Task).OrderBy(g => g.Key))
         {
-            cost += task.Sum(d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task])) / task.Count();
+            cost += task.Sum(d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task])) / _parts.GetValueOrDefault(task.Key, 1);
             worth += PlacementBid.Worth(Plan.Whole.Tasks[task.Key], task.Min(d => d.Start.Micros));
         }
 
@@ -262,7 +262,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         return last;
     }
 
-    /// <summary>Jain's index over the whole crew. The ledger's, which this replaces, knows only those that worked.
+    /// <summary>Jain's index with all members of teams. The ledger's, which this replaces, knows their leaders.
     /// </summary>
     private void Fairness(MetricSet metrics)
     {

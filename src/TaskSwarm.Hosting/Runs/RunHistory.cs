@@ -1,5 +1,6 @@
 using System.Text.Json;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -39,6 +40,9 @@ internal sealed record RunFacts
     /// <summary>The metrics by name; empty if the run has not ended.</summary>
     public IReadOnlyDictionary<string, double> Metrics { get; init; } = new SortedDictionary<string, double>();
 
+    /// <inheritdoc cref="RunResult.Audit"/>
+    public AuditReport? Audit { get; init; }
+
     /// <summary>Digest of the run: equal exactly for equal runs; empty if the run has not ended.</summary>
     public string Digest { get; init; } = "";
 
@@ -57,6 +61,7 @@ internal sealed record RunFacts
         EndReason = result.EndReason,
         Metrics = result.Metrics.Values,
         Digest = result.Digest,
+        Audit = result.Audit,
     };
 
     /// <summary>The metadata of a stored run, which may be interrupted.</summary>

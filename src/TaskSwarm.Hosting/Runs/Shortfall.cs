@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
@@ -12,33 +13,54 @@ namespace TaskSwarm.Hosting.Runs;
 /// <param name="Troubles">What the scenario's kind says of the whole run, such as a gridlock.</param>
 internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, IReadOnlyList<string> Troubles)
 {
+    /// <summary>The first findings of the audit, a sentence each.</summary>
+    public IReadOnlyList<string> Findings { get; init; } = [];
+
+    /// <summary>Number of all its findings.</summary>
+    public int FindingCount { get; init; }
+
     /// <summary>Number of tasks that are not done.</summary>
     public int Count => Undone.Sum(u => u.Tasks.Count);
 
-    /// <summary>Whether everything was done.</summary>
-    public bool IsNone => Undone.Count + Troubles.Count == 0;
+    /// <summary>Whether everything was done, and the audit found nothing.</summary>
+    public bool IsNone => Undone.Count + Troubles.Count + FindingCount == 0;
 
     /// <summary>The shortfall in a few words; empty without one.</summary>
-    public string Text => string.Join("; ", Troubles.Append(
-        Count == 0 ? "" : $"{Readable.Count(Count)} of {Readable.Of(Tasks, "task")} not done").Where(t => t != ""));
+    public string Text => string.Join("; ", Troubles
+        .Prepend(FindingCount == 0 ? "" : Readable.Of(FindingCount, "audit finding"))
+        .Append(Count == 0 ? "" : $"{Readable.Count(Count)} of {Readable.Of(Tasks, "task")} not done")
+        .Where(t => t != ""));
 
     /// <summary>The shortfall of a run. Tasks that are open in an interrupted run are not part of it: it can go on.
     /// </summary>
     public static Shortfall Of(RunResult result)
     {
         bool isOver = result.Outcome != RunOutcome.Interrupted;
+        IEnumerable<UndoneTasks> undone = result.Ledger.Undone(isOver)
+            .SelectMany(same => same, (same, task) => (Reason: result.Audit?.CauseOf(task.Id) ?? same.Key, task))
+            .GroupBy(one => one.Reason, one => one.task, (reason, tasks) => new UndoneTasks(reason, [.. tasks]));
         return new Shortfall(
-            result.Ledger.Count,
-            [.. result.Ledger.Undone(isOver).Select(g => new UndoneTasks(g.Key, [.. g]))],
-            isOver ? [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)] : []);
+            result.Ledger.Count, [.. undone.OrderByDescending(same => same.Tasks.Count)],
+            isOver ? [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)] : [])
+        {
+            Findings = Sentences(result.Audit?.Findings, RunClock.Of(result.Simulation)),
+            FindingCount = result.Audit?.Count ?? 0,
+        };
     }
 
     /// <summary>Whether a run reached its end, but its kind calls it a failure.</summary>
     public static bool IsFailure(RunResult result) =>
         result.Outcome == RunOutcome.Completed && result.Readers.OfType<ITroubleSource>().Any(r => r.HasFailed);
+
+    /// <summary>Findings with their times, by the clock if the run has one.</summary>
+    public static string[] Sentences(IEnumerable<AuditFinding>? findings, RunClock? clock) =>
+    [
+        .. (findings ?? []).Select(finding => $"{finding.Subject} {finding.Text}"
+            + (finding.At is { } at ? $" (at {clock?.TextOf(at) ?? Readable.Time(at.Seconds)})" : "")),
+    ];
 }
 
 /// <summary>Tasks that are not done for the same reason.</summary>
 /// <param name="Reason">The reason.</param>
-/// <param name="Tasks">The tasks, by number.</param>
+/// <param name="Tasks">The tasks.</param>
 internal sealed record UndoneTasks(string Reason, IReadOnlyList<TaskRecord> Tasks);

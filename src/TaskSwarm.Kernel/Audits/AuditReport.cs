@@ -9,7 +9,12 @@ namespace TaskSwarm.Kernel.Audits;
 /// <param name="Rules">What was checked.</param>
 /// <param name="Count">Number of findings, listed or not.</param>
 /// <param name="Findings">The first findings, in the order of time.</param>
-internal sealed record AuditReport(IReadOnlyList<string> Rules, int Count, IReadOnlyList<AuditFinding> Findings)
+/// <param name="Delays">The first of those that are no findings, since they are <see cref="AuditFinding.IsDelay"/>.
+/// </param>
+/// <param name="Causes">Why some tasks were not done.</param>
+internal sealed record AuditReport(
+    IReadOnlyList<string> Rules, int Count, IReadOnlyList<AuditFinding> Findings, IReadOnlyList<AuditFinding> Delays,
+    IReadOnlyList<TaskCause> Causes)
 {
     /// <summary>A faulty agent may cause a finding with each event.</summary>
     public const int MostListed = 1000;
@@ -28,11 +33,16 @@ internal sealed record AuditReport(IReadOnlyList<string> Rules, int Count, IRead
             .. audits.SelectMany(audit => audit.Found.Concat(audit.Conclude(result))), .. OfTasks(result),
             .. OfShares(result),
         ];
+        ILookup<bool, AuditFinding> delays = all.OrderBy(f => f.At ?? SimTime.Never).ToLookup(f => f.IsDelay);
         string[] common = [AuditFinding.Tasks, AuditFinding.Totals];
         return new AuditReport(
-            [.. common.Union(audits.SelectMany(audit => audit.Rules))], all.Length + audits.Sum(a => a.Unlisted),
-            [.. all.OrderBy(finding => finding.At ?? SimTime.Never).Take(MostListed)]);
+            [.. common.Union(audits.SelectMany(a => a.Rules))], delays[false].Count() + audits.Sum(a => a.Unlisted),
+            [.. delays[false].Take(MostListed)], [.. delays[true].Take(MostListed)],
+            [.. audits.SelectMany(audit => audit.Causes(result)).Take(MostListed)]);
     }
+
+    /// <summary>Why a task was not done; null if nothing more is known than the ledger says.</summary>
+    public string? CauseOf(TaskId task) => Causes.FirstOrDefault(cause => cause.Task == task).Text;
 
     private static IEnumerable<AuditFinding> OfTasks(RunResult result)
     {
@@ -55,3 +65,6 @@ internal sealed record AuditReport(IReadOnlyList<string> Rules, int Count, IRead
         .Select(static metric => new AuditFinding(
             AuditFinding.Totals, metric.Key, Invariant($"is {100 * metric.Value:0.##} %, which no share can be")));
 }
+
+/// <summary>What kept a task from being done, and what would help.</summary>
+internal readonly record struct TaskCause(TaskId Task, string Text);

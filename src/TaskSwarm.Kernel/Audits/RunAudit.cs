@@ -39,6 +39,9 @@ internal abstract class RunAudit : IRunReader
     /// <summary>What can only be judged at the end. It changes no field, since it may be called again.</summary>
     public virtual IEnumerable<AuditFinding> Conclude(RunResult result) => [];
 
+    /// <summary>Why tasks were not done, where the whole run tells more than their last refusal.</summary>
+    public virtual IEnumerable<TaskCause> Causes(RunResult result) => [];
+
     /// <summary>A finding if the run reports a metric with another value than the events give.</summary>
     /// <param name="result">The run.</param>
     /// <param name="metric">The metric's name.</param>
@@ -69,7 +72,8 @@ internal abstract class RunAudit : IRunReader
 /// <param name="Text">Continues the subject: <c>is served 3 h 24 min before its window</c>. It names no instants, since
 /// only reports know the clock.</param>
 /// <param name="At">When; null if it concerns the whole run.</param>
-internal sealed record AuditFinding(string Rule, string Subject, string Text, SimTime? At = null)
+/// <param name="IsDelay">Whether a fault or a fork explains it: it is then reported with what was late.</param>
+internal sealed record AuditFinding(string Rule, string Subject, string Text, SimTime? At = null, bool IsDelay = false)
 {
     /// <summary>The rule that every task is accounted for, and counts as done only if it was.</summary>
     public const string Tasks = "tasks";

@@ -75,6 +75,9 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     /// <summary>What it is called.</summary>
     public StopLabel Label { get; init; }
 
+    /// <summary>The vehicle that broke down with the load, if it is fetched there.</summary>
+    internal string? TakenFrom { get; init; }
+
     /// <summary>The first part of the service, in which the vehicle was parked.</summary>
     public SimDuration Setup { get; init; }
 

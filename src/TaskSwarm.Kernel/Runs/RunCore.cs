@@ -85,8 +85,8 @@ public sealed partial class RunCore
     /// <summary>The readers of a run, always in the same order.</summary>
     internal static IRunReader[] ReadersOf(Simulation simulation) =>
     [
-        new TaskLedger { HasRivalInitiators = simulation.PeerWorld is not null }, new FailureMetrics(),
-        new NegotiationMetrics(), .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
+        new TaskLedger { HasRivalInitiators = simulation.PeerWorld is not null, Workers = simulation.Workers },
+        new FailureMetrics(), new NegotiationMetrics(), .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
         .. simulation.CreateAudits(),
     ];
 

@@ -51,6 +51,10 @@ public sealed class TaskLedger : IRunMonitor
     [Transient]
     internal bool HasRivalInitiators { get; init; }
 
+    /// <summary>How many agents could do tasks; 0 if that is unknown.</summary>
+    [Transient]
+    internal int Workers { get; init; }
+
     /// <summary>A task's record, or null.</summary>
     public TaskRecord? Find(TaskId task) => _tasks.GetValueOrDefault(task.Number);
 
@@ -361,8 +365,8 @@ internal static class TaskMetrics
         metrics.Set("tasks.satisfaction", 1 - ((double)misses / ledger.Count));
     }
 
-    /// <summary>Fairness index of Jain, Chiu and Hawe 1984: (sum x)^2 / (n sum x^2), over the agents that did any
-    /// work.</summary>
+    /// <summary>Fairness index of Jain, Chiu and Hawe 1984: (sum x)^2 / (n sum x^2), over all workers, or over those
+    /// that did a task if no others are known.</summary>
     private static void Fairness(TaskLedger ledger, MetricSet metrics)
     {
         double[] loads = [.. ledger.Tasks
@@ -372,6 +376,6 @@ internal static class TaskMetrics
             .Select(g => (double)g.Count())];
         double sum = loads.Sum();
         double squares = loads.Sum(x => x * x);
-        metrics.Set("tasks.fairness.jain", sum * sum / (loads.Length * squares));
+        metrics.Set("tasks.fairness.jain", sum * sum / (Math.Max(ledger.Workers, loads.Length) * squares));
     }
 }

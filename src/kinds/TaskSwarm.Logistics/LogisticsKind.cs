@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Scenarios;
 
@@ -161,6 +162,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
                 },
             ],
+            CreateAudits = () =>
+            {
+                var units = new LoadUnits(
+                    scenario.Sections.Instance is null ? DeclaredFleet.Dimensions(scenario.Sections) : []);
+                var fleet = new FleetAudit(plan, simulation.Faults);
+                return [new OrderAudit(plan, units), fleet, new UnservedOrders(plan, units)];
+            },
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
     }

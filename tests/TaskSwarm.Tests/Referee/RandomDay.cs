@@ -35,7 +35,7 @@ internal abstract record RandomDay(string Kind, int Seed, string Strategy)
             ? [new Finding(Law.RunsToItsEnd, result.Failure?.ToString() ?? result.EndReason)]
             : result.Violations.Count > 0
                 ? [new Finding(Law.BreaksNoInvariant, result.Violations[0].ToString())]
-                : [.. Judge(result, log)];
+                : [.. Judge(result, log), .. result.Audit!.Findings.Select(f => new Finding(Law.PassesTheAudit, $"{f}"))];
     }
 
     /// <summary>The smallest day found by removing entries that still violates the law.</summary>
@@ -79,6 +79,9 @@ internal enum Law
 
     /// <summary>No monitor reports a violation.</summary>
     BreaksNoInvariant,
+
+    /// <summary>The audit finds nothing.</summary>
+    PassesTheAudit,
 
     /// <summary>At the end, every task is done or given up with a reason.</summary>
     ClosesEveryTask,

@@ -22,7 +22,7 @@ internal static class RouteMap
         IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
             "LineString", tour.Stops.Select(stop => PositionOf(map, stop.Place)),
             new { vehicle = tour.Vehicle, tour = tour.Tour, km = LengthOf(tour) }));
-        IEnumerable<object> points = RouteTable.RowsOf(sheet).Select(row => Feature(
+        IEnumerable<object> points = RouteTable.RowsOf(sheet).Where(row => row.Finding is null).Select(row => Feature(
             "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
         JsonSerializer.Serialize(
             stream, new { type = "FeatureCollection", features = lines.Concat(points) }, PlainJson.Indented);

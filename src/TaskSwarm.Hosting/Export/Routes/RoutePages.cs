@@ -34,6 +34,12 @@ internal static class RoutePages
         var text = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         text.Append("<meta name=\"viewport\" content=\"width=device-width\">\n");
         text.Append(CultureInfo.InvariantCulture, $"<title>{Escape(sheet.Name)}: routes</title>\n").Append(Head);
+        if (sheet.Findings.Count > 0)
+        {
+            text.Append("<section>\n<h1>Audit findings</h1>\n")
+                .AppendJoin("", sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n")).Append("</section>\n");
+        }
+
         foreach (IGrouping<string, DrivenTour> vehicle in sheet.Vehicles)
         {
             WriteVehicle(text, sheet, vehicle.Key, [.. RouteTable.StopsOf(vehicle)]);
@@ -83,13 +89,14 @@ internal static class RoutePages
             string window = stop.Opens is null && stop.Closes is null
                 ? ""
                 : $"{Time(stop.Opens)} – {Time(stop.Closes)}";
+            string? address = stop.TakenFrom is null ? row.Address : $"{row.Address}: {PlaceOf(sheet, stop)}";
             string late = row.LateMinutes > 0 ? $", {Readable.Time(stop.Late.Seconds)} late" : "";
             WriteRow(text, "td",
             [
                 ($"{row.Number}", true), (Time(row.Arrival), false),
                 (Time(stop.Left), false), (row.What, false), (row.Order?.Name ?? "", false), (window + late, false),
                 .. stop.Aboard.Select(amount => (Readable.Digits(amount), true)),
-                (Kilometres(stop.Metres), true), (row.Address ?? PlaceOf(sheet, stop), false),
+                (Kilometres(stop.Metres), true), (address ?? PlaceOf(sheet, stop), false),
             ]);
         }
 

@@ -14,6 +14,9 @@ internal sealed record RouteSheet(
 {
     public string Name => Simulation.Name;
 
+    /// <summary>What the audit has found, a sentence each.</summary>
+    public IReadOnlyList<string> Findings { get; init; } = [];
+
     /// <summary>Where on the Earth it was; null for a scenario in metres.</summary>
     public MapProjection? Map => Simulation.Map;
 
@@ -42,7 +45,10 @@ internal sealed record RouteSheet(
         DrivenRoutes routes = reader.Routes;
         var clock = new RunClock(simulation.Calendar, routes.Day);
         RouteOrder[] open = [.. routes.Orders.Where(o => !done.Contains(o.Task))];
-        return new RouteSheet(simulation, routes, clock, open.Length == 0 ? [] : Explain(run, clock, open));
+        return new RouteSheet(simulation, routes, clock, open.Length == 0 ? [] : Explain(run, clock, open))
+        {
+            Findings = Shortfall.Sentences(run.Facts.Audit?.Findings, clock),
+        };
     }
 
     private static UndoneOrder[] Explain(IRunHistory run, RunClock clock, RouteOrder[] orders)

@@ -4,7 +4,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Hosting.Export.Routes;
 
-/// <summary>The route sheet as a table: a row for each stop, then one for each order that was not done.</summary>
+/// <summary>The route sheet as a table: a row for each finding of the audit, each stop, and each order that was not
+/// done.</summary>
 internal static class RouteTable
 {
     private const string Undone = "not done";
@@ -23,7 +24,7 @@ internal static class RouteTable
             .Optional("vehicle", "The vehicle.", r => r.Tour?.Vehicle)
             .Optional("tour", "Number of the vehicle's tour, from 1.", r => r.Tour?.Tour)
             .Optional("stop", "Number of the stop in the tour; the start is 0.", r => r.Number)
-            .Column("what", $"start, pickup, delivery, visit, break, charge, end, or {Undone}.", r => r.What)
+            .Column("what", $"start, pickup, delivery, visit, break, charge, end, {Undone}, or finding.", r => r.What)
             .Optional("order", "The order's name.", r => r.Order?.Name)
             .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
             .Optional("begin", "When service began.", r => r.IsServed ? r.Stop?.Began : null)
@@ -46,13 +47,16 @@ internal static class RouteTable
                 .Column("y_m", "Position: metres north.", r => Math.Round(r.Place.Y, MetreDigits), "m")
             : table.Column("latitude", "Position: degrees north.", r => OnEarth(map, r.Place).Latitude, "deg")
                 .Column("longitude", "Position: degrees east.", r => OnEarth(map, r.Place).Longitude, "deg"))
-            .Optional("reason", "Why the order was not done.", r => r.Undone?.Reason)
+            .Optional("reason", "Why the order was not done, or the finding.", r => r.Finding ?? r.Undone?.Reason)
             .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
     /// <summary>The rows of a sheet.</summary>
     public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
-        sheet.Vehicles.SelectMany(StopsOf).Concat(sheet.Undone.Select(u => new RouteRow(null, null, null, null, u)));
+    [
+        .. sheet.Findings.Select(finding => new RouteRow(null, null, null, null, null) { Finding = finding }),
+        .. sheet.Vehicles.SelectMany(StopsOf), .. sheet.Undone.Select(u => new RouteRow(null, null, null, null, u)),
+    ];
 
     /// <summary>A row's cells by the names of their columns, with instants as a format shows them.</summary>
     public static Dictionary<string, object?> CellsOf(
@@ -97,13 +101,18 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
 {
     private const double MinuteMicros = 60e6;
 
-    public string What => RouteTable.WordFor(Stop?.Kind);
+    /// <summary>A finding of the audit. Its row has nothing else, and the origin for a place.</summary>
+    public string? Finding { get; init; }
+
+    public string What => Finding is null ? RouteTable.WordFor(Stop?.Kind) : "finding";
 
     public RouteOrder? Order => Undone?.Order ?? Stop?.Order;
 
-    public string? Address => (Stop?.Label ?? Undone!.Order.DeliveryLabel).Address;
+    public string? Address => Stop?.TakenFrom is string vehicle
+        ? $"from {vehicle}, where it broke down"
+        : (Stop?.Label ?? Undone?.Order.DeliveryLabel)?.Address;
 
-    public Vec3 Place => Stop?.Place ?? Undone!.Order.Delivery;
+    public Vec3 Place => Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
 
     public SimTime? Arrival => Stop is null or { Kind: RouteStopKind.Start } ? null : Stop.Arrived;
 

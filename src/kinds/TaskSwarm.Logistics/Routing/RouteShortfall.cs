@@ -12,13 +12,27 @@ internal static class RouteShortfall
     private static readonly UnmetConstraint OnTour = new(
         Obstacle.Room, "is on tour, and is loaded only between two tours");
 
+    private static readonly UnmetConstraint NoRoad = new(Obstacle.Range, "has no road there and back");
+
     /// <summary>Refuses a request that does not fit into a route, with the reason.</summary>
     public static BidDecision Refuse(Route route, TransportRequest request, IReadOnlyList<string> skills)
     {
         UnmetConstraint? unmet = Of(route, request, skills);
-        bool isFull = unmet?.Obstacle == Obstacle.Room && unmet != OnTour;
-        return BidDecision.Refuse(
-            unmet?.Obstacle == Obstacle.Skill ? "lacks a skill" : isFull ? "full" : "no time or range left", unmet);
+        string reason = unmet?.Obstacle switch
+        {
+            Obstacle.Skill => "lacks a skill",
+            Obstacle.Room when unmet != OnTour => "full",
+            _ => unmet == NoRoad ? "no road" : "no time or range left",
+        };
+        return BidDecision.Refuse(reason, unmet);
+    }
+
+    /// <summary>Whether roads lead from a vehicle's depot to the places of a request, and on to its end.</summary>
+    public static bool HasRoads(VehicleSpec vehicle, TransportRequest request)
+    {
+        (Vec3 from, Vec3 to) = (request.Pickup?.Place ?? vehicle.Depot, request.Delivery.Place);
+        return vehicle.TripAt(vehicle.Depot, from, 0).Exists && vehicle.TripAt(from, to, 0).Exists
+            && (vehicle.IsOpenEnded || vehicle.TripAt(to, vehicle.LastPlace, 0).Exists);
     }
 
     /// <summary>The violated constraint; null if the request fits. Skills are named by their bits.</summary>
@@ -38,6 +52,11 @@ internal static class RouteShortfall
         if (route.BestInsertion(request).IsFeasible)
         {
             return null;
+        }
+
+        if (!HasRoads(vehicle, request))
+        {
+            return NoRoad;
         }
 
         if (vehicle.TurnaroundMicros > 0 && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))

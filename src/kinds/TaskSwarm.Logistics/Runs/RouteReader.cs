@@ -10,6 +10,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
     private readonly VehicleDiary[] _diaries = [.. plan.Fleet.Select(v => new VehicleDiary(v))];
     private readonly int[] _carriers = [.. Enumerable.Repeat(Nobody, plan.Requests.Count)];
+    private readonly Dictionary<int, int> _formerCarriers = [];
     private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
         .. from vehicles in sections.Vehicles ?? []
@@ -66,7 +67,8 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
                 RouteStopKind kind = isPickup ? RouteStopKind.Pickup
                     : stop.Kind == StopKind.Collection ? RouteStopKind.Visit : RouteStopKind.Delivery;
-                diary.Serve(stop, record.Time, kind);
+                bool isTakenOver = _formerCarriers.Remove(stop.Request, out int former) && isPickup;
+                diary.Serve(stop, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
                 break;
             case BreakBegan rest:
                 long id = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
@@ -98,6 +100,11 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     {
         if (_carriers[request] != vehicle)
         {
+            if (_carriers[request] != Nobody)
+            {
+                _formerCarriers[request] = _carriers[request];
+            }
+
             Unload(request);
             _carriers[request] = vehicle;
             _diaries[vehicle].Change(plan.Requests[request].Load);
@@ -137,6 +144,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Metres = stop.Millimetres / 1e3,
             Driving = stop.Driving,
             Label = stop.Label,
+            TakenFrom = stop.TakenFrom,
         };
         if (stop.Request == Nobody)
         {
@@ -186,6 +194,8 @@ internal sealed record DiaryStop(
     public SimTime? Left { get; init; }
 
     public StopLabel Label { get; init; }
+
+    public string? TakenFrom { get; init; }
 
     public LoadVector Aboard { get; init; }
 
@@ -245,8 +255,11 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
     }
 
-    public void Serve(StopServed stop, SimTime ended, RouteStopKind kind) => Add(new DiaryStop(
-        kind, stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros)));
+    public void Serve(StopServed stop, SimTime ended, RouteStopKind kind, string? takenFrom) => Add(new DiaryStop(
+        kind, stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros))
+    {
+        TakenFrom = takenFrom,
+    });
 
     /// <summary>Records a break or charging where the vehicle is.</summary>
     public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)

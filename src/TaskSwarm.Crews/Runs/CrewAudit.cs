@@ -1,0 +1,144 @@
+using TaskSwarm.Kernel.Audits;
+
+namespace TaskSwarm.Crews.Runs;
+
+/// <summary>Holds the work of a crew against its calendar and its metrics. <see cref="CrewMonitor"/> checks the
+/// schedule, and its violations are findings too.</summary>
+/// <param name="tasks">The scenario, and which task a part belongs to.</param>
+internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
+{
+    private const string Shifts = "shifts";
+
+    private readonly List<WorkCommitted> _work = [];
+    private readonly Dictionary<int, int> _parts = [];
+    private SimTime? _changed;
+
+    public override IReadOnlyList<string> Rules => ["windows", "capacities", "precedence", "travel", Shifts];
+
+    private CrewPlan Plan => tasks.Plan;
+
+    public override void OnScenarioChanged(SimTime at) => _changed = at;
+
+    public override void OnEvent(in EventRecord record)
+    {
+        if (record.Event is WorkCommitted work)
+        {
+            _work.Add(work);
+        }
+        else if (record.Event is TaskSplit split)
+        {
+            _parts[tasks.WholeOf(split.Task.Number)] = split.Parts;
+        }
+    }
+
+    public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
+    [
+        .. (result.Reader<CrewMonitor>()?.Violations ?? []).Select(broken => new AuditFinding(
+            broken.Law switch { "window" => "windows", "capacity" => "capacities", var law => law },
+            broken.Conversation!, $"on {result.AgentNames[broken.Agent.Index]}: {broken.Message}", broken.Time)),
+        .. Accounts(result.Ledger), .. Calendar(result.Simulation.Faults),
+
+        // A fork may have changed prices and slots.
+        .. _changed is null ? Totals(result) : [],
+    ];
+
+    private IEnumerable<AuditFinding> Accounts(TaskLedger ledger)
+    {
+        HashSet<TaskId> worked = [.. _work.Select(work => work.Task)];
+        bool[] isListed = new bool[Plan.Whole.Tasks.Count];
+        foreach (TaskRecord task in ledger.Tasks)
+        {
+            isListed[tasks.WholeOf(task.Id.Number)] = true;
+            if (task.State == TaskState.Done && !worked.Contains(task.Id))
+            {
+                yield return new(AuditFinding.Tasks, task.Name, "counts as done without the work for it", task.EndedAt);
+            }
+        }
+
+        foreach (AllocationTask task in Plan.Whole.Tasks.Where((_, index) => !isListed[index]))
+        {
+            yield return new(AuditFinding.Tasks, task.Name, "is missing from the run");
+        }
+    }
+
+    private IEnumerable<AuditFinding> Calendar(IReadOnlyList<Fault> faults)
+    {
+        ILookup<int, PlannedAbsence> absences = Plan.Absences.ToLookup(away => away.Agent);
+        HashSet<int> uneven = [.. faults.OfType<Fault.SlowDown>().Select(slow => CrewAgents.PlaceOf(slow.Agent))];
+        foreach (WorkCommitted work in _work.Where(work => _changed is null || work.Start >= _changed))
+        {
+            (int task, int agent) = (tasks.WholeOf(work.Task.Number), work.Team[0]);
+            (long worked, double needed) = (Worked(task, work.Start, work.End), Plan.Whole.Duration[agent, task]);
+            if (worked < (work.End - work.Start).Micros && worked + 1 < needed && !uneven.Contains(agent))
+            {
+                yield return new(Shifts, tasks.NameOf(work.Task.Number), "does not pause between shifts", work.End);
+            }
+
+            foreach (PlannedAbsence away in absences[agent])
+            {
+                var from = SimTime.Max(work.Start, away.From);
+                if (Worked(task, from, SimTime.Min(work.End, away.Until)) is var overlap and > 0)
+                {
+                    yield return new(
+                        Shifts, tasks.NameOf(work.Task.Number),
+                        $"takes {new SimDuration(overlap).InWords()} of the maintenance of "
+                        + Plan.Whole.Agents[agent].Name,
+                        from, IsDelay: work.Start < away.From && (worked > needed + 1 || uneven.Contains(agent)));
+                }
+            }
+        }
+    }
+
+    private IEnumerable<AuditFinding> Totals(RunResult result)
+    {
+        double span = result.Metrics.Find("crew.makespan.seconds") ?? 0;
+        (double cost, double busy, double last) = (0, 0, 0);
+
+        // An agent that restarts from a checkpoint may commit the same work again.
+        foreach (WorkCommitted work in _work.DistinctBy(work => (work.Task, work.Start, work.Team[0])))
+        {
+            if (result.Ledger.Find(work.Task) is not { State: TaskState.Done } done)
+            {
+                continue;
+            }
+
+            int task = tasks.WholeOf(work.Task.Number);
+            double seconds = (work.End - Plan.Opening).Seconds > span ? 0 : Worked(task, work.Start, work.End) / 1e6;
+            last = Math.Max(last, (SimTime.Min(done.EndedAt, work.End) - Plan.Opening).Seconds);
+            foreach (int agent in work.Team)
+            {
+                cost += Plan.Whole.Cost[agent, task] / _parts.GetValueOrDefault(task, 1);
+                busy += seconds * Plan.Whole.Tasks[task].Slots / Plan.Whole.Agents[agent].Slots;
+            }
+        }
+
+        // The way home counts in the makespan, and no event records it.
+        return
+        [
+            .. Total(result, "crew.makespan.seconds", Plan.Whole.HasTravel ? Math.Max(span, last) : last, 1e-3),
+            .. Total(result, "crew.cost", cost, 1e-6 * (1 + Math.Abs(cost))),
+            .. Total(result, "crew.utilisation.mean", busy / span / Plan.Whole.Agents.Count, 1e-4),
+        ];
+    }
+
+    /// <summary>The microseconds between two instants in which a task does not pause.</summary>
+    private long Worked(int task, SimTime from, SimTime until)
+    {
+        if (Plan.Shifts is not { } shifts || Plan.Pausing.Count == 0 || !Plan.Pausing[task])
+        {
+            return (until - from).Micros;
+        }
+
+        (long first, long last, long sum) = ((from - Plan.Opening).Micros, (until - Plan.Opening).Micros, 0);
+        for (long period = first - (first % shifts.Every.Micros); period < last; period += shifts.Every.Micros)
+        {
+            foreach (Shift shift in shifts.Open)
+            {
+                long opens = period + shift.From.Micros;
+                sum += Math.Max(0, Math.Min(last, opens + shift.For.Micros) - Math.Max(first, opens));
+            }
+        }
+
+        return sum;
+    }
+}

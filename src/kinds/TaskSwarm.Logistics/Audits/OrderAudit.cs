@@ -1,0 +1,194 @@
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Faults;
+using static TaskSwarm.Logistics.Audits.FleetAudit;
+
+namespace TaskSwarm.Logistics.Audits;
+
+/// <summary>Follows each load from where it lay to where it was wanted, and holds each stop against its order.
+/// </summary>
+/// <param name="plan">The scenario.</param>
+/// <param name="units">The names of its dimensions of load.</param>
+internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
+{
+    private const string Windows = "windows";
+    private const string Service = "service";
+    private const string Capacities = "capacities";
+    private const string Skills = "skills";
+    private const string Precedence = "precedence";
+
+    private readonly SortedDictionary<int, Hold> _holds = [];
+
+    /// <summary>The vehicle that has a load which was picked up.</summary>
+    private readonly Dictionary<int, int> _carriers = [];
+    private readonly HashSet<int> _fetched = [];
+    private readonly HashSet<int> _served = [];
+    private SimTime _changed;
+    private int _late;
+
+    public override IReadOnlyList<string> Rules => [Windows, Service, Capacities, Skills, Precedence];
+
+    public override void OnScenarioChanged(SimTime at) => _changed = at;
+
+    public override void OnEvent(in EventRecord record)
+    {
+        int van = FleetDirectory.IndexOf(record.Agent);
+        switch (record.Event)
+        {
+            case TourBegan:
+                (HoldOf(van).Left, HoldOf(van).Most) = (record.Time, LoadVector.Zero);
+                break;
+            case TourEnded:
+                HoldOf(van).Loads.ToList().ForEach(request => Unload(request, van));
+                break;
+            case AgentCrashed when van >= 0:
+                HoldOf(van).BrokeDown = record.Time;
+                break;
+            case StopServed stop:
+                Serve(van, stop, record.Time);
+                break;
+        }
+    }
+
+    public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
+    [
+        .. result.Ledger.Tasks.Where(task => task.State == TaskState.Done && !_served.Contains(task.Id.Number))
+            .Select(task => new AuditFinding(
+                AuditFinding.Tasks, task.Name, "counts as done, but was not served at its place", task.EndedAt)),
+        .. plan.Requests.Where(order => result.Ledger.Find(new TaskId(order.Id)) is null)
+            .Select(order => new AuditFinding(AuditFinding.Tasks, order.Name, "is missing from the run")),
+        .. Total(result, "requests.served", _served.Count, 0),
+        .. Total(result, "stops.late", _late, 0),
+    ];
+
+    private Hold HoldOf(int van) => _holds.GetValueOrDefault(van) ?? (_holds[van] = new Hold());
+
+    private void Serve(int index, StopServed stop, SimTime ended)
+    {
+        (VehicleSpec van, Hold hold) = (plan.Fleet[index], HoldOf(index));
+        TransportRequest order = plan.Requests[stop.Request];
+        bool isPickup = stop.Kind == StopKind.Pickup;
+
+        // Elsewhere, a load is taken over from a vehicle that broke down.
+        if ((isPickup ? order.Pickup : order.Delivery) is { } site && site.Place.DistanceTo(stop.At) < 1e-3)
+        {
+            (isPickup ? _fetched : _served).Add(order.Id);
+            CheckTimes(order, site, stop, hold.BrokeDown >= stop.Began ? SimTime.Never : ended);
+        }
+
+        if (!isPickup && order.Pickup is not null && !_fetched.Contains(order.Id))
+        {
+            Find(Precedence, order.Name, "is delivered without its pickup", stop.Began);
+        }
+
+        if (stop.Kind == StopKind.DropOff && hold.Left.Micros < order.ReleaseMicros)
+        {
+            Find(Precedence, order.Name, $"leaves the depot with {van.Name} before its release", hold.Left);
+        }
+
+        if ((order.Requires & ~van.Skills) != 0)
+        {
+            string skills = SkillTable.Missing(van, order, plan.Skills);
+            Find(Skills, order.Name, $"is served by {van.Name}, which lacks {skills}", stop.Began);
+        }
+
+        if (!(isPickup && stop.At == van.Depot) && hold.Stops++ == van.Duty?.MaxStops)
+        {
+            Find(Capacities, van.Name, Invariant($"makes more than its {van.Duty.MaxStops} stops"), stop.Began);
+        }
+
+        Carry(index, order, stop);
+    }
+
+    private void CheckTimes(TransportRequest order, ServiceSite site, StopServed stop, SimTime ended)
+    {
+        long began = stop.Began.Micros, late = Math.Max(0, began - site.Window.Due);
+        long opens = site.Windows?.FirstOrDefault(window => began <= window.Due).Ready ?? site.Window.Ready;
+        _late += late > 0 ? 1 : 0;
+        if (stop.Began < _changed)
+        {
+            return;
+        }
+
+        if (began < opens)
+        {
+            Find(Windows, order.Name, $"is served {Span(opens - began)} before its window", stop.Began);
+        }
+        else if (late > stop.LateMicros)
+        {
+            Find(Windows, order.Name, $"is served {Span(late)} after its window, which is not reported", stop.Began);
+        }
+
+        if (ended.Micros - began is var took && took < site.ServiceMicros - Slack)
+        {
+            Find(Service, order.Name, $"is served in {Span(took)} instead of {Span(site.ServiceMicros)}", stop.Began);
+        }
+    }
+
+    private void Carry(int index, TransportRequest order, StopServed stop)
+    {
+        (VehicleSpec van, Hold hold) = (plan.Fleet[index], HoldOf(index));
+        LoadVector before = hold.Most;
+        if (stop.Kind == StopKind.DropOff)
+        {
+            // It was aboard at every earlier point of the tour, when the capacity may have been another.
+            hold.Most += hold.Left < _changed ? LoadVector.Zero : order.Load;
+        }
+        else if (stop.Kind == StopKind.Delivery)
+        {
+            Unload(order.Id, index);
+        }
+        else
+        {
+            Unload(order.Id, _carriers.GetValueOrDefault(order.Id, index));
+            hold.Loads.Add(order.Id);
+            _carriers[order.Id] = index;
+            LoadVector now = hold.Picked += order.Load;
+            hold.Most = LoadVector.Of(
+                [.. Enumerable.Range(0, LoadVector.MaxDimensions).Select(d => Math.Max(now[d], before[d]))]);
+        }
+
+        if (before.FitsIn(van.Capacity) && !hold.Most.FitsIn(van.Capacity))
+        {
+            string excess = units.Of(hold.Most - van.Capacity);
+            Find(Capacities, van.Name, $"carries {excess} too much with {order.Name}", stop.Began);
+        }
+    }
+
+    private void Unload(int request, int van)
+    {
+        if (HoldOf(van).Loads.Remove(request))
+        {
+            HoldOf(van).Picked -= plan.Requests[request].Load;
+            _carriers.Remove(request);
+        }
+    }
+
+    /// <summary>What a vehicle carries on its tour.</summary>
+    private sealed class Hold
+    {
+        /// <summary>The loads aboard that it has picked up.</summary>
+        public List<int> Loads { get; } = [];
+
+        /// <summary>Their sum.</summary>
+        public LoadVector Picked { get; set; }
+
+        /// <summary>The most that is known to have been aboard, in each dimension.</summary>
+        public LoadVector Most { get; set; }
+
+        public SimTime Left { get; set; }
+
+        public SimTime? BrokeDown { get; set; }
+
+        /// <summary>The stops of all its tours.</summary>
+        public int Stops { get; set; }
+    }
+}
+
+/// <summary>The names of a scenario's dimensions of load; none for a public instance.</summary>
+internal sealed record LoadUnits(IReadOnlyList<string> Names)
+{
+    /// <summary>The positive amounts of a load: <c>40 kg and 2 boxes</c>.</summary>
+    public string Of(LoadVector load) => string.Join(" and ", Enumerable.Range(0, LoadVector.MaxDimensions)
+        .Where(d => load[d] > 0)
+        .Select(d => Invariant($"{load[d] / (double)LoadVector.Scale:0.###} {Names.ElementAtOrDefault(d) ?? "units"}")));
+}

@@ -1,0 +1,170 @@
+namespace TaskSwarm.Logistics.Audits;
+
+/// <summary>Finds the limits of which each alone keeps an order out of some routes, and by how much.</summary>
+internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
+{
+    private const long Minute = 60_000_000;
+    private const long Kilometre = 1_000_000;
+    private const int MinutesOfDay = 1440;
+
+    /// <summary>Positions of stops that may still be tried: a fraction of a second, for a fleet of any size.</summary>
+    private long _effort = 10_000_000;
+
+    public bool HasEffortLeft => _effort > 0;
+
+    /// <summary>What prevents an order and what would help; null if it fits, so that the cause lies elsewhere.
+    /// </summary>
+    public string? CauseOf(TransportRequest order, Route[] routes)
+    {
+        if (routes.Length == 0 || routes.Any(route => Fits(route, order)))
+        {
+            return null;
+        }
+
+        if (!routes.Any(route => RouteShortfall.HasRoads(route.Vehicle, order)))
+        {
+            return "no road leads there and back: check its place and the matrix";
+        }
+
+        if (!routes.Any(route => route.Vehicle.IsSkilledFor(order)))
+        {
+            string skills = SkillTable.Missing(routes[0].Vehicle with { Skills = 0 }, order, plan.Skills);
+            return $"no vehicle has the skill {skills}";
+        }
+
+        (string Rule, string? Remedy)[] found =
+        [
+            .. Limits(order).Select(limit => (limit.Rule, Remedy: RemedyOf(limit, routes)))
+                .Prepend((Rule: "capacity", Remedy: MoreCapacity(order, routes))).Where(f => f.Remedy is not null),
+        ];
+        if (found.Length > 0)
+        {
+            return $"prevented by {found[0].Rule}: fits {string.Join(", or ", found.Select(f => f.Remedy))}";
+        }
+
+        Route[] spare = [.. routes.Select(r => r.Vehicle).Where(van => van.IsSkilledFor(order))
+            .Select(van => new Route(van, Route.StartInDepot(van, order.ReleaseMicros), []))];
+        return Array.Find(spare, route => Fits(route, order)) is { } another
+            ? $"prevented by several limits together: fits with another vehicle like {another.Vehicle.Name}"
+            : $"prevented by several limits together: even without other orders, {spare[0].Vehicle.Name} "
+                + RouteShortfall.Of(spare[0], order, plan.Skills)?.Detail;
+    }
+
+    /// <summary>Whether an order fits into a route, late if the scenario allows that.</summary>
+    public bool Fits(Route route, TransportRequest order)
+    {
+        _effort -= (route.Count + 10L) * (route.Count + 10);
+        return route.IsFeasible && route.With(plan.ServesLate ? Later(order, TimeWindow.Latest) : order) is not null;
+    }
+
+    private bool Fits(Route route, VehicleSpec van, TransportRequest order) =>
+        van != route.Vehicle && Fits(new Route(van, route.Start, route.Stops), order);
+
+    private Limit[] Limits(TransportRequest order)
+    {
+        Func<Route, long, bool> With(Func<VehicleSpec, long, VehicleSpec> ease) =>
+            (route, steps) => Fits(route, ease(route.Vehicle, steps), order);
+        Func<Route, long, bool> WithDuty(Func<DutyRules, long, DutyRules> ease) =>
+            With((van, steps) => van.Duty is null ? van : van with { Duty = ease(van.Duty, steps) });
+        static string Minutes(long count) => FleetAudit.Span(count * Minute);
+
+        return
+        [
+            new(
+                "maxStops", 2, WithDuty((d, n) => d with { MaxStops = int.CreateSaturating(d.MaxStops + n) }),
+                (van, n) => Invariant($"with maxStops {van.Duty!.MaxStops + n} for {van.Name}")),
+            new(
+                "its window", MinutesOfDay, (route, n) => !plan.ServesLate && Fits(route, Later(order, n * Minute)),
+                (_, n) => $"with a window that ends {Minutes(n)} later"),
+            new(
+                "range", 40_000,
+                With((v, n) => v with { RangeMillimetres = Raise(v.RangeMillimetres, n * Kilometre) }),
+                (van, n) => Invariant($"with {n} km more range for {van.Name}")),
+            new(
+                "maxDuty", MinutesOfDay,
+                WithDuty((d, n) => d with { MaxDutyMicros = Raise(d.MaxDutyMicros, n * Minute) }),
+                (van, n) => $"with {Minutes(n)} more maxDuty for {van.Name}"),
+            new(
+                "the end of the shift", MinutesOfDay, With((van, n) => Longer(van, n * Minute)),
+                (van, n) => $"with a shift of {van.Name} that ends {Minutes(n)} later"),
+            new(
+                "a break", 1, WithDuty((duty, _) => duty with { Breaks = null }),
+                (van, _) => $"without the breaks of {van.Name}"),
+            new(
+                "skills", 1, With((van, _) => van with { Skills = van.Skills | order.Requires }),
+                (van, _) => $"with the skill {SkillTable.Missing(van, order, plan.Skills)} for {van.Name}"),
+        ];
+    }
+
+    private static string? RemedyOf(Limit limit, Route[] routes)
+    {
+        (string? remedy, long least) = (null, limit.MostSteps + 1);
+        foreach (Route route in routes)
+        {
+            if (least > 1 && limit.FitsWith(route, least - 1))
+            {
+                least = Least(least - 1, steps => limit.FitsWith(route, steps));
+                remedy = limit.Words(route.Vehicle, least);
+            }
+        }
+
+        return remedy;
+    }
+
+    private string? MoreCapacity(TransportRequest order, Route[] routes)
+    {
+        string? remedy = null;
+        long[] more = [order.Load.A, order.Load.B, order.Load.C, order.Load.D];
+        foreach (Route route in routes)
+        {
+            VehicleSpec van = route.Vehicle;
+            bool FitsWith(long[] room) => Fits(route, van with { Capacity = van.Capacity + LoadVector.Of(room) }, order);
+            if (!FitsWith(more))
+            {
+                continue;
+            }
+
+            for (int d = 0; d < more.Length; d++)
+            {
+                more[d] = Least(more[d], amount => FitsWith([.. more[..d], amount, .. more[(d + 1)..]]));
+            }
+
+            remedy = $"with {units.Of(LoadVector.Of(more))} more in {van.Name}";
+        }
+
+        return remedy;
+    }
+
+    /// <summary>The least amount that is enough, by bisection from one that is.</summary>
+    private static long Least(long enough, Predicate<long> isEnough)
+    {
+        for (long little = -1; enough - little > 1;)
+        {
+            long middle = little + ((enough - little) / 2);
+            (little, enough) = isEnough(middle) ? (little, middle) : (middle, enough);
+        }
+
+        return enough;
+    }
+
+    /// <summary>Times and lengths have the same number for "no limit".</summary>
+    private static long Raise(long limit, long by) => Math.Min(TimeWindow.Latest, limit + by);
+
+    /// <summary>A turnaround as long as the shift stands for one tour only, also in a longer shift.</summary>
+    private static VehicleSpec Longer(VehicleSpec van, long micros) => van with
+    {
+        Shift = van.Shift with { Due = Raise(van.Shift.Due, micros) },
+        TurnaroundMicros = van.TurnaroundMicros + (van.Shift.Ready + van.TurnaroundMicros < van.Shift.Due ? 0 : micros),
+    };
+
+    private static TransportRequest Later(TransportRequest order, long micros)
+    {
+        ServiceSite Open(ServiceSite site) =>
+            site with { Window = site.Window with { Due = Raise(site.Window.Due, micros) } };
+        return order with { Pickup = order.Pickup is null ? null : Open(order.Pickup), Delivery = Open(order.Delivery) };
+    }
+
+    /// <summary>A limit that is eased in whole steps, such as minutes.</summary>
+    private sealed record Limit(
+        string Rule, long MostSteps, Func<Route, long, bool> FitsWith, Func<VehicleSpec, long, string> Words);
+}

@@ -1,0 +1,105 @@
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Faults;
+
+namespace TaskSwarm.Logistics.Audits;
+
+/// <summary>
+/// Says why orders were left out, from the tours as they were driven. The last refusal cannot: by then the day is over,
+/// and every vehicle lacks time. This judges nothing, so unlike the audits it may use the planner's routes.
+/// </summary>
+internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
+{
+    private readonly SortedDictionary<int, List<Tour>> _tours = [];
+    private readonly SortedSet<int> _broken = [];
+
+    public override IReadOnlyList<string> Rules => [];
+
+    public override void OnEvent(in EventRecord record)
+    {
+        int van = FleetDirectory.IndexOf(record.Agent);
+        switch (record.Event)
+        {
+            case TourBegan:
+                (_tours.GetValueOrDefault(van) ?? (_tours[van] = [])).Add(new Tour { Left = record.Time.Micros });
+                break;
+            case StopServed stop:
+                _tours[van][^1].Stops.Add((stop.Request, stop.Kind, stop.At));
+                break;
+            case TourEnded:
+                _tours[van][^1].Back = record.Time.Micros;
+                break;
+            case AgentCrashed when van >= 0:
+                _broken.Add(van);
+                break;
+        }
+    }
+
+    public override IEnumerable<TaskCause> Causes(RunResult result)
+    {
+        var search = new RemedySearch(plan, units);
+        foreach (TaskRecord task in result.Ledger.Tasks
+            .Where(t => t.State is TaskState.Announced or TaskState.Failed && t.AnnouncedAt < SimTime.Never)
+            .TakeWhile(_ => search.HasEffortLeft))
+        {
+            TransportRequest order = plan.Requests[task.Id.Number];
+            VehicleSpec? missed = _broken.Select(van => plan.Fleet[van])
+                .FirstOrDefault(van => search.Fits(new Route(van), order));
+            Route[] routes =
+            [
+                .. plan.Fleet.Select((van, index) => _broken.Contains(index) ? new Route(van) : RouteOf(index, order))
+                    .Where((_, index) => missed is null || !_broken.Contains(index)),
+            ];
+            if (search.CauseOf(order, routes) is string cause)
+            {
+                yield return new TaskCause(
+                    task.Id, missed is null ? cause : $"{missed.Name} broke down; for the others, {cause}");
+            }
+        }
+    }
+
+    /// <summary>The tours that a vehicle began after the release of an order.</summary>
+    private Route RouteOf(int index, TransportRequest order)
+    {
+        VehicleSpec van = plan.Fleet[index];
+        RouteStart start = Route.StartInDepot(van, order.ReleaseMicros);
+        var depot = new ServiceSite(van.Depot, TimeWindow.Always, van.TurnaroundMicros);
+        List<Stop> stops = [];
+        foreach (Tour tour in _tours.GetValueOrDefault(index) ?? [])
+        {
+            if (tour.Left >= order.ReleaseMicros)
+            {
+                stops.AddRange(tour.Stops.Select(StopOf).Append(new Stop(Tours.NoRequest, StopKind.Reload, depot)));
+                continue;
+            }
+
+            int served = (start.Duty?.Stops ?? 0) + tour.Stops.Count;
+            var duty = new DutyLog(start.Duty?.Since ?? tour.Left, tour.Left, served) { Back = tour.Back };
+            start = start with { Time = Math.Max(start.Time, tour.Back + van.TurnaroundMicros), Duty = duty };
+        }
+
+        var route = new Route(van, start, stops.SkipLast(1));
+        if (route.Count > 0)
+        {
+            route.AllowLateness();
+        }
+
+        return route;
+    }
+
+    private Stop StopOf((int Request, StopKind Kind, Vec3 At) served)
+    {
+        TransportRequest order = plan.Requests[served.Request];
+        ServiceSite? site = served.Kind == StopKind.Pickup ? order.Pickup : order.Delivery;
+        return new Stop(order, served.Kind, site?.Place == served.At ? site : new(served.At, TimeWindow.Always, 0));
+    }
+
+    /// <summary>A tour as driven; times in microseconds.</summary>
+    private sealed class Tour
+    {
+        public long Left { get; init; }
+
+        public long Back { get; set; }
+
+        public List<(int Request, StopKind Kind, Vec3 At)> Stops { get; } = [];
+    }
+}
