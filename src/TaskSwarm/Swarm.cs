@@ -24,6 +24,7 @@ public sealed class Swarm
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<(int, int), LinkSpec> _links = [];
     private readonly List<SampleSpec> _samples = [];
+    private (TaskSpec[] Tasks, int Workers) _work = ([], 0);
     private int _linkedGroups;
     private RunActors _actors = new();
 
@@ -116,10 +117,12 @@ public sealed class Swarm
         IEnumerable<TaskSpec> tasks, IReadOnlyList<AgentId> participants, ContractNetOptions? options, IAwardRule? rule)
     {
         TaskSpec[] all = [.. tasks];
-        return all.GroupBy(static t => t.Id).FirstOrDefault(static same => same.Count() > 1)?.ToArray() is { } twice
+        AgentId id = all.GroupBy(static t => t.Id).FirstOrDefault(static g => g.Count() > 1)?.ToArray() is { } twice
             ? throw new ArgumentException(
                 $"Two tasks have the same number: {twice[0].Name} and {twice[1].Name}.", nameof(tasks))
             : Add("initiator", () => new TaskListInitiator(all, participants, options, rule));
+        _work = (all, participants.Count);
+        return id;
     }
 
     /// <summary>Adds a group of agents, named <c>courier-01</c>, <c>courier-02</c> and so on.</summary>
@@ -263,6 +266,8 @@ public sealed class Swarm
         {
             Groups = [.. _groups.OrderBy(g => g.Value[0]).Select(g => new AgentGroup(g.Key, g.Value))],
         },
+        Workers = _work.Workers,
+        Unannounced = isAnnounced => _work.Tasks.Where(task => !isAnnounced(task.Id)),
         CreateReaders = Readers(),
         CreateMonitors = StandardMonitors.Create,
     };

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
@@ -114,6 +115,11 @@ public sealed class SwarmResult
             var lines = new List<string>();
             void Add(string name, FormattableString value) =>
                 lines.Add(name.PadRight(10) + FormattableString.Invariant(value));
+            foreach (AuditFinding finding in Run.Audit?.Findings.Take(MostListed) ?? [])
+            {
+                Add("audit", $"{finding.Subject} {finding.Text}");
+            }
+
             Add("time", $"{SimulatedTime} simulated: {Run.EndReason}");
             Add("agents", $"{Run.Agents:N0}");
             Add("work", $"{EventCount:N0} events, {MessageCount:N0} messages");

@@ -30,7 +30,9 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         };
         return new Conclusion(
             ExplanationOutcome.NotDone, diagnosis.Cause,
-            $"Why not done: {task.Name} {how} because {diagnosis.Text}.");
+            facts.Audit?.CauseOf(task.Id) is string cause
+                ? $"Why not done: {task.Name} {how}; {cause}."
+                : $"Why not done: {task.Name} {how} because {diagnosis.Text}.");
     }
 
     private Conclusion Done(TaskLife task, TaskCompleted completed)

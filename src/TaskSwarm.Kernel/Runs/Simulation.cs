@@ -82,10 +82,14 @@ public sealed record Simulation
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 
-    /// <summary>How many agents could do tasks: without facts, those that a leader leads; 0 if there is none.</summary>
-    internal int Workers => Facts?.Workers.Count ?? (Agents.Any(static agent => agent.IsLeader)
-        ? Agents.Count(static agent => !agent.IsLeader && !agent.IsEnvironment)
-        : 0);
+    /// <summary>How many agents could do tasks: by the facts, else those of a leader, else as stated, or 0.</summary>
+    internal int Workers
+    {
+        get => Facts?.Workers.Count ?? (Agents.Any(static agent => agent.IsLeader)
+            ? Agents.Count(static agent => !agent.IsLeader && !agent.IsEnvironment)
+            : field);
+        init;
+    }
 
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
     internal Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }

@@ -61,7 +61,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
                 break;
             case AgentCrashed crash:
                 day.Rests.Add((now, crash.UpAt.Micros));
-                (day.BrokeDown, day.Delay) = (day.BrokeDown > day.Busy ? day.BrokeDown : now, "a breakdown");
+                (day.BrokeDown, day.IsLost, day.Delay) = (now, crash.UpAt == SimTime.Never, "a breakdown");
                 break;
         }
     }
@@ -69,6 +69,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
     [
         .. _days.Where(day => day.Value.Since is not null).SelectMany(day => Overruns(plan.Fleet[day.Key], day.Value)),
+        .. _days.Where(d => d.Value is { Since: not null, Back: null, IsLost: false }).Select(d => new AuditFinding(
+            Travel, plan.Fleet[d.Key].Name, "is not back when the run ends; distance and cost lack its last leg",
+            IsDelay: true)),
         .. Total(result, "distance.km", _millimetres / 1e6, 1e-3),
         .. Total(result, "vehicles.used", _days.Values.Count(day => day.Since is not null), 0),
         .. Total(result, "cost.total", _cost / 1e9, 0.005 + (_cost / 1e18)),
@@ -180,7 +183,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
         foreach (((long opens, long closes), long length) in van.Duty?.Breaks ?? [])
         {
-            if (day.Since <= closes && day.Busy > closes + Slack && !day.Rests.Exists(
+            if (day.Busy > closes + Slack && !day.Rests.Exists(
                 rest => rest.From <= closes + Slack && Math.Max(rest.From, opens) + length - Slack <= rest.Until))
             {
                 yield return Overrun(Breaks, $"has not begun its break of {Span(length)} in its window", closes);
@@ -202,8 +205,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         /// <summary>When its last tour ended; null on tour and before the first.</summary>
         public long? Back { get; set; }
 
-        /// <summary>The first breakdown since an activity.</summary>
+        /// <summary>Its last breakdown.</summary>
         public long BrokeDown { get; set; }
+
+        public bool IsLost { get; set; }
 
         /// <summary>Range used, millimetres.</summary>
         public long Used { get; set; }

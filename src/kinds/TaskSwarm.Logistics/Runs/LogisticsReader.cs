@@ -82,6 +82,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 break;
             case AgentCrashed when vehicle >= 0:
                 _failures.Add((record.Time.Seconds, vehicle));
+                _logs[vehicle].BreakDown(record.Time);
                 break;
             case ReauctionEnded ended:
                 _rounds += ended.Rounds;
@@ -226,6 +227,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private const string Standing = "standing";
 
     private SimTime _busyUntil;
+    private SimTime _brokeDown;
     private long _drivingMicros;
 
     public List<Tour> Tours { get; } = [];
@@ -262,6 +264,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         metrics.Set($"vehicle.{vehicle.Name}.cost", Cost / 1e9);
     }
 
+    public void BreakDown(SimTime at) => _brokeDown = at;
+
     public void BeginTour(SimTime at)
     {
         Tours.Add(new Tour { Way = { vehicle.Depot } });
@@ -272,7 +276,9 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     {
         Millimetres += leg.Millimetres;
         FullestPermille = Math.Max(FullestPermille, leg.LoadPermille);
-        _drivingMicros += (ended - leg.Departed).Micros;
+
+        // The leg of a breakdown is recorded after the repair.
+        _drivingMicros += ((_brokeDown > leg.Departed ? _brokeDown : ended) - leg.Departed).Micros;
         Tours[^1].Way.Add(leg.To);
         Spend(leg.Departed, ended, Driving);
     }

@@ -1,0 +1,96 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.App;
+using TaskSwarm.Tests.Scenarios.Logistics;
+using Xunit;
+
+namespace TaskSwarm.Tests.Audits;
+
+/// <summary>What a dispatcher is told. The vans drive a kilometre a minute.</summary>
+public sealed class ReportedAuditTests : DispatcherTest
+{
+    private const string Near = "{ name: a, priority: high, load: { kg: 70 }, delivery: { at: [10km, 0km] } }";
+    private const string Far = "{ name: b, load: { kg: 70 }, delivery: { at: [60km, 0km] } }";
+
+    [Theory]
+    [InlineData("capacity: { kg: 100 }, shift: [0h, 8h], turnaround: 8h", "capacity: fits with 40 kg more in van")]
+    [InlineData("capacity: { kg: 100 }, shift: [0h, 125min]", "capacity: fits with 40 kg more in van, or with a shift of van that ends 15 min later")]
+    [InlineData("maxStops: 1", "maxStops: fits with maxStops 2 for van")]
+    [InlineData("range: 100km", "range: fits with 20 km more range for van")]
+    [InlineData("maxDuty: 90min", "maxDuty: fits with 30 min more maxDuty for van")]
+    [InlineData("maxStops: 1, capacity: { kg: 100 }, shift: [0h, 125min]", "several limits together: fits with another vehicle like van")]
+    public void An_order_that_is_left_out_has_its_limit_and_a_remedy(string van, string cause)
+    {
+        Strict(van, $"[{Near}, {Far}]").ShouldBe(ExitCode.Failed);
+
+        Told("undone")[0]!["reason"]!.ToString().ShouldBe("prevented by " + cause);
+        Sheet()[^1]["reason"].ShouldContain(cause);
+    }
+
+    [Fact]
+    public void A_window_that_cannot_be_reached_is_named_with_the_minutes_that_lack()
+    {
+        Strict("count: 1", "[{ name: b, delivery: { at: [60km, 0km], window: [0h, 35min] } }]\nlateService: false");
+
+        Told("undone")[0]!["reason"]!.ToString()
+            .ShouldBe("prevented by its window: fits with a window that ends 25 min later");
+    }
+
+    [Fact]
+    public void A_place_without_a_road_is_not_blamed_on_time()
+    {
+        Save("roads.json", """{ "durations": [[0, null], [null, 0]] }""");
+        Strict("count: 1", $"[{Far}]\ntravel: {{ matrix: roads.json, places: [[0km, 0km], [60km, 0km]] }}");
+
+        Told("undone")[0]!["reason"]!.ToString().ShouldStartWith("no road leads there");
+    }
+
+    [Fact]
+    public void A_good_day_passes_strictly()
+    {
+        Strict("count: 1", $"[{Near}]").ShouldBe(ExitCode.Done);
+
+        Told("audit")["count"]!.GetValue<int>().ShouldBe(0);
+    }
+
+    [Fact]
+    public void Overtime_in_a_jam_is_a_delay_and_no_finding()
+    {
+        Strict("shift: [0h, 130min]", $"[{Far}]\ntraffic: [{{ during: [0h, 9h], factor: 0.5 }}]")
+            .ShouldBe(ExitCode.Failed);
+
+        Told("audit")["count"]!.GetValue<int>().ShouldBe(0);
+        Told("audit")["delays"]![0]!["message"]!.ToString()
+            .ShouldBe("van works 110 min beyond its shift, after a slow drive");
+    }
+
+    /// <summary>The planner takes no break if the van leaves after its window has opened.</summary>
+    [Fact]
+    public void A_finding_leads_the_stored_summary_and_the_sheets()
+    {
+        const string finding = "van has not begun its break of 45 min in its window (at 12:30)";
+        Strict("shift: 11:50-20:00, breaks: [{ window: 11:30-12:30, duration: 45min }]", $"[{Far}]")
+            .ShouldBe(ExitCode.Failed);
+
+        Do("runs", "show", "last");
+        _out.ToString().ReplaceLineEndings("\n").ShouldContain($"day: 1 audit finding\n  {finding}");
+        Sheet("what reason")[0].ShouldBe("finding " + finding);
+        Export("routes.html").ShouldContain($"<body>\n<section>\n<h1>Audit findings</h1>\n<p>{finding}");
+    }
+
+    [Fact]
+    public void A_load_that_changes_vans_names_the_one_that_broke_down()
+    {
+        Strict("count: 2", $"[{Far}]\nfaults: [{{ at: 45min, crash: van-1, permanent: true }}]");
+
+        Sheet("vehicle what order address").ShouldContain("van-2 pickup b from van-1, where it broke down");
+    }
+
+    private JsonNode Told(string field) => JsonNode.Parse(_out.ToString())![field]!;
+
+    private int Strict(string van, string requests) => Try("run", Save("day.yaml", Head + $$"""
+        depots: { hub: [0km, 0km] }
+        vehicles: [{ name: van, depot: hub, speed: 60km/h, {{van}} }]
+        requests: {{requests}}
+        """), "--host", "sequential", "--strict", "--format", "json");
+}
