@@ -37,7 +37,8 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
             forecast.Append(task.Id.Number, parts: 1, InputsAt(context, task));
         }
 
-        var queue = new QueueForecast(forecast, []);
+        // The first task of a bundle may go before those that wait; the others are priced behind all.
+        QueueForecast queue = taken.Any() ? new(forecast, []) : _worker.ForecastQueue(context);
         return task => queue.Bid(task.Id.Number, parts: 1, InputsAt(context, task)) is { Refusal: null } bid
             ? bid.Cost
             : null;

@@ -53,6 +53,12 @@ internal sealed class NegotiationMetrics : IRunReader
 
     public void Report(MetricSet metrics)
     {
+        // Strategies without calls do work twice too.
+        if (_rounds + _redundant > 0)
+        {
+            metrics.Set("tasks.redundant", _redundant);
+        }
+
         if (_rounds == 0)
         {
             return;
@@ -64,6 +70,5 @@ internal sealed class NegotiationMetrics : IRunReader
         metrics.Set("negotiation.refusals", _refusals);
         metrics.Set("negotiation.silent", _called - _proposals - _refusals);
         metrics.Set("negotiation.late", _late);
-        metrics.Set("tasks.redundant", _redundant);
     }
 }

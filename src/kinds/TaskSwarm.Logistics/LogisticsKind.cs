@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
@@ -152,6 +153,14 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
             : scenario.Assemble(AgentsOf(plan, DispatcherOf(scenario, plan)));
+        if (!scenario.HasPeers && (plan.Router is not null || plan.Reauction.Rounds > 0)
+            && simulation!.Faults.OfType<Fault.Lie>().Any())
+        {
+            scenario.Note(
+                "a lie changes only the bids for calls; re-auctions and central plans use true costs and undo it "
+                + "(to keep it: strategy contract-net with rule: plain)");
+        }
+
         return simulation is null ? null : simulation with
         {
             Facts = new FleetFacts(plan),
