@@ -132,6 +132,29 @@ internal sealed class OnnxCall : IDisposable
                 + $"logits any numbers will do"));
     }
 
+    /// <summary>Whether the outputs for a few examples are not negative and add up to 1. Operators do not tell: the
+    /// classifiers of scikit-learn end in many, and the same ones give probabilities or scores.</summary>
+    public bool GivesProbabilities(int classes)
+    {
+        // A blank example alone would show only the biases, which may all be 1 / classes.
+        bool HoldsFor(int pattern)
+        {
+            float[] example = [.. Enumerable.Range(1, Numbers).Select(i => i % 7 * pattern % 7 / 6f)];
+            float[] numbers = [.. Run(example, 1).Numbers.Take(classes)];
+            return Math.Abs(numbers.Sum() - 1) < Tolerance && numbers.Min() > -Tolerance;
+        }
+
+        try
+        {
+            return Enumerable.Range(0, 3).All(HoldsFor);
+        }
+        catch (OnnxRuntimeException)
+        {
+            // Made-up examples need not be valid for it.
+            return false;
+        }
+    }
+
     private (long[] Sizes, float[] Numbers)? Try(int rows, bool mayFail)
     {
         try

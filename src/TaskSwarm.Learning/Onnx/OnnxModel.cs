@@ -28,6 +28,10 @@ public sealed class OnnxModel : IClassifier, IDisposable
         OperationsPerImage = settings.Operations ?? Math.Max(1, 2.0 * facts.Parameters * call.Windows);
         Outputs = call.Probe(Output);
         Classes = Output != OnnxOutput.Features && Outputs == 1 ? 2 : Outputs;
+        if (settings.Output is null && Output == OnnxOutput.Logits && Outputs > 1 && call.GivesProbabilities(Outputs))
+        {
+            Output = OnnxOutput.Probabilities;
+        }
     }
 
     /// <summary>Metadata of the file.</summary>
@@ -92,6 +96,12 @@ public sealed class OnnxModel : IClassifier, IDisposable
         for (int row = 0; row < (Output == OnnxOutput.Logits ? rows : 0); row++)
         {
             Perceptron.Softmax(numbers.AsSpan(row * Classes, Classes));
+        }
+
+        // A forest's votes can add up to slightly more than 1, which leaves less than 0 for the other class.
+        foreach (ref float number in numbers.AsSpan())
+        {
+            number = Math.Max(0, number);
         }
 
         return numbers;

@@ -4,8 +4,8 @@ namespace TaskSwarm.Learning.Onnx;
 /// means.</summary>
 public sealed record OnnxSettings
 {
-    /// <summary>The meaning of the output; null: probabilities if the last operator is Softmax or Sigmoid, else
-    /// logits.</summary>
+    /// <summary>The meaning of the output; null: probabilities if the last operator is Softmax or Sigmoid, or if
+    /// trial outputs are not negative and add up to 1; else logits.</summary>
     public OnnxOutput? Output { get; init; }
 
     /// <summary>Name of the output to use; null: the first that is a tensor of floating-point numbers.</summary>

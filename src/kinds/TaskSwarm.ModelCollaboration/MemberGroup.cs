@@ -179,8 +179,8 @@ internal sealed record LabelFlippingAttack(
 internal sealed record OnnxSection(
     [Field("an ONNX file, relative to the scenario")] string File,
     [Field(
-        "meaning of its output; default: probabilities if its last operator is Softmax or Sigmoid, or else logits. "
-        + "With features each member trains a classifier on the output")]
+        "meaning of its output; default: probabilities if its last operator is Softmax or Sigmoid or its numbers add "
+        + "up to 1, or else logits. With features each member trains a classifier on the output")]
     OnnxOutput? Output = null,
     [Field("name of the output to use (default: the first floating-point one)")] string? Result = null,
     [Field("values of its other inputs, such as a sample rate", MinItems = 1, MaxItems = 100)]

@@ -45,6 +45,31 @@ public sealed class OnnxModelTests
     }
 
     [Fact]
+    public void Probabilities_are_known_by_their_sum_if_no_softmax_makes_them()
+    {
+        using var model = OnnxModel.Load(SomeGraph.Of(
+            [0, 16],
+            [
+                new OnnxNode("Gemm", ["image", "w", "b"], "sums"), new OnnxNode("LogSoftmax", ["sums"], "logs"),
+                new OnnxNode("Exp", ["logs"], "out"),
+            ],
+            SomeGraph.Dense(16)).ToFile());
+
+        float[] images = SomeGraph.Images(5);
+        ShouldBeNear(model.Predict(images, 5), SomeGraph.Regression.Predict(images, 5));
+    }
+
+    [Fact]
+    public void Logits_whose_biases_add_up_to_one_stay_logits()
+    {
+        using var model = OnnxModel.Load(SomeGraph.Of(
+            [0, 16], [new OnnxNode("Gemm", ["image", "w", "b"], "out")],
+            [SomeGraph.Dense(16)[0], new OnnxTensor("b", [3], (float[])[0.5f, 0.25f, 0.25f])]).ToFile());
+
+        model.Output.ShouldBe(OnnxOutput.Logits);
+    }
+
+    [Fact]
     public void A_convolution_is_computed_as_its_definition_says()
     {
         float[] image = SomeGraph.Images(1);
