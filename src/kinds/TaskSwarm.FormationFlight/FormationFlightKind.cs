@@ -1,3 +1,4 @@
+using TaskSwarm.FormationFlight.Audits;
 using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Peers;
 using TaskSwarm.Kernel.Allocation;
@@ -106,6 +107,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         {
             Unannounced = plan.Unannounced,
             CreateReaders = () => [new FlightReader(plan)],
+            CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },
         };
     }

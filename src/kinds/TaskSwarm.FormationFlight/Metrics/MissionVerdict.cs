@@ -4,7 +4,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 internal sealed class MissionVerdict(FlightPlan plan)
 {
     /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
-    private const double Allowance = 0.95;
+    public const double Allowance = 0.95;
 
     /// <summary>How many drones fell, and left the mission, by cause.</summary>
     private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);

@@ -56,6 +56,7 @@ public sealed class RandomMissionLaws
         }
 
         flown.Troubles.ShouldBeEmpty(story);
+        flown.Result.Audit!.Findings.ShouldBeEmpty(story);
     }
 
     /// <summary>A mission whose slots can be reached: obstacles are taken away until it passes without remark.

@@ -1,0 +1,109 @@
+using TaskSwarm.Kernel.Audits;
+
+namespace TaskSwarm.FormationFlight.Audits;
+
+/// <summary>Holds each drone's track against the fence, by a geometry of its own, and adds up distance and energy.
+/// </summary>
+internal sealed class TrackAudit(FlightPlan plan) : RunAudit
+{
+    private const string Fences = "fences";
+
+    /// <summary>Samples are rounded, m.</summary>
+    private const double Rounding = 0.01;
+
+    private readonly List<Track> _tracks = [];
+
+    public override IReadOnlyList<string> Rules => plan.Airspace.Fence is null ? [] : [Fences];
+
+    public override void OnEvent(in EventRecord record)
+    {
+        if (record.Event is not (DroneSampled or FenceBreached))
+        {
+            return;
+        }
+
+        while (_tracks.Count <= record.Agent.Index)
+        {
+            _tracks.Add(new Track());
+        }
+
+        Track track = _tracks[record.Agent.Index];
+        if (record.Event is not DroneSampled sample)
+        {
+            // The drone says so itself, which fails the run.
+            (track.Breach, track.NextCheck) = (null, double.PositiveInfinity);
+            return;
+        }
+
+        track.Metres += track.Last?.Position.DistanceTo(sample.Position) ?? 0;
+        track.Last = sample;
+        if (track.Metres >= track.NextCheck && sample.Position.Z > 0 && plan.Airspace.Fence is { } fence)
+        {
+            (double room, string where) = RoomAt(fence, sample.Position);
+            track.NextCheck = track.Metres + room;
+            if (room < -Rounding - track.Deepest)
+            {
+                track.Deepest = -room;
+                track.Breach = new AuditFinding(
+                    Fences, FlightPlan.NameOf(record.Agent.Index, plan.Drones.Count),
+                    Invariant($"flies {-room:0.##} m {where}"), record.Time);
+            }
+        }
+    }
+
+    public override void OnScenarioChanged(SimTime at)
+    {
+        foreach (Track track in _tracks.Where(track => double.IsFinite(track.NextCheck)))
+        {
+            track.NextCheck = 0;
+        }
+    }
+
+    public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
+    [
+        .. _tracks.Select(track => track.Breach).OfType<AuditFinding>(),
+        .. Total(result, "distance.km", _tracks.Sum(track => track.Metres) / 1000, 0.001),
+        .. Total(result, "energy.kj", _tracks.Sum(track => track.Last?.Energy ?? 0) / 1000, 0.001),
+    ];
+
+    /// <summary>The distance to the nearest limit, m; negative beyond it.</summary>
+    private static (double Room, string Where) RoomAt(FenceSection fence, Vec3 place)
+    {
+        double below = (fence.Ceiling ?? double.MaxValue) - place.Z;
+        double within = fence.Area is null ? double.MaxValue : DepthIn(fence.Area, place);
+        double clear = fence.KeepOut.Count == 0 ? double.MaxValue : -fence.KeepOut.Max(zone => DepthIn(zone, place));
+        return clear < Math.Min(below, within) ? (clear, "inside a no-fly zone")
+            : within < below ? (within, "beyond the fence")
+            : (below, "above the ceiling");
+    }
+
+    /// <summary>Level distance from the nearest side of a polygon, m; negative outside.</summary>
+    private static double DepthIn(IReadOnlyList<Vec3> corners, Vec3 place)
+    {
+        (double nearest, bool isInside) = (double.MaxValue, false);
+        Vec3 from = VectorMath.Horizontal(corners[^1] - place);
+        for (int i = 0; i < corners.Count; i++)
+        {
+            Vec3 to = VectorMath.Horizontal(corners[i] - place);
+            nearest = Math.Min(nearest, VectorMath.NearestOnSegment(from, to).Length);
+            isInside ^= from.X > 0 != to.X > 0 && from.X * to.Y > from.Y * to.X == from.X > 0;
+            from = to;
+        }
+
+        return isInside ? nearest : -nearest;
+    }
+
+    private sealed class Track
+    {
+        public DroneSampled? Last { get; set; }
+
+        public double Metres { get; set; }
+
+        /// <summary>The drone cannot reach the fence before it has flown so far in all, m.</summary>
+        public double NextCheck { get; set; }
+
+        public double Deepest { get; set; }
+
+        public AuditFinding? Breach { get; set; }
+    }
+}
