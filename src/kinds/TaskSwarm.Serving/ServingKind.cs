@@ -136,6 +136,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new LearningLog(learning, scenario.Name)]
                 : [new ServingLog(plan, scenario.Name)],
+            CreateAudits = () => [new ServingAudit(scenario.Sections, plan)],
             Scene = () => SceneOf(plan),
         };
     }

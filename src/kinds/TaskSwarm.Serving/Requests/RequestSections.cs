@@ -33,7 +33,7 @@ internal sealed record StreamSection(
     /// <summary>Whether an answer of some tokens met the service level.</summary>
     public bool IsWithinLevel(SimTime arrival, SimTime firstToken, SimTime end, int output) =>
         firstToken - arrival <= FirstToken
-        && (end - firstToken).Seconds / Math.Max(1, output - 1) <= PerToken.Seconds;
+        && end - firstToken <= PerToken * Math.Max(1, output - 1);
 
     /// <summary>Time within which an answer of some tokens meets the service level.</summary>
     public SimDuration LevelFor(int output) => FirstToken + (PerToken * (output - 1));

@@ -71,6 +71,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
         ReportLatency(metrics);
         long arrived = plan.ArrivingBefore(metrics.At).Count() + _laterTurns;
         metrics.Set("requests.within.level.share", (double)_answered.Count(a => a.IsWithinLevel) / arrived);
+        metrics.Set("requests.late", _answered.Count(a => !a.IsWithinLevel));
         metrics.Set("requests.goodput.per.second", _answered.Count(a => a.IsWithinLevel) / _last.Seconds);
         metrics.Set("requests.right.share", (double)_answered.Count(a => a.IsRight) / _answered.Count);
         metrics.Set("requests.preemptions", _preemptions);

@@ -1,0 +1,178 @@
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Requests;
+
+namespace TaskSwarm.Serving.Runs;
+
+/// <summary>Follows each request from its arrival to its answer, and adds up service level and cost anew. Limits and
+/// prices are those of the sections; the plan only gives the requests and names.</summary>
+internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : RunAudit
+{
+    private const string Context = "context";
+    private const string Levels = "service levels";
+
+    private readonly IReadOnlyList<(InstanceSection Group, ModelSection Model)> _instances =
+    [
+        .. written.Instances.SelectMany(group =>
+            Enumerable.Repeat((group, written.Models.First(model => model.Name == group.Model.Value)), group.Count)),
+    ];
+
+    /// <summary>The arrivals of the requests that are open.</summary>
+    private readonly SortedDictionary<int, SimTime> _open = [];
+
+    /// <summary>Answers on their way to a router.</summary>
+    private readonly SortedDictionary<(int Request, int Instance), RequestAnswered> _answers = [];
+
+    /// <summary>Since when instances load or have their model, and how long they did before.</summary>
+    private readonly SortedDictionary<int, SimTime> _rentedSince = [];
+    private readonly SortedDictionary<int, double> _rentedSeconds = [];
+    private readonly SortedSet<int> _ready = [];
+
+    private SimTime _last;
+    private int _laterTurns;
+    private int _done;
+    private int _late;
+    private double _dollars;
+    private double _workedSeconds;
+
+    public override IReadOnlyList<string> Rules => [Context, Levels];
+
+    public override void OnEvent(in EventRecord record)
+    {
+        _last = record.Time;
+        int agent = record.Agent.Index;
+        switch (record.Event)
+        {
+            case TaskAnnounced announced:
+                Arrive(plan.Requests[announced.Task.Number], announced.Release);
+                break;
+            case RequestAnswered answer:
+                Answer(plan.Requests[answer.Task.Number], agent, answer);
+                break;
+            case TaskCompleted done:
+                Complete(plan.Requests[done.Task.Number], done.By.Index);
+                break;
+            case TaskFailed or TaskExpired or TaskCancelled:
+                _open.Remove(((TaskEvent)record.Event).Task.Number);
+                break;
+            case EngineWorked work:
+                _workedSeconds += (work.Until - work.From).Seconds;
+                break;
+            case ModelLoaded loaded:
+                _rentedSince.TryAdd(agent, _last);
+                _ = loaded.IsReady ? _ready.Add(agent) : _ready.Remove(agent);
+                break;
+            case ModelUnloaded or AgentCrashed:
+                _rentedSeconds[agent] = RentedSeconds(agent);
+                _rentedSince.Remove(agent);
+                _ready.Remove(agent);
+                break;
+        }
+    }
+
+    public override IEnumerable<AuditFinding> Conclude(RunResult result)
+    {
+        List<AuditFinding> lost = [];
+        int arrived = _laterTurns;
+        foreach (Request request in plan.ArrivingBefore(result.Metrics.At))
+        {
+            arrived++;
+            if (result.Ledger.Find(new TaskId(request.Number)) is null)
+            {
+                lost.Add(new(AuditFinding.Tasks, plan.NameOf(request), "is missing from the result", request.Arrival));
+            }
+        }
+
+        (double seconds, double dollars) = (0, _dollars);
+        for (int i = 0; i < _instances.Count; i++)
+        {
+            seconds += RentedSeconds(i);
+            dollars += RentedSeconds(i) / 3600 * _instances[i].Group.PricePerHour;
+        }
+
+        IEnumerable<AuditFinding> Sum(string metric, double right) => Total(result, metric, right, 1e-6 * right);
+        return
+        [
+            .. lost, .. Total(result, "tasks.done", _done, 0), .. Total(result, "requests.late", _late, 0),
+            .. Sum("requests.within.level.share", (double)(_done - _late) / arrived), .. Sum("cost.usd", dollars),
+            .. Sum("instances.hours", seconds / 3600), .. Sum("instances.utilisation", _workedSeconds / seconds),
+        ];
+    }
+
+    private double RentedSeconds(int instance) => _rentedSeconds.GetValueOrDefault(instance)
+        + (_rentedSince.TryGetValue(instance, out SimTime since) ? (_last - since).Seconds : 0);
+
+    private void Find(string rule, Request request, string text) => Find(rule, plan.NameOf(request), text, _last);
+
+    private void Arrive(Request request, SimTime arrival)
+    {
+        _open[request.Number] = arrival;
+        if (plan.IsLaterTurn(request.Number))
+        {
+            _laterTurns++;
+        }
+        else if (arrival != request.Arrival)
+        {
+            Find(Levels, request, arrival > request.Arrival
+                ? $"is timed from {(arrival - request.Arrival).InWords()} after its arrival"
+                : $"is timed from {(request.Arrival - arrival).InWords()} before its arrival");
+        }
+    }
+
+    private void Answer(Request request, int instance, RequestAnswered answer)
+    {
+        (InstanceSection group, ModelSection model) = _instances[instance];
+        string name = plan.Instances[instance].Name;
+        int most = Math.Min(model.Context, group.CacheTokens ?? int.MaxValue);
+        if (request.Prompt + request.Output > most)
+        {
+            Find(Context, request, Invariant($"has {request.Prompt + request.Output} tokens, but {name} holds {most}"));
+        }
+
+        if (!_ready.Contains(instance))
+        {
+            Find(AuditFinding.Tasks, request, $"is answered by {name}, which has no model loaded");
+        }
+
+        PriceSection price = model.Price;
+        _dollars += 1e-6 * (((request.Prompt - answer.Cached) * price.Input)
+            + (answer.Cached * (price.Cached ?? price.Input)) + (request.Output * price.Output));
+        if (answer.IsAccepted && _open.ContainsKey(request.Number))
+        {
+            _answers[(request.Number, instance)] = answer;
+        }
+    }
+
+    private void Complete(Request request, int instance)
+    {
+        _done++;
+        if (!_open.Remove(request.Number, out SimTime arrival))
+        {
+            Find(AuditFinding.Tasks, request, "counts as done, but was not waiting for an answer");
+        }
+        else if (!_answers.Remove((request.Number, instance), out RequestAnswered? answer))
+        {
+            Find(AuditFinding.Tasks, request, "counts as done without an accepted answer");
+        }
+        else
+        {
+            Time(request, arrival, answer);
+        }
+    }
+
+    private void Time(Request request, SimTime arrival, RequestAnswered answer)
+    {
+        StreamSection stream = written.Requests[request.Stream];
+        _late += answer.FirstToken - arrival > stream.FirstToken
+            || answer.End - answer.FirstToken > stream.PerToken * Math.Max(1, request.Output - 1) ? 1 : 0;
+        if (answer.FirstToken < arrival || answer.End < answer.FirstToken)
+        {
+            Find(Levels, request, "has its first token before its arrival or after its last token");
+        }
+        else if (stream.Deadline is SimDuration deadline && answer.End > arrival + deadline)
+        {
+            Find(Levels, request, $"counts as done {(answer.End - (arrival + deadline)).InWords()} after its deadline");
+        }
+    }
+}
