@@ -26,7 +26,6 @@ collaboration:
   share: 50%
   rate: 0.1
   deadline: 3s
-  target: 87%
   edges: { count: 4, rounds: 2, deadline: 10s }
 
 faults:

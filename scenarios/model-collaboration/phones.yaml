@@ -22,7 +22,6 @@ collaboration:
   epochs: 2
   proximal: 0.01
   deadline: 1500ms
-  target: 88%
   adjust: { after: 8, rate: 0.7, atMost: 3 }
 
 faults:

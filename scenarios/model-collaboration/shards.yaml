@@ -24,7 +24,6 @@ collaboration:
   rounds: 12
   epochs: 5
   rate: 0.1
-  target: 90%
 
 faults:
   - { at: 5100ms, crash: server-blade-1 }

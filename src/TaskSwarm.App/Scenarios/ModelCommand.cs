@@ -85,9 +85,10 @@ internal sealed class ModelCommand(Terminal terminal)
         }
 
         TrainedPerceptron model = order.Train(data.Training, members);
+        string Cure(bool hasDiverged) => TrainingAdvice.Cure(data.Training, order.Settings.Rate, hasDiverged, "--");
         if (!Perceptron.AreFinite(model.Parameters))
         {
-            terminal.Error.WriteLine($"{file}: not written: training diverged; try a lower --rate");
+            terminal.Error.WriteLine($"{file}: not written: training diverged; {Cure(hasDiverged: true)}");
             return ExitCode.Failed;
         }
 
@@ -96,6 +97,10 @@ internal sealed class ModelCommand(Terminal terminal)
         {
             terminal.Out.WriteLine($"{model.Shape} trained on {members.Length} images of {order.Data}; test accuracy: "
                 + Accuracy(model, data.Testing));
+            if (TrainingAdvice.AsGuessing(Evaluation.Of(model, data.Testing).Accuracy, data.Testing) is string guessing)
+            {
+                terminal.Out.WriteLine($"An accuracy of {guessing}: {Cure(hasDiverged: false)}.");
+            }
         }
 
         return OutputFile.Report(terminal, file, reason);

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
 using TaskSwarm.ModelCollaboration.Federated;
@@ -35,6 +36,8 @@ internal abstract record ProtocolSection
     internal virtual double HeldOutShare => 0;
 
     internal virtual int MostMembers => ScenarioLimits.Agents;
+
+    internal abstract TrainingTerms Terms { get; }
 
     /// <summary>Builds the simulation.</summary>
     /// <returns>The simulation; null if a problem was reported that prevents it.</returns>
@@ -138,8 +141,10 @@ internal sealed record TrainingSection(
 
 /// <summary>The fields of round-based protocols with a server.</summary>
 internal sealed record RoundSection(
-    [Field("how long a round waits for its members", Above = "0s", Max = "3650d", Default = "1h")]
-    SimDuration Deadline,
+    [Field(
+        "how long a round waits for its members (default: twice the time of the slowest, and 5 s)", Above = "0s",
+        Max = "3650d")]
+    SimDuration? Deadline,
     [Field(
         "heartbeat interval; after three missed heartbeats a member counts as failed", Above = "0s",
         Max = "3650d", Default = "1s")]

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
@@ -92,7 +93,8 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
 
         return scenario.RequireUniqueNames(groups.Select(g => (g.Name, g.Names)), protocol.Servers)
             && new ModelPlanBuilder(scenario).Build() is { } plan
-                ? protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)]))
+            && protocol.Build(new ProtocolContext(scenario, plan, [.. groups.SelectMany(g => g.Names)])) is { } built
+                ? built with { CreateAudits = () => [new TrainingAudit(plan, protocol.Terms)] }
                 : null;
     }
 }

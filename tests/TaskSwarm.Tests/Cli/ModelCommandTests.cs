@@ -95,7 +95,7 @@ public sealed class ModelCommandTests : CommandLineTest
         Run("model", "train", At("new.onnx"), "--rate", "1000", "--hidden", "64,64,64,64").ShouldBe(ExitCode.Failed);
 
         _error.ToString().ShouldBe(
-            $"{At("new.onnx")}: not written: training diverged; try a lower --rate\n");
+            $"{At("new.onnx")}: not written: training diverged; try a lower --rate, such as 0.1\n");
         Directory.GetFiles(_folder).ShouldBeEmpty();
     }
 

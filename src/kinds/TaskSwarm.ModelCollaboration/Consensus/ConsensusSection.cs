@@ -1,6 +1,7 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -27,6 +28,8 @@ internal sealed record ConsensusSection(
     int Heal,
     [Inline] TrainingSection Training) : ProtocolSection
 {
+    internal override TrainingTerms Terms => new(Training.Rate) { Steps = Steps };
+
     internal override Simulation? Build(ProtocolContext context)
     {
         if (context.PlanPeers("consensus", Graph, Training) is not { } plan)

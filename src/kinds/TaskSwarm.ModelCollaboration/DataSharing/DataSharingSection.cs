@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -31,6 +32,8 @@ internal sealed record DataSharingSection(
 {
     // Every member and every monitor keeps a count per member, so memory grows quadratically.
     internal override int MostMembers => 1000;
+
+    internal override TrainingTerms Terms => new(Training.Rate);
 
     internal override Simulation? Build(ProtocolContext context)
     {

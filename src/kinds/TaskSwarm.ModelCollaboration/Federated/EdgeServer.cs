@@ -31,10 +31,7 @@ internal sealed class EdgeServer : Agent
     {
         (_plan, _edge) = (plan, edge);
         _members = new ScatterGather(plan.MembersOf(edge, []), plan.Options.Round.Heartbeat, plan.TalkTime);
-        _aggregator = new PlainAggregator(_members, plan.Options.Aggregation.Value)
-        {
-            Deadline = plan.Options.Round.Deadline,
-        };
+        _aggregator = new PlainAggregator(_members, plan.Options.Aggregation.Value);
         _heartbeats = new HeartbeatSender(plan.Options.Round.Heartbeat);
     }
 
@@ -131,7 +128,7 @@ internal sealed class EdgeServer : Agent
         // Numbers increase over all rounds of the cloud, even after a crash of the edge.
         int number = ((_order - 1) * Rounds) + _done + 1;
         int[] drawn = _members.Sample(context.Stream(Streams.Sampling), _plan.Options.Share);
-        _aggregator.Begin(context, number, drawn, _rate);
+        _aggregator.Begin(context, number, drawn, _rate, _plan.Deadline);
     }
 
     /// <summary>Takes over the members of failed edges, and returns those of recovered ones.</summary>

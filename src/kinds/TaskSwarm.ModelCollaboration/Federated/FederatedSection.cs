@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Aggregation;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
@@ -29,6 +30,17 @@ internal sealed record FederatedSection(
     internal override IReadOnlyList<string> Servers =>
         Edges is { Value.Count: var count } ? ["server", .. NumberedNames.Of("edge", count)] : ["server"];
 
+    internal override TrainingTerms Terms => new(Training.Rate, Rounds, Round.Target)
+    {
+        // Without edges left, the cloud waits for the members. Three steps of secure aggregation follow the training.
+        Deadline = Edges is { Value.Deadline: var ofCloud }
+            ? (ofCloud >= Round.Deadline ? ofCloud : null)
+            : Round.Deadline + ((Secure?.Value.Step ?? SimDuration.Zero) * 3),
+        FewestAnswers = Math.Max(1, Aggregation.Value.Fewest),
+        Patience = Adjust?.After,
+        Changes = Adjust?.AtMost ?? 0,
+    };
+
     internal override Simulation? Build(ProtocolContext context)
     {
         context.RequireOneModel("federated-averaging");
@@ -41,13 +53,17 @@ internal sealed record FederatedSection(
         }
 
         var plan = new FederatedPlan(context.Plan, this);
-        return context.Assemble(
+        Simulation simulation = context.Assemble(
             number => new FederatedClient(plan, number),
             Servers.Select((name, server) => new AgentBlueprint(
                 name, () => server == 0 ? new FederatedServer(plan) : new EdgeServer(plan, server - 1))),
             () => [new FederatedLog(plan)],
             () => plan.Members.Select((member, number) => new AgentLink(member, plan.ServerOf(number)))
                 .Concat(plan.Edges.Select(edge => new AgentLink(edge, plan.Server))));
+
+        // Links and faults are known only now, and agents are made later.
+        plan = plan.WithDeadlines(new DefaultDeadline(plan, simulation));
+        return simulation;
     }
 
     private void CheckSecure(ProtocolContext context)
@@ -123,8 +139,10 @@ internal sealed record EdgeSection(
     [Field(
         "how often an edge averages its own members in a round of the cloud", Min = 1, Max = 1_000, Default = 1)]
     int Rounds,
-    [Field("how long a round of the cloud waits for its edges", Above = "0s", Max = "3650d", Default = "1d")]
-    SimDuration Deadline);
+    [Field(
+        "how long a round of the cloud waits for its edges (default: as long as their rounds can take)", Above = "0s",
+        Max = "3650d")]
+    SimDuration? Deadline);
 
 /// <summary>The field <c>compression</c>: how members encode the difference between trained and received
 /// model.</summary>
@@ -223,6 +241,28 @@ internal sealed record FederatedPlan : ModelPlan
 
     /// <summary>Size of a whole model, bytes.</summary>
     public int ModelBytes => UpdateHead + (sizeof(float) * Shape.ParameterCount);
+
+    /// <summary>How long a server waits for members.</summary>
+    public SimDuration Deadline { get; private init; }
+
+    /// <summary>How long the cloud waits for edges.</summary>
+    public SimDuration EdgeDeadline { get; private init; }
+
+    public FederatedPlan WithDeadlines(DefaultDeadline usual)
+    {
+        double growth = Options.Adjust is { Share: > 1 } rule ? Math.Pow(rule.Share, rule.AtMost) : 1;
+        double asked = ScatterGather.SampleSize(Math.Min(1, Options.Share * growth), Members.Count);
+        SimDuration deadline = Options.Round.Deadline
+            ?? usual.ForMembers(member => OperationsOf(member, Options.Training), (asked * ModelBytes) + UpdateBytes);
+        int rounds = Options.Edges?.Value.Rounds ?? 0;
+        return this with
+        {
+            Deadline = deadline,
+            EdgeDeadline = Options.Edges?.Value.Deadline ?? usual.Of(
+                rounds * deadline.Seconds, rounds * 2 * asked * Shape.ParameterCount / Options.ServerSpeed,
+                (Edges.Count + 1.0) * ModelBytes),
+        };
+    }
 
     /// <summary>The initial server of a member: the cloud, or the member's edge.</summary>
     public AgentId ServerOf(int member) => Edges.Count == 0 ? Server : Edges[member % Edges.Count];

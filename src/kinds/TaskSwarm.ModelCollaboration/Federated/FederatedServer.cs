@@ -14,8 +14,6 @@ internal sealed class FederatedServer : Agent
     private readonly ScatterGather _members;
     private readonly RoundAggregator _aggregator;
     private readonly EarlyStopping _stopping;
-    private double _rate;
-    private double _share;
     private double _accuracy;
     private int _adjusted;
     private bool _hasLostEdges;
@@ -28,7 +26,6 @@ internal sealed class FederatedServer : Agent
         _aggregator = plan.Options.Secure is { Value: var secure }
             ? new SecureAggregator(_members, secure, plan.Fixed)
             : new PlainAggregator(_members, plan.Options.Aggregation.Value);
-        _aggregator.Deadline = plan.Options.Edges?.Value.Deadline ?? plan.Options.Round.Deadline;
         _stopping = new EarlyStopping(plan.Options.Round.Target, plan.Options.Rounds);
     }
 
@@ -38,15 +35,17 @@ internal sealed class FederatedServer : Agent
     public override void OnStart(AgentContext context)
     {
         _aggregator.Model = _plan.DrawModel(context);
-
-        // The share applies to the members of an edge; the cloud asks all edges.
-        (_rate, _share) = (_plan.Options.Training.Rate, _plan.Edges.Count > 0 ? 1 : _plan.Options.Share);
         _members.Begin(context);
         BeginRound(context);
     }
 
     public override void OnRestart(AgentContext context, bool restored)
     {
+        if (!_members.IsOpen && _aggregator.Round > 0 && _stopping.Finishes(context, _aggregator.Round, _accuracy))
+        {
+            return;
+        }
+
         // Timers are lost; models still in training for the open round will arrive late.
         _members.Begin(context);
         BeginRound(context);
@@ -102,9 +101,24 @@ internal sealed class FederatedServer : Agent
     {
         int round = _aggregator.Round + 1;
         bool isAlone = _plan.Edges.Count > 0 && ReassignMembers(context);
-        int[] drawn = _members.Sample(context.Stream(Streams.Sampling), isAlone ? _plan.Options.Share : _share);
-        context.Emit(new RoundBegan(round, drawn.Length, _rate));
-        _aggregator.Begin(context, round, drawn, _rate);
+        (double rate, double share) = Terms();
+        int[] drawn = _members.Sample(context.Stream(Streams.Sampling), isAlone ? _plan.Options.Share : share);
+        context.Emit(new RoundBegan(round, drawn.Length, rate));
+        _aggregator.Begin(
+            context, round, drawn, rate, isAlone || _plan.Edges.Count == 0 ? _plan.Deadline : _plan.EdgeDeadline);
+    }
+
+    /// <summary>The terms after the adjustments so far. They are no state, so that a fork can change them.</summary>
+    private (double Rate, double Share) Terms()
+    {
+        // The share applies to the members of an edge; the cloud asks all edges.
+        (double rate, double share) = (_plan.Options.Training.Rate, _plan.Edges.Count > 0 ? 1 : _plan.Options.Share);
+        for (int i = 0; i < _adjusted && _plan.Options.Adjust is { } rule; i++)
+        {
+            (rate, share) = (rate * rule.Rate, Math.Min(1, share * rule.Share));
+        }
+
+        return (rate, share);
     }
 
     /// <summary>Reassigns the members of failed edges.</summary>
@@ -128,7 +142,6 @@ internal sealed class FederatedServer : Agent
             context.Emit(new MembersReassigned(isAlone ? _plan.Members.Count : 0));
         }
 
-        _aggregator.Deadline = isAlone ? _plan.Options.Round.Deadline : _plan.Options.Edges!.Value.Value.Deadline;
         context.Broadcast(isAlone ? _plan.Members : present, isAlone ? new ServerChanged() : new EdgesLost([.. lost]));
         return isAlone;
     }
@@ -148,9 +161,8 @@ internal sealed class FederatedServer : Agent
 
             _adjusted++;
             _stopping.Restart(round);
-            _rate *= rule.Rate;
-            _share = Math.Min(1, _share * rule.Share);
-            context.Emit(new TermsAdjusted(round, _rate, _share));
+            (double rate, double share) = Terms();
+            context.Emit(new TermsAdjusted(round, rate, share));
         }
 
         BeginRound(context);

@@ -16,20 +16,17 @@ internal abstract class RoundAggregator(ScatterGather members)
 
     public int Round { get; private set; }
 
-    /// <summary>Maximum training time of the members.</summary>
-    public SimDuration Deadline { get; set; }
-
     protected ScatterGather Members { get; } = members;
 
     /// <summary>
     /// Begins a round, with a higher number than all before and the given members in ascending order.
     /// </summary>
-    public void Begin(AgentContext context, int round, int[] drawn, double rate)
+    public void Begin(AgentContext context, int round, int[] drawn, double rate, SimDuration deadline)
     {
         Round = round;
         Clear(drawn.Length);
         var request = new TrainingRequest(round, rate, Model);
-        Ask(context, drawn, _ => request, Deadline);
+        Ask(context, drawn, _ => request, deadline);
     }
 
     public abstract void OnMessage(AgentContext context, int member, IMessage message);

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Models;
@@ -11,7 +12,7 @@ namespace TaskSwarm.ModelCollaboration.Fusion;
 /// Requests predictions from members, fuses them by a rule fitted on held-out images, evaluates the result, lets
 /// members continue training, and tries the next rule when accuracy stagnates.
 /// </summary>
-internal sealed class Combiner(ModelPlan plan, FusionSection options) : Agent
+internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuration deadline) : Agent
 {
     private readonly SortedDictionary<int, Predictions> _predictions = [];
     private readonly ScatterGather _members = new(plan.Members, options.Round.Heartbeat, plan.TalkTime);
@@ -33,7 +34,10 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options) : Agent
     {
         // Timers are lost; models still in training for the open round will arrive late.
         _members.Recover(context);
-        OnStart(context);
+        if (_members.IsOpen || _round == 0 || !_stopping.Finishes(context, _round, _accuracy))
+        {
+            OnStart(context);
+        }
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -102,7 +106,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options) : Agent
         int[] present = _members.Present;
         context.Emit(new RoundBegan(_round, present.Length, options.Training.Rate));
         var request = new PredictionRequest(_round);
-        _members.Ask(context, present, _ => request, options.Round.Deadline);
+        _members.Ask(context, present, _ => request, deadline);
     }
 
     /// <summary>Fuses the received predictions.</summary>

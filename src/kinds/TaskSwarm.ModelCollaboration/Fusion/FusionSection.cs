@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;
@@ -33,13 +35,28 @@ internal sealed record FusionSection(
 
     internal override IReadOnlyList<string> Servers { get; } = ["combiner"];
 
+    internal override TrainingTerms Terms => new(Training.Rate, Rounds, Round.Target)
+    {
+        Deadline = Round.Deadline,
+        Patience = Patience,
+        Changes = Otherwise.Count,
+    };
+
     internal override Simulation? Build(ProtocolContext context)
     {
         context.RefuseScaling("fusion", "what is combined is what members say");
         ModelPlan plan = context.Plan;
-        return context.Assemble(
+        SimDuration deadline = default;
+        Simulation simulation = context.Assemble(
             number => new FusionMember(plan, this, number),
-            [new AgentBlueprint(Servers[0], () => new Combiner(plan, this))], () => [new FusionLog()]);
+            [new AgentBlueprint(Servers[0], () => new Combiner(plan, this, deadline))], () => [new FusionLog()]);
+
+        // Links and faults are known only now, and agents are made later.
+        double images = plan.HeldOut!.Count + plan.Testing.Count;
+        deadline = Round.Deadline ?? new DefaultDeadline(plan, simulation).ForMembers(
+            member => plan.OperationsOf(member, Training) + (plan.OperationsPerImage(member) * images),
+            (plan.Members.Count * new PredictionRequest(1).SizeBytes) + (sizeof(float) * images * plan.Shape.Classes));
+        return simulation;
     }
 }
 

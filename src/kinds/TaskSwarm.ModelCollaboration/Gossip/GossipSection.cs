@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -27,6 +28,8 @@ internal sealed record GossipSection(
     int Retries,
     [Inline] TrainingSection Training) : ProtocolSection
 {
+    internal override TrainingTerms Terms => new(Training.Rate);
+
     internal override Simulation? Build(ProtocolContext context)
     {
         if (context.Names.Count < 2)

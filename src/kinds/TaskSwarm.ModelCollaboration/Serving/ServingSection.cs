@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
@@ -50,6 +51,8 @@ internal sealed record ServingSection(
     private const int Many = 10_000_000;
 
     internal override double HeldOutShare => HeldOut;
+
+    internal override TrainingTerms Terms => new(Training.Rate);
 
     internal override Simulation? Build(ProtocolContext context)
     {

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
@@ -22,6 +23,8 @@ internal sealed record ShardTrainingSection(
     [Operations("the server", Default = 1000)] double ServerSpeed) : ProtocolSection
 {
     internal override IReadOnlyList<string> Servers { get; } = ["server"];
+
+    internal override TrainingTerms Terms => new(Training.Rate, Rounds, Target);
 
     internal override Simulation? Build(ProtocolContext context)
     {

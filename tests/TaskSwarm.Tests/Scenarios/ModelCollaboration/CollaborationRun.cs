@@ -57,6 +57,7 @@ internal sealed class CollaborationRun
             CreateReaders = () => [.. simulation.CreateReaders(), recorder],
         });
         result.Violations.ShouldBeEmpty();
+        result.Audit?.Findings.ShouldBeEmpty();
         return new CollaborationRun(result, recorder.Records);
     }
 

@@ -1,0 +1,179 @@
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.ModelCollaboration.Consensus;
+using TaskSwarm.ModelCollaboration.Federated;
+using TaskSwarm.ModelCollaboration.Fusion;
+using TaskSwarm.ModelCollaboration.Serving;
+using static System.FormattableString;
+
+namespace TaskSwarm.ModelCollaboration.Audits;
+
+/// <summary>Holds a training against its terms. Less than they ask for is a shortfall; what they forbid is a finding.
+/// </summary>
+internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAudit, ITroubleSource, IAdviceSource
+{
+    private const string Rounds = "rounds";
+    private const string Targets = "targets";
+
+    private readonly ModelHealth _health = new(plan, terms.Rate);
+
+    /// <summary>The last accuracy of each member that has finished, in protocols without a server.</summary>
+    private readonly SortedDictionary<int, double> _finished = [];
+
+    private RoundBegan? _open;
+    private SimTime _began;
+    private SimTime _due;
+
+    /// <summary>Zero if this state was restored from a version that did not have it, and knows nothing.</summary>
+    private SimTime _now;
+
+    /// <summary>Time of the rounds that ended without all their answers.</summary>
+    private SimDuration _waited;
+
+    private int _lastBegun;
+    private int _lastEnded;
+    private int _ended;
+    private int _trained;
+    private int _bestRound;
+    private int _changes;
+    private int _steps;
+    private double _accuracy;
+    private double _best;
+
+    public override IReadOnlyList<string> Rules => terms.Rounds > 0 ? [Rounds, Targets] : [];
+
+    public IReadOnlyList<string> Troubles => _now == SimTime.Zero || IsOnTarget ? [] : [.. Omissions()];
+
+    public IReadOnlyList<string> Advice =>
+        [.. new[] { _health.Judge(Accuracy), IsOnTarget ? null : CureOfRounds() }.OfType<string>()];
+
+    private bool IsOnTarget => _ended > 0 && _accuracy >= terms.Target;
+
+    /// <summary>The rounds that were due: fewer than all if the scenario lets a stagnating training end.</summary>
+    private int Due =>
+        _changes >= terms.Changes && _lastEnded - _bestRound >= terms.Patience ? _lastEnded : terms.Rounds;
+
+    private double? Accuracy => _trained > 0 ? _accuracy : _finished.Count > 0 ? _finished.Values.Max() : null;
+
+    public override void OnWindow(in Window window, WorldView world) => _now = SimTime.Min(window.End, plan.End);
+
+    public override void OnEvent(in EventRecord record)
+    {
+        _health.OnEvent(record);
+        switch (record.Event)
+        {
+            case RoundBegan began:
+                Begin(began, record.Time);
+                break;
+            case RoundJudged judged:
+                End(judged.Round, judged.Updates, judged.Accuracy, record.Time);
+                break;
+            case OpinionsFused fused:
+                End(fused.Round, fused.Members, fused.Accuracy, record.Time);
+                break;
+            case TermsAdjusted or FusionRuleChanged:
+                (_changes, _bestRound) = (_changes + 1, _lastBegun);
+                break;
+            case ModelMoved moved:
+                _steps = Math.Max(_steps, moved.Step);
+                break;
+            case ModelJudged { IsFinal: true } judged:
+                _finished[record.Agent.Index] = judged.Accuracy;
+                break;
+            case ServerReady ready:
+                _finished[record.Agent.Index] = ready.Accuracy;
+                break;
+        }
+    }
+
+    public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
+    [
+        .. Total(result, "learning.rounds", _ended, 0), .. Total(result, "fusion.rounds", _ended, 0),
+        .. Total(result, "model.accuracy", _accuracy, 1e-9),
+        .. Total(result, "model.accuracy.best", _finished.Values.Append(_best).Max(), 1e-9),
+        .. Total(result, "model.accuracy.mean", _finished.Values.DefaultIfEmpty().Average(), 1e-9),
+    ];
+
+    private static string NameOf(int round) => Invariant($"round {round}");
+
+    private void Begin(RoundBegan began, SimTime now)
+    {
+        if (IsOnTarget)
+        {
+            Find(Targets, NameOf(began.Round), "begins although the target is reached", now);
+        }
+        else if (_ended >= terms.Rounds)
+        {
+            Find(Rounds, NameOf(began.Round), Invariant($"begins although all {terms.Rounds} are over"), now);
+        }
+
+        (_open, _lastBegun, _began) = (began, began.Round, now);
+        _due = terms.Deadline is SimDuration deadline ? now + deadline : SimTime.Never;
+    }
+
+    private void End(int round, int answers, double accuracy, SimTime now)
+    {
+        string? wrong = _open is null || _open.Round != round ? "ends without having begun"
+            : answers > _open.Members ? Invariant($"counts {answers} answers to {_open.Members} requests")
+            : now > _due ? $"ends {(now - _due).InWords()} after its deadline"
+            : null;
+        if (wrong is not null)
+        {
+            Find(Rounds, NameOf(round), wrong, now);
+        }
+
+        _waited += answers < _open?.Members ? now - _began : SimDuration.Zero;
+        _trained += answers >= terms.FewestAnswers ? 1 : 0;
+        (_open, _lastEnded, _ended, _accuracy) = (null, round, _ended + 1, accuracy);
+        (_best, _bestRound) = accuracy > _best ? (accuracy, round) : (_best, _bestRound);
+    }
+
+    private IEnumerable<string> Omissions()
+    {
+        if (_trained < Due)
+        {
+            yield return Invariant($"{_trained} of {Due} round{(Due == 1 ? "" : "s")} trained");
+        }
+        else if (terms.Rounds == 0 && _finished.Count == 0)
+        {
+            yield return terms.Steps > 0
+                ? Invariant($"{_steps} of {terms.Steps} steps made")
+                : "no member finished its training";
+        }
+
+        if (terms.Target < 1)
+        {
+            yield return Invariant($"target accuracy of {100 * terms.Target:0.##} % missed")
+                + (_ended > 0 ? Invariant($" (best {100 * _best:0.##} %)") : "");
+        }
+    }
+
+    private string? CureOfRounds()
+    {
+        // An interrupted run gets advice too, and still has time.
+        if (_lastEnded < Due && _now.Seconds >= 0.9 * plan.End.Seconds)
+        {
+            SimDuration waited = _waited + (_open is null ? SimDuration.Zero : _now - _began);
+            return Invariant($"Time ran out in round {_lastBegun}") + (waited.Seconds > _now.Seconds / 2
+                ? $", after {waited.InWords()} of waiting for answers: "
+                    + (terms.Deadline is null ? "raise duration." : "lower collaboration.deadline, or raise duration.")
+                : ": raise duration.");
+        }
+
+        int lost = _lastBegun - (_open is null ? 0 : 1) - _trained;
+        if (lost > 0 && !_health.HasOverflowed)
+        {
+            return Invariant($"{lost} round{(lost == 1 ? "" : "s")} got too few answers")
+                + (terms.FewestAnswers > 1 ? Invariant($" (at least {terms.FewestAnswers} are needed)") : "")
+                + " or lost the server: ask more members, or raise collaboration.rounds"
+                + (terms.Deadline is null ? "." : " or collaboration.deadline.");
+        }
+
+        return terms.Target < 1 && _lastEnded >= terms.Rounds && _bestRound > 0.8 * terms.Rounds
+            ? Invariant($"Accuracy still rose in round {_bestRound}: raise collaboration.rounds.")
+            : null;
+    }
+}
