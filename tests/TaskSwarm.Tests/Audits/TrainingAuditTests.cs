@@ -34,7 +34,7 @@ public sealed class TrainingAuditTests
 
     [Theory]
     [InlineData(Averaging + ", deadline: 6min", "1 of 3 rounds trained", "10 min of waiting for answers: lower")]
-    [InlineData("fusion, rounds: 3, deadline: 1h", "0 of 3 rounds trained", "Time ran out in round 1")]
+    [InlineData("fusion, rounds: 3, deadline: 1h", "0 of 3 rounds trained", "Time ran out after 10 min")]
     [InlineData(Averaging + ", deadline: 1ms", "0 of 3 rounds trained", "3 rounds got too few answers")]
     [InlineData(Averaging + ", aggregation: { krum: 1 }", "0 of 3 rounds trained", "at least 5 are needed")]
     [InlineData(Averaging + ", target: 99%", "target accuracy of 99 % missed (best ", "raise collaboration.rounds")]

@@ -157,10 +157,10 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAu
         if (_lastEnded < Due && _now.Seconds >= 0.9 * plan.End.Seconds)
         {
             SimDuration waited = _waited + (_open is null ? SimDuration.Zero : _now - _began);
-            return Invariant($"Time ran out in round {_lastBegun}") + (waited.Seconds > _now.Seconds / 2
-                ? $", after {waited.InWords()} of waiting for answers: "
+            return waited.Seconds > _now.Seconds / 2
+                ? $"Time ran out after {waited.InWords()} of waiting for answers: "
                     + (terms.Deadline is null ? "raise duration." : "lower collaboration.deadline, or raise duration.")
-                : ": raise duration.");
+                : "Time ran out: raise duration.";
         }
 
         int lost = _lastBegun - (_open is null ? 0 : 1) - _trained;

@@ -18,8 +18,8 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
             Enumerable.Repeat((group, written.Models.First(model => model.Name == group.Model.Value)), group.Count)),
     ];
 
-    /// <summary>The arrivals of the requests that are open.</summary>
-    private readonly SortedDictionary<int, SimTime> _open = [];
+    /// <summary>The requests that are open. They keep their deadlines in a fork.</summary>
+    private readonly SortedDictionary<int, (SimTime Arrival, SimTime Deadline)> _open = [];
 
     /// <summary>Answers on their way to a router.</summary>
     private readonly SortedDictionary<(int Request, int Instance), RequestAnswered> _answers = [];
@@ -107,7 +107,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     private void Arrive(Request request, SimTime arrival)
     {
-        _open[request.Number] = arrival;
+        _open[request.Number] = (arrival, (arrival + written.Requests[request.Stream].Deadline) ?? SimTime.Never);
         if (plan.IsLaterTurn(request.Number))
         {
             _laterTurns++;
@@ -147,7 +147,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private void Complete(Request request, int instance)
     {
         _done++;
-        if (!_open.Remove(request.Number, out SimTime arrival))
+        if (!_open.Remove(request.Number, out (SimTime Arrival, SimTime Deadline) open))
         {
             Find(AuditFinding.Tasks, request, "counts as done, but was not waiting for an answer");
         }
@@ -157,11 +157,11 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         }
         else
         {
-            Time(request, arrival, answer);
+            Time(request, open.Arrival, open.Deadline, answer);
         }
     }
 
-    private void Time(Request request, SimTime arrival, RequestAnswered answer)
+    private void Time(Request request, SimTime arrival, SimTime deadline, RequestAnswered answer)
     {
         StreamSection stream = written.Requests[request.Stream];
         _late += answer.FirstToken - arrival > stream.FirstToken
@@ -170,9 +170,9 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         {
             Find(Levels, request, "has its first token before its arrival or after its last token");
         }
-        else if (stream.Deadline is SimDuration deadline && answer.End > arrival + deadline)
+        else if (answer.End > deadline)
         {
-            Find(Levels, request, $"counts as done {(answer.End - (arrival + deadline)).InWords()} after its deadline");
+            Find(Levels, request, $"counts as done {(answer.End - deadline).InWords()} after its deadline");
         }
     }
 }
