@@ -18,10 +18,15 @@ public sealed class CrewAuditTests
 
         """;
 
+    public static TheoryData<string, string> Lines => new()
+    {
+        { "maintenance: [{ on: lathe, at: 1h, takes: 30min }]", "shifts: a/1 takes 30 min of the maintenance of lathe" },
+        { "shifts: { pause: true, open: [{ from: 0h, for: 2h }] }", "shifts: a/1 does not pause between shifts" },
+        { "  - { name: b, operations: [{ on: drill, takes: 1h }] }", "tasks: b/1 is missing from the run" },
+    };
+
     [Theory]
-    [InlineData("maintenance: [{ on: lathe, at: 1h, takes: 30min }]", "shifts: a/1 takes 30 min of the maintenance of lathe")]
-    [InlineData("shifts: { pause: true, open: [{ from: 0h, for: 2h }] }", "shifts: a/1 does not pause between shifts")]
-    [InlineData("  - { name: b, operations: [{ on: drill, takes: 1h }] }", "tasks: b/1 is missing from the run")]
+    [MemberData(nameof(Lines))]
     public void A_line_that_the_shop_ignores_is_found(string line, string finding)
     {
         Forgery.OfScenario(Shop + line, Shop + line).ShouldBeEmpty();

@@ -29,29 +29,34 @@ public sealed class FleetAuditTests
     [Fact]
     public void A_day_as_written_has_no_finding() => Forgery.OfScenario(Day, Day).ShouldBeEmpty();
 
+    public static TheoryData<string, string, string> Rules => new()
+    {
+        { "[60min, 65min]", "[85min, 90min]", "windows: a is served 25 min before its window" },
+        { "[60min, 65min]", "[30min, 45min]", "windows: a is served 15 min after its window, which is not reported" },
+        { "window: [2h, 3h]", "windows: [[0h, 1h], [3h, 4h]]", "windows: b is served 60 min before its window" },
+        { "service: 10min", "service: 25min", "service: a is served in 10 min instead of 25 min" },
+        { "kg: 70", "kg: 140", "capacities: van carries 40 kg too much with a" },
+        { "kg: 60", "kg: 120", "capacities: van carries 20 kg too much with b" },
+        { "name: van", "name: van, maxStops: 2", "capacities: van makes more than its 2 stops" },
+        { "name: a", "name: a, requires: cold", "skills: a is served by van, which lacks cold" },
+        { "name: a", "name: a, release: 55min", "precedence: a leaves the depot with van before its release" },
+        { "[30km, 0km]", "[30km, 1km]", "tasks: b counts as done, but was not served at its place" },
+        { "[20km, 0km]", "[20km, 1km]", "precedence: b is delivered without its pickup" },
+        { "[0h, 8h]", "[55min, 8h]", "shifts: van leaves 5 min before its shift" },
+        { "[0h, 8h]", "[0h, 2h]", "shifts: van works 40 min beyond its shift" },
+        { "name: van", "name: van, maxDuty: 100min", "shifts: van is on duty 10 min longer than its maxDuty" },
+        { "name: van", "name: van, breaks: [{ window: [2h, 130min], duration: 45min }]", "breaks: van has not begun its break of 45 min in its window" },
+        { "name: van", "name: van, breaks: [{ window: [0h, 0h], duration: 1h }]", "breaks: van has not begun its break of 60 min in its window" },
+        { "name: van", "name: van, range: 50km", "range: van drives 10 km beyond its range" },
+        { "60km/h", "30km/h", "travel: van takes 30 min for a drive of 60 min" },
+        { "name: van", "name: van, detour: 1.5", "travel: van counts 30 km for 45 km" },
+        { "hub: [0km, 0km]", "hub: [0km, 3km]", "travel: van gets 3 km further without driving" },
+        { "costPerKm: 2", "costPerKm: 3", "totals: cost.total is 120, but the events give 180" },
+        { "name: van", "name: van, fixedCost: 5, costPerHour: 36", "totals: cost.total is 120, but the events give 191" },
+    };
+
     [Theory]
-    [InlineData("[60min, 65min]", "[85min, 90min]", "windows: a is served 25 min before its window")]
-    [InlineData("[60min, 65min]", "[30min, 45min]", "windows: a is served 15 min after its window, which is not reported")]
-    [InlineData("window: [2h, 3h]", "windows: [[0h, 1h], [3h, 4h]]", "windows: b is served 60 min before its window")]
-    [InlineData("service: 10min", "service: 25min", "service: a is served in 10 min instead of 25 min")]
-    [InlineData("kg: 70", "kg: 140", "capacities: van carries 40 kg too much with a")]
-    [InlineData("kg: 60", "kg: 120", "capacities: van carries 20 kg too much with b")]
-    [InlineData("name: van", "name: van, maxStops: 2", "capacities: van makes more than its 2 stops")]
-    [InlineData("name: a", "name: a, requires: cold", "skills: a is served by van, which lacks cold")]
-    [InlineData("name: a", "name: a, release: 55min", "precedence: a leaves the depot with van before its release")]
-    [InlineData("[30km, 0km]", "[30km, 1km]", "tasks: b counts as done, but was not served at its place")]
-    [InlineData("[20km, 0km]", "[20km, 1km]", "precedence: b is delivered without its pickup")]
-    [InlineData("[0h, 8h]", "[55min, 8h]", "shifts: van leaves 5 min before its shift")]
-    [InlineData("[0h, 8h]", "[0h, 2h]", "shifts: van works 40 min beyond its shift")]
-    [InlineData("name: van", "name: van, maxDuty: 100min", "shifts: van is on duty 10 min longer than its maxDuty")]
-    [InlineData("name: van", "name: van, breaks: [{ window: [2h, 130min], duration: 45min }]", "breaks: van has not begun its break of 45 min in its window")]
-    [InlineData("name: van", "name: van, breaks: [{ window: [0h, 0h], duration: 1h }]", "breaks: van has not begun its break of 60 min in its window")]
-    [InlineData("name: van", "name: van, range: 50km", "range: van drives 10 km beyond its range")]
-    [InlineData("60km/h", "30km/h", "travel: van takes 30 min for a drive of 60 min")]
-    [InlineData("name: van", "name: van, detour: 1.5", "travel: van counts 30 km for 45 km")]
-    [InlineData("hub: [0km, 0km]", "hub: [0km, 3km]", "travel: van gets 3 km further without driving")]
-    [InlineData("costPerKm: 2", "costPerKm: 3", "totals: cost.total is 120, but the events give 180")]
-    [InlineData("name: van", "name: van, fixedCost: 5, costPerHour: 36", "totals: cost.total is 120, but the events give 191")]
+    [MemberData(nameof(Rules))]
     public void A_rule_that_the_van_ignores_is_found(string followed, string written, string finding) =>
         Forgery.OfScenario(Day.Replace(followed, written, StringComparison.Ordinal), Day).ShouldContain(finding);
 

@@ -12,13 +12,18 @@ public sealed class ReportedAuditTests : DispatcherTest
     private const string Near = "{ name: a, priority: high, load: { kg: 70 }, delivery: { at: [10km, 0km] } }";
     private const string Far = "{ name: b, load: { kg: 70 }, delivery: { at: [60km, 0km] } }";
 
+    public static TheoryData<string, string> Limits => new()
+    {
+        { "capacity: { kg: 100 }, shift: [0h, 8h], turnaround: 8h", "capacity: fits with 40 kg more in van" },
+        { "capacity: { kg: 100 }, shift: [0h, 125min]", "capacity: fits with 40 kg more in van, or with a shift of van that ends 15 min later" },
+        { "maxStops: 1", "maxStops: fits with maxStops 2 for van" },
+        { "range: 100km", "range: fits with 20 km more range for van" },
+        { "maxDuty: 90min", "maxDuty: fits with 30 min more maxDuty for van" },
+        { "maxStops: 1, capacity: { kg: 100 }, shift: [0h, 125min]", "several limits together: fits with another vehicle like van" },
+    };
+
     [Theory]
-    [InlineData("capacity: { kg: 100 }, shift: [0h, 8h], turnaround: 8h", "capacity: fits with 40 kg more in van")]
-    [InlineData("capacity: { kg: 100 }, shift: [0h, 125min]", "capacity: fits with 40 kg more in van, or with a shift of van that ends 15 min later")]
-    [InlineData("maxStops: 1", "maxStops: fits with maxStops 2 for van")]
-    [InlineData("range: 100km", "range: fits with 20 km more range for van")]
-    [InlineData("maxDuty: 90min", "maxDuty: fits with 30 min more maxDuty for van")]
-    [InlineData("maxStops: 1, capacity: { kg: 100 }, shift: [0h, 125min]", "several limits together: fits with another vehicle like van")]
+    [MemberData(nameof(Limits))]
     public void An_order_that_is_left_out_has_its_limit_and_a_remedy(string van, string cause)
     {
         Strict(van, $"[{Near}, {Far}]").ShouldBe(ExitCode.Failed);

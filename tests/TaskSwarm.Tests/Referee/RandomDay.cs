@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Tests.Scenarios;
@@ -35,7 +36,9 @@ internal abstract record RandomDay(string Kind, int Seed, string Strategy)
             ? [new Finding(Law.RunsToItsEnd, result.Failure?.ToString() ?? result.EndReason)]
             : result.Violations.Count > 0
                 ? [new Finding(Law.BreaksNoInvariant, result.Violations[0].ToString())]
-                : [.. Judge(result, log), .. result.Audit!.Findings.Select(f => new Finding(Law.PassesTheAudit, $"{f}"))];
+                : [.. Judge(result, log), .. result.Audit!.Findings.Select(OfAudit)];
+
+        static Finding OfAudit(AuditFinding finding) => new(Law.PassesTheAudit, finding.ToString());
     }
 
     /// <summary>The smallest day found by removing entries that still violates the law.</summary>

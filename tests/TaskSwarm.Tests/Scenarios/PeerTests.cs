@@ -39,6 +39,13 @@ public sealed class PeerTests
             strategy, string.Join(", ", Enumerable.Range(1, 6).Select(t => $"{{ name: t{t}, duration: 50s }}"))))
         .Metrics.Values["crew.makespan.seconds"].ShouldBe(100, tolerance: 0.1);
 
+    [Theory]
+    [MemberData(nameof(Strategies))]
+    public void An_urgent_task_goes_before_one_that_waits_for_its_release(string strategy) => TextRuns.Run(Robots(
+            strategy, "{ name: later, only: [a], duration: 50s, release: 300s }, "
+            + "{ name: urgent, only: [a], duration: 20s, known: 100s, release: 100s, deadline: 150s }"))
+        .Ledger.Done.ShouldBe(2);
+
     /// <summary>b misses a for 3 to 4 s, drives 90 m, and works for 300 s.</summary>
     [Theory]
     [MemberData(nameof(Strategies))]

@@ -190,5 +190,6 @@ internal sealed record LoadUnits(IReadOnlyList<string> Names)
     /// <summary>The positive amounts of a load: <c>40 kg and 2 boxes</c>.</summary>
     public string Of(LoadVector load) => string.Join(" and ", Enumerable.Range(0, LoadVector.MaxDimensions)
         .Where(d => load[d] > 0)
-        .Select(d => Invariant($"{load[d] / (double)LoadVector.Scale:0.###} {Names.ElementAtOrDefault(d) ?? "units"}")));
+        .Select(d => Invariant(
+            $"{load[d] / (double)LoadVector.Scale:0.###} {Names.ElementAtOrDefault(d) ?? "units"}")));
 }

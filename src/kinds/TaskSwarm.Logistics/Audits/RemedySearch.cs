@@ -118,7 +118,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
         foreach (Route route in routes)
         {
             VehicleSpec van = route.Vehicle;
-            bool FitsWith(long[] room) => Fits(route, van with { Capacity = van.Capacity + LoadVector.Of(room) }, order);
+            bool FitsWith(long[] room) =>
+                Fits(route, van with { Capacity = van.Capacity + LoadVector.Of(room) }, order);
             if (!FitsWith(more))
             {
                 continue;
@@ -161,7 +162,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
     {
         ServiceSite Open(ServiceSite site) =>
             site with { Window = site.Window with { Due = Raise(site.Window.Due, micros) } };
-        return order with { Pickup = order.Pickup is null ? null : Open(order.Pickup), Delivery = Open(order.Delivery) };
+        ServiceSite? pickup = order.Pickup is null ? null : Open(order.Pickup);
+        return order with { Pickup = pickup, Delivery = Open(order.Delivery) };
     }
 
     /// <summary>A limit that is eased in whole steps, such as minutes.</summary>
