@@ -1,4 +1,5 @@
 using System.Numerics;
+using TaskSwarm.Crews.Forks;
 using TaskSwarm.Crews.Peers;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.World;
@@ -93,6 +94,7 @@ public static class CrewAgents
         {
             Facts = facts,
             CreateAudits = () => [new CrewAudit(facts.Tasks)],
+            Forks = plan.Lists is null ? null : new CrewForks(plan),
             Scene = () => CrewScene.Of(plan),
             CreateReaders = () =>
             {

@@ -152,7 +152,8 @@ internal sealed class CrewState
         _parts[whole] = parts;
     }
 
-    public bool IsUp(int agent) => _up[agent];
+    /// <summary>Whether an agent can be given work.</summary>
+    public bool IsUp(int agent) => _up[agent] && !Plan.Retired.Contains(agent);
 
     public void SetUp(int agent, bool up) => _up[agent] = up;
 
@@ -191,7 +192,7 @@ internal sealed class CrewState
     public IEnumerable<int> PendingOf(int agent, SimTime now) =>
         CurrentOf(agent).Concat(Index.EndingOf(agent, task => _progress[task].End <= now));
 
-    public bool IsIdle(int agent) => _up[agent] && CurrentOf(agent).Count == 0;
+    public bool IsIdle(int agent) => IsUp(agent) && CurrentOf(agent).Count == 0;
 
     /// <summary>Whether a task fits into an agent's budget and task limit beside all that it has done or
     /// holds.</summary>

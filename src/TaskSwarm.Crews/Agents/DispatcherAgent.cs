@@ -6,7 +6,7 @@ namespace TaskSwarm.Crews.Agents;
 /// Announces tasks, carries out the decisions of the plan's strategy, and keeps the shared store. Knows the state of
 /// agents from their messages only.
 /// </summary>
-internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
+internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
 {
     private readonly AllocationInitiator _protocol;
     private readonly TaskSplitter _splitter;
@@ -31,8 +31,6 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
         _strategy = Plan.Strategy.Name;
     }
 
-    public override bool IsOutdated => _strategy != Plan.Strategy.Name || _arrivals.IsOutdated;
-
     protected override IAllocationProtocol Protocol => _protocol;
 
     private CrewState Crew { get; }
@@ -44,6 +42,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
     public override void OnStart(AgentContext context)
     {
         base.OnStart(context);
+        CancelUnwanted(context);
         AwaitTasks(context);
         Settle(context);
     }
@@ -57,16 +56,6 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
             _stragglers.Watch(context, task);
         }
 
-        Settle(context);
-    }
-
-    /// <summary>Awards stay; the strategy gets all tasks that are open.</summary>
-    public override void OnScenarioChanged(AgentContext context)
-    {
-        _strategy = Plan.Strategy.Name;
-        _arrivals.OnScenarioChanged();
-        AwaitTasks(context);
-        Note(AllocationChange.NewTasks);
         Settle(context);
     }
 
@@ -154,7 +143,8 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
         int[] able =
         [
             .. Tasks.Abilities.AbleFor(Tasks.WholeOf(task))
-                .Where(a => !context.World.HasLeft(AgentOf(a)) && Crew.HasRoomFor(a, task)),
+                .Where(a => !context.World.HasLeft(AgentOf(a)) && !Plan.Retired.Contains(a))
+                .Where(a => Crew.HasRoomFor(a, task)),
         ];
         ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
         return context.Now <= Tasks[task].LatestStart && (Tasks[task].Skills & ~skills) == 0
@@ -240,7 +230,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
         [.. Tasks.Abilities.AbleFor(Tasks.WholeOf(spec.Id.Number)).Where(Crew.IsUp).Select(AgentOf)];
 
     protected override bool MayCall(AgentContext context, TaskSpec spec, AgentId agent) =>
-        Tasks.CanDo(PlaceOf(agent), spec.Id.Number);
+        Tasks.CanDo(PlaceOf(agent), spec.Id.Number) && !Plan.Retired.Contains(PlaceOf(agent));
 
     protected override void OnHeard(AgentContext context, AgentId sender)
     {
@@ -381,19 +371,7 @@ internal sealed class DispatcherAgent : Dispatcher, IInitiatorHost, IBidJudge
 
     private void Reveal(AgentContext context, int whole)
     {
-        if (!_arrivals.Unknown.Contains(whole))
-        {
-            return;
-        }
-
-        // Only a fork adds tasks to inputs that have failed already.
-        int failed = Plan.Whole.Tasks[whole].Inputs.SelectMany(i => Crew.PartsOf(i.Task))
-            .FirstOrDefault(t => Crew[t].Phase == TaskPhase.Failed, -1);
-        if (failed >= 0)
-        {
-            Doom(context, whole, new Reason(ReasonCode.InputNotDone, Tasks.NameOf(failed)));
-        }
-        else if (!_arrivals.WaitsForInputs(whole))
+        if (_arrivals.Unknown.Contains(whole) && !DoomIfInputFailed(context, whole) && !_arrivals.WaitsForInputs(whole))
         {
             Announce(context, whole, _splitter.PartsFor(context, whole));
             Note(AllocationChange.NewTasks);

@@ -97,6 +97,14 @@ internal sealed class WorkQueue(CrewMember member)
         return spent <= member.Self.Limit && _doneCount + Parts.Count + 1 + begun.Count <= member.Self.MaxTasks;
     }
 
+    /// <summary>Whether what the worker has done or begun keeps a budget, a task limit and a number of slots.</summary>
+    public bool IsWithin(AllocationAgent limits, SimTime now)
+    {
+        List<Job> begun = _jobs.FindAll(j => !j.Committed && j.HasStart);
+        return _spent + Parts.Values.Sum(part => part.Need) + begun.Sum(member.NeedOf) <= limits.Limit
+            && _doneCount + Parts.Count + begun.Count <= limits.MaxTasks && SlotsInUse(now) <= limits.Slots;
+    }
+
     /// <summary>Forecasts the times of all tasks that the worker holds.</summary>
     public QueueForecast Forecast(SimTime now, double speedFactor, Journey journey, Supplies supplies)
     {

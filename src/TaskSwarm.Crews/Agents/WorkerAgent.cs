@@ -19,6 +19,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     private readonly Upkeep _upkeep;
     private readonly JobRunner _runner;
 
+    /// <summary>The tasks to give back; null unless a fork has changed what the crew knows.</summary>
+    private int[]? _revised;
+
     public WorkerAgent(CrewMember member)
     {
         Member = member;
@@ -35,6 +38,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     }
 
     public override bool KeepsJournal => true;
+
+    public override bool IsOutdated => _revised is not null;
 
     public CrewMember Member { get; }
 
@@ -152,6 +157,28 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             _runner.StartWhatCan(context);
         }
     }
+
+    /// <summary>Notes which tasks a fork allocates anew.</summary>
+    public void Revise(IReadOnlySet<int> tasks) => _revised = [.. Jobs.Select(job => job.Task).Where(tasks.Contains)];
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        if (!_upkeep.IsBroken)
+        {
+            foreach (Job job in _revised!.Select(task => _queue.Find(task)).OfType<Job>())
+            {
+                _teamwork.GiveUp(context, job, Revision.Changed);
+            }
+
+            _runner.OnSpeedChanged(context);
+            _runner.StartWhatCan(context);
+        }
+
+        _revised = null;
+    }
+
+    /// <inheritdoc cref="WorkQueue.IsWithin"/>
+    public bool IsWithin(AllocationAgent limits, SimTime now) => _queue.IsWithin(limits, now);
 
     public bool Holds(int task) => _queue.Jobs.Any(j => j.Task == task);
 

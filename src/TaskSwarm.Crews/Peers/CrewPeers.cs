@@ -11,6 +11,8 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
 
     public bool HasTeams { get; } = tasks.Plan.Whole.Tasks.Any(static task => task.IsCoalition);
 
+    public override IEnumerable<int> Cancelled => tasks.Plan.Cancelled;
+
     /// <summary>Why peers cannot do a plan; null if they can.</summary>
     public static string? Objection(CrewPlan plan) =>
         plan.Divisible is [var first, ..]
@@ -19,7 +21,8 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
             ? "peers form teams by contract-net only"
         : null;
 
-    public override bool CanDo(AgentId peer, TaskId task) => tasks.CanDo(PlaceOf(peer), task.Number);
+    public override bool CanDo(AgentId peer, TaskId task) =>
+        tasks.CanDo(PlaceOf(peer), task.Number) && !tasks.Plan.Retired.Contains(PlaceOf(peer));
 
     public override bool AreEnough(IEnumerable<AgentId> able, TaskId task) => base.AreEnough(able, task)
         && able.Aggregate(tasks[task.Number].Skills, (missing, peer) => missing & ~SkillsOf(peer)) == 0;

@@ -19,6 +19,8 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
 
     private CrewTasks Tasks => plan.Crew;
 
+    private bool IsRetired => Tasks.Plan.Retired.Contains(index);
+
     /// <summary>Radio range, and the tasks that it learns of, depend on its place.</summary>
     public override void Locate(AgentContext context)
     {
@@ -40,6 +42,7 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         // The first task of a bundle may go before those that wait; the others are priced behind all.
         QueueForecast queue = taken.Any() ? new(forecast, []) : _worker.ForecastQueue(context);
         return task => queue.Bid(task.Id.Number, parts: 1, InputsAt(context, task)) is { Refusal: null } bid
+            && !IsRetired
             ? bid.Cost
             : null;
     }
@@ -54,8 +57,9 @@ internal sealed class CrewWork(CrewPeers plan, int index) : PeerWork(plan, Agent
         }
     }
 
-    protected override BidDecision Quote(AgentContext context, TaskSpec task) =>
-        _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
+    protected override BidDecision Quote(AgentContext context, TaskSpec task) => IsRetired
+        ? BidDecision.Refuse("retired")
+        : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
 
     protected override BidDecision? Requote(AgentContext context, TaskId task) => _worker.ForecastQueue(context)
         .Without(task.Number).Bid(task.Number, parts: 1, InputsAt(context, Board.SpecOf(task)));

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Codec;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>The successful execution of a task or part.</summary>
@@ -32,6 +34,7 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     {
         (Plan, Name) = (plan, name);
         _tasks = new CrewTasks(plan);
+        Periods = new CrewPeriods(plan, []);
     }
 
     /// <summary>The scenario.</summary>
@@ -48,6 +51,9 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
 
     /// <summary>The number of parts of each split task.</summary>
     public IReadOnlyDictionary<int, int> Parts => _parts;
+
+    [Transient]
+    internal CrewPeriods Periods { get; set; }
 
     /// <summary>Executions by the index of each of their agents, in the given order.</summary>
     public static ILookup<int, CrewExecution> ByAgent(IEnumerable<CrewExecution> executions) => executions
@@ -143,11 +149,10 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         metrics.Set("crew.tasks.done", _done.Count);
         CrewExecution[] redundant = [.. Redundant()];
         double worth = 0;
-        double cost = redundant.Sum(
-            d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task]) / _parts.GetValueOrDefault(d.Task, 1));
+        double cost = redundant.Sum(d => CostOf(d) / _parts.GetValueOrDefault(d.Task, 1));
         foreach (IGrouping<int, CrewExecution> task in _done.GroupBy(d => d.Task).OrderBy(g => g.Key))
         {
-            cost += task.Sum(d => d.Agents.Sum(a => Plan.Whole.Cost[a, d.Task])) / _parts.GetValueOrDefault(task.Key, 1);
+            cost += task.Sum(CostOf) / _parts.GetValueOrDefault(task.Key, 1);
             worth += PlacementBid.Worth(Plan.Whole.Tasks[task.Key], task.Min(d => d.Start.Micros));
         }
 
@@ -214,12 +219,15 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
             counted => counted.Start != work.Start || !counted.Agents.SequenceEqual(work.Agents)));
     }
 
+    /// <summary>Work keeps the price at which it began.</summary>
+    private double CostOf(CrewExecution work) => work.Agents.Sum(a => Periods.At(work.Start).Whole.Cost[a, work.Task]);
+
     /// <summary>How late all tasks are; those of which a part is not done are late until now.</summary>
     private long TardyMicros(SimTime now)
     {
         Dictionary<int, SimTime> ends = Ends();
         return Plan.Whole.Tasks.Select((task, t) => Math.Max(0, (ends.GetValueOrDefault(t, now) - task.Due).Micros))
-            .Sum();
+            .Where((_, t) => !Plan.Cancelled.Contains(t)).Sum();
     }
 
     private void Add(WorkCommitted work)
@@ -278,8 +286,9 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         {
             foreach (int agent in done.Agents)
             {
-                shares[agent] += (double)_tasks.WorkedOn(_tasks.NumberOf(done.Task), done.Start, done.End).Micros
-                    * Plan.Whole.Tasks[done.Task].Slots / Plan.Whole.Agents[agent].Slots / Math.Max(1, span);
+                shares[agent] += Periods.WithoutPauses(done.Task, done.Start, done.End).Sum(
+                    work => (double)(work.Until - work.From).Micros * Plan.Whole.Tasks[done.Task].Slots
+                        / Periods.At(work.From).Whole.Agents[agent].Slots) / Math.Max(1, span);
             }
         }
 

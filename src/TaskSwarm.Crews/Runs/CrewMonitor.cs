@@ -21,6 +21,8 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     /// <inheritdoc/>
     public IReadOnlyList<Violation> Violations => _violations;
 
+    internal CrewLog Log => log;
+
     private AllocationProblem Whole => log.Plan.Whole;
 
     /// <inheritdoc/>
@@ -110,7 +112,7 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
                 here = SimTime.Min(here, own.End);
             }
 
-            if (execution.Start < here)
+            if (execution.Start < here && end >= _since)
             {
                 Add(Precedence, execution, $"started before the output of {maker} could arrive at {here}", agent);
             }
@@ -224,7 +226,7 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
 
             long way = (long)(Whole.TravelMicros(agent, last.Task, execution.Task) / speed);
             SimTime there = last.Until + new SimDuration(way);
-            if (way > 0 && execution.Start < there)
+            if (way > 0 && execution.Start < there && last.Until >= _since)
             {
                 Add(Travel, execution, $"started before the agent could arrive at {there}", agent);
             }

@@ -93,6 +93,7 @@ internal sealed partial class RunArchive(
         }
 
         ScenarioSegment last = PastOf(parent, at)[^1];
+        changes = changes with { Lists = parent.Timeline.Last.Forks?.Lists };
         ScenarioResult Load(params string[] more) => loader.LoadText(
             parent.Description.File, last.Document,
             changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at }, last.Companions);

@@ -22,7 +22,13 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     {
         ScenarioResult[] loaded = [.. description.Scenarios.Select(
             s => loader.LoadText(description.File, s.Document, ScenarioOverrides.None, s.Companions))];
-        return new RunTimeline([.. description.Scenarios.Zip(loaded, (s, result) => (s.From, SimulationOf(result)))])
+        List<(SimTime From, Simulation Simulation)> all = [];
+        foreach ((ScenarioSegment segment, Simulation next) in description.Scenarios.Zip(loaded.Select(SimulationOf)))
+        {
+            all.Add((segment.From, all.Count == 0 ? next : next.After(all[^1].Simulation, segment.From)));
+        }
+
+        return new RunTimeline(all)
         {
             Lack = loaded.SelectMany(result => result.Problems).FirstOrDefault(),
         };
@@ -104,7 +110,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
     {
         if (!run.CanCapture)
         {
-            throw new RunArchiveException(run.Cells.Count == parts[0].Simulation.Agents.Count
+            throw new RunArchiveException(run.Cells.Count == run.Simulation.Agents.Count
                 ? $"The run is over at {run.Now}: nothing can change at {from}."
                 : $"The run has spawned agents before {from}, and such runs cannot be forked.");
         }

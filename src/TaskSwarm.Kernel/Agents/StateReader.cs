@@ -37,6 +37,9 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <summary>Whether the state was written without parts of the allocation strategy.</summary>
     internal bool LeavesOutStrategy { get; set; }
 
+    /// <inheritdoc cref="StateWriter.AddsAgents"/>
+    internal bool AddsAgents { get; set; }
+
     /// <summary>What has not been read yet; a copy if it is in pieces.</summary>
     public ReadOnlyMemory<byte> Left =>
         _laterBytes == 0 ? _piece[_position..] : (byte[])[.. _piece.Span[_position..], .. _later.ToArray()];

@@ -39,6 +39,10 @@ public sealed class StateWriter
     /// <summary>Whether parts of the allocation strategy are left out, because another one takes over.</summary>
     internal bool LeavesOutStrategy { get; init; }
 
+    /// <summary>Whether the state is for a fork with more agents. Arrays that constructors make are longer there, so
+    /// their lengths are written.</summary>
+    internal bool AddsAgents { get; init; }
+
     /// <summary>The codec of the message or event that was written last.</summary>
     internal RecordTypes.Codec? LastType { get; set; }
 

@@ -367,9 +367,20 @@ internal sealed class PartCodec
         }
     }
 
-    public static void ReadItems<T>(StateReader reader, T[] items)
+    public static void WriteFixed<T>(StateWriter writer, T[] items)
     {
-        for (int i = 0; i < items.Length; i++)
+        if (writer.AddsAgents)
+        {
+            writer.Write(items.Length);
+        }
+
+        WriteItems(writer, items);
+    }
+
+    public static void ReadFixed<T>(StateReader reader, T[] items)
+    {
+        int length = reader.AddsAgents ? reader.ReadInt32() : items.Length;
+        for (int i = 0; i < length; i++)
         {
             items[i] = FieldCodec<T>.Read(reader);
         }
@@ -404,7 +415,7 @@ internal sealed class PartCodec
         FieldRole role, Type type, bool isWrite, Expression stream, Expression held)
     {
         (string write, string read) = role == FieldRole.Part ? (nameof(Write), nameof(Read))
-            : type.IsArray ? (nameof(WriteItems), nameof(ReadItems))
+            : type.IsArray ? (nameof(WriteFixed), nameof(ReadFixed))
             : (nameof(WriteContents), nameof(ReadContents));
         MethodInfo method = typeof(PartCodec).GetMethod(isWrite ? write : read)!;
         return Expression.Call(

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -104,6 +105,15 @@ public sealed class ContractNetInitiator
         {
             _peers.Watch(agent, context.Now);
             _awards.KeepWatching(context);
+        }
+    }
+
+    /// <summary>Watches an agent that a fork may have added; what is known of another stays.</summary>
+    internal void Join(AgentContext context, AgentId agent)
+    {
+        if (!_peers.IsWatched(agent) && !_peers.IsSuspected(agent))
+        {
+            Watch(context, agent);
         }
     }
 
@@ -214,6 +224,41 @@ public sealed class ContractNetInitiator
             open.CancelAward(context, reason);
             context.Emit(new TaskCancelled(task, reason));
             Report(context, _awards.Close(context, open, TaskState.Cancelled));
+        }
+    }
+
+    /// <summary>Cancels a task that the scenario no longer wants, also before its announcement.</summary>
+    internal void Withdraw(AgentContext context, TaskSpec task)
+    {
+        if (_tasks.Add(task) is not null)
+        {
+            context.Emit(new TaskAnnounced(task.Id, task.Name, task.Release, task.Due));
+        }
+
+        CancelTask(context, task.Id, Revision.Cancelled);
+    }
+
+    /// <summary>Replaces one of the <see cref="Revision.Tasks"/>. Unless it has begun, it is taken back and announced
+    /// again, however often that has happened before.</summary>
+    internal void Revise(AgentContext context, TaskSpec task, bool hasBegun)
+    {
+        if (_tasks.Find(task.Id) is not OpenTask open)
+        {
+            return;
+        }
+
+        if ((open.Task.Release, open.Task.Due) != (task.Release, task.Due))
+        {
+            context.Emit(new TaskAnnounced(task.Id, task.Name, task.Release, task.Due));
+        }
+
+        open.Task = task;
+        ScheduleExpiry(context, task);
+        if (!hasBegun)
+        {
+            open.CancelAward(context, Revision.Changed);
+            _rounds.Reopen(context, open, Revision.Changed);
+            Report(context, _rounds.Announce(context, open));
         }
     }
 

@@ -65,6 +65,9 @@ public abstract class Initiator : Agent, IInitiatorHost
         context.Schedule(task.Release - context.Now, new Released(task.Id));
     }
 
+    /// <summary>Forgets a task that awaits its release; false if it does not.</summary>
+    internal bool Retract(TaskId task) => _unreleased.Remove(task.Number);
+
     /// <summary>Called at the release of a task; by default calls for proposals.</summary>
     protected virtual void OnReleased(AgentContext context, TaskSpec task) => ContractNet.Announce(context, task);
 
@@ -135,8 +138,12 @@ public abstract class Initiator : Agent, IInitiatorHost
     {
         if (tag is Released released)
         {
-            _unreleased.Remove(released.Task.Number, out TaskSpec? task);
-            OnReleased(context, task!);
+            // A fork may have moved the release, or removed the task.
+            if (_unreleased.TryGetValue(released.Task.Number, out TaskSpec? task) && task.Release <= context.Now)
+            {
+                Retract(task.Id);
+                OnReleased(context, task);
+            }
         }
         else if (!ContractNet.OnTimer(context, tag))
         {

@@ -32,7 +32,21 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IRecordsLoss
 
     public override bool KeepsJournal => true;
 
+    public override bool IsOutdated => Worker.IsOutdated;
+
+    public Agent Worker => work.Worker;
+
     private SwarmPlan Plan => work.Board.Plan;
+
+    /// <inheritdoc cref="PeerBoard.Revise"/>
+    public void Revise(bool isRevised) => work.Board.Revise(isRevised);
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        Worker.OnScenarioChanged(context);
+        work.Listen(context);
+        Settle(context);
+    }
 
     public override void OnStart(AgentContext context)
     {

@@ -140,6 +140,19 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>Of loads the world says that.</summary>
     private bool HasBegun(Claim claim) => claim.IsStarted && !plan.AreLoads;
 
+    /// <summary>Sorts the vacancies by the ranks of a fork; after a revision all tasks get a new chance.</summary>
+    public void Revise(bool isRevised)
+    {
+        Vacancy[] vacancies = [.. _vacant.Values];
+        _vacant.Clear();
+        Array.ForEach(vacancies, vacancy => _vacant.Add(KeyOf(vacancy.Task), vacancy));
+        foreach (KnownTask known in _known.Values.Where(_ => isRevised))
+        {
+            (known.Refusal, known.Setbacks) = (null, 0);
+            Changes++;
+        }
+    }
+
     private (int, int) KeyOf(TaskId task) => (plan[task].Rank, task.Number);
 
     private void Refresh(SimTime now, TaskId task, bool isMine)

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -20,6 +21,9 @@ internal class PeerWorld(SwarmPlan plan) : Agent
     private readonly SortedDictionary<TaskId, Completion> _closed = [];
     private readonly SortedSet<AgentId> _underWay = [];
     private readonly SortedSet<AgentId> _broken = [];
+
+    /// <summary>The tasks that a fork has revised, and whether their release or due time differs.</summary>
+    private readonly SortedDictionary<TaskId, bool> _revised = [];
     private ulong _scheduled;
     private int _awaited;
     private int _left;
@@ -38,8 +42,25 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         OnScenarioChanged(context);
     }
 
+    /// <summary>Notes the <see cref="Revision.Tasks"/>. Peers may now take what they have refused.</summary>
+    public void Revise(IEnumerable<TaskRecord> tasks)
+    {
+        _scheduled = ~Timetable;
+        foreach (TaskRecord task in tasks)
+        {
+            _revised[task.Id] = (task.Release, task.Due) != (plan[task.Id].Spec.Release, plan[task.Id].Spec.Due);
+        }
+
+        foreach (Order order in _open.Values)
+        {
+            order.Refusals.Clear();
+            order.Tried.Clear();
+        }
+    }
+
     public override void OnScenarioChanged(AgentContext context)
     {
+        FollowRevision(context);
         _scheduled = Timetable;
         _awaited = plan.Arrivals.Sum(arrival => arrival.Count(IsUnknown));
         foreach (IGrouping<SimTime, TaskId> arrival in plan.Arrivals.Where(arrival => arrival.Key > context.Now))
@@ -99,6 +120,8 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             case ArrivalTag:
                 Arrive(context, plan.Arrivals[context.Now]);
                 break;
+            case ExpiryTag moved when context.Now < plan[moved.Task].Spec.Deadline:
+                break;
             case ExpiryTag expiry:
                 Withdraw(context, new TaskExpired(expiry.Task));
                 break;
@@ -150,13 +173,43 @@ internal class PeerWorld(SwarmPlan plan) : Agent
         TaskSpec spec = plan[task].Spec;
         SimTime release = plan[task].KnownFrom < SimTime.Never ? spec.Release : context.Now;
         context.Emit(new TaskAnnounced(task, spec.Name, release, spec.Due));
-        if (spec.Deadline < SimTime.Never)
+        AwaitDeadline(context, task);
+        return _open[task] = new Order();
+    }
+
+    private void AwaitDeadline(AgentContext context, TaskId task)
+    {
+        if (plan[task].Spec.Deadline is var deadline && deadline < SimTime.Never)
         {
             // Work that ends at the deadline is heard of a message later.
-            context.Schedule(SimTime.Max(spec.Deadline, context.Now) + plan.Arrival - context.Now, new ExpiryTag(task));
+            context.Schedule(SimTime.Max(deadline, context.Now) + plan.Arrival - context.Now, new ExpiryTag(task));
+        }
+    }
+
+    private void FollowRevision(AgentContext context)
+    {
+        foreach (TaskId task in plan.Cancelled.Select(static number => new TaskId(number))
+            .Where(task => IsUnknown(task) || _revised.ContainsKey(task)))
+        {
+            if (IsUnknown(task))
+            {
+                Announce(context, task);
+            }
+
+            Withdraw(context, new TaskCancelled(task, Revision.Cancelled));
         }
 
-        return _open[task] = new Order();
+        foreach ((TaskId task, bool hasOtherTimes) in _revised.Where(revised => _open.ContainsKey(revised.Key)))
+        {
+            AwaitDeadline(context, task);
+            if (hasOtherTimes && plan[task].Spec is var spec)
+            {
+                context.Emit(new TaskAnnounced(task, spec.Name, spec.Release, spec.Due));
+            }
+        }
+
+        Reconsider(context, [.. _revised.Keys]);
+        _revised.Clear();
     }
 
     /// <summary>A load is with the first that takes it, until that one breaks down.</summary>
@@ -292,7 +345,9 @@ internal class PeerWorld(SwarmPlan plan) : Agent
                 var reason = new Reason(ReasonCode.InputNotDone, plan[next.Task].Spec.Name);
                 foreach (TaskId successor in plan.Successors[next.Task])
                 {
-                    ends.Enqueue(new TaskFailed(successor, reason));
+                    ends.Enqueue(plan.Cancelled.Contains(successor.Number)
+                        ? new TaskCancelled(successor, Revision.Cancelled)
+                        : new TaskFailed(successor, reason));
                 }
             }
         }

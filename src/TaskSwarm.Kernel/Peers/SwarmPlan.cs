@@ -60,6 +60,9 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     /// <summary>How often a peer that does not answer is called for one task.</summary>
     public virtual int MostRounds => 1;
 
+    /// <summary>The tasks that the scenario no longer wants, ascending.</summary>
+    public virtual IEnumerable<int> Cancelled => [];
+
     public PeerTask this[TaskId task] => tasks[task.Number];
 
     public int IndexOf(AgentId peer) => peer.Index - settings.Agents[0].Index;

@@ -284,6 +284,15 @@ public sealed partial class AgentCell
         _rare.Checkpoint = writer.ToArray();
     }
 
+    /// <summary>Writes the journal again, if there is one, after a fork has changed the agent's state.</summary>
+    internal void RenewJournal()
+    {
+        if (_rare?.Checkpoint is not null)
+        {
+            SaveCheckpoint(_rare.CheckpointAt);
+        }
+    }
+
     private void SaveCheckpoint(SimTime now)
     {
         var writer = new StateWriter();

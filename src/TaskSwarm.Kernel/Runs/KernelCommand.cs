@@ -83,7 +83,8 @@ internal readonly record struct PlannedCommand(AgentId Agent, SimTime At, Kernel
 internal sealed class FaultRevision(
     IReadOnlyList<Fault> old, IReadOnlyList<Fault> changed, SimTime from, SimTime now)
 {
-    public void Apply(RunCore run)
+    /// <summary>Changes a run of which so many agents have started; others draw their crashes when they do.</summary>
+    public void Apply(RunCore run, int started)
     {
         var left = Enumerable.Range(0, old.Count).ToList();
         var added = new List<Fault>();
@@ -118,7 +119,7 @@ internal sealed class FaultRevision(
             Begin(run, fault, next++);
         }
 
-        ReviseRates(run);
+        ReviseRates(run, started);
     }
 
     private static int Take(List<int> numbers, Predicate<int> match)
@@ -193,7 +194,7 @@ internal sealed class FaultRevision(
         }
     }
 
-    private void ReviseRates(RunCore run)
+    private void ReviseRates(RunCore run, int started)
     {
         HashSet<AgentId> before = Rated(old);
         HashSet<AgentId> after = Rated(changed);
@@ -202,7 +203,7 @@ internal sealed class FaultRevision(
             run.RemovePending(e => e.Payload is KernelCommand.RandomCrash && !after.Contains(e.Receiver));
         }
 
-        foreach (AgentCell cell in run.Cells)
+        foreach (AgentCell cell in run.Cells.Take(started))
         {
             if (after.Contains(cell.Id) && !before.Contains(cell.Id) && cell.Status == AgentStatus.Up)
             {

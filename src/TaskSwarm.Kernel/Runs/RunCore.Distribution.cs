@@ -112,7 +112,7 @@ public sealed partial class RunCore
             World.Table.SetHolder(leader, holder);
         }
 
-        RestoreBodies(state);
+        RestoreBodies(state, _cells);
         foreach (RegionCore region in _regions)
         {
             region.ExpectRemotely(state.ReadTime());

@@ -78,14 +78,14 @@ public sealed partial class RunCore
     /// ongoing fault is changed or ended now. Agents learn of added tasks and of another strategy by
     /// <see cref="Agent.OnScenarioChanged"/>. History is not undone: earlier crashes and awards remain.
     /// </summary>
-    /// <param name="changed">The changed scenario, with the same agents and the same seed.</param>
+    /// <param name="changed">The changed scenario, with the same seed, in which agents keep their numbers.</param>
     /// <param name="regions">Number of regions, at least 1.</param>
     /// <param name="at">When the change takes effect; faults between then and this window's end are applied at that
     /// end.</param>
     /// <exception cref="InvalidOperationException">The state cannot continue under the changed scenario; the message
     /// gives the reason.</exception>
     public RunCore Branch(Simulation changed, int regions, SimTime at) => changed.Seed == Simulation.Seed
-        ? new StateTransfer(this, new RunCore(regions, changed)).TakeOver(at)
+        ? new StateTransfer(this, new RunCore(regions, changed.After(Simulation, at))).TakeOver(at)
         : throw new InvalidOperationException("it changes the seed, which would change the past too");
 
     /// <summary>The result of a run up to a snapshot. Of a snapshot by another version, the agents' digests are missing
@@ -129,21 +129,21 @@ public sealed partial class RunCore
 
     internal void RestoreFrom(StateReader state, IReadOnlyList<IRunReader> readers)
     {
-        RestoreCounters(state);
+        List<AgentCell> cells = _cells[..RestoreCounters(state)];
         bool hasReadersLast = state.Former?.HasReadersLast == true;
         if (!hasReadersLast)
         {
             RestoreReaders(state, readers);
         }
 
-        foreach (AgentCell cell in _cells)
+        foreach (AgentCell cell in cells)
         {
             cell.Restore(state, Simulation.Seed);
             World.Table.SetDownSince(cell.Id.Index, cell.DownSince);
             World.Table.SetHolder(cell.Id, cell.Holder);
         }
 
-        RestoreBodies(state);
+        RestoreBodies(state, cells);
         RestorePending(state);
         if (hasReadersLast)
         {
@@ -154,11 +154,12 @@ public sealed partial class RunCore
         Progress.SetTasks(_ledger.Count, _ledger.Done);
     }
 
-    private void RestoreCounters(StateReader state)
+    /// <returns>The number of agents in the state.</returns>
+    private int RestoreCounters(StateReader state)
     {
         (int agents, _window, _environmentSequence, _supervisorSequence, WindowChain, _events, _traffic,
             IReadOnlyList<List<SimTime>> restarts) = state.Read<RunState>();
-        if (agents != _cells.Count || restarts.Count != _squadRestarts.Length)
+        if ((agents != _cells.Count && !state.AddsAgents) || restarts.Count != _squadRestarts.Length)
         {
             throw new InvalidOperationException(string.Create(
                 CultureInfo.InvariantCulture,
@@ -167,11 +168,12 @@ public sealed partial class RunCore
         }
 
         _squadRestarts = [.. restarts];
+        return agents;
     }
 
-    private void RestoreBodies(StateReader state)
+    private void RestoreBodies(StateReader state, List<AgentCell> cells)
     {
-        foreach (AgentCell cell in _cells)
+        foreach (AgentCell cell in cells)
         {
             if (state.Read<Body?>() is Body body)
             {

@@ -85,7 +85,12 @@ public sealed partial class RunCore
     /// <summary>The readers of a run, always in the same order.</summary>
     internal static IRunReader[] ReadersOf(Simulation simulation) =>
     [
-        new TaskLedger { HasRivalInitiators = simulation.PeerWorld is not null, Workers = simulation.Workers },
+        new TaskLedger
+        {
+            HasRivalInitiators = simulation.PeerWorld is not null,
+            Workers = simulation.Workers,
+            IsOfFork = simulation.Past.Count > 0,
+        },
         new FailureMetrics(), new NegotiationMetrics(), .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
         .. simulation.CreateAudits(),
     ];

@@ -94,6 +94,13 @@ public sealed record Simulation
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
     internal Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
 
+    /// <summary>Null if forks of the kind keep their agents and the tasks that these know.</summary>
+    internal IForkRules? Forks { get; init; }
+
+    /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
+    /// a cluster know the last scenario only.</summary>
+    internal IReadOnlyList<(SimTime Until, IForkRules Rules)> Past { get; init; } = [];
+
     /// <summary>Describes the fixed parts of the run's animation. Called only when somebody watches.</summary>
     public Func<Scene> Scene { get; init; } = static () => new Scene();
 
@@ -112,6 +119,27 @@ public sealed record Simulation
 
     /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
     internal Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
+
+    /// <summary>This simulation as a fork of another.</summary>
+    internal Simulation After(Simulation parent, SimTime at)
+    {
+        if (Forks is null || parent.Forks is null || at == SimTime.Zero)
+        {
+            return this;
+        }
+
+        (SimTime, IForkRules)[] past = [.. parent.Past, (at, parent.Forks)];
+        return this with
+        {
+            Past = past,
+            CreateReaders = () =>
+            {
+                IReadOnlyList<IRunReader> readers = CreateReaders();
+                Forks.Inform(readers, past);
+                return readers;
+            },
+        };
+    }
 }
 
 /// <summary>

@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Security.Cryptography;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -17,14 +19,24 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
 
     private bool IsOtherStrategy => After.Strategy != Before.Strategy;
 
+    private bool AddsAgents => branch.Cells.Count > parent.Cells.Count;
+
     /// <returns>The branch.</returns>
     public RunCore TakeOver(SimTime at)
     {
+        if (at == SimTime.Zero && parent.Window.Number == 0 && After.Forks is not null)
+        {
+            // Nothing has happened yet.
+            return new RunCore(After, branch.Regions.Count);
+        }
+
         RequireSameAgents();
         RequireSameTasks();
+        var fork = new ForkPoint(parent, at);
+        Revision? revision = After.Forks?.Compare(fork);
         try
         {
-            Transfer();
+            Transfer(isRevised: revision is not null);
         }
         catch (Exception e) when (e is not InvalidOperationException)
         {
@@ -32,15 +44,25 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
                 $"the state of the agents does not fit the changed scenario ({e.Message.ReplaceLineEndings(" ")})", e);
         }
 
-        if (IsOtherStrategy)
+        if (IsOtherStrategy || revision is not null)
         {
             branch.RemovePending(static e => e.Payload is IStrategyPart);
         }
 
-        var now = SimTime.Max(at, parent.Now);
+        SimTime now = fork.Now;
+        foreach (PeerAgent peer in branch.Cells.Select(static cell => cell.Agent).OfType<PeerAgent>())
+        {
+            peer.Revise(isRevised: revision is not null);
+        }
+
+        if (revision is not null)
+        {
+            Apply(revision, fork);
+        }
+
         if (!Before.Faults.SequenceEqual(After.Faults))
         {
-            new FaultRevision(Before.Faults, After.Faults, at, now).Apply(branch);
+            new FaultRevision(Before.Faults, After.Faults, at, now).Apply(branch, parent.Cells.Count);
         }
 
         foreach (IRunReader reader in branch.Readers)
@@ -52,12 +74,45 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         return branch;
     }
 
-    private void RequireSameAgents()
+    /// <summary>Messages that rest on the old scenario are lost, which all protocols survive.</summary>
+    private void Apply(Revision revision, ForkPoint fork)
     {
-        if (branch.Cells.Count != parent.Cells.Count)
+        if (branch.Cells.Where((_, i) => After.Agents[i].IsLeader).FirstOrDefault(c => c.Status != AgentStatus.Up)
+            is { } down)
         {
             throw new InvalidOperationException(
-                $"it has {branch.Cells.Count} agents instead of {parent.Cells.Count}; a fork keeps the same agents");
+                $"{down.Name} is down then, so nobody could plan anew; fork before its crash or after its return");
+        }
+
+        branch.RemovePending(e => e.Payload switch
+        {
+            AcceptProposal accept => revision.Tasks.Contains(accept.Task.Id.Number),
+            ContractNetInitiator.ExpiryTag expiry => revision.Tasks.Contains(expiry.Task.Number),
+            _ => false,
+        });
+        revision.Mark(branch);
+        foreach (AgentCell cell in branch.Cells)
+        {
+            (cell.Agent as PeerWorld)?.Revise(revision.Tasks.Select(task => fork.Find(task)!));
+            cell.RenewJournal();
+        }
+
+        foreach (AgentCell added in branch.Cells.Skip(parent.Cells.Count))
+        {
+            branch.Tell(added.Id, fork.Now, KernelCommand.Start.Instance);
+        }
+    }
+
+    private void RequireSameAgents()
+    {
+        string remedy = After.Forks?.Lists.Agents is not string list ? "a fork keeps the same agents"
+            : AddsAgents && After.PeerWorld is not null ? "peers know each other from the start, so none can be added"
+            : $"a fork adds agents with {list}[]=value and removes them with retired[]=name";
+        if (branch.Cells.Count < parent.Cells.Count
+            || (AddsAgents && After is not { Forks: not null, PeerWorld: null }))
+        {
+            throw new InvalidOperationException(
+                $"it has {branch.Cells.Count} agents instead of {parent.Cells.Count}; {remedy}");
         }
 
         for (int i = 0; i < parent.Cells.Count; i++)
@@ -65,8 +120,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             if (branch.Cells[i].Name != parent.Cells[i].Name
                 || branch.Cells[i].Agent.GetType() != parent.Cells[i].Agent.GetType())
             {
-                throw new InvalidOperationException(
-                    $"it replaces the agent {parent.Cells[i].Name}; a fork keeps the same agents");
+                throw new InvalidOperationException($"it replaces the agent {parent.Cells[i].Name}; {remedy}");
             }
         }
     }
@@ -92,19 +146,19 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     }
 
     /// <summary>Copies the state of agents, network and readers. What belongs to the strategy starts anew if there is
-    /// another one.</summary>
-    private void Transfer()
+    /// another one. After a revision, what agents derive from the scenario may differ.</summary>
+    private void Transfer(bool isRevised)
     {
         (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(parent.Readers, branch.Readers)];
         IRunReader[] changed = [.. readers.Select(static r => r.New)];
         (byte[] before, bool isRead) = Copy([.. readers.Select(static r => r.Old)], changed);
-        if (!isRead || !HashOf(StateOf(branch, changed)).AsSpan().SequenceEqual(before))
+        if (!isRead || !(isRevised || HashOf(StateOf(branch, changed)).AsSpan().SequenceEqual(before)))
         {
             throw new InvalidOperationException(
                 "it changes the structure of the agents' state, not only their future behaviour");
         }
 
-        for (int i = 0; IsOtherStrategy && i < parent.Cells.Count; i++)
+        for (int i = 0; IsOtherStrategy && !isRevised && i < parent.Cells.Count; i++)
         {
             branch.Cells[i].TranslateCheckpoint(parent.Cells[i]);
         }
@@ -115,7 +169,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     {
         ReadOnlySequence<byte> state = StateOf(parent, own);
         var reader = StateReader.Of(state);
-        reader.LeavesOutStrategy = IsOtherStrategy;
+        (reader.LeavesOutStrategy, reader.AddsAgents) = (IsOtherStrategy, AddsAgents);
         branch.RestoreFrom(reader, changed);
         return (HashOf(state), reader.AtEnd);
     }
@@ -125,6 +179,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         var writer = new StateWriter
         {
             LeavesOutStrategy = IsOtherStrategy,
+            AddsAgents = AddsAgents,
             PieceBytes = StateWriter.UsualPieceBytes,
         };
         run.CaptureWith(readers, writer);

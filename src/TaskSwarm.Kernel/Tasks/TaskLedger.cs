@@ -55,6 +55,10 @@ public sealed class TaskLedger : IRunMonitor
     [Transient]
     internal int Workers { get; init; }
 
+    /// <summary>Whether an open task may be announced again with other times.</summary>
+    [Transient]
+    internal bool IsOfFork { get; init; }
+
     /// <summary>A task's record, or null.</summary>
     public TaskRecord? Find(TaskId task) => _tasks.GetValueOrDefault(task.Number);
 
@@ -141,6 +145,12 @@ public sealed class TaskLedger : IRunMonitor
 
     private void Announce(in EventRecord record, TaskAnnounced announced, TaskRecord? known)
     {
+        if (IsOfFork && known is { IsFinal: false } && (known.Release, known.Due) != (announced.Release, announced.Due))
+        {
+            (known.Release, known.Due) = (announced.Release, announced.Due);
+            return;
+        }
+
         if (known is not null)
         {
             Add(record, announced.Task.ToString(), "announced a second time");
@@ -227,10 +237,10 @@ public sealed class TaskRecord
     public string Name { get; }
 
     /// <summary>Release time.</summary>
-    public SimTime Release { get; }
+    public SimTime Release { get; internal set; }
 
     /// <summary>Due date.</summary>
-    public SimTime Due { get; }
+    public SimTime Due { get; internal set; }
 
     /// <summary>When it was first announced; <see cref="SimTime.Never"/> if the run ended before.</summary>
     public SimTime AnnouncedAt { get; }

@@ -96,7 +96,7 @@ public readonly record struct Demand(double Compute, double Storage, double Netw
 /// <summary>A state transition of a task. Attempts are numbered from 1, one for each award.</summary>
 public abstract record TaskEvent(TaskId Task) : DomainEvent;
 
-/// <summary>A task was announced for the first time.</summary>
+/// <summary>A task was announced for the first time, or a fork has changed its times.</summary>
 /// <param name="Task">The task.</param>
 /// <param name="TaskName">Its name.</param>
 /// <param name="Release">Release time.</param>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
@@ -22,6 +23,9 @@ public sealed record ScenarioOverrides
     /// <summary>When a fork begins: faults that it adds or changes must not be over by then. Null for no such check.
     /// </summary>
     public SimTime? ForkedAt { get; init; }
+
+    /// <summary>For a fork, the lists whose items keep their places; see <see cref="ForkEdits"/>.</summary>
+    internal ForkLists? Lists { get; init; }
 
     /// <summary>Whether the changes come from someone who may not read this machine's files, such as a page. They can
     /// then name only files that the scenario has without them.</summary>
@@ -60,10 +64,16 @@ internal static partial class OverrideApplier
     /// <summary>The tree with all overrides applied. Reports overrides that do not fit the tree.</summary>
     public static SourceNode Apply(SourceNode root, ScenarioOverrides overrides, Problems problems)
     {
+        SourceNode before = root;
         foreach (string assignment in overrides.Set)
         {
             root = ApplySet(overrides.IsFork ? CountItems(root, assignment) : root, assignment, problems);
         }
+        if (overrides.Lists is { } lists && (before, root) is (MapNode old, MapNode changed))
+        {
+            root = ForkEdits.KeepNumbers(old, changed, lists);
+        }
+
         root = ApplyOption(root, "--seed", "seed", overrides.Seed, problems);
         root = ApplyOption(root, "--duration", "duration", overrides.Duration, problems);
         return ApplyOption(root, "--strategy", "allocation.strategy", overrides.Strategy, problems);

@@ -55,7 +55,8 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
-        var plan = CrewPlan.Of(scenario, whole);
+        CrewPlan plan = CrewPlan.Of(scenario, whole)
+            .Without(scenario, ("tasks", scenario.Sections.Cancelled), ("agents", scenario.Sections.Retired));
         return plan with
         {
             KnownFrom = [.. _tasks.Select(t => t.Known is { } known ? _opening + known : SimTime.Zero)],
@@ -63,6 +64,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
             AgentTypes = _types,
+            WrittenCost = Written,
             SkillNames = _skills.Names,
         };
     }

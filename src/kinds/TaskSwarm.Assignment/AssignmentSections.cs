@@ -12,7 +12,11 @@ internal sealed record AssignmentSections(
     [Field("whether the numbers under cost are costs (min) or profits (max)", Default = "min")] Sense Sense,
     [Field("agents that can do tasks", MinItems = 1, MaxItems = 10_000)] IReadOnlyList<AgentDeclaration> Agents,
     [Field("tasks to assign", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<TaskDeclaration> Tasks,
-    [Field("the best known cost, profit, worth or makespan in seconds, for comparison", Above = 0)] double? BestKnown);
+    [Field("the best known cost, profit, worth or makespan in seconds, for comparison", Above = 0)] double? BestKnown,
+    [Field("names of tasks that are no longer wanted", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Cancelled,
+    [Field("names of agents that take no further work", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Retired);
 
 /// <summary>An entry of <c>agents</c>.</summary>
 [Section("an agent")]

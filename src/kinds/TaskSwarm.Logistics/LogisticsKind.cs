@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Scenarios;
 
@@ -134,6 +135,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         {
             Fleet = found.Fleet,
             Requests = found.Requests,
+            Cancelled = ForkEdits.Find(
+                scenario, scenario.Sections.Cancelled, found.Requests.Select(r => r.Name), "a request"),
+            Retired = ForkEdits.Find(scenario, scenario.Sections.Retired, found.Fleet.Select(v => v.Name), "a vehicle"),
             Strategy = settings.Strategy.Name,
             ContractNet = settings.ContractNet with { RetryAfter = settings.ContractNet.ReplyWithin * 10 },
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
@@ -178,6 +182,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 var fleet = new FleetAudit(plan, simulation.Faults);
                 return [new OrderAudit(plan, units), fleet, new UnservedOrders(plan, units)];
             },
+            Forks = new FleetForks(plan, scenario.Sections),
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
     }

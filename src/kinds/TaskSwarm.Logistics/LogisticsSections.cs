@@ -31,7 +31,11 @@ internal sealed record LogisticsSections(
     [Field("number of consecutive days on which vehicles work their shift", Min = 1, Max = 366, Default = 1)] int Days,
     [Field("false: a request that cannot be served in its window stays unserved", Default = true)] bool LateService,
     [Field("picture or GeoJSON shown below the map of a run; does not affect results")]
-    BackgroundSection? Background)
+    BackgroundSection? Background,
+    [Field("names of requests that are no longer wanted", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Cancelled,
+    [Field("names of vehicles that take no further work", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Retired)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

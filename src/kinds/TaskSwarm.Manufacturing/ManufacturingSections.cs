@@ -28,7 +28,11 @@ internal sealed record ManufacturingSections(
     IReadOnlyList<ConditionModel> Condition,
     [Field("share of operations that fail their check and are done again", Max = "90%", Default = "0%")] double Rework,
     [Field("share of operations that spoil the part and end its job", Max = "90%", Default = "0%")] double Scrap,
-    [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown);
+    [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown,
+    [Field("names of jobs or orders that are no longer wanted", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Cancelled,
+    [Field("names of machines that take no further work", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Retired);
 
 /// <summary>An entry of <c>machines</c>: a group of identical machines.</summary>
 [Section("a group of machines")]

@@ -47,7 +47,9 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
             Travel = _declared.Setups.Count > 0 ? setups.Micros : null,
         };
-        CrewPlan plan = Machines.ApplyRules(CrewPlan.Of(scenario, whole));
+        CrewPlan plan = Machines.ApplyRules(CrewPlan.Of(scenario, whole))
+            .Without(scenario, ("jobs", _declared.Cancelled), ("machines", _declared.Retired));
+        double[] speeds = Machines.Speeds;
         return plan with
         {
             ContractNet = plan.ContractNet with
@@ -62,6 +64,8 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
                 : [.. _jobs.SelectMany(job => job.Routing.Operations).Select(o => o.Pause ?? shifts.Pause)],
             AgentTypes = times.Types,
             AreInputsData = false,
+            RatesOf = machine => speeds[machine],
+            IsDrawn = task => steps[task].Job.Name != steps[task].Job.Product,
         };
     }
 

@@ -46,9 +46,13 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
         return CanAllBeDone(whole, [.. Enumerable.Range(0, units.Count).DistinctBy(u => types[u])])
-            ? CrewPlan.Of(scenario, whole) with
+            ? CrewPlan.Of(scenario, whole)
+                .Without(scenario, ("tasks", scenario.Sections.Cancelled), ("units", scenario.Sections.Retired)) with
             {
                 AgentTypes = types,
+                SkillNames = _skills.Names,
+                RatesOf = u => (units[u].Group.Speed, units[u].Group.Price, units[u].Group.Storage),
+                IsDrawn = t => Jobs.Count > 0 && t >= _first && t < Jobs[^1].FirstTask + Jobs[^1].Tasks,
                 Added = scenario.Sections.Tasks.Count - _first,
                 KnownFrom = [.. _tasks.Select(t => t.Known)],
                 SharesLinks = scenario.Sections.SharedLinks,

@@ -13,7 +13,11 @@ internal sealed record WorkflowSections(
     [Field("the task graph", Default = "[]")] IReadOnlyList<WorkDeclaration> Tasks,
     [Field("task graphs that arrive while others run")] JobsSection? Jobs,
     [Field("tasks that take longer than expected")] StragglerModel? Stragglers,
-    [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown);
+    [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown,
+    [Field("names of tasks or jobs that are no longer wanted", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Cancelled,
+    [Field("names of units that take no further work", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<Located<string>> Retired);
 
 /// <summary>An entry of <c>units</c>: a group of identical processing units.</summary>
 [Section("a group of units")]

@@ -35,6 +35,18 @@ internal sealed class Rounds(
             return awards.GiveUp(context, open, reason);
         }
 
+        AgentId holder = open.Holder;
+        Reopen(context, open, reason);
+
+        // Agents that keep returning a task must not keep the initiator busy.
+        bool waits = patience.IsKept(open) && holder != AgentId.None;
+        Outcome? outcome = Announce(context, open, waits);
+        return waits ? patience.PutOff(context, open, reason) : outcome;
+    }
+
+    /// <summary>Ends the call or the award of a task, before it is announced again.</summary>
+    public void Reopen(AgentContext context, OpenTask open, Reason reason)
+    {
         if (open.Calling)
         {
             open.RejectBids(context);
@@ -45,11 +57,6 @@ internal sealed class Rounds(
         tasks.SetState(open, TaskState.Announced);
         context.Emit(new TaskReannounced(open.Task.Id, reason));
         open.Task = host.Revise(context, open.Task, holder, reason);
-
-        // Agents that keep returning a task must not keep the initiator busy.
-        bool waits = patience.IsKept(open) && holder != AgentId.None;
-        Outcome? outcome = Announce(context, open, waits);
-        return waits ? patience.PutOff(context, open, reason) : outcome;
     }
 
     public Outcome? Call(AgentContext context, OpenTask open)

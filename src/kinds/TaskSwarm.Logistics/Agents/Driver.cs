@@ -51,6 +51,8 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
     /// <summary>Whether the vehicle is in its depot, or where its last tour has ended.</summary>
     public bool IsBack => IsInDepot || _isAtEnd;
 
+    public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
+
     private Route Route => bidder.Route;
 
     private IEnumerable<Stop> StopsOfTour => Route.Stops.TakeWhile(s => s.Kind != StopKind.Reload);
@@ -176,24 +178,31 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
 
     public void ChangeSpeed(AgentContext context)
     {
+        Become(context, Route.Vehicle);
+        GiveUpWhatIsLate(context);
+    }
+
+    /// <summary>Takes on a vehicle's limits, and the speed that the plan and the faults give it now.</summary>
+    public void Become(AgentContext context, VehicleSpec vehicle)
+    {
         AdvanceTo(context.Now.Micros);
         long pace = (long)Math.Ceiling(_spec.PaceNanos / context.SpeedFactor);
-        (double before, double factor) = (Route.Vehicle.TimeFactor, _spec.TimeFactor / context.SpeedFactor);
-        Route.Retime(Route.Vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
+        (VehicleSpec before, double factor) = (Route.Vehicle, _spec.TimeFactor / context.SpeedFactor);
+        Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
         bidder.NextVersion();
-        if (_odometer.IsMoving)
+        bool isByPace = factor == before.TimeFactor && CanTurnBefore(_odometer.Leg.To);
+        double slowdown = isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
+        if (_odometer.IsMoving && (slowdown != 1 || ReferenceEquals(vehicle, before)))
         {
-            SplitLeg(context, _odometer.RestAt(context.Now.Micros, factor / before));
+            SplitLeg(context, _odometer.RestAt(context.Now.Micros, slowdown));
         }
-
-        GiveUpWhatIsLate(context);
     }
 
     /// <summary>Forgets the timers, which a crash has lost, and completes a pickup in progress.</summary>
     public void Interrupt(AgentContext context)
     {
         (_wakeAt, _confirmBy) = (null, null);
-        if (_mode == Mode.Serving && TakesLoadAt(Current!.Value))
+        if (_mode == Mode.Serving && RouteSteps.TakesLoadAt(Current!.Value))
         {
             EndService(context);
         }
@@ -224,8 +233,6 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
 
     public void SendStatus(AgentContext context) =>
         context.Send(FleetDirectory.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
-
-    private static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
 
     /// <summary>A matrix has no times from the middle of a road.</summary>
     private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
@@ -406,7 +413,7 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
             cargo.Start(context, stop.Request.Id);
         }
 
-        if (TakesLoadAt(stop))
+        if (RouteSteps.TakesLoadAt(stop))
         {
             cargo.Aboard.Add(stop.Request.Id);
             SendStatus(context);
@@ -436,7 +443,7 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         context.Emit(new StopServed(
             asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began),
             Math.Max(0, _began - site?.Window.Due ?? 0)));
-        if (!TakesLoadAt(stop))
+        if (!RouteSteps.TakesLoadAt(stop))
         {
             cargo.Deliver(context, asked.Id);
         }

@@ -5,7 +5,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// route. Then <see cref="RouteSession"/>s improve the routes: a long one before the day, a short one after each change
 /// during the day. Only awards are binding: the result of a session takes effect when it has been awarded.
 /// </summary>
-internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
+internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
 {
     private readonly FleetPlan _plan;
     private readonly FleetState _fleet;
@@ -49,29 +49,10 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     /// </summary>
     private bool AwaitsSession => _session.IsOpen && _plan is { Router: null, ContractNet.KeepsPossibleTasks: false };
 
-    public override bool IsOutdated => _planned != _plan.Requests.Count || _strategy != _plan.Strategy;
-
     public override void OnStart(AgentContext context)
     {
         base.OnStart(context);
         AnnounceFrom(context, 0);
-        Settle(context);
-    }
-
-    public override void OnScenarioChanged(AgentContext context)
-    {
-        if (_strategy != _plan.Strategy)
-        {
-            _session.GoOnAfter(_fleet.LastRound);
-            Note(AllocationChange.NewTasks);
-            if (_plan.Router is null)
-            {
-                CallForWaiting(context);
-            }
-        }
-
-        AnnounceFrom(context, _planned);
-        (_planned, _strategy) = (_plan.Requests.Count, _plan.Strategy);
         Settle(context);
     }
 
@@ -87,7 +68,14 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         foreach (TransportRequest request in InOrder(_plan, _plan.Requests.Skip(first)))
         {
-            Announce(context, FleetPlan.TaskOf(request));
+            if (_plan.Cancelled.Contains(request.Id))
+            {
+                ContractNet.Withdraw(context, FleetPlan.TaskOf(request));
+            }
+            else
+            {
+                Announce(context, FleetPlan.TaskOf(request));
+            }
         }
     }
 
@@ -265,7 +253,7 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         VehicleSpec spec = _plan.Fleet[vehicle];
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
         Insertion at = route.BestInsertion(request);
-        if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || !at.IsFeasible)
+        if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || _plan.Retired.Contains(vehicle) || !at.IsFeasible)
         {
             return null;
         }
@@ -315,7 +303,8 @@ internal sealed class FleetDispatcher : Dispatcher, IInitiatorHost
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
         _replacing.Remove(task.Id.Number);
-        if (AwaitsSession || (lastHolder != AgentId.None && !_callsTogether && ContractNet.IsCalling))
+        bool isReturned = lastHolder != AgentId.None || _revised.ContainsKey(task.Id.Number);
+        if (AwaitsSession || (isReturned && !_callsTogether && ContractNet.IsCalling))
         {
             _returned.Add(task.Id.Number);
         }

@@ -12,6 +12,12 @@ internal sealed record FleetPlan
     /// <summary>The requests; the index is the request's and the task's number.</summary>
     public required IReadOnlyList<TransportRequest> Requests { get; init; }
 
+    /// <summary>The requests that are no longer wanted, ascending. They keep their numbers.</summary>
+    public IReadOnlySet<int> Cancelled { get; init; } = new SortedSet<int>();
+
+    /// <summary>The vehicles that only deliver what they have aboard. They keep their numbers.</summary>
+    public IReadOnlySet<int> Retired { get; init; } = new SortedSet<int>();
+
     public required ContractNetOptions ContractNet { get; init; }
 
     /// <summary>The name of the allocation strategy.</summary>

@@ -80,6 +80,8 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         ? log with { Stops = log.Stops - 1 }
         : Start.Duty;
 
+    public static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
+
     public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;
 
     private static LoadVector CollectedAt(Stop stop) =>

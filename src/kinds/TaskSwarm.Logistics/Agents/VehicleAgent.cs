@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Forks;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
@@ -21,6 +23,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
     private readonly RouteBids _bids;
     private readonly Driver _driver;
     private readonly Recovery _recovery;
+    private readonly bool _isRetired;
 
     /// <summary>Time of the last reaction. After a crash the vehicle stands where it was then.</summary>
     private long _lastFix;
@@ -35,9 +38,15 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
         _bids = new RouteBids(_spec, _bidder, plan.Skills);
         _driver = new Driver(plan, index, _bidder, _cargo);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
+        Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
+        _isRetired = plan.Retired.Contains(index);
     }
 
     public override bool KeepsJournal => true;
+
+    public override bool IsOutdated => Refit.IsDue;
+
+    public RouteRefit Refit { get; }
 
     public ContractNetParticipant Participant => _participant;
 
@@ -94,6 +103,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
         GoOn(context);
     }
 
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        Refit.Apply(context);
+        GoOn(context);
+    }
+
     public override void OnRestart(AgentContext context, bool restored)
     {
         _bidder.AbandonRound();
@@ -125,6 +140,11 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
+        if (_isRetired)
+        {
+            return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
+        }
+
         if (IsClosed(context.Now.Micros) || _bidder.OpenRound != 0)
         {
             return BidDecision.Refuse("busy", new UnmetConstraint(
@@ -157,7 +177,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
             return true; // Agreed in a re-auction: the award only confirms it.
         }
 
-        if (_bidder.OpenRound != 0 || _recovery.AwaitsClearance)
+        if (_bidder.OpenRound != 0 || _recovery.AwaitsClearance || _isRetired)
         {
             return false;
         }
@@ -230,8 +250,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
         }
     }
 
-    /// <summary>Whether the vehicle refuses negotiations: it is broken down or about to leave with its route.</summary>
-    private bool IsClosed(long now) => _recovery.AwaitsClearance
+    /// <summary>Whether the vehicle refuses negotiations: it is broken down, retired or about to leave.</summary>
+    private bool IsClosed(long now) => _recovery.AwaitsClearance || _isRetired
         || (_driver.IsIdle && _bidder.Route.Count > 0 && _driver.Steps.DepartureAt(now) - now < ClosingMicros);
 
     /// <summary>Central planning also excludes a vehicle that is about to finish its current stop; after reporting its

@@ -9,6 +9,8 @@ internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : Swarm
 
     public override bool AreLoads => true;
 
+    public override IEnumerable<int> Cancelled => fleet.Cancelled;
+
     /// <summary>Seconds matter little, and an award without the best bid costs the fleet time for the whole day.
     /// </summary>
     public override int MostRounds => 4;

@@ -6,7 +6,7 @@ namespace TaskSwarm.Logistics.Reauction;
 /// The dispatcher's state in a re-auction: the requests, their holders, the cost of each vehicle's plan, and the valid
 /// bids. A bid is valid while the version of the bidder's plan is unchanged.
 /// </summary>
-internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
+internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet) : IRestorable
 {
     /// <summary>Holder of an unassigned request.</summary>
     public const int Nobody = -1;
@@ -175,6 +175,9 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet)
             _hasIdleBidder[_firstTwin[v]] = false;
         }
     }
+
+    /// <summary>A fork may have changed vehicles.</summary>
+    void IRestorable.OnRestored() => FirstTwins(fleet).CopyTo(_firstTwin, 0);
 
     private int SeatOf(int vehicle) =>
         _members.Length == _cost.Length ? vehicle : Array.BinarySearch(_members, vehicle);

@@ -119,6 +119,13 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         }
     }
 
+    /// <summary>Forgets all plans of a session that will not go on.</summary>
+    public void LeaveSession()
+    {
+        AbandonRound();
+        _best = null;
+    }
+
     /// <summary>True if the vehicle has a request, or gets it back if the open round is undone.</summary>
     public bool Has(int request) =>
         Route.IndexOf(request) >= 0 || (_undo is not null && Array.Exists(_undo.Stops, s => s.Request.Id == request));

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Logistics.Forks;
 
 namespace TaskSwarm.Logistics.Runs;
 
@@ -44,6 +45,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     [Transient]
     public required Func<RouteReader> NewRoutes { get; init; }
 
+    /// <summary>For a fork, the earlier plans, oldest first.</summary>
+    [Transient]
+    public IReadOnlyList<(SimTime Until, FleetPlan Plan)> Past { get; set; } = [];
+
     public IReadOnlyList<string> Advice => _missedRounds == 0 ? [] :
     [
         Invariant($"The day began after {plan.Reauction.Rounds - _missedRounds:N0} of {plan.Reauction.Rounds:N0} ")
@@ -51,6 +56,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         + Invariant($"longer a round takes; \"planning: {Math.Ceiling(PlanningForAllRounds() / 60e6)}min\" ")
         + "would be enough for all.",
     ];
+
+    public VehicleLog LogOf(int vehicle) => _logs[vehicle];
 
     public void OnEvent(in EventRecord record)
     {
@@ -112,7 +119,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("distance.km", kilometres);
         metrics.Set("vehicles.used", used);
         metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
-        metrics.Set("requests.total", plan.Requests.Count);
+        metrics.Set("requests.total", plan.Requests.Count - plan.Cancelled.Count);
         metrics.Set("requests.served", _delivered.Count);
 
         // The dispatcher counts only what is reported to it before the run ends.
@@ -128,11 +135,12 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("vehicles.standing.hours", _logs.Sum(l => l.StoodMicros) / 3.6e9);
         _lateness.Report(metrics, "stops.lateness.seconds");
         metrics.Set("load.utilisation", kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
-        metrics.Set("cost.total", _logs.Sum(l => l.Cost) / 1e9);
-        if (plan.Fleet.Any(v => v.Duty is { CostPerSecond: > 0 }))
+        var prices = new FleetPrices(plan, Past);
+        metrics.Set("cost.total", _logs.Select(prices.CostOf).Sum() / 1e9);
+        if (prices.HasWages)
         {
             metrics.Set("vehicles.working.hours", _logs.Sum(l => l.WorkedMicros) / 3.6e9);
-            metrics.Set("cost.wages", _logs.Sum(l => l.Wages) / 1e9);
+            metrics.Set("cost.wages", _logs.Select(prices.WagesOf).Sum() / 1e9);
         }
 
         metrics.Set("reauction.rounds", _rounds);
@@ -152,9 +160,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("requests.passed.on", _transfers);
         metrics.Set("breakdowns.loads.stranded", _strandedLoads);
         metrics.Set("breakdowns.loads.kept", _broughtOn);
-        foreach (VehicleLog log in used <= MostVehicles ? _logs.Where(l => l.Tours.Count > 0) : [])
+        foreach ((int v, VehicleLog log) in _logs.Index().Where(l => used <= MostVehicles && l.Item.Tours.Count > 0))
         {
-            log.Report(metrics);
+            log.Report(metrics, prices.CostOf(log, v));
         }
 
         if (best is not null)
@@ -171,7 +179,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         return $"{{\"instance\": \"{name}\", \"routes\": [{string.Join(',', routes)}\n]}}\n";
     }
 
-    public IRouteReader NewRouteReader() => NewRoutes();
+    public IRouteReader NewRouteReader() => Past.Count == 0 ? NewRoutes() : new RepricedRoutes(
+        NewRoutes(), new LogisticsReader(plan, name, best) { NewRoutes = NewRoutes }, plan,
+        new FleetPrices(plan, Past));
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         new LogisticsPicture(plan.Fleet, _logs, _failures).Draw(name);
@@ -211,6 +221,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 /// <summary>One tour of a vehicle, as driven.</summary>
 internal sealed class Tour
 {
+    public SimTime Began { get; init; }
+
     /// <summary>The nodes served, in order.</summary>
     public List<int> Nodes { get; } = [];
 
@@ -226,6 +238,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private const string LateService = "late service";
     private const string Standing = "standing";
 
+    /// <summary>The length of each span of driving, millimetres; null in runs of older versions.</summary>
+    private List<long>? _legs;
     private SimTime _busyUntil;
     private SimTime _brokeDown;
     private long _drivingMicros;
@@ -243,10 +257,12 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Time on tour, microseconds.</summary>
     public long WorkedMicros { get; private set; }
 
-    public double Wages => vehicle.Duty?.CostOf(WorkedMicros) ?? 0;
+    public SimTime BusyUntil => _busyUntil;
 
-    /// <summary>Total cost: of distance and time, and the fixed cost of every tour.</summary>
-    public double Cost => vehicle.CostOf(Tours.Count, Millimetres, WorkedMicros, _drivingMicros);
+    /// <summary>Number of stops; loading in its own depot is none.</summary>
+    public int Served => Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup));
+
+    public VehicleUse Use => new(Tours.Count, Millimetres, WorkedMicros, _drivingMicros);
 
     /// <summary>Highest utilisation of the capacity, thousandths.</summary>
     public int FullestPermille { get; private set; }
@@ -255,26 +271,38 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public long StoodMicros { get; private set; }
 
     /// <summary>Reports the vehicle's own metrics. Its hours are those from leaving the depot to the return.</summary>
-    public void Report(MetricSet metrics)
+    public void Report(MetricSet metrics, double cost)
     {
-        metrics.Set($"vehicle.{vehicle.Name}.stops", Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup)));
+        metrics.Set($"vehicle.{vehicle.Name}.stops", Served);
         metrics.Set($"vehicle.{vehicle.Name}.distance.km", Millimetres / 1e6);
         metrics.Set($"vehicle.{vehicle.Name}.hours", Spans.Sum(s => s.To - s.From) / 3600);
         metrics.Set($"vehicle.{vehicle.Name}.load.share", FullestPermille / 1e3);
-        metrics.Set($"vehicle.{vehicle.Name}.cost", Cost / 1e9);
+        metrics.Set($"vehicle.{vehicle.Name}.cost", cost / 1e9);
+    }
+
+    /// <summary>The use before an instant; a leg that lasts beyond it counts in proportion.</summary>
+    public VehicleUse UseUntil(SimTime at)
+    {
+        double Before((double From, double To, string) span) => Math.Max(0, Math.Min(span.To, at.Seconds) - span.From);
+        (double From, double To, string)[] legs = [.. Spans.Where(s => s.What == Driving)];
+        double way = legs.Zip(_legs ?? [], (leg, mm) => mm * Before(leg) / Math.Max(1e-6, leg.To - leg.From)).Sum();
+        return new(
+            Tours.Count(t => t.Began < at), (long)Math.Round(way), (long)Math.Round(Spans.Sum(Before) * 1e6),
+            (long)Math.Round(legs.Sum(Before) * 1e6));
     }
 
     public void BreakDown(SimTime at) => _brokeDown = at;
 
     public void BeginTour(SimTime at)
     {
-        Tours.Add(new Tour { Way = { vehicle.Depot } });
+        Tours.Add(new Tour { Began = at, Way = { vehicle.Depot } });
         _busyUntil = at;
     }
 
     public void Add(LegDriven leg, SimTime ended)
     {
         Millimetres += leg.Millimetres;
+        (_legs ??= []).Add(leg.Millimetres);
         FullestPermille = Math.Max(FullestPermille, leg.LoadPermille);
 
         // The leg of a breakdown is recorded after the repair.

@@ -21,6 +21,18 @@ internal sealed class RoadTimes(
     public IReadOnlyList<Waypoint> Chargers { get; } =
         [.. chargers.Select(at => new Waypoint(at, rows.GetValueOrDefault(at, -1)))];
 
+    private TravelPeriod[] Periods => periods;
+
+    private ScaledMatrix? Distances => distances;
+
+    /// <summary>Whether two models, or the lack of one, give the same trips between the places of both.</summary>
+    public static bool AreSame(ITravelModel? one, ITravelModel? other) => (one, other) is (RoadTimes a, RoadTimes b)
+        ? a.Chargers.SequenceEqual(b.Chargers) && ScaledMatrix.AreSame(a.Distances, b.Distances)
+            && a.Periods.Select(p => (p.From, p.Factor)).SequenceEqual(b.Periods.Select(p => (p.From, p.Factor)))
+            && a.Periods.Zip(b.Periods, (p, q) => (One: p.Durations, Other: q.Durations)).Distinct()
+                .All(pair => ScaledMatrix.AreSame(pair.One, pair.Other))
+        : one == other;
+
     public Waypoint Locate(Vec3 place) => new(place, rows.TryGetValue(place, out int row) ? row : -1);
 
     public Trip Between(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long departure)
@@ -86,6 +98,13 @@ internal sealed class ScaledMatrix(float[][] values, double unit)
 {
     /// <summary>Routers write such numbers where no road leads.</summary>
     private const double Endless = 1e9;
+
+    private float[][] Values => values;
+
+    private double Unit => unit;
+
+    public static bool AreSame(ScaledMatrix? a, ScaledMatrix? b) => a?.Unit == b?.Unit
+        && (a is null || a.Values.Zip(b!.Values).All(rows => rows.First.AsSpan().SequenceEqual(rows.Second)));
 
     /// <summary>Tenths of a second or metre; null where no road leads.</summary>
     public long? Tenths(int from, int to) =>

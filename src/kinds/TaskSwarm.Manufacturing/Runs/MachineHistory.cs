@@ -80,7 +80,7 @@ internal readonly record struct MachineSpan(int Machine, MachineState State, Sim
 }
 
 /// <summary>Records what each machine did when.</summary>
-internal sealed class MachineHistory(CrewPlan plan)
+internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
 {
     // Limits the machines listed in the summary; the means include all.
     private const int MostListed = 20;
@@ -107,8 +107,9 @@ internal sealed class MachineHistory(CrewPlan plan)
         AllUntil(end).GroupBy(s => s.Machine).OrderBy(own => own.Key).SelectMany(MachineSpan.OneAtATime)
             .SelectMany(WithoutPauses);
 
-    private IEnumerable<MachineSpan> WithoutPauses(MachineSpan span) => plan.Pausing.ElementAtOrDefault(span.Task)
-        ? plan.Shifts!.Within(span.From, span.Until, plan.Opening)
+    private IEnumerable<MachineSpan> WithoutPauses(MachineSpan span) => periods().Within(span.From, span.Until)
+        .Any(part => part.Plan.Pausing.ElementAtOrDefault(span.Task))
+        ? periods().WithoutPauses(span.Task, span.From, span.Until)
             .Select(part => span with { From = part.From, Until = part.Until })
         : [span];
 
@@ -220,8 +221,7 @@ internal sealed class MachineHistory(CrewPlan plan)
     }
 
     /// <summary>The time within shifts from the opening to an instant.</summary>
-    public SimDuration OpenUntil(SimTime at) =>
-        plan.Shifts?.LengthUntil(at, plan.Opening) ?? SimTime.Max(at, plan.Opening) - plan.Opening;
+    public SimDuration OpenUntil(SimTime at) => periods().OpenUntil(at);
 
     private void Record(int machine, SimTime at, ConditionMeasured measured)
     {

@@ -12,7 +12,7 @@ namespace TaskSwarm.Manufacturing.Runs;
 internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs, double? best)
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
-    private readonly MachineHistory _machines = new(crew.Plan);
+    private readonly MachineHistory _machines = new(crew.Plan, () => crew.Periods);
     private SimTime _now;
     private int _reworked;
     private int _scrapped;
@@ -32,10 +32,16 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         var flow = new Distribution();
         (int late, long tardy, double weighted) = (0, 0, 0);
         Dictionary<int, SimTime> ends = crew.Ends();
-        int lastOperation = -1;
+        (int lastOperation, int wanted) = (-1, 0);
         foreach (ShopJob job in jobs)
         {
             lastOperation += job.Operations;
+            if (crew.Plan.Cancelled.Contains(lastOperation))
+            {
+                continue;
+            }
+
+            wanted++;
             bool isDone = ends.TryGetValue(lastOperation, out SimTime end);
             SimTime until = isDone ? end : metrics.At;
             long over = Math.Max(0, (until - job.Due).Micros);
@@ -47,7 +53,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
             }
         }
 
-        metrics.Set("jobs.total", jobs.Count);
+        metrics.Set("jobs.total", wanted);
         metrics.Set("jobs.done", flow.Count);
         flow.Report(metrics, "jobs.flow.seconds");
         metrics.Set("operations.reworked", _reworked);

@@ -73,6 +73,7 @@ internal static class JobMetrics
 {
     public static void Report(MetricSet metrics, IReadOnlyList<PlannedJob> jobs, CrewLog crew)
     {
+        jobs = [.. jobs.Where(job => !Enumerable.Range(job.FirstTask, job.Tasks).Any(crew.Plan.Cancelled.Contains))];
         if (jobs.Count == 0)
         {
             return;

@@ -1,0 +1,177 @@
+namespace TaskSwarm.Crews.Forks;
+
+/// <summary>The rules for forks of a crew.</summary>
+internal sealed class CrewForks(CrewPlan plan) : IForkRules
+{
+    public ForkLists Lists => plan.Lists!;
+
+    private CrewPlan Plan => plan;
+
+    public Revision? Compare(ForkPoint fork) => new CrewRevision(
+        new CrewTasks(((CrewForks)fork.Parent.Simulation.Forks!).Plan), new CrewTasks(plan), fork).Make();
+
+    public void Inform(IReadOnlyList<IRunReader> readers, IReadOnlyList<(SimTime Until, IForkRules Rules)> past)
+    {
+        foreach (CrewMonitor monitor in readers.OfType<CrewMonitor>())
+        {
+            monitor.Log.Periods = new(plan, [.. past.Select(part => (part.Until, ((CrewForks)part.Rules).Plan))]);
+        }
+    }
+}
+
+/// <summary>
+/// Finds what a fork changes for a crew, and refuses what lies in the past. Queues depend on each other, and most
+/// strategies never reorder them, so after any change all tasks that have not begun are allocated anew.
+/// </summary>
+internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint fork)
+{
+    private readonly WorkerAgent[] _workers = WorkersOf(fork.Parent);
+
+    private CrewPlan Old => before.Plan;
+
+    private CrewPlan New => after.Plan;
+
+    /// <summary>The tasks of which a start is fixed, which the ledger may not know yet.</summary>
+    private HashSet<int> Starting => field ??=
+    [
+        .. _workers.Where((worker, a) => !worker.IsBroken && fork.Parent.Cells[a + 1].Status == AgentStatus.Up)
+            .SelectMany(worker => worker.Jobs).Where(job => job.HasStart).Select(job => job.Task),
+    ];
+
+    /// <summary>An agent of each type whose rates stay: if its times or costs differ, the task has changed.</summary>
+    private int[] Witnesses => field ??=
+    [
+        .. Enumerable.Range(0, _workers.Length).Where(HasSameRates).DistinctBy(a =>
+            Old.AgentTypes.Count > 0 && New.AgentTypes.Count > 0 ? (Old.AgentTypes[a], New.AgentTypes[a]) : (a, a)),
+    ];
+
+    public Revision? Make()
+    {
+        int[] announced = [.. Enumerable.Range(0, before.Count).Where(task => fork.Find(task) is not null)];
+        int changes = Enumerable.Range(0, _workers.Length).Count(CheckAgent) + announced.Count(CheckTask);
+        if (!CheckCalendar() && changes == 0 && New.Whole.Agents.Count == _workers.Length
+            && New.Cancelled.SetEquals(Old.Cancelled) && New.Retired.SetEquals(Old.Retired)
+            && ((Old.HasDefaultObjective && New.HasDefaultObjective) || Old.Whole.Objective == New.Whole.Objective))
+        {
+            return null;
+        }
+
+        SortedSet<int> open = [.. announced.Where(task => !HasBegun(task))];
+        return new Revision(open, branch =>
+        {
+            branch.RemovePending(e => e.Payload is Join join && open.Contains(join.Task));
+            (branch.Cells[0].Agent as DispatcherAgent)?.Revise(open);
+            foreach ((int a, WorkerAgent worker) in WorkersOf(branch).Take(_workers.Length).Index())
+            {
+                worker.Revise(open);
+                Rescale(a, worker);
+            }
+        });
+    }
+
+    private static WorkerAgent[] WorkersOf(RunCore run) =>
+        [.. run.Cells.Select(Revision.WorkerOf).OfType<WorkerAgent>()];
+
+    private bool HasBegun(int task) => fork.Find(task)!.State >= TaskState.Started || Starting.Contains(task);
+
+    private bool HasSameRates(int agent) => Old.RatesOf(agent).Equals(New.RatesOf(agent));
+
+    /// <summary>By their names, since the bits follow the order in which a scenario mentions them.</summary>
+    private bool AreSame(ulong old, ulong skills) => Old.SkillsOf(old).ToHashSet().SetEquals(New.SkillsOf(skills));
+
+    /// <summary>What is left of running work goes on at the new speed, in the new shifts.</summary>
+    private void Rescale(int agent, WorkerAgent worker)
+    {
+        foreach (Job job in worker.Jobs.Where(job => job.Running && !job.Committed && !job.IsTeamwork))
+        {
+            double factor = HasSameRates(agent) ? 1
+                : (double)worker.Member.MicrosOf(job) / Math.Max(1, _workers[agent].Member.MicrosOf(job));
+            double done = before.WorkedOn(job.Task, job.Since, fork.Now).Micros * job.Speed;
+            (job.Work, job.Since) = (Math.Max(0, job.Work - done) * factor, fork.Now);
+        }
+    }
+
+    /// <returns>Whether shifts or absences have changed.</returns>
+    private bool CheckCalendar()
+    {
+        IEnumerable<PlannedAbsence> Past(CrewPlan plan) => plan.Absences
+            .Where(away => away.From < fork.At && away.Agent < _workers.Length)
+            .Select(away => away with { Until = SimTime.Min(away.Until, fork.At) });
+        ForkPoint.RefuseIf(!Past(Old).ToHashSet().SetEquals(Past(New)), "changes a maintenance before the fork");
+        return !Old.Absences.SequenceEqual(New.Absences) || Old.Shifts?.Every != New.Shifts?.Every
+            || !(Old.Shifts?.Open ?? []).SequenceEqual(New.Shifts?.Open ?? [])
+            || Old.Pausing.Zip(New.Pausing).Any(pauses => pauses.First != pauses.Second);
+    }
+
+    /// <returns>Whether the agent has changed.</returns>
+    private bool CheckAgent(int agent)
+    {
+        (AllocationAgent old, AllocationAgent now) = (Old.Whole.Agents[agent], New.Whole.Agents[agent]);
+        if (old.Place != now.Place)
+        {
+            throw new InvalidOperationException(
+                $"it moves the place where {old.Name} has started; add one there with {New.Lists!.Agents}[]=value");
+        }
+
+        WorkerAgent worker = _workers[agent];
+        ForkPoint.RefuseIf(
+            !worker.IsWithin(now, fork.Now) && worker.IsWithin(old, fork.Now),
+            $"leaves {old.Name} less room than the tasks take that it has done or begun");
+        bool isChanged = !HasSameRates(agent) || !AreSame(old.Skills, now.Skills)
+            || old with { Skills = now.Skills, FreeFrom = now.FreeFrom } != now;
+        foreach (Job job in worker.Jobs.Where(job => job.HasStart))
+        {
+            bool isUnable = !after.CanDo(agent, job.Task)
+                || Old.SkillsOf(old.Skills & before[job.Task].Skills).Except(New.SkillsOf(now.Skills)).Any();
+            ForkPoint.RefuseIf(
+                isUnable, $"leaves {old.Name} unable to do {before.NameOf(job.Task)}, which it has begun");
+        }
+
+        return isChanged;
+    }
+
+    /// <returns>Whether an announced task or part has changed.</returns>
+    private bool CheckTask(int task)
+    {
+        (AllocationTask old, AllocationTask now, int whole) = (before[task], after[task], before.WholeOf(task));
+        bool isLast = !before.SuccessorsOf(whole).Any();
+
+        // The weight and the removal of a job show in all its operations, but concern those that are left.
+        bool isOfOpenJob = !isLast && (!Old.AreInputsData || Old.IsDrawn(whole));
+        bool isRemoved = New.Cancelled.Contains(whole) && !Old.Cancelled.Contains(whole);
+        AllocationTask same = old with { Id = now.Id, Skills = now.Skills, Inputs = now.Inputs };
+        bool hasOtherInputs = !old.Inputs.Select(i => i.Task).SequenceEqual(now.Inputs.Select(i => i.Task));
+        bool isOther = hasOtherInputs || (Old.Cancelled.Contains(whole) && !New.Cancelled.Contains(whole))
+            || (isOfOpenJob ? same with { Weight = now.Weight, Value = now.Value } : same) != now;
+        bool isOtherWork = IsOtherWork(task);
+        if (HasBegun(task) && (isOther || (isOtherWork && !Old.IsDrawn(whole)) || (isRemoved && !isOfOpenJob)))
+        {
+            ForkPoint.Refuse(fork.Find(task)!, isRemoved);
+        }
+
+        ForkPoint.RefuseIf(
+            before.KnownFrom(whole) != after.KnownFrom(whole),
+            $"changes when {old.Name} became known, which has passed");
+        ForkPoint.RefuseIf(old.Release != now.Release && now.Release < fork.At, $"releases {old.Name} before the fork");
+        ForkPoint.RefuseIf(
+            after.IsTooLate(task, fork.At, fork.At)
+            && (old.Deadline, old.LatestStart) != (now.Deadline, now.LatestStart),
+            $"gives {old.Name} a deadline or latest start that has passed");
+        ForkPoint.RefuseIf(
+            hasOtherInputs && fork.Parent.Simulation.PeerWorld is not null,
+            $"changes what {old.Name} comes after, which the peers have been told");
+        return isOther || isOtherWork || !old.Inputs.SequenceEqual(now.Inputs);
+    }
+
+    private bool IsOtherWork(int task)
+    {
+        int whole = before.WholeOf(task);
+        (double, double, double) TermsOf(CrewPlan plan, int agent) => (
+            plan.Whole.Duration[agent, whole], plan.Whole.Need[agent, whole],
+            (plan.WrittenCost ?? plan.Whole.Cost)[agent, whole]);
+        return !AreSame(before[task].Skills, after[task].Skills)
+            || before.DivisibleOf(whole) != after.DivisibleOf(whole)
+            || (Old.AreInputsData && !before[task].Inputs.SequenceEqual(after[task].Inputs))
+            || Witnesses.Any(agent => TermsOf(Old, agent) != TermsOf(New, agent));
+    }
+}

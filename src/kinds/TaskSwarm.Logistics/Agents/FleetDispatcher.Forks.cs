@@ -1,0 +1,89 @@
+namespace TaskSwarm.Logistics.Agents;
+
+/// <content>Follows a fork: changed requests are called for again, and a new session improves the routes.</content>
+internal sealed partial class FleetDispatcher
+{
+    /// <summary>The requests that a fork has changed, and whether they have begun.</summary>
+    private readonly SortedDictionary<int, bool> _revised = [];
+
+    /// <summary>The vehicles that a fork has changed or added.</summary>
+    private readonly SortedSet<int> _refitted = [];
+
+    public override bool IsOutdated => _planned != _plan.Requests.Count || _strategy != _plan.Strategy || IsRevised;
+
+    private bool IsRevised => _revised.Count + _refitted.Count > 0;
+
+    /// <summary>Notes what a fork changes. It ends the session, whose quotes no longer hold.</summary>
+    public void Revise(IEnumerable<(int Request, bool HasBegun)> requests, IEnumerable<int> vehicles)
+    {
+        _session.OnRestart();
+        _refitted.UnionWith(vehicles);
+        foreach ((int request, bool hasBegun) in requests)
+        {
+            _revised[request] = hasBegun;
+        }
+    }
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        if (IsRevised)
+        {
+            FollowRevision(context);
+        }
+
+        if (_strategy != _plan.Strategy)
+        {
+            _session.GoOnAfter(_fleet.LastRound);
+            Note(AllocationChange.NewTasks);
+            if (_plan.Router is null)
+            {
+                _returned.Clear();
+                CallForWaiting(context);
+            }
+        }
+
+        AnnounceFrom(context, _planned);
+        (_planned, _strategy) = (_plan.Requests.Count, _plan.Strategy);
+        Settle(context);
+    }
+
+    private void FollowRevision(AgentContext context)
+    {
+        foreach (AgentId vehicle in _refitted.Select(FleetDirectory.Vehicle))
+        {
+            ContractNet.Join(context, vehicle);
+            _fleet.Called.Add(vehicle);
+        }
+
+        int[] wanted = [.. _waiting.Where(id => !_plan.Cancelled.Contains(id))];
+        _waiting.Clear();
+        Array.ForEach(wanted, _waiting.Enqueue);
+        foreach ((int id, bool hasBegun) in _revised)
+        {
+            TaskSpec task = FleetPlan.TaskOf(_plan.Requests[id]);
+            bool isUnreleased = Retract(task.Id);
+            if (_plan.Cancelled.Contains(id))
+            {
+                ContractNet.Withdraw(context, task);
+            }
+            else if (isUnreleased)
+            {
+                Announce(context, task);
+            }
+            else if (ContractNet.Find(task.Id) is { } old)
+            {
+                _withoutRoom.Remove(id);
+                _kept.Remove(id);
+
+                // A load may lie in a vehicle that has broken down.
+                task = hasBegun ? task with { Locations = [.. old.Locations.SkipLast(1), task.Locations[^1]] } : task;
+                ContractNet.Revise(context, task, hasBegun);
+            }
+        }
+
+        _revised.Clear();
+        _refitted.Clear();
+        ContractNet.HurryKeptTasks(context);
+        Note(AllocationChange.Back);
+    }
+}

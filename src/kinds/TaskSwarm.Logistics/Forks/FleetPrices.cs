@@ -1,0 +1,61 @@
+namespace TaskSwarm.Logistics.Forks;
+
+/// <summary>What a vehicle is paid for: tours, millimetres, and microseconds of work and of driving.</summary>
+internal readonly record struct VehicleUse(int Tours, long Length, long Worked, long Driving);
+
+/// <summary>Prices what vehicles did by the plan that held at the time.</summary>
+internal sealed class FleetPrices(FleetPlan plan, IReadOnlyList<(SimTime Until, FleetPlan Plan)> past)
+{
+    public bool HasWages =>
+        past.SelectMany(part => part.Plan.Fleet).Concat(plan.Fleet).Any(v => v.Duty is { CostPerSecond: > 0 });
+
+    public double CostOf(VehicleLog log, int vehicle) =>
+        Cost(plan.Fleet[vehicle], log.Use) + Surplus(log, vehicle, SimTime.Never, Cost);
+
+    public double WagesOf(VehicleLog log, int vehicle) =>
+        Wages(plan.Fleet[vehicle], log.Use) + Surplus(log, vehicle, SimTime.Never, Wages);
+
+    /// <summary>How much more a tour, counted from 0, has cost than at the last plan's prices.</summary>
+    public double SurplusOf(VehicleLog log, int vehicle, int tour) =>
+        Surplus(log, vehicle, log.Tours.ElementAtOrDefault(tour + 1)?.Began ?? SimTime.Never, Cost)
+        - Surplus(log, vehicle, log.Tours[tour].Began, Cost);
+
+    private static double Cost(VehicleSpec spec, VehicleUse use) =>
+        spec.CostOf(use.Tours, use.Length, use.Worked, use.Driving);
+
+    private static double Wages(VehicleSpec spec, VehicleUse use) => spec.Duty?.CostOf(use.Worked) ?? 0;
+
+    /// <summary>A sum of differences, so that it is exactly 0 where no price has changed.</summary>
+    private double Surplus(VehicleLog log, int vehicle, SimTime until, Func<VehicleSpec, VehicleUse, double> price) =>
+        past.Index().Where(part => vehicle < part.Item.Plan.Fleet.Count).Sum(part =>
+        {
+            VehicleUse use = log.UseUntil(SimTime.Min(until, part.Item.Until));
+            FleetPlan next = part.Index + 1 < past.Count ? past[part.Index + 1].Plan : plan;
+            return price(part.Item.Plan.Fleet[vehicle], use) - price(next.Fleet[vehicle], use);
+        });
+}
+
+/// <summary>The routes of a fork, each at the prices of its time.</summary>
+internal sealed class RepricedRoutes(IRouteReader routes, LogisticsReader logs, FleetPlan plan, FleetPrices prices)
+    : IRouteReader
+{
+    private readonly Dictionary<string, int> _numbers = plan.Fleet.Index().ToDictionary(v => v.Item.Name, v => v.Index);
+
+    public DrivenRoutes Routes
+    {
+        get
+        {
+            DrivenRoutes driven = routes.Routes;
+            return driven with { Tours = [.. driven.Tours.Select(tour => Repriced(tour, _numbers[tour.Vehicle]))] };
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        routes.OnEvent(record);
+        logs.OnEvent(record);
+    }
+
+    private DrivenTour Repriced(DrivenTour tour, int vehicle) =>
+        tour with { Cost = tour.Cost + (prices.SurplusOf(logs.LogOf(vehicle), vehicle, tour.Tour - 1) / 1e9) };
+}

@@ -1,0 +1,163 @@
+namespace TaskSwarm.Logistics.Forks;
+
+/// <summary>
+/// Fits a vehicle's route to a fork. Loads aboard stay, and get the best place for a changed delivery. Other changed
+/// requests are given back, and so is what no longer fits.
+/// </summary>
+internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo, Driver driver)
+{
+    private readonly SortedSet<int> _changed = [];
+    private bool _isOtherVehicle;
+
+    public bool IsDue { get; private set; }
+
+    private Route Route => bidder.Route;
+
+    /// <summary>The stops whose service has not begun.</summary>
+    private IEnumerable<Stop> Ahead => driver.Goal is { Kind: not StopKind.Charge } goal
+        && driver.IsHeadingFor(goal.Request.Id) ? Route.Stops.Prepend(goal) : Route.Stops;
+
+    public bool IsUnloading(int request) => driver.IsServing(request) && driver.Current?.Kind != StopKind.Pickup;
+
+    public bool HasRested(int rest) => (Route.Start.Duty?.Rested >> rest & 1) == 1;
+
+    /// <summary>What the vehicle would lack under a changed plan to end its tour, even late; null if nothing.</summary>
+    public string? Objection(FleetPlan changed, DutyLog? duty)
+    {
+        (VehicleSpec old, VehicleSpec spec) = (plan.Fleet[index], changed.Fleet[index]);
+        TransportRequest[] aboard = [.. cargo.Aboard.Select(id => changed.Requests[id])];
+        Stop[] stops = [.. Ahead.Where(IsAboard)];
+        bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
+        long Excess(FleetPlan under) => Route.Start.Driven - Route.Start.Charged - under.Fleet[index].RangeMillimetres
+            + new Route(under.Fleet[index], Route.Start, stops.Select(stop => Renewed(stop, under))).Length;
+        return !aboard.Aggregate(LoadVector.Zero, (sum, request) => sum + request.Load).FitsIn(spec.Capacity)
+                ? "less capacity than it has aboard"
+            : Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy
+                ? $"without a skill for {needy.Name}, which it has aboard"
+            : spec.Duty?.MaxStops != old.Duty?.MaxStops && duty?.Stops + stops.Length > spec.Duty?.MaxStops
+                ? "fewer stops than it has served or has loads aboard for"
+            : spec.ChargeMicros == 0 && Excess(changed) > 0 && (Excess(plan) <= 0 || old.ChargeMicros > 0)
+                ? "too little range for the tour that it is on"
+            : isHomeward && (old.End, old.IsOpenEnded) != (spec.End, spec.IsOpenEnded)
+                ? "with another end than the one for which it has set out"
+            : null;
+    }
+
+    /// <summary>Notes what a fork changes. A vehicle that is broken down follows when it is repaired.</summary>
+    public void Note(IReadOnlySet<int> requests, bool isOtherVehicle, DutyLog? duty)
+    {
+        bidder.LeaveSession();
+        _changed.UnionWith(cargo.Awarded.Concat(cargo.Aboard).Where(requests.Contains));
+        (IsDue, _isOtherVehicle) = (true, _isOtherVehicle || isOtherVehicle);
+        if (Route.Start.Duty is null && duty is not null && plan.Fleet[index].Duty is not null)
+        {
+            int stops = duty.Stops + (driver.Goal is null ? 0 : 1);
+            bidder.StartFrom(Route.Start with { Duty = duty with { Stops = stops } });
+        }
+
+        if (isOtherVehicle && duty is null)
+        {
+            bidder.StartFrom(Route.StartInDepot(plan.Fleet[index], 0));
+        }
+    }
+
+    public void Apply(AgentContext context)
+    {
+        if (_isOtherVehicle)
+        {
+            driver.Become(context, plan.Fleet[index]);
+        }
+
+        // The session that the fork has ended may have left stops without awards, and awards without stops.
+        bool IsVoid(int id) => id >= 0 && !cargo.Aboard.Contains(id)
+            && (_changed.Contains(id) || plan.Retired.Contains(index) || !cargo.IsAwarded(id));
+        Route.RemoveAll(IsVoid);
+        if (driver.Goal is { Kind: not StopKind.Charge, Request.Id: int next } goal && driver.IsHeadingFor(next)
+            && (IsVoid(next) || _changed.Contains(next) || (driver.IsFetching(next) && !Fits())
+                || (_changed.Overlaps(cargo.Aboard) && driver.CanTurn)))
+        {
+            driver.SkipStop(context);
+            Route.Reset(Route.Start, IsVoid(next) ? [.. Route.Stops] : [WithSetupApart(goal), .. Route.Stops]);
+        }
+
+        driver.AdvanceTo(context.Now.Micros);
+        Route.Reset(Route.Start, [.. Route.Stops.Select(s => _changed.Contains(s.Request.Id) ? Renewed(s, plan) : s)]);
+        if (_changed.Overlaps(cargo.Aboard) || (_isOtherVehicle && !Route.IsFeasible))
+        {
+            Rearrange();
+        }
+
+        if (!Fits())
+        {
+            KeepWhatFits();
+        }
+
+        bidder.NextVersion();
+        cargo.Fail(context, [.. cargo.Awarded.Where(id => !bidder.Has(id) && !IsCommitted(id))], Revision.Changed);
+        _changed.Clear();
+        (IsDue, _isOtherVehicle) = (false, false);
+    }
+
+    private static Stop Renewed(Stop stop, FleetPlan under) =>
+        stop with { Request = under.Requests[stop.Request.Id], Site = under.Requests[stop.Request.Id].Delivery };
+
+    /// <summary>Undoes what <see cref="RouteSteps.NextStop"/> does to a stop.</summary>
+    private static Stop WithSetupApart(Stop stop) =>
+        (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
+            ? stop with { Site = site with { Window = stop.Window } }
+            : stop;
+
+    private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);
+
+    private bool IsCommitted(int request) => cargo.Aboard.Contains(request) || driver.Goal?.Request.Id == request;
+
+    private bool Fits() => Route.IsFeasible && Ahead.All(stop => Route.Vehicle.IsSkilledFor(stop.Request));
+
+    /// <summary>Moves deliveries of loads aboard within the tour, one at a time, as long as that helps.</summary>
+    private void Rearrange()
+    {
+        int tour = Route.Stops.TakeWhile(stop => stop.Kind != StopKind.Reload).Count();
+        Route trial = Route.Copy();
+        for ((bool, long, long)? last = null; last != Badness(Route);)
+        {
+            last = Badness(Route);
+            foreach (Stop stop in Route.Stops.Take(tour).Where(IsAboard).ToArray())
+            {
+                Stop[] others = [.. Route.Stops.Where(other => other.Request.Id != stop.Request.Id)];
+                for (int at = 0; at < tour; at++)
+                {
+                    trial.Reset(Route.Start, [.. others[..at], stop, .. others[at..]]);
+                    if (Badness(trial).CompareTo(Badness(Route)) < 0)
+                    {
+                        Route.Reset(Route.Start, trial.Stops);
+                    }
+                }
+            }
+        }
+    }
+
+    private static (bool IsInfeasible, long Late, long Cost) Badness(Route route) => (
+        !route.IsFeasible, route.Stops.Select((stop, k) => Math.Max(0, route.BeginOf(k) - stop.Window.Due)).Sum(),
+        route.Cost);
+
+    /// <summary>Plans the loads aboard, late if need be, and then as many of the other requests as fit.</summary>
+    private void KeepWhatFits()
+    {
+        TransportRequest[] open =
+        [
+            .. Route.Stops.Select(stop => stop.Request).Where(request => request.Id >= 0 && !IsCommitted(request.Id))
+                .DistinctBy(request => request.Id).OrderByDescending(request => request.Priority),
+        ];
+        Route.RemoveAll(id => !IsCommitted(id));
+        Rearrange();
+        if (!Route.IsIdle)
+        {
+            Route.AllowLateness();
+        }
+
+        foreach (TransportRequest request in open)
+        {
+            bidder.TryTake(request);
+        }
+    }
+}
