@@ -26,6 +26,7 @@ internal sealed class CrewForks(CrewPlan plan) : IForkRules
 internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint fork)
 {
     private readonly WorkerAgent[] _workers = WorkersOf(fork.Parent);
+    private bool? _changesDrawnWork;
 
     private CrewPlan Old => before.Plan;
 
@@ -72,7 +73,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
     private static WorkerAgent[] WorkersOf(RunCore run) =>
         [.. run.Cells.Select(Revision.WorkerOf).OfType<WorkerAgent>()];
 
-    private bool HasBegun(int task) => fork.Find(task)!.State >= TaskState.Started || Starting.Contains(task);
+    private bool HasBegun(int task) => fork.Find(task)?.State >= TaskState.Started || Starting.Contains(task);
 
     private bool HasSameRates(int agent) => Old.RatesOf(agent).Equals(New.RatesOf(agent));
 
@@ -144,7 +145,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         bool isOther = hasOtherInputs || (Old.Cancelled.Contains(whole) && !New.Cancelled.Contains(whole))
             || (isOfOpenJob ? same with { Weight = now.Weight, Value = now.Value } : same) != now;
         bool isOtherWork = IsOtherWork(task);
-        if (HasBegun(task) && (isOther || (isOtherWork && !Old.IsDrawn(whole)) || (isRemoved && !isOfOpenJob)))
+        if (HasBegun(task) && (isOther || (isOtherWork && !IsForOthers(whole)) || (isRemoved && !isOfOpenJob)))
         {
             ForkPoint.Refuse(fork.Find(task)!, isRemoved);
         }
@@ -162,6 +163,11 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
             $"changes what {old.Name} comes after, which the peers have been told");
         return isOther || isOtherWork || !old.Inputs.SequenceEqual(now.Inputs);
     }
+
+    /// <summary>Whether the change of a task is that of a template, from which tasks are still to come.</summary>
+    private bool IsForOthers(int whole) => Old.IsDrawn(whole)
+        && (_changesDrawnWork ??= Enumerable.Range(0, Math.Min(before.Count, after.Count))
+            .Any(task => Old.IsDrawn(before.WholeOf(task)) && !HasBegun(task) && IsOtherWork(task)));
 
     private bool IsOtherWork(int task)
     {

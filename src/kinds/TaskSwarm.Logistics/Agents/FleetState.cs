@@ -67,8 +67,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     public void Hear(AgentId sender) => _silent.Remove(FleetDirectory.IndexOf(sender));
 
-    /// <summary>Whether a vehicle is available and has answered its last call.</summary>
-    public bool Answers(int vehicle) => IsAvailable(vehicle) && !_silent.Contains(vehicle);
+    /// <summary>Whether a vehicle is available, not retired, and has answered its last call.</summary>
+    public bool Answers(int vehicle) =>
+        IsAvailable(vehicle) && !_silent.Contains(vehicle) && !plan.Retired.Contains(vehicle);
 
     /// <summary>Follows the contract net; to be called whenever a task is opened or closed or changes hands.</summary>
     public void Track(TaskId task) => _holdings?.Set(

@@ -219,7 +219,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     /// <summary>With a directory, only the vehicles called for new requests improve their routes during the day: the
     /// messages for a request must not grow with the fleet.</summary>
     private IEnumerable<int> Members() => _isPlanning || Plan.ContractNet.Directory is null
-        ? Fleet.Available
+        ? Fleet.Available.Except(Plan.Retired)
         : Fleet.Called.Select(FleetDirectory.IndexOf).Where(Fleet.Answers);
 
     private void NextRound(AgentContext context, List<Decision> moves)

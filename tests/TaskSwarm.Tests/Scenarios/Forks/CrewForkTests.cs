@@ -85,6 +85,16 @@ public sealed class CrewForkTests
         Ways, way => Forked.Of(scenario, way).At(Middle, set).End().Metrics.Find(metric)!.Value.ShouldBe(value, 0.5));
 
     [Fact]
+    public void A_changed_product_concerns_its_orders_to_come_and_is_refused_without_any()
+    {
+        string[] orders = ["jobs=[]", "products=[{ name: p, at: [0s, 200s], operations: [{ on: one, takes: 100s }] }]"];
+        const string Faster = "products[0].operations[0].takes=30s";
+
+        Forked.Of(Shop, orders).At(Middle, Faster).End().TaskNamed("p-2/1").EndedAt.Seconds.ShouldBe(240, 1);
+        Forked.Of(Shop, orders).RefusalAt(250, Faster).ShouldContain("changes p-1/1, which is done");
+    }
+
+    [Fact]
     public void Cores_count_in_the_utilisation_from_the_fork_on() => Forked.Of(Unit).At(Middle, "units[0].cores=2")
         .End().Metrics.Find("crew.utilisation.mean")!.Value.ShouldBe(0.75, 0.001);
 
