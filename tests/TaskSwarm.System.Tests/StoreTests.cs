@@ -64,11 +64,11 @@ public sealed class StoreTests(StoreTests.Databases databases) : IClassFixture<S
     {
         TaskSwarmProcess.Ended run = databases.Run;
 
-        TaskSwarmProcess.Ended more = With(
-            databases.Sqlite, "fork", run.Run, "--at", "1h", "--set", "vehicles[0].count=5");
+        TaskSwarmProcess.Ended moved = With(
+            databases.Sqlite, "fork", run.Run, "--at", "1h", "--set", "depots.harbour=[0m, 0m]");
 
-        more.Code.ShouldBe(2);
-        more.Error.ShouldContain("has 13 agents instead of 11");
+        moved.Code.ShouldBe(2);
+        moved.Error.ShouldContain("it moves the place where");
     }
 
     private static TaskSwarmProcess.Ended Make(string scenario, string store, params string[] options)
