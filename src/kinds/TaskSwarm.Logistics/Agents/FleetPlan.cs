@@ -3,6 +3,8 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>The scenario in the form that agents use. Immutable and shared.</summary>
 internal sealed record FleetPlan
 {
+    private const long LeastTransferMicros = 60_000_000;
+
     /// <summary>The vehicles; the index is the vehicle's number.</summary>
     public required IReadOnlyList<VehicleSpec> Fleet { get; init; }
 
@@ -108,6 +110,12 @@ internal sealed record FleetPlan
         Vec3 place = task.Locations[0];
         return request.Pickup is not null && request.Pickup.Place == place
             ? request.Pickup
-            : new ServiceSite(place, TimeWindow.Always, request.Pickup?.ServiceMicros ?? 0);
+            : new ServiceSite(place, TimeWindow.Always, TransferMicros(request));
     }
+
+    /// <summary>Taking a load out of a broken-down vehicle lasts as long as its pickup. Where that takes no time, as in
+    /// a depot, it lasts as long as its delivery, and at least a minute.</summary>
+    private static long TransferMicros(TransportRequest request) => request.Pickup is { ServiceMicros: > 0 } pickup
+        ? pickup.ServiceMicros
+        : Math.Max(LeastTransferMicros, request.Delivery.ServiceMicros);
 }

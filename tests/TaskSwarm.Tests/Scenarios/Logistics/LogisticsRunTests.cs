@@ -52,6 +52,20 @@ public sealed class LogisticsRunTests
         ServedBy(events).ShouldBe([new AgentId(1), new AgentId(2), new AgentId(2)]);
     }
 
+    [Theory]
+    [InlineData("5min", 300)]
+    [InlineData("0s", 60)]
+    public void A_load_from_the_depot_changes_vans_in_the_time_of_its_delivery_or_a_minute(string service, int seconds)
+    {
+        (_, SomeTown.EventKeeper events) = SomeTown.Watch(SomeTown.With(
+            $"  - {{ name: parcel, load: {{ kg: 5 }}, delivery: {{ at: [30km, 30km], service: {service} }} }}",
+            "faults: [ { at: 30min, crash: van-1, permanent: true } ]"));
+
+        StopServed transfer = events.Of<StopServed>().First();
+        LegDriven onward = events.Of<LegDriven>().Last(leg => leg.From == transfer.At);
+        (onward.Departed - transfer.Began).Seconds.ShouldBe(seconds);
+    }
+
     [Fact]
     public void A_vehicle_that_is_repaired_before_help_comes_brings_its_load_itself()
     {
