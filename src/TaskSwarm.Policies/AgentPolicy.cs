@@ -28,11 +28,15 @@ public sealed class AgentPolicy
     [Transient]
     private readonly IClassifier? _foreign;
 
+    /// <summary>The scenario's parameters. Without training they decide, so that a fork can change them.</summary>
+    [Transient]
+    private readonly ImmutableArray<float> _given;
+
     internal AgentPolicy(LearningPlan plan, string agent)
     {
         _plan = plan;
         IClassifier? given = plan.GivenTo(agent);
-        _parameters = given is TrainedPerceptron trained ? [.. trained.Parameters] : plan.First;
+        _parameters = _given = given is TrainedPerceptron trained ? [.. trained.Parameters] : plan.First;
         if (plan is { IsTraining: true, IsShared: false })
         {
             _own = plan.Section.Algorithm == LearningAlgorithm.Dqn
@@ -74,7 +78,7 @@ public sealed class AgentPolicy
 
         Span<float> scores = _network is null
             ? _foreign!.Predict(observation, 1)
-            : _network.Compute(_parameters.AsSpan(), observation, 1);
+            : _network.Compute((_plan.IsTraining ? _parameters : _given).AsSpan(), observation, 1);
         if (!_plan.IsTraining && !_plan.Section.IsSampled)
         {
             return ActionChoice.Best(scores, set);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Text.Json;
@@ -74,6 +75,8 @@ internal sealed class Field(
 /// <summary>A map that only has the <see cref="FieldAttribute">fields</see> of a record as keys.</summary>
 internal sealed class SectionFields
 {
+    private static readonly ConcurrentDictionary<Type, SectionFields> Known = [];
+
     [ThreadStatic]
     private static HashSet<Type>? inProgress;
 
@@ -108,7 +111,7 @@ internal sealed class SectionFields
         try
         {
             return record.GetConstructors() is [var constructor]
-                ? Of(record, constructor)
+                ? Known.GetOrAdd(record, Of, constructor)
                 : throw new InvalidOperationException($"[{record}] needs one public constructor.");
         }
         finally

@@ -1,6 +1,7 @@
 using System.Reflection;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -112,7 +113,7 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         try
         {
             return ReadWhole(source, overrides, problems, added, out string? inlined) is { } root
-                && Load(root, overrides, problems, named, added) is var loaded
+                && Load(root, overrides, problems, named, added, out _) is var loaded
                 ? loaded with
                 {
                     Companions = loaded.Simulation is null ? loaded.Companions : files,
@@ -151,8 +152,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     }
 
     private ScenarioResult Load(
-        SourceNode root, ScenarioOverrides overrides, Problems problems, CompanionFiles named, List<string> added)
+        SourceNode root, ScenarioOverrides overrides, Problems problems, CompanionFiles named, List<string> added,
+        out BuiltScenario? built)
     {
+        built = null;
         SourceNode before = root;
         root = OverrideApplier.Apply(root, overrides, problems);
         if (overrides.NamesNoNewFiles)
@@ -189,7 +192,13 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             return Failed(problems, resolved);
         }
         var setting = new ScenarioSetting(calendar, projection, added, []);
-        Simulation? simulation = Build(map, problems, named, setting);
+        built = Build(map, problems, named, setting);
+        if (built is not null && problems.Count == 0 && overrides.ForkedAt is { } at && at > SimTime.Zero)
+        {
+            CheckFork(before, built, at, named, problems);
+        }
+
+        Simulation? simulation = built?.Simulation;
         if (simulation is not null)
         {
             simulation = simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
@@ -206,7 +215,24 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
             : Failed(problems, resolved) with { ForReading = readable };
     }
 
-    private Simulation? Build(MapNode map, Problems problems, CompanionFiles companions, ScenarioSetting setting)
+    private void CheckFork(
+        SourceNode unchanged, BuiltScenario after, SimTime at, CompanionFiles named, Problems problems)
+    {
+        Type reading = after.Reading.GetType();
+        if (reading.GenericTypeArguments[0].Assembly.GetCustomAttribute<ForkLimitsAttribute>() is { } limits
+            && Load(unchanged, ScenarioOverrides.None, new Problems(), named, [], out BuiltScenario? before)
+                .ProblemCount == 0
+            && before?.Reading.GetType() == reading)
+        {
+            var fork = new NewFork(before, after, at);
+            limits.Check(fork);
+            fork.Refusals.ForEach(refusal => problems.Add(
+                new SourcePlace("fork", 0, 0), refusal.Path, $"a change at {at}", $"none, because {refusal.Reason}",
+                "run the scenario anew with --set"));
+        }
+    }
+
+    private BuiltScenario? Build(MapNode map, Problems problems, CompanionFiles companions, ScenarioSetting setting)
     {
         // A file of another format version may be valid there, so no other problems are reported.
         if (map.Find(FormatVersion.Key) is not null && !Has<FormatVersion>(map, problems))
@@ -228,8 +254,9 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         problems.Places.Check(setting);
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
         var source = new ScenarioContext(kind, known, found, problems, companions, setting);
-        return kind.Build(((IScenarioFields)read).ReadFrom(source)) is { } simulation
-            ? simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures }
+        ScenarioReading reading = ((IScenarioFields)read).ReadFrom(source);
+        return kind.Build(reading) is { } simulation
+            ? new(reading, simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures })
             : null;
     }
 

@@ -34,6 +34,21 @@ internal sealed class ContentStore(ImmutableArray<int> sizes, long storage)
 
     public void Forgo(int content) => _wanted.Remove(content);
 
+    public bool IsFor(ImmutableArray<int> otherSizes, long otherStorage) =>
+        storage == otherStorage && sizes.SequenceEqual(otherSizes);
+
+    /// <summary>A store of other dimensions, without a target, with the most recently used contents that fit.</summary>
+    public ContentStore Resized(ImmutableArray<int> otherSizes, long otherStorage)
+    {
+        var resized = new ContentStore(otherSizes, otherStorage);
+        foreach ((int content, _) in _held.Where(h => otherSizes[h.Key] <= otherStorage).OrderBy(h => h.Value))
+        {
+            resized.Store(content);
+        }
+
+        return resized;
+    }
+
     /// <summary>Stores a content that is no larger than the storage.</summary>
     /// <returns>The evicted contents: the least recently used ones outside the target.</returns>
     public IReadOnlyList<int> Store(int content)

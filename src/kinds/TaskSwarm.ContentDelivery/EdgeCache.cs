@@ -32,6 +32,32 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     private long _firstHit;
     private int _hits;
 
+    public override bool IsOutdated => HasNewNeighbours || !_store.IsFor(plan.Sizes, plan.Options.Storage)
+        || (!IsByAuction && _store.Wanted.Count > 0);
+
+    private bool IsByAuction => plan.Options.Placement == PlacementPolicy.Auction;
+
+    private bool HasNewNeighbours => plan.Graph.Neighbours(number).Any(cache => _near.Find(cache) is null);
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        ContentStore old = _store;
+        _store = old.Resized(plan.Sizes, plan.Options.Storage);
+        foreach (int content in old.Wanted.Where(c => IsByAuction && _store.Holds(c)))
+        {
+            _store.Want(content);
+        }
+
+        foreach (int content in old.Held.Where(c => !_store.Holds(c)))
+        {
+            context.Emit(new ContentEvicted(content));
+        }
+
+        _near = HasNewNeighbours ? new NeighbourCaches(plan, number, context.Now) : _near;
+        _version++;
+        Report(context);
+    }
+
     public override void OnStart(AgentContext context)
     {
         (_born, _version) = (context.Now, context.Now.Micros);
@@ -285,6 +311,13 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     /// evicted only when the new one arrives.</summary>
     private void Accept(AgentContext context, int content)
     {
+        if (!IsByAuction || plan.Sizes[content] > plan.Options.Storage)
+        {
+            // The bid was made before a fork.
+            context.Send(plan.Origin, new AwardSettled(content));
+            return;
+        }
+
         if (!_store.Wants(content))
         {
             foreach (int victim in CacheBid.VictimsOf(content, _store, ValueOf))

@@ -95,7 +95,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
                 Watch(context);
                 CloseIfComplete(context);
                 break;
-            case AuctionTimer:
+            case AuctionTimer when plan.Options.Placement == PlacementPolicy.Auction:
                 context.Schedule(plan.Options.Every, new AuctionTimer());
                 BeginAuction(context);
                 break;
@@ -210,7 +210,8 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     private void Call(AgentContext context, int won, int winner)
     {
-        if (_lots.Count == 0 || !Present.Any() || _round == plan.Options.Rounds)
+        if (_lots.Count == 0 || !Present.Any() || _round >= plan.Options.Rounds
+            || plan.Options.Placement != PlacementPolicy.Auction)
         {
             EndAuction(context);
             return;

@@ -26,6 +26,17 @@ internal sealed class SquadPlan
         _problems = problems;
         RefuseDuplicateNames();
         RefuseBadParents();
+        foreach (SourcePlace place in declared
+            .Where(squad => squad.OnEscalation is { Succession: not null } or { Standby.Count: > 0 }
+                or { State: RestartState.Empty }
+                || (squad.OnEscalation is { } on && on.CheckpointEvery != SupervisionPolicy.Default.CheckpointEvery))
+            .Select(squad => squad.Name.Place))
+        {
+            problems.Doubt(
+                place, "onEscalation ignores state, checkpointEvery, succession and standby; set them in supervision",
+                place);
+        }
+
         var specs = declared.Select(squad => new SquadSpec(squad.Name.Value, squad.Supervision?.ToPolicy() ?? common)
         {
             Parent = squad.Parent?.Value,

@@ -14,11 +14,28 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
     private bool _hasSetOut;
     private double _paid;
 
+    // The trip as the driver knows it; a fork changes it only until the departure.
+    private int _start = plan.Trips[number].Start;
+    private ImmutableArray<int> _given = plan.Trips[number].Route;
+
     /// <summary>The vehicle's only task.</summary>
     private TaskId Trip => new(number);
 
     /// <summary>A vehicle that is on the road stays there when its computer fails.</summary>
     public override bool KeepsJournal => true;
+
+    public override bool IsOutdated =>
+        (!_hasSetOut || plan.IsTraining) && (_start != _trip.Start || !_given.SequenceEqual(_trip.Route));
+
+    public override void OnScenarioChanged(AgentContext context)
+    {
+        bool isMoved = _start != _trip.Start;
+        (_start, _given, _route) = (_trip.Start, _trip.Route, _trip.Route);
+        if (isMoved && !plan.IsTraining)
+        {
+            OnStart(context);
+        }
+    }
 
     public override void OnStart(AgentContext context)
     {
@@ -32,6 +49,12 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
     /// vehicle, so that signals learn more than one hour.</summary>
     public override void OnTimer(AgentContext context, IMessage tag)
     {
+        if (!plan.IsTraining && context.Now < SimTime.FromSeconds(_trip.Start))
+        {
+            // A fork has put the departure off.
+            return;
+        }
+
         if (_routePlanner is { HasAsked: false })
         {
             // If there is no answer, it departs on the given route.
@@ -83,7 +106,8 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
                 break;
             case TripEnded ended:
                 SimDuration travel = (ended.Second - _trip.Start).Seconds();
-                context.Emit(new VehicleArrived(travel, travel - plan.FreeTime(_trip), ended.Log));
+                SimDuration free = plan.FreeTime(_trip with { Route = _given });
+                context.Emit(new VehicleArrived(travel, travel - free, ended.Log));
                 context.Emit(new TaskCompleted(Trip, 1, context.Self, context.Now));
                 break;
         }

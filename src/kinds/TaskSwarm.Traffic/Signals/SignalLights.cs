@@ -9,7 +9,9 @@ internal sealed class SignalLights
     /// <summary>Instead of a phase: yellow, with free turns only.</summary>
     public const int Yellow = -1;
 
+    [Transient]
     private readonly bool[][] _greens;
+
     private readonly int _green;
     private readonly int _yellow;
     private readonly int _cycle;

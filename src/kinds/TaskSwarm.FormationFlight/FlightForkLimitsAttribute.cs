@@ -1,0 +1,28 @@
+using TaskSwarm.FormationFlight;
+using TaskSwarm.Kernel.Forks;
+
+[assembly: FlightForkLimits]
+
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>What a fork cannot change in a flight.</summary>
+internal sealed class FlightForkLimitsAttribute : ForkLimitsAttribute
+{
+    public override void Check(NewFork fork)
+    {
+        (FormationFlightSections before, FormationFlightSections after) = (Of(fork.Before), Of(fork.After));
+        fork.RefuseIf(before.Ground.At != after.Ground.At, "ground.at", "the station is set up at the start");
+
+        // After a mission's legs, the search may still lie ahead.
+        if (before is { Mission: null, Search: { } old } && after.Search is { } search)
+        {
+            fork.RefuseIf(
+                !old.Area.SequenceEqual(search.Area)
+                    || (old.Swath, old.Overlap, old.Height) != (search.Swath, search.Overlap, search.Height),
+                "search", "area, swath, overlap and height give the strips, which are announced at the start");
+        }
+    }
+
+    private static FormationFlightSections Of(BuiltScenario scenario) =>
+        ((ScenarioReading<FormationFlightSections>)scenario.Reading).Sections;
+}

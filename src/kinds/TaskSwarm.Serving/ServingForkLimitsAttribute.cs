@@ -1,0 +1,41 @@
+using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Serving;
+using TaskSwarm.Serving.Requests;
+
+[assembly: ServingForkLimits]
+
+namespace TaskSwarm.Serving;
+
+/// <summary>What a fork cannot change for routers and instances.</summary>
+internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
+{
+    public override void Check(NewFork fork)
+    {
+        (ServingPlan before, ServingPlan after) = (PlanOf(fork.Before), PlanOf(fork.After));
+        if (before.Requests.FirstOrDefault(request => IsMoved(request, after, fork)) is { } moved)
+        {
+            fork.Refusals.Add((
+                "requests",
+                $"it moves or removes {before.NameOf(moved)}, and arrivals are planned at the start (a fork can add a "
+                + "stream with requests[]=value)"));
+        }
+
+        fork.RefuseIf(
+            before.Routing.ExpectedOutput != after.Routing.ExpectedOutput
+                && before.Streams.Count == after.Streams.Count,
+            "routing.expectedOutput", "it is only the first guess for a new stream");
+        fork.RefuseIf(
+            before.Instances.Zip(after.Instances)
+                .Any(i => i.First.Name == i.Second.Name && i.First.Constants != i.Second.Constants),
+            "instances", "an engine keeps the step times of its first model and accelerator");
+        fork.RefuseIf(before.Scaling is null && after.Scaling is not null, "scaling", "it can only begin at the start");
+        fork.KeepFirstPolicy<ServingSections>(s => s.Learning);
+    }
+
+    private static bool IsMoved(Request old, ServingPlan after, NewFork fork) =>
+        after.Requests.ElementAtOrDefault(old.Number) is { } now
+            ? (now.Stream, now.Arrival, now.Turns) != (old.Stream, old.Arrival, old.Turns)
+            : old.Arrival <= fork.After.Simulation.End;
+
+    private static ServingPlan PlanOf(BuiltScenario scenario) => ((ServingFacts)scenario.Simulation.Facts!).Plan;
+}
