@@ -1,0 +1,92 @@
+measure: [control.sensing]
+describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[](box).name", "search.sensors[].name"]
+situations:
+  - &base
+    taskswarm: 1
+    kind: formation-flight
+    name: mission
+    x-for: (?!flock)
+    x-fork: 2s
+    x-try: { drones.thrustToWeight: 1.05, drones.reserve: 85%, drones.start.at: [5, 5, 10],
+             drones.start.pads: [[0, 0, 10], [9, 0, 10], [0, 9, 10]] }
+    duration: 25s
+    drones: { count: 3, gps: { noise: 0.1m }, start: { at: [0, 0, 10] }, battery: 5Wh }
+    control: { tick: 100ms }
+    wind: { mean: [3, 0, 0], gust: 1m/s }
+    formations: { first: { shape: line }, next: { shape: vee } }
+    mission:
+      at: [0, 0, 12]
+      legs:
+        - { formation: first, hold: 0s }
+        - { formation: next, waypoints: [[20, 0, 12]], heading: [1, 1], hold: 1s, light: red }
+        - { land: home }
+  - &shape { <<: *base, name: line, x-for: formations, duration: 10s,
+             formations: { first: { shape: vee }, next: { shape: line } }, x-try: { formations.*.shape: column } }
+  - { <<: *shape, name: column, formations: { first: { shape: vee }, next: { shape: column } } }
+  - { <<: *shape, name: circle, formations: { first: { shape: vee }, next: { shape: circle } } }
+  - { <<: *shape, name: grid, formations: { first: { shape: vee }, next: { shape: grid } } }
+  - { <<: *shape, name: text, formations: { first: { shape: vee }, next: { shape: text, text: L } } }
+  - <<: *shape
+    name: custom
+    formations: { first: { shape: vee }, next: { shape: custom, offsets: [[0, 0, 0], [0, 8, 0], [8, 0, 2]] } }
+  - <<: *shape
+    name: picture
+    x-try: { formations.*(picture).file: corner.svg }
+    formations: { first: { shape: vee }, next: { shape: picture, strokes: [[[0, 0], [2, 1]]] } }
+  - <<: *base
+    name: obstacles
+    x-for: obstacles|control.clearance|fence
+    duration: 30s
+    drones: { start: { pads: [[0, 0, 10]] } }
+    obstacles:
+      - { name: ball, sphere: [20, 1, 12], radius: 3m }
+      - { name: mast, cylinder: [40, 1, 0], radius: 3m, height: 20m }
+      - { name: shed, box: [58, -2, 0], to: [62, 4, 20] }
+    fence: { area: [[-20, -20], [120, -20], [120, 20], [-20, 20]], keepOut: [[[78, -4], [84, -4], [80, 4]]],
+             ceiling: 26m }
+    mission: { at: [0, 0, 12], legs: [{ formation: first, waypoints: [[100, 0, 12]] }] }
+  - { <<: *base, name: consensus, x-for: control.(pin|graph), control: { tick: 100ms, law: consensus } }
+  - <<: *base
+    name: lost
+    x-for: control.(l.*Timeout|withoutStation)|ground|mission.legs...arriveWithin
+    network: { range: 100m }
+    ground: { at: [10, 0, 0] }
+    control: { tick: 100ms, linkTimeout: 4s }
+    faults: [{ at: 6s, crash: ground, permanent: true }]
+  - &plain
+    taskswarm: 1
+    kind: formation-flight
+    name: flock
+    x-for: flock
+    x-fork: 2s
+    duration: 8s
+    drones: { count: 4, start: { at: [0, 0, 50] } }
+    control: { tick: 100ms, law: flocking }
+    flock: { arena: { radius: 20m } }
+  - <<: *plain
+    name: search
+    x-for: search
+    x-try: { "search.sensors[].drones": drone-01 }
+    duration: 45s
+    drones: { count: 2, start: { at: [0, 0, 10] } }
+    control: { tick: 100ms }
+    search: { area: [[0, 0], [30, 0], [30, 30], [0, 30]], swath: 10m, height: 10m, targets: [[15, 5]], inspect: 2s,
+              sensors: [{ name: camera }] }
+  - { <<: *plain, name: show, x-for: drones.paths, x-try: { drones.paths: high.csv }, control: {},
+      drones: { paths: low.csv }, duration: 15s }
+  - <<: *base
+    name: leaderless
+    x-for: control.leaderTimeout
+    control: { tick: 100ms, law: leader-follower }
+    faults: [{ at: 9s, for: 2s, silence: "drone-*" }]
+  - <<: *base
+    name: straggler
+    x-for: mission.legs...arriveWithin
+    mission: { at: [0, 0, 12], legs: [{ formation: first, waypoints: [[40, 0, 12]] }, { land: here }] }
+    faults: [{ at: 6s, slow: drone-02, factor: 0.1 }]
+  - <<: *base
+    name: tower
+    x-for: control.downwash
+    control: { tick: 100ms, downwash: 6m }
+    formations: { first: { shape: line }, next: { shape: custom, offsets: [[0, 0, 0], [0, 0, 7], [0, 0, 14]] } }
+  - { <<: *base, name: blind, x-for: control.collision, control: { tick: 100ms, separation: 0m } }

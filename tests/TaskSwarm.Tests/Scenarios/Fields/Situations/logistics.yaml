@@ -1,0 +1,101 @@
+describe: ["vehicles[].id", "vehicles[].breaks[].id", "requests[].pickup.id", "requests[].pickup.address",
+           "requests[].delivery.id", "requests[].delivery.address", background.picture, background.southWest,
+           background.northEast, background.lines]
+measure: [bestKnown.vehicles, bestKnown.distance]
+situations:
+  - &base
+    taskswarm: 1
+    kind: logistics
+    name: town
+    x-fork: 20min
+    duration: 8h
+    allocation: { heartbeat: 10min }
+    reauction: { rounds: 2, dayRounds: 2 }
+    depots: { south: [1km, -4km], north: [1km, 4km] }
+    vehicles:
+      - { name: bike, depot: south, speed: 15km/h, capacity: { kg: 10 }, end: north }
+      - { name: van, depot: north, speed: 30km/h, capacity: { kg: 100 }, shift: [30min, 6h], skills: [cold],
+          breaks: [{ window: [1h, 2h], duration: 20min }] }
+    requests:
+      - { name: letter, load: { kg: 1 }, depot: south, delivery: { at: [2km, -1km] } }
+      - { name: sofa, load: { kg: 90 }, depot: north, delivery: { at: [-5km, 3km], windows: [[1h, 2h], [3h, 4h]] } }
+      - { name: desk, load: { kg: 90 }, depot: north, delivery: { at: [-4km, 3km] } }
+      - { name: crate, load: { kg: 20 }, pickup: { at: [2km, 3km], windows: [[2h, 3h], [4h, 5h]] } }
+      - { name: fish, load: { kg: 8 }, release: 40min, requires: [cold],
+          pickup: { at: [1km, 1km], window: [1h, 3h] }, delivery: { at: [3km, 2km], window: [2h, 4h] } }
+    traffic: [{ during: [30min, 3h], factor: 0.5, area: { centre: [1km, 3km], radius: 4km }, vehicles: van }]
+    bestKnown: { vehicles: 2, distance: 30 }
+    x-try: { "traffic[].vehicles": bike, retired: [bike], cancelled: [crate] }
+  - &roads
+    <<: *base
+    name: roads
+    x-for: travel|vehicles...(profile|speedFactor)
+    x-try: { travel.matrix: far.csv, travel.distances: far.csv, "travel.hours[].matrix": far.csv,
+             travel.profiles.*.matrix: far.csv, travel.profiles.*.distances: far.csv,
+             "travel.profiles.*.hours[].matrix": far.csv }
+    depots: { hub: [0, 0] }
+    traffic: []
+    travel:
+      <<: &times { matrix: near.csv, distances: near.csv, hours: [{ during: [30min, 2h], factor: 0.5 }] }
+      places: [[0, 0], [200, 0], [200, 200]]
+      timeUnit: 1s
+      lengthUnit: 1m
+      profiles: { bike: { <<: *times, hours: [{ during: [30min, 2h], factor: 0.4 }] } }
+    vehicles: [{ name: van, depot: hub, skills: [cold] }, { name: bike, depot: hub, profile: bike, skills: [slim] }]
+    requests:
+      - { name: fish, release: 1h, requires: [cold], delivery: { at: [200, 0] } }
+      - { name: letter, release: 1h, requires: [slim], delivery: { at: [200, 200] } }
+  - <<: *base
+    name: days
+    x-for: days|chargers|lateService|vehicles...chargeTime|requests.*daily
+    duration: 2d
+    days: 2
+    traffic: []
+    allocation: { heartbeat: 1h }
+    chargers: { kiosk: [9km, 5km] }
+    vehicles: [{ name: van, depot: north, speed: 30km/h, shift: [0h, 6h], range: 20km, chargeTime: 30min }]
+    requests:
+      - { name: far, release: 1h, delivery: { at: [15km, 4km] } }
+      - { name: next, release: 7h, pickup: { at: [1km, 1km], window: [1h, 3h], daily: true },
+          delivery: { at: [3km, 2km], window: [2h, 4h], daily: true } }
+  - &bare
+    taskswarm: 1
+    kind: logistics
+    name: instance
+    x-for: instance
+    x-try: { instance: wide.txt }
+    x-fork: 11min
+    duration: 8h
+    allocation: { heartbeat: 10min }
+    reauction: { rounds: 2 }
+    instance: narrow.txt
+  - <<: *base
+    name: tours
+    x-for: vehicles...turnaround|matrix
+    x-try: { matrix: named.csv, "vehicles[].turnaround": 1h }
+    traffic: []
+    depots: { hub: [0, 0] }
+    vehicles: [{ name: van, depot: hub, speed: 30km/h }]
+    requests: [{ name: sofa, delivery: { at: [9km, 0] } }, { name: desk, release: 1h, delivery: { at: [0, 9km] } }]
+  - <<: *base
+    name: exchanges
+    x-for: reauction
+    traffic: []
+    reauction: { rounds: 2, dayRounds: 12, clusterSize: 2 }
+    vehicles: [{ name: van, count: 2, depot: north, speed: 30km/h, maxStops: 2, shift: [2h, 6h] }]
+    requests:
+      - { name: a, release: 1h, delivery: { at: [9km, 4km] } }
+      - { name: b, release: 61min, delivery: { at: [-9km, 5km] } }
+      - { name: c, release: 62min, delivery: { at: [9km, 5km] } }
+      - { name: d, release: 63min, delivery: { at: [-9km, 6km] } }
+  - <<: *base
+    name: crowded
+    x-for: reauction.rounds
+    traffic: []
+    reauction: { rounds: 4, dayRounds: 2 }
+    vehicles: [{ name: van, count: 2, depot: north, speed: 30km/h, maxStops: 1, shift: [2h, 6h] }]
+    requests:
+      - &late { name: a, release: 1h, delivery: { at: [9km, 4km] } }
+      - { <<: *late, name: b }
+      - { <<: *late, name: c }
+      - { <<: *late, name: d }

@@ -1,0 +1,71 @@
+describe: ["models[].name", "accelerators[].name"]
+measure: ["accelerators[].power", "accelerators[].idlePower", "instances[].pricePerHour"]
+situations:
+  - &base
+    taskswarm: 1
+    kind: serving
+    name: fleet
+    x-for: (?!learning)
+    x-fork: 1s
+    duration: 20s
+    network: { latency: 1ms }
+    models:
+      - { name: small, architecture: Qwen2.5-3B, price: { input: 0.2, output: 0.2 }, quality: { any: 40%, code: 10% } }
+      - { name: large, price: { input: 0.9, output: 0.9 }, quality: { any: 80% }, context: 4000,
+          shape: { layers: 32, width: 4096, feedForward: 14336, vocabulary: 128256, heads: 32, keyValueHeads: 8 } }
+    accelerators: [{ name: card, memory: 40, bandwidth: 1, compute: 200, power: 300W, idlePower: 50W }]
+    instances:
+      - { name: small, model: small, accelerator: L40S,
+          step: { fixed: 2, weights: 10, compute: 50, context: 0.5, attention: 2 } }
+      - { name: large, model: large, accelerator: card }
+    requests:
+      - { name: chat, task: code, worth: 0.7,
+          arrivals: { every: 150ms, count: 16, prompt: 600, output: 20, turns: 2, pause: 1s } }
+  - <<: *base
+    name: trace
+    x-fork: 300ms
+    x-for: requests...trace|scaling|instances...(loading|standby)
+    x-try: { "requests[].trace.file": other-trace.jsonl }
+    instances:
+      - { name: first, model: large, accelerator: card }
+      - { name: spare, model: large, accelerator: card, standby: true, loading: 200ms }
+    scaling: { above: 0.8, below: 0.3, every: 550ms }
+    requests: [{ name: logged, trace: { file: trace.jsonl } }]
+  - { <<: *base, name: cascade, x-for: routing, allocation: { strategy: cascade } }
+  - { <<: *base, name: cheapest, x-for: requests...quality, allocation: { strategy: cheapest } }
+  - { <<: *base, name: batches, x-for: routing.batch, allocation: { strategy: lp } }
+  - &learned
+    <<: *base
+    name: ppo
+    x-for: learning
+    allocation: { strategy: learned }
+    requests: [{ name: chat, worth: 1, arrivals: { every: 300ms, count: 10, prompt: 600, output: 5 } }]
+    learning: { train: true, episodes: 8, hidden: [4], batch: 4, rate: 0.05, ppo: { steps: 4 } }
+  - <<: *learned
+    name: dqn
+    learning: { algorithm: dqn, train: true, episodes: 3, hidden: [4], batch: 2, dqn: { memory: 10, targetEvery: 2 },
+                exploration: { warmUp: 4, first: 0.5, decay: 0.8, last: 0.4 } }
+  - <<: *learned
+    name: table
+    x-for: learning.(resolution|algorithm)
+    x-try: { learning.algorithm: dqn }
+    learning: { algorithm: q-learning, train: true, episodes: 3, exploration: { warmUp: 4 } }
+  - <<: *learned
+    name: trained
+    x-for: learning.(train|policy|actions)
+    x-try: { learning.policy: serving-2.onnx }
+    learning: { policy: serving-1.onnx, episodes: 2 }
+  - <<: *base
+    name: measured
+    x-for: instances...step
+    instances: [{ name: one, model: small, accelerator: card,
+                  step: { fixed: 2, weights: 10, compute: 50, context: 0.5, attention: 2 } }]
+  - { <<: *base, name: public, x-for: models...architecture, x-try: { "models[].architecture": Qwen2.5-7B },
+      instances: [{ name: one, model: small, accelerator: H100 }] }
+  - <<: *base
+    name: full
+    x-for: accelerators...memory
+    models: [{ name: large, architecture: Llama-3.1-8B }]
+    instances: [{ name: one, model: large, accelerator: card }]
+    requests: [{ name: book, arrivals: { every: 1s, count: 3, prompt: 8000, output: 200, spread: 0 } }]
+    x-try: { "accelerators[].memory": 21 }
