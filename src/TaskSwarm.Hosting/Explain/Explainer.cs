@@ -15,7 +15,7 @@ namespace TaskSwarm.Hosting.Explain;
 internal sealed class Explainer
 {
     private readonly RunFacts _facts;
-    private readonly RunAccount _account = new();
+    private readonly RunAccount _account;
     private readonly RunTimes _times;
     private readonly HashSet<TaskId> _tasks;
     private readonly Dictionary<AgentId, AgentHistory> _agents;
@@ -34,6 +34,7 @@ internal sealed class Explainer
         IRunHistory run, IEnumerable<TaskId> tasks, IEnumerable<AgentId> agents, string? name = null)
     {
         (_facts, _tasks) = (run.Facts, [.. tasks]);
+        _account = new RunAccount(_facts.Simulation.Facts);
         _times = new RunTimes(_facts, _account);
         _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
         foreach (WindowRecord window in run.Windows(SimTime.Zero, SimTime.Never))
@@ -282,7 +283,10 @@ internal static class LedgerExplainer
         }
 
         bool isLate = task.EndedAt > task.Due;
-        string time = isLate ? $"{task.EndedAt - task.Due} late" : InTime(task.EndedAt, task.Release, task.Due);
+        string time = isLate ? $"{task.EndedAt - task.Due} late"
+            : facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0
+                ? $"{task.EndedAt - task.Release} after its release; only events tell if it kept its limits on the way"
+            : InTime(task.EndedAt, task.Release, task.Due);
         return new Conclusion(
             isLate ? ExplanationOutcome.Late : ExplanationOutcome.Done, Cause.None,
             $"{task.Name} was done by {facts.NameOf(task.Holder)} at {task.EndedAt}, {time}{again}.");

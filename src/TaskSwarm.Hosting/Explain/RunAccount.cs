@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Explain;
@@ -7,7 +8,7 @@ namespace TaskSwarm.Hosting.Explain;
 /// The lives of a run's tasks and the outages of its agents, read once from its committed events: for explanations,
 /// traces and the page.
 /// </summary>
-internal sealed class RunAccount
+internal sealed class RunAccount(IScenarioFacts? facts = null)
 {
     private readonly SortedDictionary<int, TaskLife> _lives = [];
 
@@ -23,6 +24,15 @@ internal sealed class RunAccount
         if (record.Event is TaskEvent step)
         {
             (step is TaskAnnounced ? Of(step.Task) : Find(step.Task))?.OnStep(record, step);
+        }
+        else if (record.Event is IExplainedEvent explained && explained.Explain() is { Task: TaskId task } told
+            && Find(task) is { } life)
+        {
+            life.OnNote(told);
+            if ((facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
+            {
+                life.OnMiss(record.Agent, missed);
+            }
         }
     }
 

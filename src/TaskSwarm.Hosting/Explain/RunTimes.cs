@@ -17,14 +17,20 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     private readonly Dictionary<AgentId, SimTime> _stated = [];
     private ILookup<string, SimTime>? _done;
     private ILookup<AgentId, TimeSpent>? _work;
+    private ILookup<AgentId, TimeSpent>? _begun;
 
     public Outages Outages => account.Outages;
 
     /// <summary>Work on tasks from their start to their end, where the events of the agent do not say when it
     /// works.</summary>
-    private ILookup<AgentId, TimeSpent> Work => _work ??= account.Lives.Values
+    private ILookup<AgentId, TimeSpent> Work => _work ??= Begun
+        .SelectMany(own => own, (own, time) => (Agent: own.Key, Time: time))
+        .Where(w => w.Time.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
+        .ToLookup(w => w.Agent, w => w.Time);
+
+    /// <summary>The tasks of each agent from their start to their end.</summary>
+    private ILookup<AgentId, TimeSpent> Begun => _begun ??= account.Lives.Values
         .SelectMany(task => task.Work(Outages).Select(w => (w.Agent, w.From, w.Until, task.Id)))
-        .Where(w => w.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
         .ToLookup(w => w.Agent, w => new TimeSpent(TimeUse.Work, w.From, w.Until, w.Id));
 
     /// <summary>When tasks were done, by name. A split task is also done with its parts: NAME/1, NAME/2 ...</summary>
@@ -76,6 +82,13 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     /// <summary>When a task was done, or the last of its parts; null if it was not.</summary>
     public SimTime? DoneAt(TaskId task) => Done[NameOf(task)].Select(at => (SimTime?)at).Max();
+
+    /// <summary>The tasks that an agent had under way between two instants, the earliest first.</summary>
+    public IEnumerable<TaskId> UnderWay(AgentId agent, SimTime from, SimTime until) => Begun[agent]
+        .Where(t => t.From < until && t.Until > from).OrderBy(t => t.From).Select(t => t.Task!.Value).Distinct();
+
+    /// <summary>When a task is due.</summary>
+    public SimTime DueOf(TaskId task) => account.Find(task)?.Due ?? SimTime.Never;
 
     /// <summary>A task's name.</summary>
     public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);

@@ -42,8 +42,9 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         if (late.Micros > 0)
         {
             Diagnosis diagnosis = Delayed(task);
+            string how = task.Missed is { } missed ? $"but {missed.Text}" : $"{late} late";
             return new Conclusion(
-                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {late} late, because {diagnosis.Text}. "
+                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Text}. "
                 + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).ToText()}.");
         }
 
@@ -124,11 +125,46 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             return lost;
         }
 
+        if (task.Missed is { } missed)
+        {
+            return BelowLevel(task, last, missed);
+        }
+
         TimeDivision time = Divide(task);
-        TimeUse use = MainUse(task, last, time);
-        Diagnosis diagnosis = Why(task, last, time, use);
-        return diagnosis with { Text = $"{diagnosis.Text}: that took {time.Of(use)}" };
+        return Blame(task, last, time, MainUse(task, last, time));
     }
+
+    /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>
+    private Diagnosis BelowLevel(TaskLife task, AwardRecord last, MissedLevel missed)
+    {
+        var time = new TimeDivision(task, times, facts, _awards, missed.FirstOutput);
+        TimeUse use = missed.FirstOutput is not null && time.Parts is [var longest, ..] ? longest.Use : TimeUse.Work;
+        TaskId[] beside = [.. times.UnderWay(last.Winner, last.StartedAt, time.Until).Where(other => other != task.Id)];
+        return use == TimeUse.Work && beside.Length > 0
+            ? new Diagnosis(Cause.Queue, $"{facts.NameOf(last.Winner)} was at {List(beside)} at the same time")
+            : Blame(task, last, time, use);
+    }
+
+    /// <summary>The cause behind a part of a task's time, and how long it took.</summary>
+    private Diagnosis Blame(TaskLife task, AwardRecord last, TimeDivision time, TimeUse use)
+    {
+        QueueWait? queue = use is TimeUse.Shift or TimeUse.Planned or TimeUse.Input
+            ? QueueWait.Of(task, last, time, times)
+            : null;
+        if (queue is not null && queue.Outweighs(use, time, task.Due))
+        {
+            return new Diagnosis(
+                Cause.Queue, $"it was ready, but stood behind {List(queue.Ahead)} in the queue of "
+                + $"{facts.NameOf(last.Winner)}, which was open for {queue.Open} meanwhile and busy for {queue.Busy}: "
+                + $"that took {queue.Open + queue.Closed}");
+        }
+
+        Diagnosis diagnosis = Why(task, last, time, use);
+        string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
+        return diagnosis with { Text = $"{ahead}{diagnosis.Text}: that took {time.Of(use)}" };
+    }
+
+    private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);
 
     /// <summary>Why the holder of an open task has not finished it, as the end of a clause; empty if unknown.</summary>
     private string Unfinished(TaskLife task)
@@ -137,7 +173,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         TimeUse use = time.Parts.Select(p => p.Use).FirstOrDefault(TimeUse.Planned);
         return task.LastAward is not AwardRecord last || use is TimeUse.Planned or TimeUse.Work
             ? ""
-            : $"; {Why(task, last, time, use).Text}: that took {time.Of(use)}";
+            : $"; {Blame(task, last, time, use).Text}";
     }
 
     /// <summary>Why a completed task was announced more than once.</summary>
@@ -195,8 +231,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
             TimeUse.Repair => new(Cause.Crash, times.Outages.Within(then.Winner, longest.From, longest.Until) is
                 Outage outage ? $"{name} was down ({outage.Cause})" : $"{name} was maintained"),
-            TimeUse.Busy => new(Cause.Queue, $"{name} was at {Enumerate([.. time.Spans(use).Select(s => s.Task)
-                .OfType<TaskId>().Distinct().Select(times.NameOf)])} first"),
+            TimeUse.Busy => new(Cause.Queue, $"{name} was at {List(time.Spans(use).SelectMany(
+                s => s.Task is TaskId own ? [own] : times.UnderWay(then.Winner, s.From, s.Until)))} first"),
             TimeUse.Travel => new(Cause.Travel, $"the way of {name} is so long"),
             TimeUse.Traffic => new(Cause.Traffic, $"traffic held {name} up"),
             TimeUse.Break => new(Cause.Shift, $"the driver of {name} had a break until {longest.Until}"),

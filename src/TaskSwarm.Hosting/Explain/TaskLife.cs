@@ -27,6 +27,8 @@ internal enum TaskChangeKind : byte
 /// <summary>The life of one task as its events tell it, and the negotiations for it as its messages do.</summary>
 internal sealed partial class TaskLife(TaskId id)
 {
+    private Dictionary<AgentId, MissedLevel>? _misses;
+
     public TaskId Id { get; } = id;
 
     /// <summary>Its name; null until it is announced.</summary>
@@ -53,8 +55,11 @@ internal sealed partial class TaskLife(TaskId id)
     /// <summary>The tardiness at a stop with a time window.</summary>
     public SimDuration LateAtStop { get; private set; }
 
+    /// <summary>The limits that the agent which completed it has missed; null for none.</summary>
+    public MissedLevel? Missed => End is TaskCompleted completed ? _misses?.GetValueOrDefault(completed.By) : null;
+
     /// <summary>The task's tardiness.</summary>
-    public SimDuration Late => EndedAt > Due ? EndedAt - Due : LateAtStop;
+    public SimDuration Late => Missed?.Late ?? (EndedAt > Due ? EndedAt - Due : LateAtStop);
 
     /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
     public int Parts { get; private set; }
@@ -145,6 +150,9 @@ internal sealed partial class TaskLife(TaskId id)
         Parts = Math.Max(Parts, told.Parts);
         LateAtStop = told.Late > LateAtStop ? told.Late : LateAtStop;
     }
+
+    /// <summary>Notes that the work of an agent has missed the task's service level.</summary>
+    public void OnMiss(AgentId agent, MissedLevel missed) => (_misses ??= [])[agent] = missed;
 
     /// <summary>The spans from each change of a kind to the next one that is no start.</summary>
     private IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Since(TaskChangeKind kind) =>

@@ -10,6 +10,7 @@ namespace TaskSwarm.Hosting.Explain;
 internal sealed class TimeDivision
 {
     private readonly List<TimeSpent> _spans = [];
+    private readonly List<TimeSpent> _counted = [];
     private readonly TaskLife _task;
     private readonly RunTimes _times;
     private readonly long[] _micros = new long[Enum.GetValues<TimeUse>().Length];
@@ -19,11 +20,12 @@ internal sealed class TimeDivision
     /// <param name="times">What the agents did.</param>
     /// <param name="facts">Its metadata.</param>
     /// <param name="awards">When a failed award began to cost time.</param>
-    public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards)
+    /// <param name="until">Divides only the time up to this instant.</param>
+    public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards, SimTime? until = null)
     {
         (_task, _times) = (task, times);
         From = task.AnnouncedAt;
-        Until = SimTime.Max(From, SimTime.Min(task.EndedAt, facts.SimulatedTime));
+        Until = SimTime.Max(From, SimTime.Min(until ?? task.EndedAt, facts.SimulatedTime));
         Add(TimeUse.Planned, From, Until);
         Add(TimeUse.Release, From, task.Release);
         Add(TimeUse.Window, From, facts.Simulation.Facts?.OpeningOf(task.Id) ?? SimTime.Zero);
@@ -65,6 +67,9 @@ internal sealed class TimeDivision
     /// <summary>What was counted as one use, in order of time; some of it may count as another use.</summary>
     public IEnumerable<TimeSpent> Spans(TimeUse use) => _spans.Where(s => s.Use == use).OrderBy(s => s.From);
 
+    /// <summary>The parts in order of time; they do not overlap.</summary>
+    public IReadOnlyList<TimeSpent> Counted => _counted;
+
     /// <summary>The parts as text, such as <c>data under way 100s, work 5s</c>.</summary>
     public string ToText() => string.Join(", ", Parts.Select(p => $"{WordsFor(p.Use)} {p.Took}"));
 
@@ -103,6 +108,14 @@ internal sealed class TimeDivision
         TimeSpent[] times = [.. _times.TimesOf(award.Winner, award.At, until)];
         foreach (TimeSpent time in times)
         {
+            if (time is { Use: TimeUse.Work, Task: null })
+            {
+                // Work in batches names no task: it is for others until this one has begun.
+                Add(TimeUse.Busy, time.From, SimTime.Min(time.Until, award.StartedAt), null, award.At, until);
+                Add(TimeUse.Work, SimTime.Max(time.From, award.StartedAt), time.Until, null, award.At, until);
+                continue;
+            }
+
             bool isOther = time.Task is TaskId task && task != _task.Id
                 && time.Use is TimeUse.Work or TimeUse.Window or TimeUse.SetUp;
             Add(isOther ? TimeUse.Busy : time.Use, time.From, time.Until, time.Task, award.At, until);
@@ -142,7 +155,9 @@ internal sealed class TimeDivision
         {
             if (at > last)
             {
-                _micros[Array.FindIndex(active, static count => count > 0)] += (at - last).Micros;
+                int first = Array.FindIndex(active, static count => count > 0);
+                _micros[first] += (at - last).Micros;
+                _counted.Add(new TimeSpent((TimeUse)first, last, at));
                 last = at;
             }
 

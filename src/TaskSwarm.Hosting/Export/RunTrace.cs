@@ -32,7 +32,7 @@ internal sealed class RunTrace(IRunHistory history)
         var run = new ExportedRun(facts, ledger: null);
         using var writer = new TraceWriter(output, from, end);
         var tracks = new TraceTracks(run, writer);
-        var account = new RunAccount();
+        var account = new RunAccount(facts.Simulation.Facts);
         var work = new TracedWork(account, run, tracks, writer);
         var messages = new TracedMessages(facts, run, account.Outages, tracks, writer);
         writer.Begin();

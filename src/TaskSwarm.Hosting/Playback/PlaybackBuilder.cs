@@ -24,6 +24,7 @@ internal sealed class PlaybackBuilder
         Scene = simulation.Scene();
         Clock = new PlaybackClock(simulation.End);
         Changes = new SceneLog(Scene, Clock);
+        Account = new RunAccount(simulation.Facts);
         Work = new WorkLog(Account);
         Moments = new MomentLog(Account);
         Messages = new MessageLog(simulation.Network);
@@ -54,7 +55,7 @@ internal sealed class PlaybackBuilder
 
     public SceneLog Changes { get; }
 
-    public RunAccount Account { get; } = new();
+    public RunAccount Account { get; }
 
     public WorkLog Work { get; }
 

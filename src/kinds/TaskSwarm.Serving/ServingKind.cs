@@ -143,7 +143,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
 }
 
 /// <summary>The requests by name, for explanations.</summary>
-internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts
+internal sealed partial class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts
 {
     public ServingPlan Plan => plan;
 
