@@ -4,7 +4,6 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using Serilog.Events;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App;
@@ -76,11 +75,6 @@ internal static class Options
         HelpName = helpName,
         Required = true,
     };
-
-    /// <summary>A simulated time.</summary>
-    public static Option<SimTime?> Instant(string name, string description) => Of<SimTime?>(
-        name, "T", description, text => TimeText.Parse(text) is SimDuration time ? SimTime.Zero + time : null,
-        TimeText.Expected);
 
     /// <summary>A positive duration in real time.</summary>
     public static Option<TimeSpan?> Timeout(string name, string description) => Of<TimeSpan?>(

@@ -25,6 +25,20 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
     public async Task The_same_is_told_on_a_desktop_and_on_a_phone(int width) =>
         await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=15900", width), width);
 
+    /// <summary>The run begins with ten minutes of planning, so 03:00 is after 11,400 s.</summary>
+    [SkippableFact]
+    public async Task What_if_takes_a_clock_time()
+    {
+        string run = await Store.RunOfAsync("logistics/city-couriers", "planning=10min", "faults[0].at=01:00");
+        IPage page = await ShowAsync(run, "panel=what-if");
+
+        await page.GetByLabel("Clock time of the change").FillAsync("03:00");
+        await page.Keyboard.PressAsync("Enter");
+
+        await Expect(page.Locator(".what-if h2")).ToHaveTextAsync("What if, at 03:00:00");
+        (await page.EvaluateAsync<double>("() => taskswarm.session.time")).ShouldBe(11_400);
+    }
+
     [SkippableFact]
     public async Task Only_a_task_with_a_due_time_is_done_in_time()
     {

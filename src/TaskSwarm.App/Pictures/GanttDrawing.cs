@@ -20,8 +20,9 @@ internal static class GanttDrawing
 
     public static int Draw(Plot plot, GanttPanel panel, ActivityColours colours, LocalClock? clock)
     {
+        clock = panel.ShowsDurations ? null : clock;
         var time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
-            .Concat(panel.Moments.Select(m => m.Seconds)));
+            .Concat(panel.Moments.Select(m => m.Seconds)), clock);
         int rows = Math.Max(1, panel.Rows.Count);
         HashSet<ActivityLook> used = [.. panel.Bars.Select(b => colours.Of(b.What))];
         LegendItem[] legend = [.. colours.All.Where(look => look.Name.Length > 0 && used.Contains(look)).Select(Item)];
@@ -38,7 +39,7 @@ internal static class GanttDrawing
         int data = (int)((rows + heads) * rowHeight);
         plot.Axes.SetLimits(time.From, time.To, rows - 0.5, top);
         time.Draw(plot, panel.Moments, top, -(LabelHeight + 2) / (double)rowHeight);
-        time.Label(plot, clock);
+        time.Label(plot, clock, panel.ShowsDurations);
         LabelRows(plot, panel.Rows, rowHeight);
         plot.Grid.YAxisStyle.IsVisible = false;
         ShowLegend(plot, legend);

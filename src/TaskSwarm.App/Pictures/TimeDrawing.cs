@@ -14,7 +14,7 @@ internal static class SeriesDrawing
     public static int Draw(Plot plot, SeriesPanel panel, LocalClock? clock)
     {
         var time = TimeAxis.Of(
-            panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)));
+            panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)), clock);
         for (int i = 0; i < panel.Series.Count; i++)
         {
             AddLine(plot, time.PointsOf(panel.Series[i]), i);
@@ -45,7 +45,7 @@ internal static class TimeSpaceDrawing
 
     public static int Draw(Plot plot, TimeSpacePanel panel, LocalClock? clock)
     {
-        var time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds));
+        var time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds), clock);
         foreach (Series path in panel.Paths)
         {
             ScottPlot.Plottables.Scatter line = AddLine(plot, time.PointsOf(path), 0);
@@ -113,11 +113,13 @@ internal sealed class TimeAxis
     /// <summary>End of the axis, in its unit.</summary>
     public double To { get; }
 
-    /// <summary>Creates an axis that contains some times in seconds.</summary>
-    public static TimeAxis Of(IEnumerable<double> seconds)
+    /// <summary>Creates an axis that contains some times in seconds. It begins with the run, but by a clock with the
+    /// first of them: such a run may begin at midnight, hours before its work.</summary>
+    public static TimeAxis Of(IEnumerable<double> seconds, LocalClock? clock = null)
     {
         double[] all = [.. seconds];
-        return all.Length == 0 ? new TimeAxis(0, 1) : new TimeAxis(Math.Min(all.Min(), 0), all.Max());
+        (double first, double last) = all.Length == 0 ? (0, 1) : (all.Min(), all.Max());
+        return new TimeAxis(clock is null || first == last ? Math.Min(first, 0) : first, last);
     }
 
     /// <summary>A series' points in the axis' unit.</summary>
@@ -128,11 +130,11 @@ internal sealed class TimeAxis
     public double Scale(double seconds) => seconds / _unit;
 
     /// <summary>Labels the axis, with local times if there is a clock.</summary>
-    public void Label(Plot plot, LocalClock? clock)
+    public void Label(Plot plot, LocalClock? clock, bool showsDurations = false)
     {
         if (clock is null)
         {
-            plot.XLabel($"simulated time ({_name})");
+            plot.XLabel($"{(showsDurations ? "duration" : "simulated time")} ({_name})");
             return;
         }
 
@@ -143,7 +145,8 @@ internal sealed class TimeAxis
         }
 
         plot.Axes.Bottom.TickGenerator = ticks;
-        plot.XLabel($"local time, from {clock.TextOf(0, "yyyy-MM-dd HH:mm")}");
+        plot.XLabel(
+            clock.HasDates ? $"local time, from {clock.TextOf(From * _unit, "yyyy-MM-dd HH:mm")}" : "time of day");
     }
 
     /// <summary>Round local times on the axis, in simulated seconds; midnight is labelled with its date.</summary>
@@ -153,7 +156,7 @@ internal sealed class TimeAxis
         double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
         string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
         string LabelOf(double seconds) =>
-            clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.TextOf(seconds, "d MMM");
+            clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.DayOf(seconds);
         return clock.Ticks(From * _unit, To * _unit, step).Select(seconds => (seconds, LabelOf(seconds)));
     }
 

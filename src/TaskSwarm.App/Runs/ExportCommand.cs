@@ -35,8 +35,8 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         + $"{RouteFile.Endings} file for routes, a file for geojson, a folder or .zip for other trajectories");
 
     private readonly Option<bool> _force = Options.Force();
-    private readonly Option<SimTime?> _from = Options.Instant("--from", "Start at this simulated time");
-    private readonly Option<SimTime?> _to = Options.Instant("--to", "End at this simulated time");
+    private readonly Option<WrittenInstant?> _from = WrittenInstant.OptionOf("--from", "Start at this time or clock time");
+    private readonly Option<WrittenInstant?> _to = WrittenInstant.OptionOf("--to", "End at this time or clock time");
 
     private readonly Option<double?> _rate = Options.NumberAboveZero(
         "--rate", TrajectorySet.HighestRate, "Trajectory points per second (default: as recorded)");
@@ -57,9 +57,8 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         string? name = parsed.GetValue(_format);
         var export = new StoredExport(terminal, archive, run, parsed.GetRequiredValue(_out), parsed.GetValue(_force));
-        (SimTime? from, SimTime? to) = (parsed.GetValue(_from), parsed.GetValue(_to));
-        var request = new TrajectoryRequest(
-            from ?? SimTime.Zero, to ?? SimTime.Never, parsed.GetValue(_rate), parsed.GetValue(_origin));
+        (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
+        var request = new TrajectoryRequest(from, to, parsed.GetValue(_rate), parsed.GetValue(_origin));
         return name switch
         {
             _ when TrajectoryFormat.All.FirstOrDefault(format => format.Name == name) is { } format =>
@@ -68,7 +67,7 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
                 "--rate and --origin require a trajectory format: "
                 + string.Join(", ", TrajectoryFormat.All.Select(format => format.Name))),
             Perfetto => export.Trace(request.From, request.To),
-            Routes => export.Routes(hasInterval: (from ?? to) is not null),
+            Routes => export.Routes(hasInterval: (parsed.GetValue(_from) ?? parsed.GetValue(_to)) is not null),
             "csv" => export.Tables(ExportFormat.Csv, request.From, request.To),
             "jsonl" => export.Tables(ExportFormat.JsonLines, request.From, request.To),
             _ => export.Tables(ExportFormat.Parquet, request.From, request.To),

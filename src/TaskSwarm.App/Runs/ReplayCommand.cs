@@ -24,10 +24,10 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             && speed > 0 && double.IsFinite(speed) ? speed : null,
         "simulated seconds per second, such as 0.5 or 60");
 
-    private readonly Option<SimTime?> _from = Options.Instant(
-        "--from", "Start at this simulated time; with --verify, at the last snapshot before it");
+    private readonly Option<WrittenInstant?> _from = WrittenInstant.OptionOf(
+        "--from", "Start at this time or clock time; with --verify, at the last snapshot before it");
 
-    private readonly Option<SimTime?> _to = Options.Instant("--to", "Stop at this simulated time");
+    private readonly Option<WrittenInstant?> _to = WrittenInstant.OptionOf("--to", "Stop at this time or clock time");
 
     private readonly Option<bool> _verify = new("--verify")
     {
@@ -54,8 +54,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         bool json = parsed.GetValue(_format) == "json";
         if (!json && !parsed.GetValue(_summary))
         {
-            SimTime from = parsed.GetValue(_from) ?? SimTime.Zero;
-            SimTime to = parsed.GetValue(_to) ?? SimTime.Never;
+            (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
             using var signals = new TerminationSignals(() => { });
             if (run.Gap is null)
             {
@@ -100,8 +99,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         const int Full = 1 << 16;
         var clock = Stopwatch.StartNew();
-        RunCalendar? calendar = run.Simulation.Calendar;
-        var events = new EventText(RunFacts.Of(run), calendar is null ? null : RunClock.Of(run.Simulation));
+        var local = RunClock.Of(run.Simulation);
+        var events = new EventText(RunFacts.Of(run), local);
         var lines = new StringBuilder();
         IEnumerable<WindowRecord> windows =
             archive.WindowsAsync(run, from, to, CancellationToken.None).ToBlockingEnumerable(CancellationToken.None);
@@ -114,7 +113,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(Math.Min(wait, int.MaxValue / 1000.0)));
             }
 
-            lines.Append(CultureInfo.InvariantCulture, $"{TimeOf(record.Time, calendar)}  {events.Of(record)}\n");
+            lines.Append(CultureInfo.InvariantCulture, $"{TimeOf(record.Time, local)}  {events.Of(record)}\n");
             if (speed is not null || lines.Length >= Full)
             {
                 terminal.Out.Write(lines.ToString());
@@ -134,22 +133,22 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             TaskLedger tasks = at.Ledger;
             terminal.Out.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{TimeOf(at.SimulatedTime, run.Simulation.Calendar)}  "
+                $"{TimeOf(at.SimulatedTime, RunClock.Of(run.Simulation))}  "
                 + $"snapshot: {tasks.Done} of {Readable.Of(tasks.Count, "task")} "
                 + $"done, {tasks.CountOf(TaskState.Started)} started, {tasks.CountOf(TaskState.Awarded)} awarded, "
                 + $"{tasks.CountOf(TaskState.Announced)} open; {Readable.Of(at.Events, "event")}"));
         }
     }
 
-    /// <summary>The first column of a line, to the microsecond: the local time, or seconds without a date.</summary>
-    private static string TimeOf(SimTime time, RunCalendar? calendar) => calendar is not null && RunClock.HasDate(time)
-        ? calendar.At(time).ToString("yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture)
+    /// <summary>The first column of a line, to the microsecond: the local time, or seconds without a clock.</summary>
+    private static string TimeOf(SimTime time, RunClock? clock) => clock is not null && RunClock.HasDate(time)
+        ? clock.ExactTextOf(time)
         : string.Create(CultureInfo.InvariantCulture, $"{time.Seconds,14:0.000000}");
 
     private int Verify(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
         HostSettings host = HostOptions.For(_host.Read(parsed), run.Timeline.Last);
-        SimTime from = parsed.GetValue(_from) ?? SimTime.Zero;
+        SimTime from = WrittenInstant.Between(parsed.GetValue(_from), null, run).From;
         (Verification made, bool interrupted) = ProgressDisplay.During(
             terminal, run.Timeline.Last, (interrupts, started) => (
                 archive.VerifyAsync(run, from, host, started, interrupts).GetAwaiter().GetResult(),

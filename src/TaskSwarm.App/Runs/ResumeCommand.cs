@@ -53,8 +53,8 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly ContinuationOptions _options = new(terminal, catalog);
 
-    private readonly Option<SimTime?> _at = Options.Instant(
-        "--at", "Simulated time at which to fork");
+    private readonly Option<WrittenInstant?> _at = WrittenInstant.OptionOf(
+        "--at", "Simulated time or clock time at which to fork: 20min, 11:00");
 
     private readonly Option<string[]> _set = Options.Set(
         "Override a scenario value from then on, such as 'faults[0].at=2h' (repeatable)");
@@ -73,7 +73,7 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Fork(Continuation from)
     {
-        SimTime at = from.Parsed.GetValue(_at)!.Value;
+        SimTime at = from.Parsed.GetValue(_at)!.In(from.Run);
         var changes = new ScenarioOverrides { Set = from.Parsed.GetValue(_set) ?? [] };
         ScenarioResult changed = from.Archive.ForkedScenario(from.Run, at, changes);
         return _options.Execute(

@@ -331,7 +331,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         }
 
         Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
-            Plot(report), draft, LocalClock.Of(report.Result.Simulation.Calendar, report.Result.SimulatedTime))));
+            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime))));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())

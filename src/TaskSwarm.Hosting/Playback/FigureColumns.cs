@@ -24,11 +24,13 @@ internal static class FigureColumns
     private const int MostSteps = 10_000;
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
-    public static PlaybackFigure[] Write(PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics)
+    public static PlaybackFigure[] Write(
+        PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics, Func<TaskLife, SimDuration> lateBy)
     {
         var goals = new MetricCatalog(run.Simulation.MetricGoals);
         TaskLife[] tasks = [.. run.Account.Lives.Values.Where(task => task.End is not TaskCancelled)];
-        bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
+        TaskLife[] late = [.. tasks.Where(task => lateBy(task).Micros > 0)];
+        bool hasDueTimes = late.Length > 0 || Array.Exists(tasks, task => task.Due != SimTime.Never);
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
             PlaybackFigure In(string times, string values, int? total = null) =>
@@ -51,7 +53,9 @@ internal static class FigureColumns
             }
 
             string column = FormattableString.Invariant($"figure.{number}");
-            Count(file, column, [.. InstantsOf(figure.Role, tasks, run.Account.Outages).Select(run.Clock.Of).Order()]);
+            IEnumerable<SimTime> instants =
+                InstantsOf(figure.Role, figure.Role == FigureRole.Late ? late : tasks, run.Account.Outages);
+            Count(file, column, [.. instants.Select(run.Clock.Of).Order()]);
             return In($"{column}.time", column, figure.Role == FigureRole.Done ? tasks.Length : null);
         }
 
@@ -61,8 +65,7 @@ internal static class FigureColumns
     private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, Outages outages) =>
         role == FigureRole.Faults
             ? outages.All.Where(one => one.Outage.Start is AgentCrashed).Select(one => one.Outage.From)
-            : tasks.Where(task => task.End is TaskCompleted && (role != FigureRole.Late || task.Late.Micros > 0))
-                .Select(task => task.Changes[^1].At);
+            : tasks.Where(task => task.End is TaskCompleted).Select(task => task.Changes[^1].At);
 
     /// <summary>Writes how many instants have passed: 0 at the start, and a step for each, or for every few.</summary>
     private static void Count(PlaybackFile file, string column, uint[] ticks)

@@ -99,6 +99,8 @@ internal sealed record PlaybackHeader
 
     public required double Tick { get; init; }
 
+    public double Begin { get; init; }
+
     public required double End { get; init; }
 
     public required double Planned { get; init; }
@@ -156,6 +158,9 @@ internal sealed record PlaybackRun(
 
     /// <summary>What it did not achieve, in a few words; empty if it did everything, or still runs.</summary>
     public string Shortfall { get; init; } = "";
+
+    /// <summary>The first findings of the audit, a sentence each.</summary>
+    public IReadOnlyList<string> Findings { get; init; } = [];
 
     /// <summary>Why tasks are not done.</summary>
     public IReadOnlyList<PlaybackUndone> Undone { get; init; } = [];

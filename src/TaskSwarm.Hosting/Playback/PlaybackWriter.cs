@@ -11,6 +11,8 @@ namespace TaskSwarm.Hosting.Playback;
 /// <summary>Writes what a builder has collected, as far as a receiver can show it.</summary>
 internal sealed class PlaybackWriter
 {
+    private const int MostFindings = 10;
+
     private readonly PlaybackBuilder _run;
     private readonly RunFacts _facts;
     private readonly PlaybackLimits _limits;
@@ -20,6 +22,7 @@ internal sealed class PlaybackWriter
     private readonly Dictionary<int, int> _taskNumbers;
     private readonly WorkBar[] _bars;
     private readonly bool _isCrowd;
+    private SimTime _firstMove = SimTime.Never;
 
     private PlaybackWriter(PlaybackBuilder run, RunFacts facts, PlaybackLimits limits)
     {
@@ -79,7 +82,7 @@ internal sealed class PlaybackWriter
         }
 
         PlaybackMetric[] metrics = _run.Curves.Write(_file, _run.Clock, (_now, _facts.Metrics), _limits.Metrics);
-        PlaybackFigure[] figures = FigureColumns.Write(_file, _run, metrics);
+        PlaybackFigure[] figures = FigureColumns.Write(_file, _run, metrics, LateBy);
         return _file.ToBytes(HeaderOf(stage, state) with
         {
             Scenery = SceneColumns.Write(_file, _run, stage.Grid, _limits),
@@ -94,6 +97,7 @@ internal sealed class PlaybackWriter
     private PlaybackHeader HeaderOf(PlaybackStage stage, PlaybackState state)
     {
         Simulation simulation = _run.Simulation;
+        LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, _now);
         return new PlaybackHeader
         {
             Run = new PlaybackRun(
@@ -103,6 +107,7 @@ internal sealed class PlaybackWriter
             {
                 Description = simulation.Description,
                 Shortfall = Readable.Spans(state.Shortfall?.Text ?? ""),
+                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MostFindings).Select(Readable.Spans)],
                 Undone =
                 [
                     .. (state.Shortfall?.Undone ?? []).Select(
@@ -110,10 +115,10 @@ internal sealed class PlaybackWriter
                 ],
             },
             Tick = _run.Clock.Tick,
+            Begin = clock is null ? 0 : Begin(),
             End = _now.Seconds,
             Planned = simulation.End.Seconds,
-            Clock = (LocalClock.Of(simulation.Calendar, simulation.End) ?? LocalClock.Of(simulation.Calendar, _now))
-                ?.Periods,
+            Clock = clock?.Periods,
             Space = stage.Space,
             Box = stage.Grid.Box,
             Marks =
@@ -144,6 +149,15 @@ internal sealed class PlaybackWriter
         };
     }
 
+    /// <summary>The second from which a run is worth watching: shortly before the first movement, work or crash, if
+    /// the run waits long for that, as one does that counts from midnight.</summary>
+    private double Begin()
+    {
+        const double LongWait = 0.05, Lead = 0.02;
+        (double first, double end) = (_bars.Select(bar => bar.From).Append(_firstMove).Min().Seconds, _now.Seconds);
+        return first < end && first > LongWait * end ? Math.Floor(first - (Lead * (end - first))) : 0;
+    }
+
     private void WriteAgents(PlaybackStage stage)
     {
         var squads = _run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
@@ -157,8 +171,15 @@ internal sealed class PlaybackWriter
         var paths = new PathColumns(stage.Grid.UnitsIn(_limits.PathError, _limits.Width, _limits.Height));
         for (int agent = 0; agent < _run.AgentCount; agent++)
         {
+            Keyframe? last = null;
             foreach (Keyframe point in stage.PathOf(agent))
             {
+                if (last is { } left && left.At < _firstMove && left.Position != point.Position)
+                {
+                    _firstMove = left.At;
+                }
+
+                last = point;
                 paths.Add(_run.Clock.Of(point.At), stage.Grid.Of(point.Position));
             }
 
@@ -202,6 +223,7 @@ internal sealed class PlaybackWriter
         _file.Add("task.toZ", to.Select(p => p.Z));
         _file.Add("task.release", release);
         _file.Add("task.due", due);
+        _file.Add("task.late", _tasks.Select(task => (float)LateBy(_run.Account.Lives[task]).Seconds));
         _file.Add("change.first", first);
         _file.Add("change.time", changes.Select(c => _run.Clock.Of(c.At)));
         _file.Add("change.kind", changes.Select(c => (byte)c.Kind));
@@ -239,6 +261,8 @@ internal sealed class PlaybackWriter
     private TimelineMark Loss(MatchedMessage message) => new(
         message.Sent, "message-lost", message.From.Index, message.Task < 0 ? null : new TaskId(message.Task),
         _run.Messages.Kinds[message.Kind]);
+
+    private SimDuration LateBy(TaskLife task) => LateTasks.DelayOf(task, _facts.Metrics);
 
     private string NameOf(TaskId task) => _run.Account.Find(task)?.Name ?? _facts.NameOf(task);
 

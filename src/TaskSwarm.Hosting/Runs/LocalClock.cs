@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -6,9 +8,14 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>A part of a run in which clocks are not changed: what axes of time need of a calendar.</summary>
 /// <param name="From">Its begin, simulated seconds.</param>
 /// <param name="Offset">Added to simulated seconds, it gives the local time in seconds since 1970.</param>
-internal sealed record ClockPeriod(double From, double Offset);
+internal sealed record ClockPeriod(double From, double Offset)
+{
+    /// <summary>Whether the run has no date. Whole days since 1970 then number its days, from 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUndated { get; init; }
+}
 
-/// <summary>The local time of a run with a date, for axes and animations; <c>clock.ts</c> is the page's
+/// <summary>The local time of a run with clock times, for axes and animations; <c>clock.ts</c> is the page's
 /// counterpart.</summary>
 /// <param name="periods">The periods in order; the first begins with the run.</param>
 internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
@@ -21,6 +28,15 @@ internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
 
     /// <summary>The periods in order.</summary>
     public IReadOnlyList<ClockPeriod> Periods => periods;
+
+    /// <summary>Whether dates are known.</summary>
+    public bool HasDates => !periods[0].IsUndated;
+
+    /// <summary>The clock of a run up to an instant; null if it has no clock times, or is too long for them.</summary>
+    public static LocalClock? Of(Simulation simulation, SimTime end) =>
+        simulation.Midnight is { } midnight && end.Seconds <= Horizon
+            ? new LocalClock([new ClockPeriod(0, Day - midnight.Seconds) { IsUndated = true }])
+            : Of(simulation.Calendar, end);
 
     /// <summary>The clock of a run up to an instant; null if the run has no date, or is too long for one.</summary>
     public static LocalClock? Of(RunCalendar? calendar, SimTime end)
@@ -62,6 +78,11 @@ internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
         return DateTime.UnixEpoch.AddTicks((long)Math.Round(1000 * local) * TimeSpan.TicksPerMillisecond)
             .ToString(format, CultureInfo.InvariantCulture);
     }
+
+    /// <summary>The day at simulated seconds: <c>3 Mar</c>, or <c>day 2</c>.</summary>
+    public string DayOf(double seconds) => HasDates
+        ? TextOf(seconds, "d MMM")
+        : FormattableString.Invariant($"day {Math.Floor((seconds + periods[0].Offset) / Day)}");
 
     /// <summary>The simulated seconds between two instants at which the local time is a multiple of a step in
     /// seconds.</summary>

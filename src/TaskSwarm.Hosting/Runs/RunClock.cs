@@ -51,6 +51,15 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
         return seconds % 60 == 0 ? text : text + string.Create(CultureInfo.InvariantCulture, $":{seconds % 60:00}");
     }
 
+    /// <summary>As <see cref="TextOf"/>, but to the microsecond, and as wide as its neighbours in a list.</summary>
+    public string ExactTextOf(SimTime time)
+    {
+        var since = TimeSpan.FromMicroseconds(Math.Abs((time - day).Micros));
+        return calendar?.At(time).ToString("yyyy-MM-dd HH:mm:ss.ffffff", CultureInfo.InvariantCulture) ?? string.Create(
+            CultureInfo.InvariantCulture,
+            $@"{(time < day ? '-' : ' ')}{(long)since.TotalHours:00}:{since:mm\:ss\.ffffff}");
+    }
+
     /// <summary>Seconds since 1970 (UTC; local time if the time zone is unknown), or since the begin of the day if
     /// dates are unknown.</summary>
     public long SecondsOf(SimTime time) => DateOf(time) is DateTime date

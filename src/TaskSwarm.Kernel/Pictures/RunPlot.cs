@@ -35,7 +35,11 @@ public sealed record SeriesPanel(
 /// <param name="Moments">Events marked by vertical lines.</param>
 public sealed record GanttPanel(
     string Title, IReadOnlyList<string> Rows, IReadOnlyList<GanttBar> Bars, IReadOnlyList<Moment> Moments)
-    : PlotPanel(Title);
+    : PlotPanel(Title)
+{
+    /// <summary>Whether the bars are stacked lengths of time, so that the axis is no clock.</summary>
+    public bool ShowsDurations { get; init; }
+}
 
 /// <summary>A time-space diagram: where vehicles are along a road, over time.</summary>
 /// <param name="Title">Above the panel.</param>

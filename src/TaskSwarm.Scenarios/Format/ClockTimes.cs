@@ -29,6 +29,7 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
     ];
 
     private static readonly TimeSpan OneDay = TimeSpan.FromDays(1);
+    private static readonly DateTime AnyDay = DateTime.MinValue.AddYears(1);
 
     /// <summary>Fields in which <c>0:30</c> is half an hour, whenever the day begins.</summary>
     private static readonly string[] Lengths =
@@ -48,7 +49,7 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
         DateTime? start = Parse(root, StartKey, StartOf, "a date with time, such as 2026-03-02T06:00", problems);
         TimeZoneInfo? zone =
             Parse(root, ZoneKey, ZoneOf, "a time zone of the IANA list, such as Europe/Berlin", problems);
-        var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? DateTime.MinValue.AddYears(1), zone));
+        var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? AnyDay, zone));
         var run = new Lazy<RunCalendar>(() =>
         {
             SimDuration? written = root.Find(PlanningKey)?.Value is ScalarNode own ? TimeText.Parse(own.Text) : null;
@@ -82,7 +83,8 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
         return value;
     }
 
-    private static DateTime? StartOf(string text) => DateOf(text) is { Year: >= 1900 and <= 9000 } start ? start : null;
+    /// <summary>A date, with or without a time, at which a run can take place; null for other text.</summary>
+    public static DateTime? StartOf(string text) => DateOf(text) is { Year: >= 1900 and <= 9000 } start ? start : null;
 
     private static TimeZoneInfo? ZoneOf(string id) =>
         TimeZoneInfo.TryFindSystemTimeZoneById(id, out TimeZoneInfo? zone) ? zone : null;
@@ -148,7 +150,9 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
         return new ListNode(place, [from.WithTime(begin), to.WithTime(end)]);
     }
 
-    private SimDuration SinceStart(TimeSpan clock) => calendar.Value.Until(calendar.Value.Start.Date + clock);
+    // The planning of a day without a date lies before its midnight, but 23:55 is at the end of that day.
+    private SimDuration SinceStart(TimeSpan clock) =>
+        calendar.Value.Until((hasDate ? calendar.Value.Start.Date : AnyDay) + clock);
 
     /// <summary>The time since midnight of a text such as <c>8:30</c>; null for other text.</summary>
     public static TimeSpan? ClockOf(string text) =>

@@ -43,14 +43,16 @@ internal sealed class RunOutcomes(RunArchive archive)
         var shortfall = Shortfall.Of(result);
         var goals = new MetricCatalog(result.Simulation.MetricGoals);
         TaskRecord[] tasks = [.. result.Ledger.Tasks.Where(task => task.State != TaskState.Cancelled)];
-        bool hasDueTimes = Array.Exists(tasks, task => task.Due != SimTime.Never);
+        int late = LateTasks.CountOf(result);
+        bool hasDueTimes = late > 0 || Array.Exists(tasks, task => task.Due != SimTime.Never);
         double? ValueOf(KeyFigure figure) => figure switch
         {
             _ when !hasDueTimes && figure.NeedsDueTimes() => null,
             { Metric: string name } => result.Metrics.Find(name),
             { Role: FigureRole.Faults } => result.Metrics.Find("failures.total") ?? 0,
             _ when tasks.Length == 0 => null,
-            _ => tasks.Count(t => t.State == TaskState.Done && (figure.Role != FigureRole.Late || t.EndedAt > t.Due)),
+            { Role: FigureRole.Late } => late,
+            _ => tasks.Count(task => task.State == TaskState.Done),
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
             ? new FinalFigure(figure.Label, figure.Role.Word(), figure.Unit(), value, figure.Better(goals))

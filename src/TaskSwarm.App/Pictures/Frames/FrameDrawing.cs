@@ -28,7 +28,8 @@ internal sealed class FrameDrawing : IDisposable
     private readonly Camera _camera;
     private readonly WorldDrawing _world;
     private readonly AgentDrawing _agents;
-    private readonly double _lastTick;
+    private readonly double _firstTick;
+    private readonly double _ticks;
     private readonly double _ticksPerSecond;
     private readonly SKFont _text = new(EmbeddedFont.Typeface, 17);
     private readonly SKFont _title = new(EmbeddedFont.Typeface, 26);
@@ -41,8 +42,8 @@ internal sealed class FrameDrawing : IDisposable
         (_run, _header) = (run, run.Header);
         _camera = new Camera(_header, Area);
         (_world, _agents) = (new WorldDrawing(run, _camera), new AgentDrawing(run, _camera));
-        _lastTick = _header.End / _header.Tick;
-        _ticksPerSecond = _lastTick / seconds;
+        (_firstTick, _ticks) = (_header.Begin / _header.Tick, (_header.End - _header.Begin) / _header.Tick);
+        _ticksPerSecond = _ticks / seconds;
         _places = new SKPoint?[_header.AgentCount];
         _incidents = ReadIncidents(run);
     }
@@ -50,7 +51,7 @@ internal sealed class FrameDrawing : IDisposable
     /// <summary>Draws the frame at a part of the video, from 0 to 1.</summary>
     public void Draw(SKCanvas canvas, double part)
     {
-        double tick = part * _lastTick;
+        double tick = _firstTick + (part * _ticks);
         canvas.Clear(Paper);
         for (int agent = 0; agent < _places.Length; agent++)
         {
@@ -145,7 +146,7 @@ internal sealed class FrameDrawing : IDisposable
         frame.Rectangle(new SKRect(left, y, left + ((right - left) * (float)part), y + 4), Faint);
         foreach (Incident incident in _incidents)
         {
-            float x = left + (float)((right - left) * incident.Tick / _lastTick);
+            float x = left + (float)((right - left) * Math.Max(0, incident.Tick - _firstTick) / _ticks);
             frame.Rectangle(new SKRect(x - 1, y - 4, x + 1, y + 8), incident.Colour);
         }
     }
@@ -158,8 +159,10 @@ internal sealed class FrameDrawing : IDisposable
         double seconds = tick * _header.Tick;
         if (_header.Clock is { } periods)
         {
-            return new LocalClock(periods).TextOf(
-                seconds, _header.End < 120 ? "HH:mm:ss.f" : _header.End < 86_400 ? "HH:mm:ss" : "d MMM HH:mm");
+            var clock = new LocalClock(periods);
+            return _header.End < 86_400
+                ? clock.TextOf(seconds, _header.End < 120 ? "HH:mm:ss.f" : "HH:mm:ss")
+                : $"{clock.DayOf(seconds)} {clock.TextOf(seconds, "HH:mm")}";
         }
 
         var time = TimeSpan.FromSeconds(seconds);

@@ -2,13 +2,38 @@ const DAY = 86400;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /**
- * The local time of a run with a date, as periods in which clocks are not changed. From the simulated second `from` on,
+ * The local time of a run, as periods in which clocks are not changed. From the simulated second `from` on,
  * `offset` added to simulated seconds gives the local time in seconds since 1970. The browser's time zone has no part.
+ * In a run with clock times but no date, whole days since 1970 number its days, from 1.
  */
-export type Clock = { from: number; offset: number }[];
+export type Clock = { from: number; offset: number; isUndated?: boolean }[];
 
 function offsetAt(clock: Clock, seconds: number): number {
   return (clock.filter(({ from }) => from <= seconds).at(-1) ?? clock[0]!).offset;
+}
+
+function dayAt(clock: Clock, seconds: number): number {
+  return Math.floor((seconds + offsetAt(clock, seconds)) / DAY);
+}
+
+/** Without a date, the planning before midnight is no day of its own. */
+function firstDay(clock: Clock): number {
+  return clock[0]!.isUndated ? 1 : dayAt(clock, 0);
+}
+
+/**
+ * The simulated seconds of `11:00` or `2026-03-03 11:00`; null for other text, and outside the run.
+ * A time without a date is on the day of the cursor, or else on the next or last one that has it.
+ */
+export function readClock(clock: Clock, text: string, cursor: number, end: number): number | null {
+  const [, date, hours, minutes, seconds = 0] =
+    /^(?:(\d{4}-\d\d-\d\d)[T ])?(\d+):([0-5]\d)(?::([0-5]\d))?$/.exec(text.trim()) ?? [];
+  const time = 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
+  const today = Math.max(dayAt(clock, cursor), firstDay(clock));
+  const days = date !== undefined ? [Date.parse(date) / 1000 / DAY]
+    : time >= DAY ? [firstDay(clock)] : [today, today + 1, today - 1];
+  return days.flatMap((day) => clock.map(({ offset }) => ({ offset, at: day * DAY + time - offset })))
+    .find(({ offset, at }) => at >= 0 && at <= end && offsetAt(clock, at) === offset)?.at ?? null;
 }
 
 /** A date whose fields in UTC are the local time, rounded down to the second. */
@@ -16,20 +41,20 @@ function localDate(clock: Clock, seconds: number): Date {
   return new Date(Math.floor(seconds + offsetAt(clock, seconds) + 1e-6) * 1000);
 }
 
-/** `2026-03-02 08:41` */
+/** `2026-03-02 08:41`; only the time if the run has no date. */
 export function formatDate(clock: Clock, seconds: number): string {
-  return localDate(clock, seconds).toISOString().slice(0, 16).replace('T', ' ');
+  return localDate(clock, seconds).toISOString().slice(clock[0]!.isUndated ? 11 : 0, 16).replace('T', ' ');
 }
 
-/** `3 Mar` */
+/** `3 Mar`, or `day 2` */
 export function formatDay(clock: Clock, seconds: number): string {
   const date = localDate(clock, seconds);
-  return `${date.getUTCDate()} ${MONTHS[date.getUTCMonth()]}`;
+  return clock[0]!.isUndated ? `day ${dayAt(clock, seconds)}` : `${date.getUTCDate()} ${MONTHS[date.getUTCMonth()]}`;
 }
 
 /** Whether an instant is on a later day than the begin of the run. */
 export function isLaterDay(clock: Clock, seconds: number): boolean {
-  return Math.floor((seconds + offsetAt(clock, seconds)) / DAY) > Math.floor(clock[0]!.offset / DAY);
+  return dayAt(clock, seconds) > firstDay(clock);
 }
 
 /** `08:41:07`, or `08:41:07.25` with two decimals. */

@@ -1,5 +1,5 @@
-import { formatNumber } from './format';
-import { type Figure, lastUpTo, type Playback } from './playback';
+import { formatCount, formatNumber } from './format';
+import { type Figure, type Header, lastUpTo, type Playback } from './playback';
 import { formatValue } from './values';
 
 /** Changes below this share of a figure are not worth a word. */
@@ -28,9 +28,14 @@ export function labelFor({ label, unit }: Figure, value: number): string {
   return unit === '' && value === 1 ? label.replace(/(?<=[a-z][^s\W])s\b/, '') : label;
 }
 
+/** What the audit of a run has found, and why tasks are not done. */
+export function shortfallLines({ findings, undone }: Header['run']): string[] {
+  return [...findings, ...undone.map(({ reason, count }) => `${formatCount(count, 'task')}: ${reason}`)];
+}
+
 /** How a run went, in one sentence that begins with what it did not achieve; null while it goes on. */
 export function verdictOf(run: Playback): Verdict | null {
-  const { figures, run: { state, endReason, shortfall, undone } } = run.header;
+  const { figures, run: { state, endReason, shortfall, findings, undone } } = run.header;
   if (state === 'running') {
     return null;
   }
@@ -50,7 +55,8 @@ export function verdictOf(run: Playback): Verdict | null {
 
   if (shortfall !== '') {
     const reason = undone[0] === undefined ? '' : ` (${undone.length > 1 ? 'most often: ' : ''}${undone[0].reason})`;
-    return { sentence: `${capital(shortfall)}${reason}${rest}.`, tone: 'bad' };
+    const finding = findings[0] === undefined ? '' : `${findings[0]}. `;
+    return { sentence: `${finding}${capital(shortfall)}${reason}${rest}.`, tone: 'bad' };
   }
 
   if (done === undefined) {

@@ -57,7 +57,7 @@ export function listenToGestures(element: HTMLElement, session: Session, chart: 
   });
   element.addEventListener('pointercancel', (event) => held.delete(event.pointerId));
   element.addEventListener('pointerleave', () => chart.hover(null));
-  element.addEventListener('dblclick', () => session.zoom(0, Infinity));
+  element.addEventListener('dblclick', () => session.resetZoom());
   element.addEventListener('wheel', (event) => {
     const scale = chart.scale();
     const { from, to, left, width } = scale;

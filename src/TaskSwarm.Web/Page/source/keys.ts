@@ -22,9 +22,9 @@ export class Keys {
         act: ({ key }) => bar.stepMark(key === '[' ? -1 : 1) },
       { keys: 'Home End', text: 'Start or end of the run', on: ['Home', 'End'],
         act: ({ key }) => key === 'End' && session.isLive ? session.follow()
-          : session.seek(key === 'Home' ? 0 : session.end) },
+          : session.seek(key === 'Home' ? session.begin : session.end) },
       { keys: '0 – 9', text: 'To a tenth of the run', on: [...'0123456789'],
-        act: ({ key }) => session.seek(Number(key) / 10 * session.end) },
+        act: ({ key }) => session.seek(session.begin + Number(key) / 10 * (session.end - session.begin)) },
       { keys: '< >', text: 'Slower or faster', on: ['<', '>'],
         act: ({ key }) => bar.changeSpeed(key === '<' ? -1 : 1) },
       { keys: 'C', text: 'Follow the agents, or the selected one', on: ['c'], act: () => world.toggleFollow() },

@@ -62,9 +62,9 @@ export class Lead implements Panel {
     if (changes.has('runs') || !isPlaying || time >= end || performance.now() > this.shownAt + PAUSE) {
       this.shownAt = performance.now();
       this.figures.show(time);
-      // One run keeps its ending until it has been seen; two are there to be compared.
+      // One run keeps its ending until it has been seen, unless its audit objects; two are there to be compared.
       this.hasEnded = time >= end || (this.hasEnded && !changes.has('runs'));
-      const shown = runs.length > 1 || this.hasEnded ? this.found : null;
+      const shown = runs.length > 1 || this.hasEnded || runs[0]?.header.run.findings.length ? this.found : null;
       if (write(this.verdict, shown?.sentence ?? '')) {
         this.verdict.className = `verdict ${shown?.tone ?? ''}`;
         this.verdict.title = shown?.sentence ?? '';

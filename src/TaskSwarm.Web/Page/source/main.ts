@@ -39,7 +39,7 @@ const say = (text: string) => {
 const skipWaiting = () => {
   const run = session.runs[0]!;
   const first = run.seconds(run.column('change.time')[0] ?? 0);
-  if (first > session.end / 2) {
+  if (session.begin === 0 && first > session.end / 2) {
     session.seek(first);
     for (let share = 1 - first / session.end; share > 0 && share < 0.4; share *= 2.2) {
       bar.changeSpeed(-1);
@@ -57,7 +57,7 @@ const loader = new Loader(session, {
   opened() {
     // Another run starts at its beginning, or at its end while it goes on, unless the address says otherwise.
     session.setSpeed(bar.sensibleSpeed);
-    session.isLive ? session.follow() : session.seek(0);
+    session.isLive ? session.follow() : session.seek(session.begin);
     session.play(session.isLive || !matchMedia('(prefers-reduced-motion: reduce)').matches);
     if (session.isPlaying && !session.isLive) {
       skipWaiting();

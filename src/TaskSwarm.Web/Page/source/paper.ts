@@ -40,7 +40,7 @@ function report(session: Session, world: World): HTMLElement[] {
   const verdict = verdictOn(runs) ?? { sentence: 'The run is still going on.', tone: 'mixed' };
   const figures = listFigures(runs);
   figures.show(Infinity);
-  const isChosen = !session.isPlaying && session.time > 0 && session.time < session.end;
+  const isChosen = !session.isPlaying && session.time > session.begin && session.time < session.end;
   const time = isChosen ? session.time : busiestInstant(runs[0]!);
   const gantt = drawWholeGantt(session, WIDTH, GANTT_HEIGHT);
   const section = (title: string, ...parts: HTMLElement[]) => create('section', {}, create('h2', {}, title), ...parts);
@@ -71,7 +71,7 @@ function busiestInstant(run: Playback): number {
   const [status, held] = [new Uint8Array(run.header.agents.length), new Uint16Array(run.header.agents.length)];
   let best = { time: 0, score: -Infinity };
   for (let step = 1; step < INSTANTS_TRIED; step++) {
-    const time = run.header.end * step / INSTANTS_TRIED;
+    const time = run.header.begin + (run.header.end - run.header.begin) * step / INSTANTS_TRIED;
     run.statusesAt(time, status, held);
     const score = status.filter((one) => one === Status.Busy).length - Math.abs(step / INSTANTS_TRIED - 0.5);
     best = score > best.score ? { time, score } : best;
@@ -81,16 +81,18 @@ function busiestInstant(run: Playback): number {
 }
 
 function listTroubles(session: Session, run: Playback): HTMLElement[] {
-  const { undone, shortfall } = run.header.run;
+  const { findings, undone, shortfall } = run.header.run;
   const troubles = troublesOf(run);
   const most = MOST_LINES / session.runs.length;
   const reasons = undone.slice(0, most / 2).map(({ reason, count }) => `${formatNumber(count)} not done: ${reason}`);
-  const shown = troubles.slice(0, most - reasons.length);
+  const found = findings.slice(0, most / 2);
+  const shown = troubles.slice(0, most - reasons.length - found.length);
   const left = troubles.length - shown.length;
   return troubles.length === 0 && shortfall === '' ? [create('p', {}, 'No fault, and no task late or taken back.')] : [
     create('p', {}, create('strong', {}, shortfall)),
     create(
-      'ul', {}, ...reasons.map((reason) => create('li', {}, create('time', {}, 'at the end'), reason)),
+      'ul', {}, ...found.map((finding) => create('li', {}, create('time', {}, 'audit'), finding)),
+      ...reasons.map((reason) => create('li', {}, create('time', {}, 'at the end'), reason)),
       ...shown.map((trouble) => create(
         'li', {}, create('time', {}, formatInstant(session, trouble.at)), tellTrouble(trouble)))),
     create('p', { class: 'facts' }, left > 0 ? `and ${formatNumber(left)} more` : ''),

@@ -46,6 +46,8 @@ export interface Header {
     endReason: string;
     /** What it did not achieve, such as `17 of 45 tasks not done`; empty if it did everything, or still runs. */
     shortfall: string;
+    /** The first findings of the audit, a sentence each; `shortfall` counts them all. */
+    findings: string[];
     /** Why tasks are not done, the most frequent reason first. */
     undone: { reason: string; count: number }[];
     /** The command that repeats the run. */
@@ -54,11 +56,13 @@ export interface Header {
   };
   /** Seconds in one tick. */
   tick: number;
+  /** Simulated seconds before which nothing moves, in a run that begins at night; otherwise 0. */
+  begin: number;
   /** Simulated seconds so far. */
   end: number;
   /** Simulated seconds at which the scenario ends at the latest. */
   planned: number;
-  /** The local time; absent if the scenario has no `start`. */
+  /** The local time; absent if the scenario has no clock times. */
   clock?: Clock;
   space: 'map' | 'volume' | 'graph';
   /** Corners of the world: u16 coordinates go from 0 at `min` to 65535 at `max`. */

@@ -48,7 +48,7 @@ export class Session {
   /** Simulated seconds for each second. */
   speed = 1;
   selection: Selection | null = null;
-  /** The part of time that the bar of time and the charts show, in simulated seconds; null shows all. */
+  /** The part of time that the bar of time and the charts show, in simulated seconds; null: from `begin` on. */
   span: [from: number, to: number] | null = null;
   /** How the two runs differ, as far as it is known. */
   difference: Difference | null = null;
@@ -60,6 +60,11 @@ export class Session {
   private lastFrame = 0;
 
   constructor(readonly backend: Backend) {}
+
+  /** Where playing and the axis of time begin, in simulated seconds: after the night in which nothing moves. */
+  get begin(): number {
+    return Math.min(this.end, ...this.runs.map((run) => run.header.begin));
+  }
 
   /** The end of the longer run, in simulated seconds. */
   get end(): number {
@@ -101,12 +106,16 @@ export class Session {
   seek(time: number): void {
     this.isFollowing = false;
     this.moveTo(time);
+    if (this.span === null && this.time < this.begin) {
+      this.zoom(0, Infinity);
+    }
   }
 
   /** Stays at the end of a run that goes on. */
   follow(): void {
     this.isFollowing = true;
     this.isPlaying = true;
+    this.moveTo(Math.max(this.time, this.begin));
     this.followSpeed = (this.end - this.time) / FOLLOWING_SECONDS;
     this.lastFrame = performance.now();
     this.changed('time');
@@ -134,13 +143,19 @@ export class Session {
     const { length } = this;
     const size = Math.min(Math.max(to - from, 1e-6), length);
     const start = Math.min(Math.max(from, 0), length - size);
-    this.span = size >= length ? null : [start, start + size];
+    this.span = size >= length && this.begin === 0 ? null : [start, start + size];
+    this.changed('span');
+  }
+
+  /** Shows the time from `begin` on again. */
+  resetZoom(): void {
+    this.span = null;
     this.changed('span');
   }
 
   /** The part of time that is shown; never empty. */
   get view(): [from: number, to: number] {
-    return this.span ?? [0, Math.max(this.length, 1e-6)];
+    return this.span ?? [this.begin, Math.max(this.length, 1e-6)];
   }
 
   setDifference(difference: Difference | null): void {

@@ -25,7 +25,7 @@ export function taskSheet(run: Playback): Sheet {
     const last = run.taskAt(task, Infinity);
     const ended = last?.kind === 'completed' ? last.since : null;
     const dueAt = Number.isFinite(run.seconds(due[task]!)) ? run.seconds(due[task]!) : null;
-    const late = ended !== null && dueAt !== null && ended > dueAt ? ended - dueAt : null;
+    const late = Number(run.column('task.late')[task]!.toPrecision(7)) || null;
     const state = late !== null ? 'late' : stateWord(last?.kind ?? 'announced');
     return [
       name, state, last === null || last.agent < 0 ? null : agentName(run, last.agent),

@@ -182,10 +182,15 @@ export class StoryPanel implements Panel {
 
   /** Without a selection: what went wrong, as a place to begin. */
   private showTroubles(): void {
-    const troubles = listTroubles(this.session.runs);
+    const { runs } = this.session;
+    const troubles = listTroubles(runs);
+    const findings = runs.flatMap(({ header }, run) => header.run.findings.map(
+      (finding) => create('li', {}, runs.length > 1 ? `${LETTERS[run]}: ${finding}` : finding)));
     const title = 'What went wrong';
     this.story = null;
     this.top.replaceChildren(
+      ...(findings.length === 0 ? []
+        : [create('h3', {}, 'What the audit found'), create('ul', { class: 'findings', tabindex: 0 }, ...findings)]),
       create('p', { class: 'empty' }, 'Select an agent or a task in the world or the chart to read its story.'),
       ...(troubles.length === 0 ? [] : [create('h3', {}, title)]));
     this.timeline.show(title, troubles.map((trouble) => ({

@@ -1,6 +1,7 @@
 import { type Clock, formatDate } from './clock';
 import { create } from './dom';
-import { formatCount, formatNumber, formatSpan, formatTime } from './format';
+import { shortfallLines } from './figures';
+import { formatNumber, formatSpan, formatTime } from './format';
 import type { Header, Playback } from './playback';
 import type { Change, Panel, Session } from './session';
 import { LETTERS } from './subjects';
@@ -24,15 +25,15 @@ export class SummaryPanel implements Panel {
   }
 }
 
-function localTimes(clock: Clock, end: number): string {
-  return `${formatDate(clock, 0)} to ${formatTime(end, 60, clock)}`;
+function localTimes(clock: Clock, { begin, end }: Header): string {
+  return `${formatDate(clock, begin)} to ${formatTime(end, 60, clock)}`;
 }
 
 function describeRun({ header }: Playback, prefix: string): HTMLElement {
   const { run, end } = header;
   const facts: [string, string][] = [
     ['run', run.id], ['kind', run.kind], ['strategy', run.strategy], ['seed', run.seed],
-    ...(header.clock === undefined ? [] : [['local time', localTimes(header.clock, end)] as [string, string]]),
+    ...(header.clock === undefined ? [] : [['local time', localTimes(header.clock, header)] as [string, string]]),
     ['simulated', `${formatSpan(end)} of ${formatSpan(header.planned)}`],
     [run.state === 'completed' && run.shortfall !== '' ? 'ended' : run.state, run.endReason || 'so far'],
     ['agents', formatNumber(header.agentCount)],
@@ -40,8 +41,7 @@ function describeRun({ header }: Playback, prefix: string): HTMLElement {
   return create(
     'div', { class: 'facts' }, create('h3', {}, prefix + run.name),
     ...(run.shortfall === '' ? [] : [create('p', { class: 'shortfall' }, create('strong', {}, run.shortfall)),
-      create('ul', {}, ...run.undone.map(({ reason, count }) => create(
-        'li', {}, `${formatCount(count, 'task')}: ${reason}`)))]),
+      create('ul', {}, ...shortfallLines(run).map((line) => create('li', {}, line)))]),
     create('dl', {}, ...facts.flatMap(([name, text]) => [create('dt', {}, name), create('dd', {}, text)])),
     ...(run.reproduce === '' ? [] : [create('p', { class: 'faint' }, 'The command that repeats it:'),
       create('code', {}, run.reproduce)]));

@@ -106,7 +106,7 @@ export class TimeBar implements Panel {
   toggle(): void {
     const { session } = this;
     if (!session.isPlaying && session.time >= session.end && !session.isLive) {
-      session.seek(0);
+      session.seek(session.begin);
     }
 
     session.play(!session.isPlaying);
@@ -114,7 +114,7 @@ export class TimeBar implements Panel {
 
   /** The speed at which the run takes about a minute. */
   get sensibleSpeed(): number {
-    const speed = this.whole / 60;
+    const speed = (this.whole - this.session.begin) / 60;
     const distance = (value: number) => Math.abs(Math.log(value / speed));
     return SPEEDS.reduce((best, next) => distance(next) < distance(best) ? next : best);
   }
@@ -183,7 +183,7 @@ export class TimeBar implements Panel {
     });
     track.addEventListener('pointermove', (event) => {
       if (track.hasPointerCapture(event.pointerId)) {
-        session.seek(this.timeAt(event.clientX));
+        session.seek(Math.max(this.timeAt(event.clientX), session.span === null ? session.begin : 0));
       }
 
       this.showHint(event.clientX);
@@ -191,7 +191,7 @@ export class TimeBar implements Panel {
     track.addEventListener('pointerup', () => wasPlaying && session.play(true));
     track.addEventListener('pointercancel', () => wasPlaying && session.play(true));
     track.addEventListener('pointerleave', () => { this.hint.hidden = true; });
-    track.addEventListener('dblclick', () => this.zoom(0, 1e9));
+    track.addEventListener('dblclick', () => session.resetZoom());
     track.addEventListener('wheel', (event) => {
       event.preventDefault();
       if (Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey) {
@@ -318,7 +318,7 @@ export class TimeBar implements Panel {
     const areNear = fork !== undefined && parting !== undefined && Math.abs(this.xOf(parting) - this.xOf(fork)) < 30;
     flag(fork, '--pink', areNear ? '' : 'fork');
     flag(parting, '--ink', areNear ? 'fork, first difference' : 'first difference');
-    if (this.to - this.from < 0.999 * this.whole) {
+    if (session.span !== null && this.to - this.from < 0.999 * this.whole) {
       // Which part of the run is shown.
       context.fillStyle = colour('--faint');
       context.fillRect(width * this.from / this.whole, height - 2,

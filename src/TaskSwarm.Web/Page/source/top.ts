@@ -1,4 +1,5 @@
-import { formatCount, formatTime } from './format';
+import { shortfallLines } from './figures';
+import { formatTime } from './format';
 import type { Header } from './playback';
 import type { Session } from './session';
 
@@ -27,7 +28,7 @@ export function showTop(session: Session): void {
     const badge = badgeOf(run);
     state.className = `state ${badge.kind}`;
     state.textContent = badge.text;
-    state.title = [run.endReason, ...run.undone.map(({ reason, count }) => `${formatCount(count, 'task')}: ${reason}`)].join('\n');
+    state.title = [run.endReason, ...shortfallLines(run)].join('\n');
     const fork = run.fork === null ? ''
       : ` · fork of ${run.fork.parent} at ${formatTime(run.fork.at, 1, session.clock)}`;
     const facts = document.createElement('span');

@@ -1,5 +1,6 @@
 import { barsOf } from './bars';
 import { CHANGES, commandOf, FieldError, type Change as Edit, type Choices } from './changes';
+import { readClock } from './clock';
 import { findTaskLists, listSettings } from './document';
 import { button, create } from './dom';
 import { formatInstant, runChoice } from './links';
@@ -24,6 +25,12 @@ export class WhatIfPanel implements Panel {
   readonly element: HTMLElement;
   private readonly title = create('h2');
   private readonly choice = create('div');
+  private readonly when = create('input', {
+    type: 'text', class: 'wide', 'aria-label': 'Clock time of the change', placeholder: 'another time, such as 11:00',
+    change: () => this.goToTime(),
+  });
+
+  private readonly timing = create('div', { class: 'fields' });
   private readonly names = create('datalist', { id: 'agent-names' });
   private readonly adders = create('div', { class: 'adders', role: 'group', 'aria-label': 'Add a change' });
   private readonly list = create('ol', { class: 'edits', 'aria-label': 'Changes' });
@@ -46,7 +53,7 @@ export class WhatIfPanel implements Panel {
   constructor(private readonly session: Session) {
     this.element = create(
       'section', { class: 'what-if', 'aria-label': 'What if' },
-      create('header', {}, this.title, this.choice), this.adders, this.list,
+      create('header', {}, this.title, this.choice), this.timing, this.adders, this.list,
       this.summary, this.problem, this.simulate, this.details, this.names);
     this.element.addEventListener('input', () => this.showCommand());
   }
@@ -82,6 +89,20 @@ export class WhatIfPanel implements Panel {
     return this.session.runs[Math.min(this.run, this.session.runs.length - 1)];
   }
 
+  /** Moves the cursor, and with it the fork, to the clock time that was written. */
+  private goToTime(): void {
+    const { session, when } = this;
+    const at = readClock(session.clock!, when.value, session.time, session.end);
+    this.problem.textContent = at !== null || when.value === '' ? ''
+      : `Write a clock time from ${formatInstant(session, session.begin)} to ${formatInstant(session, session.end)}.`;
+    if (at !== null) {
+      when.value = '';
+      this.at = at;
+      session.play(false);
+      session.seek(at);
+    }
+  }
+
   /** Reads the scenario of the run that is to be forked. */
   private read(): void {
     const run = this.parent;
@@ -91,6 +112,7 @@ export class WhatIfPanel implements Panel {
     }
 
     this.readFor = key;
+    this.timing.replaceChildren(...(this.session.clock === undefined ? [] : [this.when]));
     this.choice.replaceChildren(runChoice(this.session, this.run, (index) => {
       this.run = index;
       this.read();

@@ -14,7 +14,8 @@ const LINE = 12;
 const RATIO = 2;
 
 /** The Gantt chart of all agents and the whole time as a legend and one picture, whose rows are lowered to fit. */
-export function drawWholeGantt({ runs, end, clock }: Session, width: number, mostHeight: number): HTMLElement[] {
+export function drawWholeGantt(
+  { runs, begin, end, clock }: Session, width: number, mostHeight: number): HTMLElement[] {
   if (runs.every((run) => barsOf(run).from.length === 0)) {
     return [];
   }
@@ -32,7 +33,7 @@ export function drawWholeGantt({ runs, end, clock }: Session, width: number, mos
   const context = canvas.getContext('2d', { willReadFrequently: true })!;
   context.scale(RATIO, RATIO);
   const gutter = 12 + 6.5 * Math.min(rows.reduce((most, { name }) => Math.max(most, name.length), 6), 24);
-  const scale = new TimeScale(0, Math.max(end, 1e-6), gutter, width - gutter);
+  const scale = new TimeScale(begin, Math.max(end, 1e-6), gutter, width - gutter);
   const ticks = drawTimeAxis(context, scale, AXIS, clock);
   context.fillStyle = colour('--line');
   ticks.forEach((x) => context.fillRect(x, AXIS, 0.5, height));

@@ -21,7 +21,9 @@ function runWith(values, run = {}) {
     return { label, role, unit, better, times: 'times', values: name, total: null };
   });
   return {
-    header: { tick: 1, end: 100, figures, run: { state: 'completed', shortfall: '', undone: [], ...run } },
+    header: {
+      tick: 1, end: 100, figures, run: { state: 'completed', shortfall: '', findings: [], undone: [], ...run },
+    },
     column: (name) => name === 'times' ? [0, 50] : [0, values[name]],
   };
 }
@@ -69,4 +71,11 @@ test('names stay text in a spreadsheet', () => {
     page.toCsv([{ title: 'task', type: 'text' }, { title: 'due', type: 'instant' }],
       [['=1+1', -1.5], ['Müller, "Süd"', null]]),
     'task,due (s)\r\n\'=1+1,-1.5\r\n"Müller, ""Süd""",\r\n');
+});
+
+test('findings of the audit come before all else', () => {
+  const run = { shortfall: '2 findings', findings: ['van has no break', 'a is served twice'] };
+  assert.equal(verdict({ done: 5, late: 0 }, run), 'van has no break. 2 findings; 5 orders done.');
+  assert.deepEqual(
+    page.shortfallLines({ ...run, undone: [{ reason: 'too far', count: 1 }] }), [...run.findings, '1 task: too far']);
 });

@@ -158,3 +158,20 @@ test('two runs have a clock only if they begin at the same time', () => {
   assert.equal(page.commonClock([undefined, SPRING]), undefined);
   assert.equal(page.commonClock([]), undefined);
 });
+
+// Ten minutes of planning before the midnight of a day without a date.
+const UNDATED = [{ from: 0, offset: 85800, isUndated: true }];
+
+test('a clock without a date numbers its days', () => {
+  assert.deepEqual([40200, 90600].map((at) => page.formatTime(at, 60, UNDATED)), ['11:00', 'day 2 01:00']);
+  assert.equal(page.formatTick(87000, 3600, UNDATED), 'day 2');
+});
+
+test('a clock time that is written is an instant of the run, or nothing', () => {
+  assert.deepEqual(
+    ['11:00', '25:00', '40:00', '2026-03-02 11:00', 'noon'].map((text) => page.readClock(UNDATED, text, 0, 1e5)),
+    [40200, 90600, null, null, null]);
+  assert.deepEqual(
+    ['23:00', '03:00', '02:30', '2026-03-29 04:00'].map((text) => page.readClock(SPRING, text, 0, 20000)),
+    [600, 11400, null, 15000]);
+});

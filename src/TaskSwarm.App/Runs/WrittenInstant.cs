@@ -1,0 +1,103 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.App.Runs;
+
+/// <summary>An instant as it was written after an option. Which one a clock time means depends on the run.</summary>
+/// <param name="Given">The option and its value, for messages.</param>
+/// <param name="Time">Since the start of the run, or since midnight.</param>
+/// <param name="IsClock">Whether it counts from midnight.</param>
+/// <param name="Date">The day of that midnight; null if none is named.</param>
+internal sealed partial record WrittenInstant(string Given, SimDuration Time, bool IsClock, DateTime? Date = null)
+{
+    private static readonly SimDuration OneDay = SimDuration.FromSeconds(86_400);
+
+    /// <summary>An option that takes an instant.</summary>
+    public static Option<WrittenInstant?> OptionOf(string name, string description) => Options.Of(
+        name, "T", description, text => Parse($"{name} {text}", text),
+        $"{TimeText.Expected}, or a clock time, such as 11:00 or 2026-03-02T11:00");
+
+    /// <summary>The part of a run between two options. As in a time window, an end without a date is the first such
+    /// clock time after the beginning, and what begins before the run begins with it.</summary>
+    /// <exception cref="UsageException">The run has no such clock time.</exception>
+    public static (SimTime From, SimTime To) Between(WrittenInstant? from, WrittenInstant? to, PersistedRun run)
+    {
+        SimTime first = from is null ? SimTime.Zero : SimTime.Max(SimTime.Zero, from.Find(run, SimTime.Zero));
+        SimTime last = to?.Find(run, first) ?? SimTime.Never;
+        return to is { IsClock: true } && last < first
+            ? throw (last < SimTime.Zero ? to.Outside(run) : new UsageException($"{from!.Given} is after {to.Given}"))
+            : (first, last);
+    }
+
+    /// <summary>The instant in a run.</summary>
+    /// <exception cref="UsageException">The run has no such clock time.</exception>
+    public SimTime In(PersistedRun run)
+    {
+        SimTime at = Find(run, SimTime.Zero);
+        return IsClock && (at < SimTime.Zero || at > run.Simulation.End) ? throw Outside(run) : at;
+    }
+
+    private static WrittenInstant? Parse(string given, string text)
+    {
+        if (TimeText.Parse(text) is { } since)
+        {
+            return new WrittenInstant(given, since, IsClock: false);
+        }
+
+        Match match = Clock().Match(text);
+        string day = match.Success ? match.Groups[1].Value : text;
+        DateTime? date = ClockTimes.StartOf(day);
+        double Part(int group) => double.Parse("0" + match.Groups[group].Value, CultureInfo.InvariantCulture);
+        return date is { TimeOfDay.Ticks: 0 } || (match.Success && day.Length == 0)
+            ? new WrittenInstant(
+                given, SimDuration.FromSeconds((3600 * Part(2)) + (60 * Part(3)) + Part(4)), IsClock: true, date)
+            : null;
+    }
+
+    /// <summary>Without a date, the first such clock time from an instant on; the one before if the run was over by
+    /// then, and that one is nearer to it.</summary>
+    private SimTime Find(PersistedRun run, SimTime earliest)
+    {
+        if (!IsClock)
+        {
+            return SimTime.Zero + Time;
+        }
+
+        Simulation simulation = run.Simulation;
+        SimTime at = OnDay(simulation, 0), before = at;
+        for (int day = 1; Date is null && at < earliest && at <= simulation.End; day++)
+        {
+            (before, at) = (at, OnDay(simulation, day));
+        }
+
+        SimTime end = run.HasEnded ? new SimTime(run.Record.SimulatedMicros) : simulation.End;
+        return at - end > earliest - before ? before : at;
+    }
+
+    private SimTime OnDay(Simulation simulation, int day) => simulation switch
+    {
+        { Calendar: { } calendar } => SimTime.Zero + calendar.Until(
+            (Date ?? calendar.Start.Date).AddDays(day) + TimeSpan.FromMicroseconds(Time.Micros)),
+        { Midnight: { } midnight } when Date is null => midnight + (OneDay * day) + Time,
+        { Midnight: not null } => throw new UsageException(
+            $"{Given}: the scenario has no date; give a clock time, such as 11:00, or 35:00 on the second day"),
+        _ => throw new UsageException(
+            $"{Given}: the scenario has no clock times; give the time since the start of the run, such as 90min"),
+    };
+
+    private UsageException Outside(PersistedRun run)
+    {
+        RunClock clock = RunClock.Of(run.Simulation)!;
+        return new UsageException($"{Given} is outside the scenario, which lasts from {clock.TextOf(SimTime.Zero)} "
+            + $"to {clock.TextOf(run.Simulation.End)}");
+    }
+
+    // Whatever explain and replay print: hours go on after 24, and seconds have fractions.
+    [GeneratedRegex(@"\A(?:(\S+)[T ])?([0-9]{1,4}):([0-5][0-9])(?::([0-5][0-9](?:\.[0-9]{1,6})?))?\z")]
+    private static partial Regex Clock();
+}
