@@ -67,7 +67,10 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         PersistedRun second = archive.FindAsync(parsed.GetRequiredValue(_second)).GetAwaiter().GetResult();
         var difference = RunDifference.Between(new StoredHistory(archive, first), new StoredHistory(archive, second));
-        terminal.Out.WriteLine(difference.ToText().TrimEnd());
+        string text = difference.ToText().TrimEnd();
+        (Simulation one, Simulation other) = (first.Simulation, second.Simulation);
+        RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
+        terminal.Out.WriteLine(clock?.Reword(text) ?? text);
         return ExitCode.Done;
     }));
 }

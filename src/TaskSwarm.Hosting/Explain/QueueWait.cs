@@ -29,7 +29,7 @@ internal sealed record QueueWait(
         {
             long length = (part.Until - part.From).Micros;
             closed += part.Use == TimeUse.Shift && part.From >= chance ? length : 0;
-            if (part.Use is not (TimeUse.Busy or TimeUse.Planned) || part.From >= turn)
+            if (part.Use is not (TimeUse.Busy or TimeUse.Planned or TimeUse.Transfer) || part.From >= turn)
             {
                 continue;
             }
@@ -45,6 +45,12 @@ internal sealed record QueueWait(
                 }
             }
 
+            // Its own input may have been on its way.
+            if (part.Use == TimeUse.Transfer)
+            {
+                continue;
+            }
+
             chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
             needed -= length;
         }
@@ -55,11 +61,12 @@ internal sealed record QueueWait(
     }
 
     /// <summary>Whether the order, rather than the longest part of the task's time, made it late.</summary>
-    public bool Outweighs(TimeUse longest, TimeDivision time, SimTime due) => Chance < SimTime.Never && longest switch
+    public bool Outweighs(TimeUse main, TimeDivision time, TaskLife task) => Chance < SimTime.Never && main switch
     {
-        TimeUse.Shift => Closed.Micros > 0 && (Chance <= due || Open + Closed > time.Of(longest) - Closed),
-        TimeUse.Planned => (Open - Busy) * 2 > time.Of(longest),
-        TimeUse.Input => Chance <= due && due < SimTime.Never,
+        TimeUse.Shift => Closed.Micros > 0 && (Chance <= task.Due || Open + Closed > time.Of(main) - Closed),
+        TimeUse.Planned => (Open - Busy) * 2 > time.Of(main),
+        TimeUse.Input =>
+            task.End is TaskCompleted && (Chance <= task.Due || (Open + Closed) * 2 > task.Late),
         _ => false,
     };
 }

@@ -151,7 +151,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         QueueWait? queue = use is TimeUse.Shift or TimeUse.Planned or TimeUse.Input
             ? QueueWait.Of(task, last, time, times)
             : null;
-        if (queue is not null && queue.Outweighs(use, time, task.Due))
+        if (queue is not null && queue.Outweighs(use, time, task))
         {
             return new Diagnosis(
                 Cause.Queue, $"it was ready, but stood behind {List(queue.Ahead)} in the queue of "

@@ -93,6 +93,10 @@ internal sealed partial class TaskLife(TaskId id)
     {
         switch (step)
         {
+            case TaskAnnounced changed when Name is not null:
+                // A fork has changed its times; whoever holds it keeps it.
+                (Release, Due) = (changed.Release, changed.Due);
+                break;
             case TaskAnnounced announced:
                 (Name, Release, Due, AnnouncedAt) =
                     (announced.TaskName, announced.Release, announced.Due, record.Time);

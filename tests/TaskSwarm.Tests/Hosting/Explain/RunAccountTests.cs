@@ -53,6 +53,18 @@ public sealed class RunAccountTests
         _account.Outages.Within(First, At(5), At(9)).ShouldBeNull();
     }
 
+    [Fact]
+    public void A_task_to_which_a_fork_gives_more_time_keeps_its_holder_and_is_not_late()
+    {
+        Read(0, Boss, new TaskAnnounced(Task, "job", At(0), At(50)));
+        Read(1, Boss, new TaskAwarded(Task, 1, First, 5));
+        Read(20, Boss, new TaskAnnounced(Task, "job", At(0), At(70)));
+        Read(60, Boss, new TaskCompleted(Task, 1, First, At(60)));
+
+        _account.Lives[0].Held.ShouldBe([(First, At(1), At(60))]);
+        _account.Lives[0].Late.ShouldBe(SimDuration.Zero);
+    }
+
     private static SimTime At(double seconds) => SimTime.FromSeconds(seconds);
 
     private void Read(double at, AgentId agent, DomainEvent e) =>
