@@ -35,8 +35,12 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         + $"{RouteFile.Endings} file for routes, a file for geojson, a folder or .zip for other trajectories");
 
     private readonly Option<bool> _force = Options.Force();
-    private readonly Option<WrittenInstant?> _from = WrittenInstant.OptionOf("--from", "Start at this time or clock time");
-    private readonly Option<WrittenInstant?> _to = WrittenInstant.OptionOf("--to", "End at this time or clock time");
+
+    private readonly Option<WrittenInstant?> _from =
+        WrittenInstant.OptionOf("--from", "Start at this time or clock time");
+
+    private readonly Option<WrittenInstant?> _to =
+        WrittenInstant.OptionOf("--to", "End at this time or clock time");
 
     private readonly Option<double?> _rate = Options.NumberAboveZero(
         "--rate", TrajectorySet.HighestRate, "Trajectory points per second (default: as recorded)");
