@@ -8,7 +8,6 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -58,12 +57,10 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     {
         get
         {
-            // Misses include the tasks that were given up, which are a shortfall. Where tasks have stops, a pickup can
-            // be late although its task is not.
-            int givenUp = Result.Ledger.CountOf(TaskState.Failed) + Result.Ledger.CountOf(TaskState.Expired);
-            (double late, string what) = Result.Metrics.Find("stops.late") is double stops
-                ? (stops, "stop")
-                : ((Result.Metrics.Find("tasks.deadline.misses") ?? 0) - givenUp, "task");
+            // A stop can be late although its task was not done, or not counted by the version that stored the run.
+            (double late, string what) = LateTasks.CountOf(Result) is > 0 and int tasks
+                ? (tasks, "task")
+                : (Result.Metrics.Find("stops.late") ?? 0, "stop");
             string[] delays = Shortfall.Sentences(Result.Audit?.Delays, RunClock.Of(Result.Simulation));
             return late > 0 ? delays.Prepend($"{Readable.Of((long)late, what)} late") : delays;
         }

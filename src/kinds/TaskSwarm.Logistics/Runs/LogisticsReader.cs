@@ -24,6 +24,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly List<(double Seconds, int Vehicle)> _failures = [];
     private readonly Distribution _lateness = new();
     private readonly HashSet<int> _delivered = [];
+    private readonly HashSet<int> _servedLate = [];
+    private long _doneLate;
     private long _onTime;
     private long _served;
     private long _deliveredAgain;
@@ -71,6 +73,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
             case StopServed stop:
                 _logs[vehicle].Add(stop, record.Time);
                 Count(stop);
+                break;
+            case TaskCompleted done when _servedLate.Contains(done.Task.Number)
+                || done.CompletedAt > FleetPlan.TaskOf(plan.Requests[done.Task.Number]).Due:
+                _doneLate++;
                 break;
             case BreakBegan rest:
                 _logs[vehicle].Spend(record.Time, rest.Until, "break");
@@ -120,6 +126,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("vehicles.used", used);
         metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
         metrics.Set("requests.total", plan.Requests.Count - plan.Cancelled.Count);
+        metrics.Set("requests.late", _doneLate);
         metrics.Set("requests.served", _delivered.Count);
 
         // The dispatcher counts only what is reported to it before the run ends.
@@ -213,6 +220,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _lateMicros += stop.LateMicros;
         if (stop.LateMicros > 0)
         {
+            _servedLate.Add(stop.Request);
             _lateness.Add(stop.LateMicros / 1e6);
         }
     }

@@ -76,7 +76,7 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         var panels = new List<PlotPanel>
         {
             new GanttPanel("Machines", rows, [.. Bars(end)], []),
-            new GanttPanel("Time by state", rows, Totals(end), []),
+            new GanttPanel("Time by state", rows, Totals(end), []) { ShowsDurations = true },
         };
         Series[] degradation = [.. _machines.Degradation];
         if (degradation.Length > 0)

@@ -74,7 +74,6 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
         metrics.Set("requests.late", _answered.Count(a => !a.IsWithinLevel));
         metrics.Set("requests.goodput.per.second", _answered.Count(a => a.IsWithinLevel) / _last.Seconds);
         metrics.Set("requests.right.share", (double)_answered.Count(a => a.IsRight) / _answered.Count);
-        metrics.Set("requests.late", _answered.Count(a => !a.IsWithinLevel));
         metrics.Set("requests.preemptions", _preemptions);
         metrics.Set("requests.doubtful", _doubtful);
         metrics.Set("prompts.cached.share", (double)_cached / _prompts);

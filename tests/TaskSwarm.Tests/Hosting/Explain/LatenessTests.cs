@@ -63,6 +63,24 @@ public sealed class LatenessTests : DispatcherTest
         await ShouldCountAsync(1);
     }
 
+    /// <summary>At half speed the van is at both pickups at 08:20, and at both deliveries at 08:40.</summary>
+    [Fact]
+    public async Task An_order_is_late_once_whether_one_of_its_stops_is_late_or_both()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+            traffic: [{ during: 08:00-10:00, factor: 0.5 }]
+            requests:
+              - { name: a, pickup: { at: [10km, 0km], window: 08:00-08:12 }, delivery: { at: [20km, 0km] } }
+              - name: b
+                pickup: { at: [10km, 0km], window: 08:00-08:12 }
+                delivery: { at: [20km, 0km], window: 08:00-08:25 }
+            """);
+
+        await ShouldCountAsync(2);
+    }
+
     private void Serve(int requests, string limits)
     {
         Save("q.csv", "TIMESTAMP,ContextTokens,GeneratedTokens\n"
@@ -95,6 +113,8 @@ public sealed class LatenessTests : DispatcherTest
         var page = new PlaybackReader(await playback.ReadAsync(new PlaybackLimits()));
         FinalOutcome start = await new RunOutcomes(archive).OfAsync(id, CancellationToken.None);
 
+        _out.ToString().Contains($" {late} task{(late == 1 ? "" : "s")} late", StringComparison.Ordinal)
+            .ShouldBe(late > 0);
         start.Figures.Single(figure => figure.Role == "late").Value.ShouldBe(late);
         page.Column<uint>(page.Header.Figures.Single(figure => figure.Role == "late").Values)[^1].ShouldBe((uint)late);
         page.Column<float>("task.late").Count(seconds => seconds > 0).ShouldBe(late);

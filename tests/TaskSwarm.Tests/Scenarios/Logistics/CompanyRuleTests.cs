@@ -48,7 +48,7 @@ public sealed class CompanyRuleTests : DispatcherTest
             """);
 
         Sheet("order arrival").ShouldBe(["", "a 08:20", "b 08:30", "12:00", "c 14:00", "14:30"]);
-        _out.ToString().Split('\n')[1].ShouldContain("2 stops late");
+        _out.ToString().Split('\n')[1].ShouldContain("2 tasks late");
     }
 
     /// <summary>400 km, of which 300 are charged in 150 minutes.</summary>
