@@ -142,7 +142,17 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
             return cluster.Make(request, order, simulation);
         }
 
-        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), run, id, () => output.Show(
+        int Show(RunReport report)
+        {
+            if (fork is not null && scenario.Changes.Count > 0 && report.Result.Digest == run.Record.Digest)
+            {
+                terminal.Error.WriteLine($"The changes made no agent act otherwise than in run {run.Record.Id}.");
+            }
+
+            return output.Show(report);
+        }
+
+        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), run, id, () => Show(
             nodes is null ? output.Follow(request, simulation, make) : OnNodes(new(terminal, nodes, store))));
     }
 }

@@ -48,6 +48,9 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
 
     public Revision? Make()
     {
+        ForkPoint.RefuseIf(
+            Old.Opening != New.Opening && SimTime.Min(Old.Opening, New.Opening) < fork.Now,
+            "moves the end of the planning");
         int[] announced = [.. Enumerable.Range(0, before.Count).Where(task => fork.Find(task) is not null)];
         int changes = Enumerable.Range(0, _workers.Length).Count(CheckAgent) + announced.Count(CheckTask);
         if (!CheckCalendar() && changes == 0 && New.Whole.Agents.Count == _workers.Length

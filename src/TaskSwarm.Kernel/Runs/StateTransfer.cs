@@ -24,7 +24,8 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     /// <returns>The branch.</returns>
     public RunCore TakeOver(SimTime at)
     {
-        if (at == SimTime.Zero && parent.Window.Number == 0 && After.Forks is not null)
+        if (at == SimTime.Zero && parent.Window.Number == 0
+            && parent.Pending.All(static e => e.Sender != AgentId.Outside))
         {
             // Nothing has happened yet.
             return new RunCore(After, branch.Regions.Count);

@@ -10,7 +10,9 @@ using TaskSwarm.App.Interface;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -246,7 +248,9 @@ public sealed partial class InterfaceTests : CommandLineTest
         Simulation simulation = Drill.Loader.LoadText(
             "monday.yaml", DrillKind.Scenario, ScenarioOverrides.None with { Set = ["does=throw"] }).Simulation!;
         var host = new HostSettings(HostKind.Sequential, 1, 1);
-        return new RunReport("k7f2", new(SequentialHost.Run(simulation), host, 1, "taskswarm run"))
+        AuditFinding[] found = [new("windows", "order-1", "is served early", SimTime.Zero)];
+        RunResult result = SequentialHost.Run(simulation) with { Audit = new(["windows"], 1, found, found, []) };
+        return new RunReport("k7f2", new(result, host, 1, "taskswarm run"))
         {
             Trouble = new StoreException("the disk is full"),
             Cluster = new ClusterCost(3, 1, 10, 1000, 0.5),

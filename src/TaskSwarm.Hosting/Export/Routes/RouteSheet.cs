@@ -32,19 +32,19 @@ internal sealed record RouteSheet(
             ?? throw new RunArchiveException(
                 "Route sheets require a run with vehicles and orders; "
                 + $"{run.Facts.Name} is of kind {simulation.Kind}.");
-        HashSet<TaskId> done = [];
+        HashSet<TaskId> settled = [];
         foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events))
         {
             reader.OnEvent(record);
-            if (record.Event is TaskCompleted completed)
+            if (record.Event is TaskEvent end and (TaskCompleted or TaskCancelled))
             {
-                done.Add(completed.Task);
+                settled.Add(end.Task);
             }
         }
 
         DrivenRoutes routes = reader.Routes;
         var clock = new RunClock(simulation.Calendar, routes.Day);
-        RouteOrder[] open = [.. routes.Orders.Where(o => !done.Contains(o.Task))];
+        RouteOrder[] open = [.. routes.Orders.Where(o => !settled.Contains(o.Task))];
         return new RouteSheet(simulation, routes, clock, open.Length == 0 ? [] : Explain(run, clock, open))
         {
             Findings = Shortfall.Sentences(run.Facts.Audit?.Findings, clock),

@@ -21,6 +21,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private long _changed;
     private long _millimetres;
     private double _cost;
+    private bool _isRepriced;
 
     public override IReadOnlyList<string> Rules => [Travel, Range, Shifts, Breaks];
 
@@ -36,6 +37,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
         VehicleSpec van = plan.Fleet[index];
         Day day = _days.GetValueOrDefault(index) ?? (_days[index] = new Day { Place = van.Depot });
+        (long, long?, long?) rates = (van.CostPerMillimetre, van.Duty?.CostPerSecond, van.Duty?.CostPerDrivingSecond);
+        (_isRepriced, day.Rates) = (_isRepriced || (day.Since is not null && rates != day.Rates), rates);
         long now = record.Time.Micros;
         switch (record.Event)
         {
@@ -74,7 +77,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             IsDelay: true)),
         .. Total(result, "distance.km", _millimetres / 1e6, 1e-3),
         .. Total(result, "vehicles.used", _days.Values.Count(day => day.Since is not null), 0),
-        .. Total(result, "cost.total", _cost / 1e9, 0.005 + (_cost / 1e18)),
+
+        // A leg or a wait across a change of prices has both.
+        .. _isRepriced ? [] : Total(result, "cost.total", _cost / 1e9, 0.005 + (_cost / 1e18)),
     ];
 
     /// <summary>Microseconds in words.</summary>
@@ -209,6 +214,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         public long BrokeDown { get; set; }
 
         public bool IsLost { get; set; }
+
+        public (long Length, long? Work, long? Driving) Rates { get; set; }
 
         /// <summary>Range used, millimetres.</summary>
         public long Used { get; set; }

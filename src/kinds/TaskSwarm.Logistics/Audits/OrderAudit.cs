@@ -43,6 +43,10 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             case AgentCrashed when van >= 0:
                 HoldOf(van).BrokeDown = record.Time;
                 break;
+            case TaskStarted started when plan.Requests[started.Task.Number].Pickup is null:
+                // It gets a pickup in its depot if a fork adds a vehicle elsewhere.
+                _fetched.Add(started.Task.Number);
+                break;
             case StopServed stop:
                 Serve(van, stop, record.Time);
                 break;
@@ -55,6 +59,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             .Select(task => new AuditFinding(
                 AuditFinding.Tasks, task.Name, "counts as done, but was not served at its place", task.EndedAt)),
         .. plan.Requests.Where(order => result.Ledger.Find(new TaskId(order.Id)) is null)
+            .Where(order => !plan.Cancelled.Contains(order.Id))
             .Select(order => new AuditFinding(AuditFinding.Tasks, order.Name, "is missing from the run")),
         .. Total(result, "requests.served", _served.Count, 0),
         .. Total(result, "stops.late", _late, 0),

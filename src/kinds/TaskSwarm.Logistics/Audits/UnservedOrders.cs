@@ -47,12 +47,14 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
             Route[] routes =
             [
                 .. plan.Fleet.Select((van, index) => _broken.Contains(index) ? new Route(van) : RouteOf(index, order))
-                    .Where((_, index) => missed is null || !_broken.Contains(index)),
+                    .Where((_, index) => !plan.Retired.Contains(index) && (missed is null || !_broken.Contains(index))),
             ];
+            string? absent = missed is not null ? $"{missed.Name} broke down"
+                : plan.Retired.Select(van => plan.Fleet[van]).Where(van => search.Fits(new Route(van), order))
+                    .Select(van => $"{van.Name} is retired").FirstOrDefault();
             if (search.CauseOf(order, routes) is string cause)
             {
-                yield return new TaskCause(
-                    task.Id, missed is null ? cause : $"{missed.Name} broke down; for the others, {cause}");
+                yield return new TaskCause(task.Id, absent is null ? cause : $"{absent}; for the others, {cause}");
             }
         }
     }

@@ -30,6 +30,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private readonly SortedSet<int> _ready = [];
 
     private SimTime _last;
+    private SimTime _changed;
     private int _laterTurns;
     private int _done;
     private int _late;
@@ -37,6 +38,8 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private double _workedSeconds;
 
     public override IReadOnlyList<string> Rules => [Context, Levels];
+
+    public override void OnScenarioChanged(SimTime at) => _changed = at;
 
     public override void OnEvent(in EventRecord record)
     {
@@ -125,7 +128,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         (InstanceSection group, ModelSection model) = _instances[instance];
         string name = plan.Instances[instance].Name;
         int most = Math.Min(model.Context, group.CacheTokens ?? int.MaxValue);
-        if (request.Prompt + request.Output > most)
+        if (request.Prompt + request.Output > most && request.Arrival >= _changed)
         {
             Find(Context, request, Invariant($"has {request.Prompt + request.Output} tokens, but {name} holds {most}"));
         }

@@ -44,7 +44,8 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.OutOfRange, found.ToText());
-        found.Conclusion.Text.ShouldContain("gets 100 km where its tour would be 102.4 km");
+        found.ToText().ShouldContain("gets 100 km where its tour would be 102.4 km");
+        found.Conclusion.Text.ShouldContain("prevented by range: fits with 3 km more range");
     }
 
     [Fact]
