@@ -62,11 +62,11 @@ public abstract class Agent
     }
 }
 
-/// <summary>An agent that records work only when it ends, and so has some to record when it is lost for good.</summary>
-internal interface IRecordsLoss
+/// <summary>An agent that moves between its reactions, and so has to learn where a crash stops it.</summary>
+internal interface IStopsAtCrash
 {
-    /// <summary>Called before the agent leaves the run after a simulated crash. It emits events only.</summary>
-    void OnLost(AgentContext context);
+    /// <summary>Called at a simulated crash, before the agent goes down or is lost for good.</summary>
+    void OnCrash(AgentContext context, bool isLost);
 }
 
 /// <summary>Describes how to create an agent: at the start of the run, for a restart, and for spawning.</summary>

@@ -22,7 +22,7 @@ internal interface IPeerProtocol : IStrategyPart
 
 /// <summary>A worker that shares out tasks with its peers, without a centre. It keeps a journal of what it knows.
 /// </summary>
-internal sealed class PeerAgent(PeerWork work) : Agent, IRecordsLoss
+internal sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 {
     private readonly IPeerProtocol _protocol =
         work.Board.Plan.Settings.Consensus is null ? new PeerCalls(work) : new PeerConsensus(work);
@@ -61,7 +61,16 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IRecordsLoss
         Begin(context);
     }
 
-    public void OnLost(AgentContext context) => (work.Worker as IRecordsLoss)?.OnLost(context);
+    public void OnCrash(AgentContext context, bool isLost)
+    {
+        if (work.Worker is IStopsAtCrash moving)
+        {
+            moving.OnCrash(context, isLost);
+            work.Listen(context);
+            work.Locate(context);
+            SendDeeds(context);
+        }
+    }
 
     public override void OnSpeedChanged(AgentContext context)
     {
@@ -176,6 +185,11 @@ internal sealed class PeerAgent(PeerWork work) : Agent, IRecordsLoss
             work.Deeds.Insert(0, new Deed.Changed(work.IsUnderWay, work.IsBroken));
         }
 
+        SendDeeds(context);
+    }
+
+    private void SendDeeds(AgentContext context)
+    {
         foreach (Deed deed in work.Deeds)
         {
             context.Send(Plan.Settings.World, deed);

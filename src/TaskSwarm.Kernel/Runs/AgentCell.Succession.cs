@@ -24,9 +24,9 @@ public sealed partial class AgentCell
         if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Patience
             || !region.Run.Succession.HasCandidates(Id))
         {
-            if (directive == SupervisionDirective.Stop && Status == AgentStatus.Up && Agent is IRecordsLoss
-                && Guarded(region, now, "Lost", static (agent, context) => ((IRecordsLoss)agent).OnLost(context))
-                    is AgentCrash bug)
+            bool isLost = directive == SupervisionDirective.Stop;
+            if (Status == AgentStatus.Up && Agent is IStopsAtCrash moving
+                && Guarded(region, now, "Crash", (_, context) => moving.OnCrash(context, isLost)) is AgentCrash bug)
             {
                 return bug;
             }

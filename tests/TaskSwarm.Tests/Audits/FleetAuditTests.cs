@@ -100,6 +100,14 @@ public sealed class FleetAuditTests
         TextRuns.Run(Day + "faults: [{ at: 150min, crash: van, repair: 2h }]")
             .Audit!.Delays.ShouldHaveSingleItem().Text.ShouldStartWith("is not back when the run ends");
 
+    /// <summary>It breaks down 7 km out, between two heartbeats.</summary>
+    [Theory]
+    [InlineData("centre")]
+    [InlineData("peers")]
+    public void A_lost_van_has_driven_until_its_breakdown(string initiator) => TextRuns.Run(
+        Day + $"allocation: {{ heartbeat: 20min, initiator: {initiator} }}\n"
+        + "faults: [{ at: 67min, crash: van, permanent: true }]").Metrics.Values["distance.km"].ShouldBe(7, 0.001);
+
     [Fact]
     public void One_of_three_vans_doing_everything_is_a_fairness_of_a_third() =>
         TextRuns.Run(Day.Replace("name: van", "name: van, count: 3", StringComparison.Ordinal))

@@ -7,7 +7,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// <see cref="Driver"/> follows it, and <see cref="Recovery"/> resumes it after a breakdown. The agent keeps a journal,
 /// so that a restart does not lose the loads aboard.
 /// </summary>
-internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
+internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 {
     /// <summary>An open round is abandoned after this many reply times.</summary>
     private const int LapseFactor = 12;
@@ -25,7 +25,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
     private readonly Recovery _recovery;
     private readonly bool _isRetired;
 
-    /// <summary>Time of the last reaction. After a crash the vehicle stands where it was then.</summary>
+    /// <summary>Time of the last reaction or crash. After a restart the vehicle stands where it was then.</summary>
     private long _lastFix;
     private long _roundOpened;
 
@@ -118,7 +118,20 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IRecordsLoss
         GoOn(context);
     }
 
-    public void OnLost(AgentContext context) => _driver.Halt(context, _lastFix);
+    /// <summary>Its tracker still says where it stands, so that others fetch its loads there.</summary>
+    public void OnCrash(AgentContext context, bool isLost)
+    {
+        _lastFix = context.Now.Micros;
+        if (_cargo.Aboard.Count > 0)
+        {
+            _driver.SendStatus(context);
+        }
+
+        if (isLost)
+        {
+            _driver.Halt(context, _lastFix);
+        }
+    }
 
     public Vec3 PositionAt(SimTime time) => _driver.PositionAt(time);
 
