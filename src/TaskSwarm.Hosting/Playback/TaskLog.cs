@@ -16,6 +16,9 @@ internal sealed class TaskLog
     private readonly Dictionary<int, int> _wholes = [];
     private readonly Dictionary<int, int> _partsOf = [];
 
+    /// <summary>A fork may announce a part again.</summary>
+    private readonly HashSet<int> _laidOut = [];
+
     /// <summary>Creates a log with the tasks of a scene.</summary>
     /// <param name="scene">The scene.</param>
     /// <param name="account">Learns of the tasks.</param>
@@ -81,7 +84,7 @@ internal sealed class TaskLog
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is not TaskAnnounced { Task: var part } || !AreLaidOut
-            || !_wholes.TryGetValue(part.Number, out int whole))
+            || !_wholes.TryGetValue(part.Number, out int whole) || !_laidOut.Add(part.Number))
         {
             return;
         }

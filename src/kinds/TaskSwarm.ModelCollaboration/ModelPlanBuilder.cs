@@ -22,6 +22,13 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
 
         (LabelledImages training, LabelledImages? heldOut) = DataSplit.HoldOut(
             data.Training, _sections.Collaboration.HeldOutShare, new RandomStream(scenario.Seed, "data", "held-out"));
+        if (heldOut is null && _sections.Collaboration.HeldOutShare > 0)
+        {
+            scenario.Problem(
+                nameof(_sections.Collaboration), "a heldOut that rounds to no example", "a greater share");
+            return null;
+        }
+
         if (!CanShare(training) || OnnxSection.Load(scenario, _sections.Members, data.Training) is not { } groups)
         {
             return null;
