@@ -58,6 +58,9 @@ public sealed partial record CrewPlan
     internal bool ImprovesQueues => Strategy.Family == StrategyFamily.ContractNet
         && Strategy.Rules.Contains(StrategyOptions.PlainRule) && Options.Rule != StrategyOptions.PlainRule;
 
+    /// <summary>Whether workers order their own queues, since no dispatcher fills the gaps.</summary>
+    internal bool HasPeers { get; init; }
+
     /// <summary>The allocation strategy.</summary>
     public required Strategy Strategy { get; init; }
 
@@ -152,6 +155,7 @@ public sealed partial record CrewPlan
         return new CrewPlan
         {
             HasDefaultObjective = allocation.Objective is null,
+            HasPeers = scenario.HasPeers,
             Whole = whole,
             Opening = whole.Now,
             Strategy = allocation.Strategy,

@@ -87,7 +87,9 @@ internal sealed class QueueForecast
         QueuePlace best = Try(Whole, Waiting.Count, added, double.PositiveInfinity, trial: null);
         bool isLate = double.IsInfinity(best.Cost);
         int last = isLate || Tasks.Objective.IsOrderOfInterest ? Waiting.Count - 1 : _lastGap;
-        if (last < 0 || !Tasks.Plan.ImprovesQueues || Tasks[added.Task].IsCoalition
+        bool inserts = Tasks.Plan.ImprovesQueues
+            || (Tasks.Plan.HasPeers && (isLate || Tasks.Plan.Strategy.Family == StrategyFamily.Consensus));
+        if (last < 0 || !inserts || Tasks[added.Task].IsCoalition
             || !(isLate || Tasks.Plan.Whole.Objective.IsTimed))
         {
             return best;

@@ -58,7 +58,8 @@ internal static class ScenarioCommands
             kind, file, force,
         }.Does(parsed => OutputFile.Create(
             terminal, parsed.GetRequiredValue(file),
-            catalog.Kinds.Single(k => k.Name == parsed.GetRequiredValue(kind)).Template, parsed.GetValue(force)));
+            catalog.Kinds.Single(k => k.Name == parsed.GetRequiredValue(kind)).Template.TrimEnd() + "\n",
+            parsed.GetValue(force)));
     }
 
     /// <summary><c>import</c>: converts a public benchmark instance to a scenario.</summary>

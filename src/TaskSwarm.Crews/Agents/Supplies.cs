@@ -62,6 +62,19 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
+    /// <summary>Lets what is left of a transfer go on at another rate.</summary>
+    /// <param name="task">The task that has made the input.</param>
+    /// <param name="now">When the rate changes.</param>
+    /// <param name="before">Microseconds of the whole transfer at the old rate.</param>
+    /// <param name="after">The same at the new one.</param>
+    public void Retime(int task, SimTime now, long before, long after)
+    {
+        (int from, SimTime since) = _received[task];
+        long passed = (now - since).Micros;
+        long credit = passed >= before ? passed - before + after : (long)((double)passed / before * after);
+        _received[task] = (from, passed > 0 ? now - new SimDuration(credit) : since);
+    }
+
     /// <summary>Tells the producers when some tasks are now planned, if they send by turns.</summary>
     public void OnReordered(AgentContext context, IEnumerable<int> tasks)
     {

@@ -180,6 +180,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
     /// <inheritdoc cref="WorkQueue.IsWithin"/>
     public bool IsWithin(AllocationAgent limits, SimTime now) => _queue.IsWithin(limits, now);
 
+    public Supplies Supplies => _supplies;
+
     public bool Holds(int task) => _queue.Jobs.Any(j => j.Task == task);
 
     public SimTime ExpectedAt(CrewTerms terms, SimTime now) => _supplies.ExpectedAt(terms, now);

@@ -69,6 +69,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
             {
                 worker.Revise(open);
                 Rescale(a, worker);
+                Retime(a, worker);
             }
         });
     }
@@ -92,6 +93,32 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
                 : (double)worker.Member.MicrosOf(job) / Math.Max(1, _workers[agent].Member.MicrosOf(job));
             double done = before.WorkedOn(job.Task, job.Since, fork.Now).Micros * job.Speed;
             (job.Work, job.Since) = (Math.Max(0, job.Work - done) * factor, fork.Now);
+        }
+    }
+
+    /// <summary>What is left of transfers goes on at the new rate.</summary>
+    private void Retime(int agent, WorkerAgent worker)
+    {
+        foreach ((int task, InputSource input) in worker.Jobs
+            .SelectMany(job => job.Terms.Inputs, (job, input) => (job.Task, Input: input))
+            .OrderByDescending(need => need.Input.Bytes).DistinctBy(need => need.Input.Task))
+        {
+            if (input.Bytes == 0 || worker.Supplies.Received(input.Task) is not { From: not InputSource.Unknown } sent)
+            {
+                continue;
+            }
+
+            // A shop has its transport time in the bytes.
+            double BytesIn(CrewTasks tasks) => Old.AreInputsData ? input.Bytes : tasks[task].Inputs.Sum(i => i.Bytes);
+            long old = Old.Whole.TransferMicros(sent.From, agent, BytesIn(before));
+            long now = New.Whole.TransferMicros(sent.From, agent, BytesIn(after));
+            ForkPoint.RefuseIf(
+                old != now && Old.SharesLinks && sent.Since + new SimDuration(old) > fork.Now,
+                $"changes a shared link on which the input of {before.NameOf(task)} has its turn");
+            if (old != now)
+            {
+                worker.Supplies.Retime(input.Task, fork.Now, old, now);
+            }
         }
     }
 

@@ -38,11 +38,16 @@ internal sealed record AuditReport(
         return new AuditReport(
             [.. common.Union(audits.SelectMany(a => a.Rules))], delays[false].Count() + audits.Sum(a => a.Unlisted),
             [.. delays[false].Take(MostListed)], [.. delays[true].Take(MostListed)],
-            [.. audits.SelectMany(audit => audit.Causes(result)).Take(MostListed)]);
+            [.. audits.SelectMany(audit => audit.Causes(result)).Concat(BeforeFork(result)).Take(MostListed)]);
     }
 
     /// <summary>Why a task was not done; null if nothing more is known than the ledger says.</summary>
     public string? CauseOf(TaskId task) => Causes.FirstOrDefault(cause => cause.Task == task).Text;
+
+    private static IEnumerable<TaskCause> BeforeFork(RunResult result) => result.Simulation.Past is [.., var (fork, _)]
+        ? result.Ledger.Tasks.Where(task => task.State == TaskState.Failed && task.EndedAt < fork)
+            .Select(task => new TaskCause(task.Id, $"{task.Reason}; that was before the fork, so fork earlier"))
+        : [];
 
     private static IEnumerable<AuditFinding> OfTasks(RunResult result)
     {

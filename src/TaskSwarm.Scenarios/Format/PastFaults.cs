@@ -23,7 +23,8 @@ internal static class PastFaults
                     && !Array.Exists(known, old => JsonNode.DeepEquals(old, fault.ToJson())))
                 {
                     problems.Add(
-                        (ChangeIn(fault) ?? fault).Place, Invariant($"{section}[{i}]"), $"one that is over at {end}",
+                        (ChangeIn(fault) ?? fault).Place, Invariant($"{section}[{i}]"),
+                        fault.Find("crash") is null ? $"one that is over at {end}" : $"a crash that happened at {at}",
                         $"a time from the fork at {fork} on", $"or fork earlier: --at {at}");
                 }
             }

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Crews.Runs;
+using TaskSwarm.Tests.Scenarios;
 using Xunit;
 
 namespace TaskSwarm.Tests.Audits;
@@ -32,6 +33,10 @@ public sealed class CrewAuditTests
         Forgery.OfScenario(Shop + line, Shop + line).ShouldBeEmpty();
         Forgery.OfScenario(Shop + line, Shop).ShouldContain(finding);
     }
+
+    [Fact]
+    public void A_machine_that_has_made_only_scrap_was_busy() =>
+        TextRuns.Run(Shop + "scrap: 90%").Metrics.Values["machine.lathe.busy.share"].ShouldBe(1, 1e-3);
 
     [Fact]
     public void A_task_that_is_done_without_work_is_found() =>

@@ -186,8 +186,8 @@ public sealed class PeerTests
         run.SimulatedTime.Seconds.ShouldBeLessThan(5);
     }
 
-    /// <summary>van-1 leaves at 1 min and stops after 3 km, whether or not it is heard. van-2 drives there and on to
-    /// the customer, 6 km in all, and 6 km back.</summary>
+    /// <summary>van-1 leaves at 1 min and stops after 305 s, whether or not it is heard. van-2 drives there and on
+    /// to the customer, 6 km in all, and 6 km back.</summary>
     [Theory]
     [InlineData("contract-net", "")]
     [InlineData("cbba", "")]
@@ -201,8 +201,8 @@ public sealed class PeerTests
         RunResult run = SequentialHost.Run(
             simulation with { CreateReaders = () => [.. simulation.CreateReaders(), stops] });
 
-        stops.Metres.ShouldBe([3000, 6000]);
-        run.Metrics.Values["distance.km"].ShouldBe(3 + 12, tolerance: 0.01);
+        stops.Metres.ShouldBe([3050, 6000]);
+        run.Metrics.Values["distance.km"].ShouldBe(3.05 + 12, tolerance: 0.01);
     }
 
     [Theory]

@@ -63,7 +63,9 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
     private Route RouteOf(int index, TransportRequest order)
     {
         VehicleSpec van = plan.Fleet[index];
-        RouteStart start = Route.StartInDepot(van, order.ReleaseMicros);
+
+        // Calls take time, and the second is the one for a further tour.
+        RouteStart start = Route.StartInDepot(van, order.ReleaseMicros + plan.ContractNet.RetryAfter.Micros);
         var depot = new ServiceSite(van.Depot, TimeWindow.Always, van.TurnaroundMicros);
         List<Stop> stops = [];
         foreach (Tour tour in _tours.GetValueOrDefault(index) ?? [])

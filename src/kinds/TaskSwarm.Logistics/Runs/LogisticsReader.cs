@@ -28,6 +28,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private long _doneLate;
     private long _onTime;
     private long _served;
+    private long _unordered;
     private long _deliveredAgain;
     private long _rounds;
     private long _improvements;
@@ -136,7 +137,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         }
 
         metrics.Set("stops.served", _served);
-        metrics.Set("stops.on.time.share", _served > 0 ? (double)_onTime / _served : double.NaN);
+        metrics.Set("stops.on.time.share", (double)(_onTime - _unordered) / (_served - _unordered));
         metrics.Set("stops.late", _served - _onTime);
         metrics.Set("stops.tardiness.seconds", _lateMicros / 1e6);
         metrics.Set("vehicles.standing.hours", _logs.Sum(l => l.StoodMicros) / 3.6e9);
@@ -211,6 +212,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private void Count(StopServed stop)
     {
         _served++;
+
+        // Fetching a load from a broken vehicle or the depot cannot be late, so it is no credit either.
+        _unordered += stop.Node < 0 && stop.LateMicros == 0 ? 1 : 0;
 
         // A return that is fetched from a broken-down vehicle is collected a second time, but elsewhere.
         bool isFetched = stop.Kind == StopKind.Pickup

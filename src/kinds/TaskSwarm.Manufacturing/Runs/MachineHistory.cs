@@ -96,6 +96,10 @@ internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
     /// <summary>Whether an operation is under way, as when a run is cut short.</summary>
     public bool IsWorking => _working.Count > 0;
 
+    /// <summary>The ends of work that was in vain.</summary>
+    public IEnumerable<SimTime> WasteEnds =>
+        _spans.Where(s => s.State is MachineState.Rework or MachineState.Lost).Select(s => s.Until);
+
     /// <summary>The measured degradation of each machine that has a condition; it falls to 0 by maintenance.</summary>
     public IEnumerable<Series> Degradation => _measured.Select(m => new Series(
         plan.Whole.Agents[m.Key].Name, [.. m.Value.Select(v => v.At.Seconds)],

@@ -102,8 +102,8 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         return text.Append("\n]}\n").ToString();
     }
 
-    private SimTime End() =>
-        crew.Done.Select(d => d.End).Append(_machines.IsWorking ? _now : crew.Plan.Opening).Max();
+    private SimTime End() => crew.Done.Select(d => d.End).Concat(_machines.WasteEnds)
+        .Append(_machines.IsWorking ? _now : crew.Plan.Opening).Max();
 
     private IEnumerable<GanttBar> Bars(SimTime end)
     {

@@ -62,6 +62,18 @@ public sealed class CrewForkTests
         Array.ForEach(Ways, way => Forked.Of(scenario, way).At(Middle, set).End().Ledger.Tasks.Last().EndedAt.Seconds
             .ShouldBe(end, 1, way));
 
+    /// <summary>Half of the 100 MB have arrived, at 1 MB/s.</summary>
+    [Theory]
+    [InlineData("4Mbit/s", 160 + 100)]
+    [InlineData("80Mbit/s", 160 + 5)]
+    public void The_rest_of_a_transfer_goes_at_the_new_bandwidth(string bandwidth, double start) => Forked.Of(Head + """
+        kind: workflow
+        units: [{ name: u, bandwidth: 80Mbit/s }, { name: v, bandwidth: 8Mbit/s }]
+        tasks:
+          - { name: a, work: 100, only: [u] }
+          - { name: b, work: 100, only: [v], inputs: [{ from: a, bytes: 100MB }] }
+        """).At(Middle, "units[1].bandwidth=" + bandwidth).End().TaskNamed("b").StartedAt.Seconds.ShouldBe(start, 0.1);
+
     [Theory]
     [InlineData("tasks[2].skills=[weld]")]
     [InlineData("tasks[2].deadline=250s")]

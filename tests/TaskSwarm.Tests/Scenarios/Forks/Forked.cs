@@ -45,6 +45,7 @@ internal sealed record Forked(string Document, RunCore Run)
         RunResult result = SequentialHost.Run(Run);
         result.Outcome.ShouldBe(RunOutcome.Completed, result.Failure?.ToString());
         string.Join("; ", result.Violations).ShouldBeEmpty();
+        string.Join("; ", result.Audit!.Findings).ShouldBeEmpty();
         (restored is null ? result : SequentialHost.Run(restored)).Digest.ShouldBe(result.Digest);
         return result;
     }

@@ -79,7 +79,8 @@ public sealed class RouteSheetTests
 
         Dictionary<string, string?> piano = SomeDay.RowsOf(sheet)[^1];
         (piano["vehicle"], piano["what"], piano["order"]).ShouldBe((null, "not done", "piano"));
-        piano["reason"].ShouldNotBeNull().ShouldMatch(@"^Why not done: piano was given up at 00:0\d.*capacity: .* more in ");
+        piano["reason"].ShouldNotBeNull()
+            .ShouldMatch(@"^Why not done: piano was given up at 00:0\d.*capacity: .* more in ");
         JsonNode solution = JsonNode.Parse(SomeDay.TextOf(sheet, "routes.json"))!;
         solution["unassigned"]!.AsArray().Select(t => $"{t!["type"]} {t["description"]}")
             .ShouldBe(["pickup piano", "delivery piano"]);
