@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Security.Cryptography;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Tasks;
@@ -43,6 +44,11 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         {
             throw new InvalidOperationException(
                 $"the state of the agents does not fit the changed scenario ({e.Message.ReplaceLineEndings(" ")})", e);
+        }
+
+        foreach ((IRunReader old, IRunReader changed) in CommonReaders(parent.Readers, branch.Readers))
+        {
+            (changed as IForkReader)?.TakeOver(old, fork);
         }
 
         if (IsOtherStrategy || revision is not null)

@@ -12,6 +12,13 @@ internal sealed class FlightForkLimitsAttribute : ForkLimitsAttribute
     {
         (FormationFlightSections before, FormationFlightSections after) = (Of(fork.Before), Of(fork.After));
         fork.RefuseIf(before.Ground.At != after.Ground.At, "ground.at", "the station is set up at the start");
+        fork.RefuseIf(
+            before.Drones.Model.Battery != after.Drones.Model.Battery,
+            "drones.battery", "batteries are fitted and charged at the start");
+        (StartSection first, StartSection start) = (before.Drones.Start, after.Drones.Start);
+        fork.RefuseIf(
+            first with { Pads = start.Pads } != start || !(first.Pads ?? []).SequenceEqual(start.Pads ?? []),
+            "drones.start", "the drones are put on their pads at the start");
 
         // After a mission's legs, the search may still lie ahead.
         if (before is { Mission: null, Search: { } old } && after.Search is { } search)

@@ -25,9 +25,9 @@ internal sealed class ServingForkLimitsAttribute : ForkLimitsAttribute
                 && before.Streams.Count == after.Streams.Count,
             "routing.expectedOutput", "it is only the first guess for a new stream");
         fork.RefuseIf(
-            before.Instances.Zip(after.Instances)
-                .Any(i => i.First.Name == i.Second.Name && i.First.Constants != i.Second.Constants),
-            "instances", "an engine keeps the step times of its first model and accelerator");
+            before.Models.Zip(after.Models)
+                .Any(m => m.First.Name != m.Second.Name && before.Models.Any(old => old.Name == m.Second.Name)),
+            "models", "answers are counted by a model's place in the list (a fork can add one with models[]=value)");
         fork.RefuseIf(before.Scaling is null && after.Scaling is not null, "scaling", "it can only begin at the start");
         fork.KeepFirstPolicy<ServingSections>(s => s.Learning);
     }

@@ -58,9 +58,15 @@ public sealed class TrainingAuditTests
     [InlineData(Averaging + ", rate: 1000", "speed: 1", "^Weights diverged.*lower collaboration.rate, such as 0.1")]
     [InlineData("gossip, exchanges: 2, rate: 1000", "speed: 1", "^Weights diverged.*lower collaboration.rate")]
     [InlineData(Averaging + ", rate: 1e-9", "speed: 1", "guessing the commonest class.*higher collaboration.rate")]
+    [InlineData(Averaging + ", rate: 0.001, epochs: 9", "speed: 1", "^Next to nothing was learnt.*higher")]
     [InlineData(Averaging, "poison: { noise: 1000 }", "poison is the likely cause")]
     public void A_model_that_learns_nothing_gets_the_likely_cure(string protocol, string odd, string advice) =>
         AdviceOf(TextRuns.Run(Training(protocol, odd))).ShouldMatch(advice);
+
+    [Fact]
+    public void More_rounds_are_no_cure_when_all_members_are_lost() => AdviceOf(TextRuns.Run(Training(Averaging)
+        + "faults: [{ at: 1ms, crash: site-*, permanent: true }, { at: 1ms, crash: odd, permanent: true }]"))
+        .ShouldStartWith("All members were lost for good");
 
     [Fact]
     public void A_server_that_restarts_after_the_last_round_begins_no_other() => TextRuns.Run(

@@ -39,6 +39,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// <summary>Whether no slot waits for a drone.</summary>
     public bool IsManned => !Vacant.Any();
 
+    public SimTime Departure => _departure;
+
     private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
 
     /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>

@@ -67,6 +67,9 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     /// <summary>The awards must survive a crash of the station.</summary>
     public override bool KeepsJournal => true;
 
+    /// <summary>When the frame of the last formation sets off.</summary>
+    public SimTime Departure => _formation.Departure;
+
     private ILegControl Control => _plan.Legs[_leg] switch
     {
         FormationLeg => _formation,

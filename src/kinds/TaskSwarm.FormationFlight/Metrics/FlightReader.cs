@@ -1,11 +1,12 @@
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
-internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, ITroubleSource
+internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, ITroubleSource, IForkReader
 {
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
     private readonly List<FlightInstant> _instants = [];
@@ -15,6 +16,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     private readonly List<Mark> _failures = [];
     private readonly List<SimTime> _losses = [];
     private readonly List<(int Leg, SimTime At)> _legs = [];
+    private readonly List<(SimTime Until, double Metres)> _formerTolerances = [];
     private readonly MissionVerdict _verdict = new(plan);
     private SimTime _openAt;
     private int _leg = -1;
@@ -39,6 +41,20 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     public IReadOnlyList<string> Troubles => _verdict.Troubles;
 
     public bool HasFailed => _verdict.HasFailed;
+
+    private FlightPlan Plan => plan;
+
+    public void TakeOver(IRunReader before, ForkPoint fork)
+    {
+        FlightPlan old = ((FlightReader)before).Plan;
+        SimTime departure = fork.Parent.Cells[^1].Agent is GroundAgent ground ? ground.Departure : SimTime.Never;
+        new FlownPart(_leg + 1, _verdict.LegsEnded, [.. _verdict.Found], departure, fork.Now).RequireSame(old, plan);
+        _verdict.SettleSeparation(old);
+        if (old.Control.Tolerance != plan.Control.Tolerance)
+        {
+            _formerTolerances.Add((fork.Now, old.Control.Tolerance));
+        }
+    }
 
     public void OnEvent(in EventRecord record)
     {
@@ -120,7 +136,10 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     /// Whether the formation was complete at an instant: every slot held, every drone within the tolerance.
     /// </summary>
     public bool IsFormed(in FlightInstant instant) =>
-        instant.Slots > 0 && instant.Holders >= instant.Slots && instant.WorstError <= plan.Control.Tolerance;
+        instant.Slots > 0 && instant.Holders >= instant.Slots && instant.WorstError <= ToleranceAt(instant.At);
+
+    private double ToleranceAt(SimTime at) =>
+        _formerTolerances.Where(t => at < t.Until).Select(t => t.Metres).FirstOrDefault(plan.Control.Tolerance);
 
     private double? SecondsToForm(SimTime after, int? leg)
     {

@@ -29,6 +29,13 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private double _swept;
     private double _closest = double.PositiveInfinity;
 
+    /// <summary>How drones fell short of the separation before a fork changed it.</summary>
+    private string? _formerNearMiss;
+
+    public int LegsEnded => _legsEnded;
+
+    public IEnumerable<int> Found => _found.Keys;
+
     public bool HasFailed => _fallen.Count + _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null
         || _landings.Exists(landing => landing.IsEmergency);
 
@@ -84,6 +91,14 @@ internal sealed class MissionVerdict(FlightPlan plan)
         }
     }
 
+    public void SettleSeparation(FlightPlan before)
+    {
+        if ((before.Control.Separation, before.Ideal) != (plan.Control.Separation, plan.Ideal))
+        {
+            (_formerNearMiss, _closest) = (NearMiss(before), double.PositiveInfinity);
+        }
+    }
+
     public void Report(MetricSet metrics)
     {
         metrics.Set("drones.fallen", _fallen.Values.Sum());
@@ -118,15 +133,20 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private static string Some(int count, string noun) => Invariant($"{count} {noun}{(count == 1 ? "" : "s")}");
 
+    private string? NearMiss(FlightPlan flight) =>
+        !flight.Ideal && flight.Findings.Count == 0 && _closest < Allowance * flight.Control.Separation
+            ? Invariant($"drones came within {_closest:0.##} m instead of {flight.Control.Separation:0.##} m")
+            : _formerNearMiss;
+
     private IEnumerable<string> Accidents()
     {
         if (_collisions > 0)
         {
             yield return Some(_collisions, "collision");
         }
-        else if (!plan.Ideal && plan.Findings.Count == 0 && _closest < Allowance * plan.Control.Separation)
+        else if (NearMiss(plan) is { } nearMiss)
         {
-            yield return Invariant($"drones came within {_closest:0.##} m instead of {plan.Control.Separation:0.##} m");
+            yield return nearMiss;
         }
 
         foreach ((string cause, int count) in _fallen)

@@ -9,8 +9,15 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
     /// <summary>A training diverges if its loss is so many times that of a model that knows nothing.</summary>
     private const double Excess = 3;
 
+    /// <summary>A loss above this share of that of a model that knows nothing shows no learning.</summary>
+    private const double Untaught = 0.9;
+
+    /// <summary>With a higher rate, such a loss only means that the training is young.</summary>
+    private const double TinyRate = 0.001;
+
     private long _trainings;
     private long _diverged;
+    private long _untaught;
 
     /// <summary>Whether a model had numbers that are not finite.</summary>
     public bool HasOverflowed { get; private set; }
@@ -20,6 +27,7 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
         if (record.Event is ModelTrained trained)
         {
             _trainings++;
+            _untaught += trained.Loss > Untaught * Math.Log(plan.Shape.Classes) ? 1 : 0;
             _diverged += trained.Loss > Excess * Math.Log(plan.Shape.Classes) ? 1 : 0;
         }
 
@@ -37,6 +45,9 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
         bool hasDiverged = HasOverflowed || _diverged > (guessing is null ? _trainings / 2 : 0);
         return (hasDiverged, guessing) switch
         {
+            // Random weights may be right more often than a guess.
+            (false, null) when accuracy is not null && rate <= TinyRate && _untaught > 0 && _untaught == _trainings =>
+                $"Next to nothing was learnt, as the loss is still that of an untrained model: {Cure(hasDiverged)}.",
             (false, null) => null,
             (false, _) => $"An accuracy of {guessing}: {Cure(hasDiverged)}.",
             (true, null) => $"Weights diverged: {Cure(hasDiverged)}.",

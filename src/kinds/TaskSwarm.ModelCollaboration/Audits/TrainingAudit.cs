@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -13,7 +15,8 @@ namespace TaskSwarm.ModelCollaboration.Audits;
 
 /// <summary>Holds a training against its terms. Less than they ask for is a shortfall; what they forbid is a finding.
 /// </summary>
-internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAudit, ITroubleSource, IAdviceSource
+internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
+    : RunAudit, ITroubleSource, IAdviceSource, IForkReader
 {
     private const string Rounds = "rounds";
     private const string Targets = "targets";
@@ -22,6 +25,9 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAu
 
     /// <summary>The last accuracy of each member that has finished, in protocols without a server.</summary>
     private readonly SortedDictionary<int, double> _finished = [];
+
+    /// <summary>The members that will not return.</summary>
+    private readonly SortedSet<int> _gone = [];
 
     private RoundBegan? _open;
     private SimTime _began;
@@ -58,6 +64,19 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAu
 
     private double? Accuracy => _trained > 0 ? _accuracy : _finished.Count > 0 ? _finished.Values.Max() : null;
 
+    private TrainingTerms Terms => terms;
+
+    public void TakeOver(IRunReader before, ForkPoint fork)
+    {
+        TrainingTerms old = ((TrainingAudit)before).Terms;
+        ForkPoint.RefuseIf(
+            terms.Rounds < Math.Min(old.Rounds, _lastBegun),
+            Invariant($"ends the training with round {terms.Rounds}, but round {_lastBegun} has begun"));
+        ForkPoint.RefuseIf(
+            terms.Target < old.Target && _ended > 0 && terms.Target <= _best,
+            Invariant($"sets a target at which the training would have ended (best so far {100 * _best:0.##} %)"));
+    }
+
     public override void OnWindow(in Window window, WorldView world) => _now = SimTime.Min(window.End, plan.End);
 
     public override void OnEvent(in EventRecord record)
@@ -82,6 +101,13 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAu
                 break;
             case ModelJudged { IsFinal: true } judged:
                 _finished[record.Agent.Index] = judged.Accuracy;
+                break;
+            case AgentCrashed crash when crash.UpAt == SimTime.Never && record.Agent.Index < plan.Members.Count:
+            case AgentStopped when record.Agent.Index < plan.Members.Count:
+                _gone.Add(record.Agent.Index);
+                break;
+            case AgentRestarted:
+                _gone.Remove(record.Agent.Index);
                 break;
             case ServerReady ready:
                 _finished[record.Agent.Index] = ready.Accuracy;
@@ -153,6 +179,13 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms) : RunAu
 
     private string? CureOfRounds()
     {
+        int left = plan.Members.Count - _gone.Count;
+        if (_gone.Count > 0 && left < terms.FewestAnswers && (_trained < Due || Accuracy is null))
+        {
+            return (left == 0 ? "All members" : Invariant($"All members but {left}"))
+                + " were lost for good, so the training could not go on: let them restart, or add members.";
+        }
+
         // An interrupted run gets advice too, and still has time.
         if (_lastEnded < Due && _now.Seconds >= 0.9 * plan.End.Seconds)
         {

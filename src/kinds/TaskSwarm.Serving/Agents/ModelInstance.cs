@@ -23,11 +23,15 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     private SimTime? _worksSince;
     private bool _reports;
 
+    /// <summary>The time of the engine's steps at full speed.</summary>
+    private StepTime _time;
+
     public ModelInstance(ServingPlan plan, int index)
     {
         (_plan, _self) = (plan, plan.Instances[index]);
         _participant = new ContractNetParticipant(plan.Allocation.ContractNet, this);
-        _engine = new InferenceEngine(_self.Limits, StepTime.Of(_self.Constants));
+        _time = StepTime.Of(_self.Constants);
+        _engine = new InferenceEngine(_self.Limits, _time);
         _model = _self.IsStandby ? ModelState.Unloaded : ModelState.Ready;
         _reports = plan.NeedsReports;
         _learned = plan.Learning is null ? null : new LearnedBids(plan, _self);
@@ -52,13 +56,40 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         _learned?.Start(context);
     }
 
-    /// <summary>Routers may need reports only since a fork.</summary>
-    public override bool IsOutdated => _plan.NeedsReports && !_reports;
+    public IEnumerable<Request> Requests => _engine.Requests;
+
+    public override bool IsOutdated => OwesReports || OwesModel || HasOtherHardware;
+
+    private bool OwesReports => _plan.NeedsReports && !_reports;
+
+    private bool OwesModel => !_self.IsStandby && _model is ModelState.Unloaded or ModelState.Draining;
+
+    private bool HasOtherHardware => _time != StepTime.Of(_self.Constants) || Requests.Any(ExceedsMemory);
 
     public override void OnScenarioChanged(AgentContext context)
     {
-        ReportLoad(context);
-        ScheduleReport(context);
+        if (HasOtherHardware)
+        {
+            foreach (Request request in Requests.Where(ExceedsMemory).ToArray())
+            {
+                _engine.Abort(request.Number, context.Now);
+                _participant.Fail(context, new TaskId(request.Number), Revision.Changed);
+            }
+
+            _time = StepTime.Of(_self.Constants);
+            OnSpeedChanged(context);
+        }
+
+        if (OwesModel)
+        {
+            Scale(context, loads: true);
+        }
+
+        if (OwesReports)
+        {
+            ReportLoad(context);
+            ScheduleReport(context);
+        }
     }
 
     public override void OnRestart(AgentContext context, bool restored)
@@ -173,10 +204,11 @@ internal sealed class ModelInstance : Agent, IParticipantHost
 
     bool IParticipantHost.OnAwarded(AgentContext context, HeldTask held)
     {
-        bool isServed = _model is ModelState.Ready or ModelState.Draining;
+        Request request = _plan.Requests[held.Task.Id.Number];
+        bool isServed = _model is ModelState.Ready or ModelState.Draining && !ExceedsMemory(request);
         if (isServed)
         {
-            _engine.Add(_plan.Requests[held.Task.Id.Number], context.Now);
+            _engine.Add(request, context.Now);
         }
 
         return isServed;
@@ -187,6 +219,10 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         _engine.Abort(held.Task.Id.Number, context.Now);
         return true;
     }
+
+    /// <summary>Possible only after a fork. Such a request would block the queue for ever.</summary>
+    private bool ExceedsMemory(Request request) =>
+        KvCache.BlocksFor(request.Prompt + request.Output) > _self.Limits.Blocks;
 
     /// <summary>Reports what has begun and ended in the engine, and sets a timer for its next change.</summary>
     private void Continue(AgentContext context)

@@ -57,6 +57,9 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
 
     public KvCache Cache => _cache;
 
+    /// <summary>The requests that run or wait, as they were added.</summary>
+    public IEnumerable<Request> Requests => _running.Concat(_waiting).Where(s => !s.IsAborted).Select(s => s.Request);
+
     /// <summary>The load, for estimates of waiting times.</summary>
     public EngineLoad Load => new(
         Running, Waiting, _running.Sum(s => (long)s.Known) + _waiting.Sum(s => (long)s.Known),

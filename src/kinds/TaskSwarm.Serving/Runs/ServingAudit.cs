@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Requests;
 
@@ -7,7 +8,7 @@ namespace TaskSwarm.Serving.Runs;
 
 /// <summary>Follows each request from its arrival to its answer, and adds up service level and cost anew. Limits and
 /// prices are those of the sections; the plan only gives the requests and names.</summary>
-internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : RunAudit
+internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : RunAudit, IForkReader
 {
     private const string Context = "context";
     private const string Levels = "service levels";
@@ -28,6 +29,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private readonly SortedDictionary<int, SimTime> _rentedSince = [];
     private readonly SortedDictionary<int, double> _rentedSeconds = [];
     private readonly SortedSet<int> _ready = [];
+    private readonly RequestsInEngines _requests = new(plan);
 
     private SimTime _last;
     private SimTime _changed;
@@ -41,6 +43,15 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     public override void OnScenarioChanged(SimTime at) => _changed = at;
 
+    public void TakeOver(IRunReader before, ForkPoint fork)
+    {
+        _requests.Keep(fork);
+        foreach ((int i, (InstanceSection old, _)) in ((ServingAudit)before)._instances.Index())
+        {
+            _dollars += RentedSeconds(i, fork.Now) / 3600 * (old.PricePerHour - _instances[i].Group.PricePerHour);
+        }
+    }
+
     public override void OnEvent(in EventRecord record)
     {
         _last = record.Time;
@@ -51,10 +62,10 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
                 Arrive(plan.Requests[announced.Task.Number], announced.Release);
                 break;
             case RequestAnswered answer:
-                Answer(plan.Requests[answer.Task.Number], agent, answer);
+                Answer(_requests.Of(answer.Task, agent), agent, answer);
                 break;
             case TaskCompleted done:
-                Complete(plan.Requests[done.Task.Number], done.By.Index);
+                Complete(_requests.Of(done.Task, done.By.Index), done.By.Index);
                 break;
             case TaskFailed or TaskExpired or TaskCancelled:
                 _open.Remove(((TaskEvent)record.Event).Task.Number);
@@ -67,7 +78,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
                 _ = loaded.IsReady ? _ready.Add(agent) : _ready.Remove(agent);
                 break;
             case ModelUnloaded or AgentCrashed:
-                _rentedSeconds[agent] = RentedSeconds(agent);
+                _rentedSeconds[agent] = RentedSeconds(agent, _last);
                 _rentedSince.Remove(agent);
                 _ready.Remove(agent);
                 break;
@@ -90,8 +101,8 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         (double seconds, double dollars) = (0, _dollars);
         for (int i = 0; i < _instances.Count; i++)
         {
-            seconds += RentedSeconds(i);
-            dollars += RentedSeconds(i) / 3600 * _instances[i].Group.PricePerHour;
+            seconds += RentedSeconds(i, _last);
+            dollars += RentedSeconds(i, _last) / 3600 * _instances[i].Group.PricePerHour;
         }
 
         IEnumerable<AuditFinding> Sum(string metric, double right) => Total(result, metric, right, 1e-6 * right);
@@ -103,8 +114,8 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         ];
     }
 
-    private double RentedSeconds(int instance) => _rentedSeconds.GetValueOrDefault(instance)
-        + (_rentedSince.TryGetValue(instance, out SimTime since) ? (_last - since).Seconds : 0);
+    private double RentedSeconds(int instance, SimTime until) => _rentedSeconds.GetValueOrDefault(instance)
+        + (_rentedSince.TryGetValue(instance, out SimTime since) ? (until - since).Seconds : 0);
 
     private void Find(string rule, Request request, string text) => Find(rule, plan.NameOf(request), text, _last);
 

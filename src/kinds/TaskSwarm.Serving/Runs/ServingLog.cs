@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fleet;
@@ -10,7 +11,7 @@ namespace TaskSwarm.Serving.Runs;
 /// Computes latencies, service level, quality, cost, energy and utilisation of a run, and its plot. An answer counts
 /// for its request once the router has received it; every answer costs.
 /// </summary>
-internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, IPlotSource, IActivitySource
+internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, IPlotSource, IActivitySource, IForkReader
 {
     private readonly List<AnsweredRequest> _answered = [];
     private readonly SortedDictionary<int, SimTime> _open = [];
@@ -18,6 +19,15 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     private readonly List<InstanceRecord> _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
     private readonly List<Moment> _failures = [];
     private readonly List<InstanceSpan> _spans = [];
+    private readonly RequestsInEngines _requests = new(plan);
+
+    /// <summary>What work drew more before a fork than after it. Work is reported late, so it is settled last.
+    /// </summary>
+    private readonly List<(int Instance, SimTime Until, double Watts)> _formerPower = [];
+
+    /// <summary>What the idle power before forks adds to the energy at the present one.</summary>
+    private double _formerJoules;
+
     private SimTime _last;
     private double _cost;
     private long _laterTurns;
@@ -25,6 +35,25 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     private long _cached;
     private long _preemptions;
     private long _doubtful;
+
+    private ServingPlan Plan => plan;
+
+    /// <summary>The report takes all hours at the last price and power, so the difference is booked here.</summary>
+    public void TakeOver(IRunReader before, ForkPoint fork)
+    {
+        _requests.Keep(fork);
+        foreach ((int i, InstancePlan old) in ((ServingLog)before).Plan.Instances.Index())
+        {
+            InstancePlan now = plan.Instances[i];
+            double seconds = _instances[i].OnUntil(fork.Now).Seconds;
+            _cost += (old.PricePerHour - now.PricePerHour) * seconds / 3600;
+            _formerJoules += (old.IdlePower - now.IdlePower) * seconds;
+            if (old.Power - old.IdlePower - (now.Power - now.IdlePower) is not 0 and var watts)
+            {
+                _formerPower.Add((i, fork.Now, watts));
+            }
+        }
+    }
 
     public void OnEvent(in EventRecord record)
     {
@@ -108,7 +137,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
 
     private void Count(int instance, RequestAnswered answer)
     {
-        Request request = plan.Requests[answer.Task.Number];
+        Request request = _requests.Of(answer.Task, instance);
         _prompts += request.Prompt;
         _cached += answer.Cached;
         _preemptions += answer.Preemptions;
@@ -123,7 +152,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
 
     private void Complete(TaskCompleted done)
     {
-        Request request = plan.Requests[done.Task.Number];
+        Request request = _requests.Of(done.Task, done.By.Index);
         StreamSection stream = plan.StreamOf(request);
         int model = plan.Instances[done.By.Index].Model;
         _answers.Remove((request.Number, done.By.Index), out RequestAnswered? answer);
@@ -149,7 +178,7 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
 
     private void ReportInstances(MetricSet metrics)
     {
-        (double worked, double on, double joules) = (0, 0, 0);
+        (double worked, double on, double joules) = (0, 0, _formerJoules);
         for (int i = 0; i < _instances.Count; i++)
         {
             InstancePlan instance = plan.Instances[i];
@@ -159,6 +188,10 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
             joules += (busy * instance.Power) + (Math.Max(0, its - busy) * instance.IdlePower);
         }
 
+        joules += _formerPower.Join(
+            _spans.Where(span => !span.IsLoading), power => power.Instance, span => span.Instance,
+            (power, span) => power.Watts * Math.Max(0, (SimTime.Min(span.Until, power.Until) - span.From).Seconds))
+            .Sum();
         metrics.Set("instances.hours", on / 3600);
         metrics.Set("instances.utilisation", worked / on);
         metrics.Set("energy.kwh", joules / 3.6e6);

@@ -1,0 +1,13 @@
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Kernel.Forks;
+
+/// <summary>A reader that keeps a fork from changing what it has read.</summary>
+internal interface IForkReader
+{
+    /// <summary>Settles the past by the earlier scenario, once this reader has the state of the parent's.</summary>
+    /// <param name="before">The parent's reader of the same type.</param>
+    /// <param name="fork">The parent, and the time.</param>
+    /// <exception cref="InvalidOperationException">The fork changes the past; the message says how.</exception>
+    void TakeOver(IRunReader before, ForkPoint fork);
+}

@@ -1,0 +1,71 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>The part of a mission that a fork finds flown, and so cannot change.</summary>
+/// <param name="Begun">Number of legs that have begun.</param>
+/// <param name="Ended">Number of legs that are over.</param>
+/// <param name="Found">The targets that are found.</param>
+/// <param name="Departure">When the frame of the last formation sets off.</param>
+/// <param name="Now">The time of the fork.</param>
+internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found, SimTime Departure, SimTime Now)
+{
+    /// <summary>Places that are nearer are the same, m.</summary>
+    private const double Rounding = 1e-3;
+
+    public void RequireSame(FlightPlan before, FlightPlan after)
+    {
+        foreach (MissionLeg leg in before.Legs.Take(Begun))
+        {
+            bool isOver = leg.Number < Ended;
+            string? change = (leg, after.LegAt(leg.Number)) switch
+            {
+                (FormationLeg old, FormationLeg now) => ChangeOf(old, now, isOver),
+                (SearchLeg old, SearchLeg now) => ChangeOf(old, now, isOver),
+                (LandingLeg old, LandingLeg now) => isOver && old.Place != now.Place ? "changes" : null,
+                (ShowLeg old, ShowLeg now) =>
+                    old.Paths.Zip(now.Paths, IsSameSoFar).Contains(false) ? "changes the paths flown in" : null,
+                _ => "removes or replaces",
+            };
+            ForkPoint.RefuseIf(
+                change is not null,
+                Invariant($"{change} leg {leg.Number + 1} ({leg.Name}), which is {(isOver ? "over" : "under way")}"));
+        }
+    }
+
+    private static bool IsSame(LegSection old, LegSection now) =>
+        (old.Formation?.Value, old.Speed.Value) == (now.Formation?.Value, now.Speed.Value)
+        && old.Waypoints.SequenceEqual(now.Waypoints)
+        && old with { Formation = now.Formation, Speed = now.Speed, Waypoints = now.Waypoints } == now;
+
+    private string? ChangeOf(FormationLeg old, FormationLeg now, bool isOver) =>
+        old.Tasks != now.Tasks || (!isOver && old.Slots != now.Slots) ? "changes the number of slots in"
+        : old.Course.At(0).Origin.DistanceTo(now.Course.At(0).Origin) > Rounding ? "moves the start of"
+        : isOver ? (IsSame(old.Route, now.Route) ? null : "changes")
+        : IsSameSoFar(old.Course, now.Course) ? null
+        : "changes the way or the speed (which wind and the drones' limits bound) flown so far in";
+
+    private string? ChangeOf(SearchLeg old, SearchLeg now, bool isOver)
+    {
+        (IReadOnlyList<Vec3> known, IReadOnlyList<Vec3> targets) = (old.Search.Targets, now.Search.Targets);
+        return !old.Strips.SequenceEqual(now.Strips) ? "changes the strips of"
+            : isOver && !known.SequenceEqual(targets) ? "changes the targets of"
+            : Found.Any(t => t >= targets.Count || targets[t] != known[t]) ? "moves or removes a target found in"
+            : (isOver || Found.Count > 0) && old.Search.Call != now.Search.Call ? "changes the calls to the finds of"
+            : null;
+    }
+
+    /// <summary>A frame's place follows from the time since its departure, so on another course it would jump.
+    /// </summary>
+    private bool IsSameSoFar(Course old, Course now)
+    {
+        double flown = Now.Seconds - Departure.Seconds;
+        return old.Lines.Concat(now.Lines).Select(line => line.Begins).Append(old.Seconds).Append(flown)
+            .All(at => at > flown || old.At(at).Origin.DistanceTo(now.At(at).Origin) <= Rounding);
+    }
+
+    /// <summary>The point that a drone is heading for counts as flown.</summary>
+    private bool IsSameSoFar(TimedPath old, TimedPath now)
+    {
+        int flown = 1 + old.Points.Count(point => point.Seconds < Now.Seconds);
+        return old.Points.Take(flown).SequenceEqual(now.Points.Take(flown));
+    }
+}
