@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string CouriersDigest = "e67c48ffa2e7de313fc366474fb43adf";
+    private const string CouriersDigest = "9e221e5f0479086e84e16c42f0bf42da";
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 

@@ -34,6 +34,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
     {
         TaskSwarmProcess.Ended oracle = databases.Oracle(scenario);
         ShouldHaveGoneWell(oracle);
+        oracle.Json["audit"]!["findings"]!.ToJsonString().ShouldBe("[]");
 
         TaskSwarmProcess.Ended actors = databases.AsActors(scenario);
         actors.Digest.ShouldBe(oracle.Digest);

@@ -71,6 +71,8 @@ internal sealed class Explainer
             run, run.Facts.Simulation.Facts?.Find(task) is TaskId known ? [known] : [], [], task);
         return explainer._tasks.Count > 0
             ? explainer.Explain(explainer._tasks.First(), task)
+            : run.Facts.Simulation.Facts?.Find(task + "/1") is not null
+            ? Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1")
             : Unknown(run.Facts, "has no announced task", task);
     }
 

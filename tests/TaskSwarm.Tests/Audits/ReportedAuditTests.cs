@@ -91,6 +91,16 @@ public sealed class ReportedAuditTests : DispatcherTest
         Sheet("vehicle what order address").ShouldContain("van-2 pickup b from van-1, where it broke down");
     }
 
+    /// <summary>van-1 breaks down 35 km out, and is missed after three heartbeats. van-2 needs two hours.</summary>
+    [Fact]
+    public void A_stranded_load_is_blamed_on_the_breakdown()
+    {
+        Strict("count: 2, shift: [0h, 3h]", $"[{Far}]\nfaults: [{{ at: 45min, crash: van-1, permanent: true }}]");
+
+        Told("undone")[0]!["reason"]!.ToString()
+            .ShouldStartWith("van-1 broke down; for the others, prevented by the end of the shift");
+    }
+
     private JsonNode Told(string field) => JsonNode.Parse(_out.ToString())![field]!;
 
     private int Strict(string van, string requests) => Try("run", Save("day.yaml", Head + $$"""

@@ -1,3 +1,4 @@
+using System.Buffers;
 using TaskSwarm.Kernel.Audits;
 
 namespace TaskSwarm.FormationFlight.Audits;
@@ -20,12 +21,6 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     /// <summary>The drones in the air at the latest instant, and where they are.</summary>
     private readonly List<AgentId> _drones = [];
     private readonly List<Vec3> _places = [];
-
-    [Kernel.Codec.Transient]
-    private double[] _along = [];
-
-    [Kernel.Codec.Transient]
-    private int[] _order = [];
 
     private SimTime _instant;
     private bool _isAdmitted;
@@ -65,31 +60,29 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     private (double Metres, AuditFinding? Finding) Closest()
     {
         int count = _places.Count;
-        if (_order.Length < count)
-        {
-            (_along, _order) = (new double[count], new int[count]);
-        }
-
+        (double[] along, int[] order) = (ArrayPool<double>.Shared.Rent(count), ArrayPool<int>.Shared.Rent(count));
         for (int i = 0; i < count; i++)
         {
-            (_along[i], _order[i]) = (_places[i].Dot(Axis), i);
+            (along[i], order[i]) = (_places[i].Dot(Axis), i);
         }
 
-        Array.Sort(_along, _order, 0, count);
+        Array.Sort(along, order, 0, count);
         (double metres, int one, int other) = (Math.Min(_closest, _least - Rounding), -1, -1);
         for (int i = 0; i < count; i++)
         {
-            Vec3 place = _places[_order[i]];
-            for (int k = i + 1; k < count && _along[k] - _along[i] < metres; k++)
+            Vec3 place = _places[order[i]];
+            for (int k = i + 1; k < count && along[k] - along[i] < metres; k++)
             {
-                double squared = (_places[_order[k]] - place).LengthSquared;
+                double squared = (_places[order[k]] - place).LengthSquared;
                 if (squared < metres * metres)
                 {
-                    (metres, one, other) = (Math.Sqrt(squared), _order[i], _order[k]);
+                    (metres, one, other) = (Math.Sqrt(squared), order[i], order[k]);
                 }
             }
         }
 
+        ArrayPool<double>.Shared.Return(along);
+        ArrayPool<int>.Shared.Return(order);
         return one < 0 ? (_closest, _finding) : (metres, new AuditFinding(
             Separation, NameOf(Math.Min(one, other)),
             Invariant($"comes within {metres:0.##} m of {NameOf(Math.Max(one, other))} ")

@@ -122,7 +122,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         if (day.Used - van.RangeMillimetres is var beyond and > SlackMillimetres)
         {
             Find(Range, van.Name, Invariant($"drives {beyond / 1e6:0.###} km beyond its range"), record.Time);
-            day.Used = 0;
+            day.Used = van.RangeMillimetres;
         }
     }
 

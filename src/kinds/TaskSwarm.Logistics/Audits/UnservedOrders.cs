@@ -11,6 +11,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
 {
     private readonly SortedDictionary<int, List<Tour>> _tours = [];
     private readonly SortedSet<int> _broken = [];
+    private readonly SortedDictionary<int, (Vec3 At, SimTime Since)> _stranded = [];
 
     public override IReadOnlyList<string> Rules => [];
 
@@ -23,10 +24,13 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
                 (_tours.GetValueOrDefault(van) ?? (_tours[van] = [])).Add(new Tour { Left = record.Time.Micros });
                 break;
             case StopServed stop:
-                _tours[van][^1].Stops.Add((stop.Request, stop.Kind, stop.At));
+                _tours[van][^1].Stops.Add((stop.Request, stop.Kind, stop.At, (record.Time - stop.Began).Micros));
                 break;
             case TourEnded:
                 _tours[van][^1].Back = record.Time.Micros;
+                break;
+            case LoadStranded load:
+                _stranded[load.Request] = (load.At, record.Time);
                 break;
             case AgentCrashed when van >= 0:
                 _broken.Add(van);
@@ -41,9 +45,9 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
             .Where(t => t.State is TaskState.Announced or TaskState.Failed && t.AnnouncedAt < SimTime.Never)
             .TakeWhile(_ => search.HasEffortLeft))
         {
-            TransportRequest order = plan.Requests[task.Id.Number];
+            TransportRequest order = AsLeft(plan.Requests[task.Id.Number]);
             VehicleSpec? missed = _broken.Select(van => plan.Fleet[van])
-                .FirstOrDefault(van => search.Fits(new Route(van), order));
+                .FirstOrDefault(van => search.Fits(new Route(van), plan.Requests[order.Id]));
             Route[] routes =
             [
                 .. plan.Fleet.Select((van, index) => _broken.Contains(index) ? new Route(van) : RouteOf(index, order))
@@ -57,6 +61,18 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
                 yield return new TaskCause(task.Id, absent is null ? cause : $"{absent}; for the others, {cause}");
             }
         }
+    }
+
+    /// <summary>An order whose load is stranded has to be fetched there, from then on.</summary>
+    private TransportRequest AsLeft(TransportRequest order)
+    {
+        if (!_stranded.TryGetValue(order.Id, out (Vec3 At, SimTime Since) load))
+        {
+            return order;
+        }
+
+        TaskSpec task = FleetPlan.TaskOf(order) with { Locations = [load.At, order.Delivery.Place] };
+        return plan.RequestOf(task) with { ReleaseMicros = load.Since.Micros };
     }
 
     /// <summary>The tours that a vehicle began after the release of an order.</summary>
@@ -90,11 +106,12 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
         return route;
     }
 
-    private Stop StopOf((int Request, StopKind Kind, Vec3 At) served)
+    private Stop StopOf((int Request, StopKind Kind, Vec3 At, long Took) served)
     {
         TransportRequest order = plan.Requests[served.Request];
         ServiceSite? site = served.Kind == StopKind.Pickup ? order.Pickup : order.Delivery;
-        return new Stop(order, served.Kind, site?.Place == served.At ? site : new(served.At, TimeWindow.Always, 0));
+        return new Stop(
+            order, served.Kind, site?.Place == served.At ? site : new(served.At, TimeWindow.Always, served.Took));
     }
 
     /// <summary>A tour as driven; times in microseconds.</summary>
@@ -104,6 +121,6 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
 
         public long Back { get; set; }
 
-        public List<(int Request, StopKind Kind, Vec3 At)> Stops { get; } = [];
+        public List<(int Request, StopKind Kind, Vec3 At, long Took)> Stops { get; } = [];
     }
 }

@@ -86,10 +86,19 @@ internal static class Forgetful
     /// incomplete capture changes the digest.</summary>
     public static Simulation Of(Simulation simulation) => simulation with
     {
-        Agents = [.. simulation.Agents.Select(a => a with { Create = () => new ForgetfulAgent(a.Create) })],
+        Agents = [.. simulation.Agents.Select(a => a with { Create = () => Wrap(a.Create) })],
     };
 
-    private sealed class ForgetfulAgent(Func<Agent> create) : Agent
+    private static ForgetfulAgent Wrap(Func<Agent> create) =>
+        create() is IStopsAtCrash ? new ForgetfulMover(create) : new ForgetfulAgent(create);
+
+    private sealed class ForgetfulMover(Func<Agent> create) : ForgetfulAgent(create), IStopsAtCrash
+    {
+        public void OnCrash(AgentContext context, bool isLost) =>
+            Renewed(inner => ((IStopsAtCrash)inner).OnCrash(context, isLost));
+    }
+
+    private class ForgetfulAgent(Func<Agent> create) : Agent
     {
         private byte[]? _state;
 
@@ -108,7 +117,7 @@ internal static class Forgetful
 
         public override void OnSpeedChanged(AgentContext context) => Renewed(inner => inner.OnSpeedChanged(context));
 
-        private void Renewed(Action<Agent> react)
+        protected void Renewed(Action<Agent> react)
         {
             Agent inner = create();
             if (_state is not null)

@@ -123,11 +123,12 @@ internal sealed class ReaderCheck
         var check = new ReaderCheck(() =>
         [
             new TaskLedger(), new FailureMetrics(), new NegotiationMetrics(), .. simulation.CreateReaders(),
-            .. simulation.CreateMonitors(), .. also?.Invoke() ?? [],
+            .. simulation.CreateMonitors(), .. simulation.CreateAudits(), .. also?.Invoke() ?? [],
         ]);
         var relay = new Relay(check);
         var run = new RunCore(
-            simulation with { CreateReaders = () => [relay], CreateMonitors = static () => [] }, regions: 1);
+            simulation with { CreateReaders = () => [relay], CreateMonitors = () => [], CreateAudits = () => [] },
+            regions: 1);
         while (check.Differences.Count == 0 && run.Progress.Windows < windows && run.TryOpenWindow(out Window window))
         {
             SequentialHost.Step(run, window);
