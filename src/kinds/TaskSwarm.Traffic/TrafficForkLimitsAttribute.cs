@@ -15,6 +15,10 @@ internal sealed class TrafficForkLimitsAttribute : ForkLimitsAttribute
         fork.RefuseIf(
             !SignalsOf(before).SequenceEqual(SignalsOf(after)), "crossings",
             "signals keep the number of their phases and turns");
+        fork.RefuseIf(
+            before.Trips.Any(trip => trip.Start < fork.At.Seconds)
+            && !before.Network.Roads.Select(r => r.Length).SequenceEqual(after.Network.Roads.Select(r => r.Length)),
+            "roads", "roads keep their lengths once a vehicle has set out");
 
         // A training repeats its trips in each episode, and the kernel refuses another number of vehicles.
         if (!after.IsTraining && before.Trips.Count == after.Trips.Count)

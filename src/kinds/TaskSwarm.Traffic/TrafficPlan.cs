@@ -72,9 +72,12 @@ internal sealed record TrafficPlan
         .Where(i => i.IsOn(second)).Select(i => i.Factor).FirstOrDefault(1);
 
     /// <summary>How long a trip takes on empty roads without signals.</summary>
-    public SimDuration FreeTime(PlannedTrip trip) => SimDuration.FromSeconds(
-        trip.Route.Sum(road => (Network.Roads[road].Length + (2 * Network.Roads[road].To.Width))
-            / Math.Min(Network.Roads[road].Limit, Types[trip.Type].Speed)));
+    public SimDuration FreeTime(PlannedTrip trip) => SimDuration.FromSeconds(FreeSeconds(trip).Sum());
+
+    /// <summary>The part of <see cref="FreeTime"/> for each road.</summary>
+    public IEnumerable<double> FreeSeconds(PlannedTrip trip) =>
+        trip.Route.Select(road => (Network.Roads[road].Length + (2 * Network.Roads[road].To.Width))
+            / Math.Min(Network.Roads[road].Limit, Types[trip.Type].Speed));
 
     public VehicleType TypeOf(int vehicle) => Types[vehicle < 0 ? 0 : Trips[vehicle].Type];
 }

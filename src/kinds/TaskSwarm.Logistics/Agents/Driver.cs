@@ -5,7 +5,7 @@ namespace TaskSwarm.Logistics.Agents;
 /// before departure rather than at the next stop, so that the route stays open longer, and gives up requests that it
 /// cannot serve in time.
 /// </summary>
-internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
+internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
     private readonly Odometer _odometer = new(plan.Fleet[index].Depot);
@@ -173,28 +173,6 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
         else if (CanTurnBefore(Current.Value.Place))
         {
             StopHere(context);
-        }
-    }
-
-    public void ChangeSpeed(AgentContext context)
-    {
-        Become(context, Route.Vehicle);
-        GiveUpWhatIsLate(context);
-    }
-
-    /// <summary>Takes on a vehicle's limits, and the speed that the plan and the faults give it now.</summary>
-    public void Become(AgentContext context, VehicleSpec vehicle)
-    {
-        AdvanceTo(context.Now.Micros);
-        long pace = (long)Math.Ceiling(_spec.PaceNanos / context.SpeedFactor);
-        (VehicleSpec before, double factor) = (Route.Vehicle, _spec.TimeFactor / context.SpeedFactor);
-        Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
-        bidder.NextVersion();
-        bool isByPace = factor == before.TimeFactor && CanTurnBefore(_odometer.Leg.To);
-        double slowdown = isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
-        if (_odometer.IsMoving && (slowdown != 1 || ReferenceEquals(vehicle, before)))
-        {
-            SplitLeg(context, _odometer.RestAt(context.Now.Micros, slowdown));
         }
     }
 
@@ -374,19 +352,6 @@ internal sealed class Driver(FleetPlan plan, int index, VehicleBidder bidder, Ca
     {
         context.Emit(_odometer.EndLeg(context.Now.Micros, cargo.PermilleOf(_spec.Capacity)));
         context.Publish(_odometer.BodyAt(context.Now.Micros));
-    }
-
-    /// <summary>Ends the leg at the current position, and drives the rest at the new speed.</summary>
-    private void SplitLeg(AgentContext context, Trip rest)
-    {
-        rest = _spec.Roads is null ? rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) } : rest;
-        EndLeg(context);
-        BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
-        long used = _odometer.Driven + rest.Millimetres - _odometer.Charged;
-        long time = IsReturning
-            ? _odometer.Arrival + (Route.Start.InDepot ? _spec.TurnaroundAfter(used) : 0)
-            : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
-        bidder.StartFrom(Route.Start with { Time = time });
     }
 
     private void Arrive(AgentContext context)

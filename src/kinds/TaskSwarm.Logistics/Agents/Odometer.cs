@@ -25,6 +25,11 @@ internal sealed class Odometer(Vec3 depot)
 
     public void BeginLeg(RoadLeg leg, long arrival) => (Leg, Arrival, IsMoving) = (leg, arrival, true);
 
+    /// <summary>Puts the vehicle at a fraction of a leg that is about to be split: in jams its speed has not been
+    /// constant.</summary>
+    public void PutAt(long now, double done) =>
+        Arrival = done > 0 ? Leg.DepartMicros + (long)Math.Round((now - Leg.DepartMicros) / done) : Arrival;
+
     /// <summary>Stops where the vehicle is at a time, which may be before the arrival.</summary>
     public LegDriven EndLeg(long now, int loadPermille)
     {

@@ -5,7 +5,7 @@ internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : I
 {
     public ForkLists Lists { get; } = new("vehicles", "requests");
 
-    private FleetPlan Plan => plan;
+    public FleetPlan Plan => plan;
 
     private List<string> Dimensions => sections.Instance is null ? DeclaredFleet.Dimensions(sections) : [];
 
@@ -59,7 +59,7 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         for (int v = 0; v < _vehicles.Length; v++)
         {
             if ((vehicles.Contains(v) || _vehicles[v].Loads.Any(load => requests.Contains(load.Request)))
-                && _vehicles[v].Refit.Objection(after, DutyOf(v)) is string objection)
+                && _vehicles[v].Refit.Objection(after, DutyOf(v), fork.Now.Micros) is string objection)
             {
                 ForkPoint.RefuseIf(true, $"leaves {after.Fleet[v].Name} {objection}");
             }
@@ -91,9 +91,11 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
             requests.Select(id => (id, Carriers.Contains(id) || HasBegun(id))), vehicles);
         foreach ((int v, VehicleAgent vehicle) in VehiclesOf(branch).Take(_vehicles.Length).Index())
         {
-            vehicle.Refit.Note(requests, vehicles.Contains(v), DutyOf(v));
+            vehicle.Refit.Note(requests, vehicles.Contains(v), DutyOf(v), RestOf(v));
         }
     }
+
+    private LegRest? RestOf(int vehicle) => _vehicles[vehicle].Refit.RestUnder(after, fork.Now.Micros);
 
     private VehicleLog LogOf(int vehicle) => fork.Parent.Readers.OfType<LogisticsReader>().First().LogOf(vehicle);
 
@@ -123,7 +125,7 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
             _sameRoads[(old.Roads, now.Roads)] = hasSameRoads = RoadTimes.AreSame(old.Roads, now.Roads);
         }
 
-        return !hasSameRoads || old with { Roads = now.Roads } != now
+        return !hasSameRoads || old with { Roads = now.Roads } != now || RestOf(vehicle) is not null
             || before.Retired.Contains(vehicle) != after.Retired.Contains(vehicle);
     }
 

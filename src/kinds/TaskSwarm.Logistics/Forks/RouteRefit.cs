@@ -8,6 +8,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
 {
     private readonly SortedSet<int> _changed = [];
     private bool _isOtherVehicle;
+    private LegRest? _rest;
 
     public bool IsDue { get; private set; }
 
@@ -21,22 +22,30 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
 
     public bool HasRested(int rest) => (Route.Start.Duty?.Rested >> rest & 1) == 1;
 
+    /// <inheritdoc cref="LegRest.IfRetimed"/>
+    public LegRest? RestUnder(FleetPlan changed, long now) =>
+        driver.LegUnderWay is { } leg ? LegRest.IfRetimed(leg, now, plan, changed) : null;
+
     /// <summary>What the vehicle would lack under a changed plan to end its tour, even late; null if nothing.</summary>
-    public string? Objection(FleetPlan changed, DutyLog? duty)
+    public string? Objection(FleetPlan changed, DutyLog? duty, long now)
     {
         (VehicleSpec old, VehicleSpec spec) = (plan.Fleet[index], changed.Fleet[index]);
         TransportRequest[] aboard = [.. cargo.Aboard.Select(id => changed.Requests[id])];
         Stop[] stops = [.. Ahead.Where(IsAboard)];
         bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
-        long Excess(FleetPlan under) => Route.Start.Driven - Route.Start.Charged - under.Fleet[index].RangeMillimetres
-            + new Route(under.Fleet[index], Route.Start, stops.Select(stop => Renewed(stop, under))).Length;
+        Vec3? charger = driver.Goal is { Kind: StopKind.Charge } charge ? charge.Place : null;
         return !aboard.Aggregate(LoadVector.Zero, (sum, request) => sum + request.Load).FitsIn(spec.Capacity)
                 ? "less capacity than it has aboard"
             : Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy
                 ? $"without a skill for {needy.Name}, which it has aboard"
             : spec.Duty?.MaxStops != old.Duty?.MaxStops && duty?.Stops + stops.Length > spec.Duty?.MaxStops
                 ? "fewer stops than it has served or has loads aboard for"
-            : spec.ChargeMicros == 0 && Excess(changed) > 0 && (Excess(plan) <= 0 || old.ChargeMicros > 0)
+            : charger is not null
+                && (old.ChargeMicros, old.RangeMillimetres) != (spec.ChargeMicros, spec.RangeMillimetres)
+                ? "with another range or chargeTime for the charging stop for which it has set out"
+            : charger is { } at && at != spec.Depot && spec.Roads?.Chargers.Any(c => c.Place == at) != true
+                ? "without the charger for which it has set out"
+            : !IsInRange(changed, stops, now) && IsInRange(plan, stops, now)
                 ? "too little range for the tour that it is on"
             : isHomeward && (old.End, old.IsOpenEnded) != (spec.End, spec.IsOpenEnded)
                 ? "with another end than the one for which it has set out"
@@ -44,8 +53,9 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
     }
 
     /// <summary>Notes what a fork changes. A vehicle that is broken down follows when it is repaired.</summary>
-    public void Note(IReadOnlySet<int> requests, bool isOtherVehicle, DutyLog? duty)
+    public void Note(IReadOnlySet<int> requests, bool isOtherVehicle, DutyLog? duty, LegRest? rest)
     {
+        _rest = rest ?? _rest;
         bidder.LeaveSession();
         _changed.UnionWith(cargo.Awarded.Concat(cargo.Aboard).Where(requests.Contains));
         (IsDue, _isOtherVehicle) = (true, _isOtherVehicle || isOtherVehicle);
@@ -65,7 +75,9 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
     {
         if (_isOtherVehicle)
         {
-            driver.Become(context, plan.Fleet[index]);
+            // A breakdown has ended the leg of a vehicle that follows later.
+            bool isOnLeg = _rest?.At == context.Now.Micros && driver.LegUnderWay is not null;
+            driver.Become(context, plan.Fleet[index], isOnLeg ? _rest : null);
         }
 
         // The session that the fork has ended may have left stops without awards, and awards without stops.
@@ -95,7 +107,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         bidder.NextVersion();
         cargo.Fail(context, [.. cargo.Awarded.Where(id => !bidder.Has(id) && !IsCommitted(id))], Revision.Changed);
         _changed.Clear();
-        (IsDue, _isOtherVehicle) = (false, false);
+        (IsDue, _isOtherVehicle, _rest) = (false, false, null);
     }
 
     private static Stop Renewed(Stop stop, FleetPlan under) =>
@@ -106,6 +118,21 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
             ? stop with { Site = site with { Window = stop.Window } }
             : stop;
+
+    /// <summary>Whether the range and the chargers of a plan let the vehicle deliver its loads and end its tour,
+    /// however late.</summary>
+    private bool IsInRange(FleetPlan under, Stop[] stops, long now)
+    {
+        VehicleSpec spec = under.Fleet[index] with { Shift = TimeWindow.Always, Duty = null };
+        RouteStart start = stops is [var next, ..] && driver.IsHeadingFor(next.Request.Id)
+            ? driver.StartBefore(next, now)
+            : Route.Start;
+        var route = new Route(spec, start, stops.Select(stop => Renewed(stop, under))
+            .Select(stop => stop with { Site = new ServiceSite(stop.Place, TimeWindow.Always, 0) }));
+        return driver.IsReturning ? driver.UsedOnArrival <= spec.RangeMillimetres
+            : start.Driven - start.Charged + route.Length <= spec.RangeMillimetres
+                || (spec.ChargeMicros > 0 && route.IsFeasible);
+    }
 
     private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);
 

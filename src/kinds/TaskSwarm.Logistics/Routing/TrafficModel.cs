@@ -24,13 +24,22 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
             return leg.DepartMicros + free;
         }
 
-        (double time, double done) = ((double)leg.DepartMicros, 0.0);
-        while (done < 1)
+        double time = Drive(concerned, leg, double.PositiveInfinity).Time;
+        return Math.Max(leg.DepartMicros + free, (long)Math.Ceiling(time - 1e-3));
+    }
+
+    /// <summary>The fraction of a leg that is driven by a time.</summary>
+    public double DoneAt(in RoadLeg leg, long time) => Drive(Concerned(leg), leg, time).Done;
+
+    private static (double Time, double Done) Drive(List<TrafficJam> concerned, in RoadLeg leg, double until)
+    {
+        (double time, double done, long free) = (leg.DepartMicros, 0.0, leg.FreeMicros);
+        while (done < 1 && time < until)
         {
             double factor = FactorAt(concerned, leg, time, done + Nudge);
             double next = NextCut(concerned, leg, done);
             double reachedAt = time + ((next - done) * free / factor);
-            double change = NextChange(concerned, time);
+            double change = Math.Min(until, NextChange(concerned, time));
             if (change < reachedAt)
             {
                 done += (change - time) * factor / free;
@@ -42,7 +51,7 @@ internal sealed class TrafficModel(IReadOnlyList<TrafficJam> jams)
             }
         }
 
-        return Math.Max(leg.DepartMicros + free, (long)Math.Ceiling(time - 1e-3));
+        return (time, done);
     }
 
     /// <summary>A jam that ends before or begins long after the leg is irrelevant; a rough bound is enough.</summary>

@@ -32,6 +32,14 @@ internal sealed class MatrixPlaces
         _added = [.. sections.Requests.Skip(first).SelectMany(Of)];
     }
 
+    /// <summary>The places that lay elsewhere in an earlier scenario.</summary>
+    public IEnumerable<(string Name, Vec3 At)> MovedSince(MatrixPlaces before)
+    {
+        ILookup<string, Vec3> old =
+            before._places.Concat(before._added).ToLookup(p => p.Name, p => p.At, StringComparer.Ordinal);
+        return _places.Concat(_added).Where(p => old.Contains(p.Name) && !old[p.Name].Contains(p.At));
+    }
+
     /// <summary>The rows by place. Notes places without one, and reports a file for other places.</summary>
     public Dictionary<Vec3, int> RowsIn(MatrixFile file, Located<string> name)
     {

@@ -21,6 +21,9 @@ internal sealed class RoadTimes(
     public IReadOnlyList<Waypoint> Chargers { get; } =
         [.. chargers.Select(at => new Waypoint(at, rows.GetValueOrDefault(at, -1)))];
 
+    /// <summary>Whether places have found their rows by coordinates, and not by name or order.</summary>
+    public bool IsByCoordinates { get; init; }
+
     private TravelPeriod[] Periods => periods;
 
     private ScaledMatrix? Distances => distances;
@@ -45,6 +48,21 @@ internal sealed class RoadTimes(
 
     public long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival) =>
         Drive(vehicle, origin, destination, Usual(vehicle, origin, destination).Micros, arrival, -1);
+
+    /// <summary>Whether a place that has moved gets a row of the same matrix that was measured for another.</summary>
+    public bool Misplaces(Vec3 place, RoadTimes before) => !IsByCoordinates
+        && rows.TryGetValue(place, out int row) && row != before.Locate(place).Node
+        && ScaledMatrix.AreSame(periods[0].Durations, before.Periods[0].Durations);
+
+    /// <summary>The speeds on a leg in each period, as multiples of the usual one.</summary>
+    public IEnumerable<(double From, double Until, double Speed)> SpeedsOn(RoadLeg leg)
+    {
+        (int from, int to) = (Locate(leg.From).Node, Locate(leg.To).Node);
+        double? Tenths(TravelPeriod period) =>
+            from >= 0 && to >= 0 && period.Durations?.Tenths(from, to) is > 0 and var tenths ? tenths : null;
+        return periods.Select((period, p) =>
+            ((double)_begins[p], (double)_begins[p + 1], period.Factor * (Tenths(periods[0]) / Tenths(period) ?? 1)));
+    }
 
     private Trip Usual(VehicleSpec vehicle, in Waypoint from, in Waypoint to)
     {

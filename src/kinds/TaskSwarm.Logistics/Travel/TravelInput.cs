@@ -67,7 +67,10 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
 
         CheckUnits(rows, durations, Incredible, $"{path.Value}: the travel times", "timeUnit: 1min");
         CheckUnits(rows, distances, 10, $"{lengths.Value}: the distances", "lengthUnit: 1km");
-        return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers);
+        return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers)
+        {
+            IsByCoordinates = Travel?.Places is not null || (file.Points.Length > 0 && scenario.Map is not null),
+        };
     }
 
     /// <summary>Warns if the ways from the first place are much too short for the straight lines.</summary>

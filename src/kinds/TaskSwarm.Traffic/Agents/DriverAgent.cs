@@ -18,17 +18,28 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
     private int _start = plan.Trips[number].Start;
     private ImmutableArray<int> _given = plan.Trips[number].Route;
 
+    // While under way, the seconds for each empty road: at today's speeds, and at those that held when it was passed.
+    private double[] _free = [];
+    private double[] _unhindered = [];
+
     /// <summary>The vehicle's only task.</summary>
     private TaskId Trip => new(number);
 
     /// <summary>A vehicle that is on the road stays there when its computer fails.</summary>
     public override bool KeepsJournal => true;
 
-    public override bool IsOutdated =>
-        (!_hasSetOut || plan.IsTraining) && (_start != _trip.Start || !_given.SequenceEqual(_trip.Route));
+    public override bool IsOutdated => _free.Length > 0
+        ? !_free.SequenceEqual(FreeSeconds())
+        : (!_hasSetOut || plan.IsTraining) && (_start != _trip.Start || !_given.SequenceEqual(_trip.Route));
 
     public override void OnScenarioChanged(AgentContext context)
     {
+        if (_free.Length > 0)
+        {
+            FollowSpeeds(context.Now.Seconds - _start);
+            return;
+        }
+
         bool isMoved = _start != _trip.Start;
         (_start, _given, _route) = (_trip.Start, _trip.Route, _trip.Route);
         if (isMoved && !plan.IsTraining)
@@ -106,11 +117,29 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
                 break;
             case TripEnded ended:
                 SimDuration travel = (ended.Second - _trip.Start).Seconds();
-                SimDuration free = plan.FreeTime(_trip with { Route = _given });
+                SimDuration free = _free.Length > 0
+                    ? SimDuration.FromSeconds(_unhindered.Sum())
+                    : plan.FreeTime(_trip with { Route = _given });
+                (_free, _unhindered) = ([], []);
                 context.Emit(new VehicleArrived(travel, travel - free, ended.Log));
                 context.Emit(new TaskCompleted(Trip, 1, context.Self, context.Now));
                 break;
         }
+    }
+
+    private double[] FreeSeconds() => [.. plan.FreeSeconds(_trip with { Route = _given })];
+
+    /// <summary>The delay is measured against a vehicle on empty roads, whose speed changes at the fork too.</summary>
+    private void FollowSpeeds(double driven)
+    {
+        double[] free = FreeSeconds();
+        for (int road = 0; road < free.Length; road++)
+        {
+            driven -= _unhindered[road];
+            _unhindered[road] += Math.Clamp(-driven, 0, _unhindered[road]) * ((free[road] / _free[road]) - 1);
+        }
+
+        _free = free;
     }
 
     /// <summary>Takes another route if that is quicker, and departs if it has not yet.</summary>
@@ -175,6 +204,7 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
             return;
         }
 
+        (_free, _unhindered) = (FreeSeconds(), FreeSeconds());
         context.Emit(new TaskAnnounced(Trip, _trip.Name, context.Now, SimTime.Never));
         context.Emit(new TaskAwarded(Trip, 1, context.Self, 0));
     }

@@ -43,8 +43,9 @@ internal sealed class RoadsAgent : Agent
         _lights = new SignalLights(_section.Crossing, plan.Signals, patience);
     }
 
-    /// <summary>Whether a fork has added or removed an incident that is under way.</summary>
+    /// <summary>Whether a fork has changed an incident or a vehicle that is under way.</summary>
     public override bool IsOutdated => IsDarkAt(_second - 1) != _lights.IsDark
+        || _traffic.Vehicles.Any(car => car.Type != _plan.TypeOf(car.Number))
         || Enumerable.Range(0, _section.LaneCount).Any(l => IsClosedAt(_second - 1, l) != _traffic.IsClosed(l));
 
     private IEnumerable<Incident> Incidents => _plan.IncidentsAt[_section.Crossing.Junction.Number];
@@ -56,6 +57,11 @@ internal sealed class RoadsAgent : Agent
         foreach (Incident incident in Incidents.Where(i => i.IsOn(_second - 1) && !IsInForce(i)))
         {
             context.Emit(new IncidentNoted(incident.Text, IsOver: false));
+        }
+
+        foreach (Car car in _traffic.Vehicles)
+        {
+            car.Type = _plan.TypeOf(car.Number);
         }
 
         Apply(_second - 1);

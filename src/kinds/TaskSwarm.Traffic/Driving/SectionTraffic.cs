@@ -26,6 +26,10 @@ internal sealed class SectionTraffic(SectionPlan plan)
     [Transient]
     private readonly List<Car> _moved = [];
 
+    /// <summary>All vehicles, also those that wait before a lane.</summary>
+    public IEnumerable<Car> Vehicles =>
+        _cars.Concat<IEnumerable<Car>>(_outside).SelectMany(cars => cars).Where(car => !car.IsObstacle);
+
     /// <summary>The vehicles on a lane or path, the first one first; of lanes ahead only the last one.</summary>
     public IReadOnlyList<Car> On(int drivable) => _cars[drivable];
 

@@ -44,6 +44,27 @@ public sealed class ForkedFieldTests
         Load(text, set, at: null).Problems.ShouldBeEmpty();
     }
 
+    [Theory]
+    [InlineData("travel.matrix=near.csv", true)]
+    [InlineData("travel.matrix=far.csv", false)]
+    public void An_order_moves_only_with_a_new_matrix(string set, bool isRefused)
+    {
+        const string text = Head + """
+            kind: logistics
+            planning: 1s
+            depots: { hub: [0, 0] }
+            travel: { matrix: near.csv }
+            vehicles: [{ name: van, depot: hub }]
+            requests: [{ name: a, delivery: { at: [200, 0] } }, { name: b, delivery: { at: [200, 200] } }]
+            """;
+
+        ScenarioResult fork = Shipped.Loader.LoadText(
+            WorkingCopy.PathOf("tests/TaskSwarm.Tests/Scenarios/Fields/Situations/logistics.yaml"), text,
+            new ScenarioOverrides { Set = [set, "requests[1].delivery.at=[900, 0]"], ForkedAt = At });
+
+        string.Concat(fork.Problems).ShouldMatch(isRefused ? "it moves b, whose row" : "^$");
+    }
+
     [Fact]
     public void A_stream_can_be_made_longer() => Fork(Chat, "requests[0].arrivals.count=35").Ledger.Done.ShouldBe(35);
 

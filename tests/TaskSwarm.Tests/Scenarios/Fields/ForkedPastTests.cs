@@ -45,7 +45,23 @@ public sealed class ForkedPastTests
         collaboration: { protocol: federated-averaging, rounds: 9, share: 100% }
         """;
 
+    // A right turn, which no signal stops, after 300 of 600 m.
+    private const string Bus = Head + """
+        kind: traffic
+        grid: { columns: 1, rows: 1, spacing: 300m }
+        types: [{ name: bus, speed: 5m/s }]
+        vehicles: [{ name: one, type: bus, from: west-1, to: south-1, at: 0s }]
+        """;
+
     [Theory]
+    [InlineData("types[0].speed=2.5m/s")]
+    [InlineData("types[0].speed=8m/s")]
+    public void Another_speed_on_empty_roads_gives_the_delay_of_a_new_run(string set) =>
+        Metric(Fork(Bus, 40, set), "traffic.delay.seconds.mean")
+            .ShouldBe(Metric(Fork(Bus, 0, set), "traffic.delay.seconds.mean"), 2);
+
+    [Theory]
+    [InlineData(Bus, 40, "grid.spacing=600m", "roads keep their lengths")]
     [InlineData(Flight, 15, "drones.battery=20Wh", "charged at the start")]
     [InlineData(Flight, 15, "drones.start.spacing=9m", "on their pads at the start")]
     [InlineData(Flight, 15, "drones.slots=1", "number of slots in leg 1 (vee), which is under way")]

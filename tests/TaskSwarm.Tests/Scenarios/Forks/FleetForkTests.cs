@@ -41,8 +41,28 @@ public sealed class FleetForkTests
     [InlineData("requests[2].pickup.setup=30s", "later", 1230)]
     [InlineData("vehicles[0].speed=5m/s", "far", 500)]
     [InlineData("travel.hours=[{ during: [800s, 1h], factor: 0.5 }]", "later", 1300)]
+    [InlineData("travel.hours=[{ during: [250s, 1h], factor: 0.5 }]", "far", 450)]
+    [InlineData("traffic=[{ during: [250s, 1h], factor: 0.5 }]", "far", 450)]
+    [InlineData("traffic=[{ during: [0s, 240s], factor: 0.5 }]", "far", 420)]
     public void A_change_of_what_is_to_come_takes_effect(string set, string request, double end) => Array.ForEach(
         Ways, way => Forked.Of(Road, way).At(300, set).End().TaskNamed(request).EndedAt.Seconds.ShouldBe(end, 3, way));
+
+    [Theory]
+    [InlineData("traffic")]
+    [InlineData("travel.hours")]
+    public void A_jam_that_is_called_off_before_it_begins_costs_no_time(string field) => Forked
+        .Of(Road, field + "=[{ during: [250s, 1h], factor: 0.5 }]").At(300, field + "[0].during=[50min, 1h]").End()
+        .TaskNamed("far").EndedAt.Seconds.ShouldBe(400, 1);
+
+    /// <summary>At 250 s the van is on its way to the charger.</summary>
+    [Theory]
+    [InlineData("chargers={}", "without the charger")]
+    [InlineData("chargers.post=[2km, 9m]", "without the charger")]
+    [InlineData("vehicles[0].chargeTime=2min", "another range or chargeTime")]
+    [InlineData("requests[1].delivery.at=[4km, 0m]", "too little range")]
+    public void A_vehicle_keeps_the_charge_that_it_needs(string set, string reason) => Forked
+        .Of(Road, "chargers={ post: [2km, 0m] }", "vehicles[0].range=3km", "vehicles[0].chargeTime=1min")
+        .RefusalAt(250, set).ShouldContain(reason);
 
     [Fact]
     public void A_load_aboard_whose_window_moves_is_delivered_after_the_others_and_is_not_late()

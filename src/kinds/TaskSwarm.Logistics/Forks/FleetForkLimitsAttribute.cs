@@ -1,0 +1,32 @@
+using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Logistics.Forks;
+
+[assembly: FleetForkLimits]
+
+namespace TaskSwarm.Logistics.Forks;
+
+/// <summary>Keeps a fork from moving a place away from the address for which a matrix was measured.</summary>
+internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
+{
+    public override void Check(NewFork fork)
+    {
+        (ScenarioReading<LogisticsSections> before, ScenarioReading<LogisticsSections> after) =
+            fork.Readings<ScenarioReading<LogisticsSections>>();
+        if (before.Sections.Instance is not null || after.Sections.Instance is not null)
+        {
+            return;
+        }
+
+        (ITravelModel?, ITravelModel?)[] roads = [.. RoadsOf(fork.Before).Zip(RoadsOf(fork.After)).Distinct()];
+        string? moved = new MatrixPlaces(after).MovedSince(new MatrixPlaces(before))
+            .Where(place => roads.Any(pair => pair is (RoadTimes old, RoadTimes now) && now.Misplaces(place.At, old)))
+            .Select(place => place.Name).FirstOrDefault();
+        fork.RefuseIf(
+            moved is not null, after.Sections.Matrix is null ? "travel" : "matrix",
+            $"it moves {moved}, whose row in the matrix is that of the old address; "
+            + "give a new matrix, or cancel a moved order and add a new one");
+    }
+
+    private static IEnumerable<ITravelModel?> RoadsOf(BuiltScenario scenario) =>
+        ((FleetForks)scenario.Simulation.Forks!).Plan.Fleet.Select(vehicle => vehicle.Roads);
+}
