@@ -27,7 +27,7 @@ public sealed class WaitingTests
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);
         await node.Up.WaitAsync(Patience);
         await using var client = ClusterClient.Start(new ClusterSettings { SeedNodes = [node.Seed] });
-        RunOrder impossible = Order with { Nodes = 2, Role = "gpu", JoinTimeout = TimeSpan.FromMilliseconds(700) };
+        RunOrder impossible = Order with { Nodes = 2, Role = "gpu", JoinTimeout = TimeSpan.FromSeconds(5) };
         var waits = new HashSet<string?>();
 
         ClusterRunOutcome missing = await client.RunAsync(
