@@ -76,6 +76,12 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
         SimTime at = from.Parsed.GetValue(_at)!.In(from.Run);
         var changes = new ScenarioOverrides { Set = from.Parsed.GetValue(_set) ?? [] };
         ScenarioResult changed = from.Archive.ForkedScenario(from.Run, at, changes);
+        if (changed.Notes.Count > 0)
+        {
+            ScenarioResult same = from.Archive.ForkedScenario(from.Run, at, ScenarioOverrides.None);
+            terminal.Error.WriteLines(changed.Notes.Except(same.Notes));
+        }
+
         return _options.Execute(
             from, changed.Simulation ?? throw new UsageException(ScenarioCommands.Problems(changed)),
             new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set),

@@ -24,6 +24,9 @@ public sealed partial record CrewPlan
     /// <summary>Costs or profits as the scenario states them, if <see cref="Whole"/> has others.</summary>
     internal PairTable? WrittenCost { get; init; }
 
+    /// <summary>Whether those are profits, which count as negative costs, and only once for a task.</summary>
+    internal bool IsProfit { get; init; }
+
     /// <summary>The plan with the fields <c>cancelled</c> and <c>retired</c>, each with the key of its list.</summary>
     internal CrewPlan Without(
         ScenarioReading scenario, (string List, IReadOnlyList<Located<string>> Names) tasks,

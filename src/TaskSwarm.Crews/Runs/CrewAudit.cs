@@ -105,9 +105,11 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
             int task = tasks.WholeOf(work.Task.Number);
             double seconds = (work.End - Plan.Opening).Seconds > span ? 0 : Worked(task, work.Start, work.End) / 1e6;
             last = Math.Max(last, (SimTime.Min(done.EndedAt, work.End) - Plan.Opening).Seconds);
+            double share = !Plan.IsProfit ? 1.0 / _parts.GetValueOrDefault(task, 1)
+                : work.End == done.EndedAt && work.Team.Contains(CrewAgents.PlaceOf(done.Holder)) ? -1 : 0;
             foreach (int agent in work.Team)
             {
-                cost += Plan.Whole.Cost[agent, task] / _parts.GetValueOrDefault(task, 1);
+                cost += share * (Plan.WrittenCost ?? Plan.Whole.Cost)[agent, task];
                 busy += seconds * Plan.Whole.Tasks[task].Slots / Plan.Whole.Agents[agent].Slots;
             }
         }

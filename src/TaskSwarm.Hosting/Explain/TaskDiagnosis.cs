@@ -48,7 +48,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
                 + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).ToText()}.");
         }
 
-        string time = InTime(task.EndedAt, task.Release, task.Due);
+        string time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
         if (task.Reannouncements.Count == 0)
         {
             return new Conclusion(ExplanationOutcome.Done, Cause.None, $"{by}, {time}.");

@@ -121,7 +121,8 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
         }
         catch (InvalidOperationException e)
         {
-            throw new RunArchiveException($"The change cannot be made at {from}: {e.Message}.", e);
+            string at = RunClock.Of(run.Simulation)?.TextOf(from) ?? from.ToString();
+            throw new RunArchiveException($"The change cannot be made at {at}: {e.Message}.", e);
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class PlacesInMetres
         setting.Lacks.AddRange(wrong.Select(s => new Problem(
             s.Written.Place, s.Path.ToString(), $"{s}, which looks like degrees",
             "metres east and north, or a place in degrees", s.Remedy)));
-        if (wrong.Length == 0 && Doubted(setting.Map is not null) is { } doubted)
+        if (wrong.Length == 0 && Doubted(setting.Map?.Origin) is { } doubted)
         {
             setting.Notes.Add($"{doubted.Written.Place}: warning: {doubted} and places like it are read as metres, "
                 + $"but may be degrees; {doubted.Remedy}");
@@ -60,9 +60,9 @@ internal sealed class PlacesInMetres
 
     /// <summary>The first place that may be degrees; null if none is likely to be. [0, 0] says nothing, since geocoders
     /// give it for an address that they do not find.</summary>
-    private Suspect? Doubted(bool hasDegrees)
+    private Suspect? Doubted(GeoPoint? origin)
     {
-        if (hasDegrees && _suspects.Find(s => s.Decimals >= 2) is { } beside)
+        if (origin is { } near && _suspects.Find(s => s.Decimals >= 2 || IsNear(s.At, near)) is { } beside)
         {
             return beside;
         }

@@ -65,6 +65,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 : plan.Options with { Arms = ArmsForCost },
             AgentTypes = _types,
             WrittenCost = Written,
+            IsProfit = scenario.Sections.Sense == Sense.Max,
             SkillNames = _skills.Names,
         };
     }

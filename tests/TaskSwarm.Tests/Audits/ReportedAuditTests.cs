@@ -101,6 +101,16 @@ public sealed class ReportedAuditTests : DispatcherTest
             .ShouldStartWith("van-1 broke down; for the others, prevented by the end of the shift");
     }
 
+    [Fact]
+    public void A_fork_warns_of_what_a_run_would()
+    {
+        Strict("count: 1", $"[{Far}]");
+
+        Do("fork", "last", "--at", "20min", "--set", "faults[]={ at: 30min, lie: van, factor: 0.5 }");
+
+        Said.ShouldContain("a lie changes only the bids for calls");
+    }
+
     private JsonNode Told(string field) => JsonNode.Parse(_out.ToString())![field]!;
 
     private int Strict(string van, string requests) => Try("run", Save("day.yaml", Head + $$"""

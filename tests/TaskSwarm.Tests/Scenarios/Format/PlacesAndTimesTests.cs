@@ -103,6 +103,7 @@ public sealed class PlacesAndTimesTests
     [InlineData("warning", "[48.1, 11.6]", "[48.4, 10.9]")]
     [InlineData("", "[3.5, 1.5]", "[20.5, 8.5]")]
     [InlineData("warning", "{ lat: 52.52, lon: 13.4 }", "[48.14, 11.58]")]
+    [InlineData("warning", "{ lat: 48, lon: 11 }", "[48.3, 11.0]")]
     [InlineData("error", "[48.13, 11.57]", "[48.14, 11.56]")]
     [InlineData("error", "[-33.87, 151.21]", "[-32.93, 151.78]")]
     public void Pairs_are_metres_unless_all_places_would_lie_within_two(string verdict, params string[] places)
