@@ -198,7 +198,7 @@ public sealed class ProgramTests : CommandLineTest
         string file = Path.Combine(_folder, "new.yaml");
 
         Run("new", "drill", file).ShouldBe(ExitCode.Done);
-        File.ReadAllText(file).ShouldBe(DrillKind.Scenario);
+        File.ReadAllText(file).ShouldBe(DrillKind.Scenario + "\n");
         File.WriteAllText(file, "mine");
         Run("new", "drill", file).ShouldBe(ExitCode.Usage);
         File.ReadAllText(file).ShouldBe("mine");
