@@ -68,20 +68,23 @@ public sealed class Timetable
     {
         AllocationTask t = _problem.Tasks[task];
         long ready = Math.Max(_problem.Now.Micros, t.Release.Micros);
-        foreach (TaskInput input in t.Inputs)
+        // By index: searches come here millions of times, and enumerators would be allocated.
+        for (int i = 0; i < t.Inputs.Count; i++)
         {
+            TaskInput input = t.Inputs[i];
             int[] makers = _agents[input.Task];
             if (makers.Length == 0)
             {
                 return Impossible;
             }
 
-            int from = makers.Contains(agent) ? agent : makers[0];
+            int from = makers.Length > 1 && makers.Contains(agent) ? agent : makers[0];
             ready = Math.Max(ready, _end[input.Task] + _problem.TransferMicros(from, agent, input.Bytes));
         }
 
-        foreach (KnownInput input in t.KnownInputs)
+        for (int i = 0; i < t.KnownInputs.Count; i++)
         {
+            KnownInput input = t.KnownInputs[i];
             ready = Math.Max(ready, input.ReadyAt.Micros + _problem.TransferMicros(input.Agent, agent, input.Bytes));
         }
 

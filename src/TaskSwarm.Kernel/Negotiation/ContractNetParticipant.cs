@@ -264,15 +264,17 @@ public sealed class ContractNetParticipant
 
     private void Prolong(AgentId initiator, HeartbeatHeard heard)
     {
-        // Looking up each award of a long queue in the list would take quadratic time.
-        IEnumerable<(ConversationId, int)> confirmed =
-            heard.Confirmed.Count > 16 ? heard.Confirmed.ToHashSet() : heard.Confirmed;
+        // The answer mostly repeats the queue. Otherwise, searching the list for each award would take quadratic time.
+        HashSet<(ConversationId, int)>? confirmed = null;
+        bool IsConfirmed(int i, (ConversationId, int) award) =>
+            (i < heard.Confirmed.Count && heard.Confirmed[i] == award)
+            || (confirmed ??= [.. heard.Confirmed]).Contains(award);
         for (int i = 0; i < _held.Count; i++)
         {
             // Answers may arrive out of order.
             HeldTask held = _held[i];
             if (held.Conversation.Initiator == initiator && held.LeasedFrom < heard.SentAt
-                && confirmed.Contains((held.Conversation, held.Attempt)))
+                && IsConfirmed(i, (held.Conversation, held.Attempt)))
             {
                 _held[i] = held with { LeasedFrom = heard.SentAt };
             }

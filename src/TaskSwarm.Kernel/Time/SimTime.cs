@@ -123,8 +123,12 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     public static SimDuration operator -(SimDuration a, SimDuration b) => new(Subtract(a.Micros, b.Micros));
 
     /// <summary>A whole multiple of a duration.</summary>
-    public static SimDuration operator *(SimDuration a, long factor) => new(
-        (long)Int128.Clamp((Int128)a.Micros * factor, -Longest.Micros, Longest.Micros));
+    public static SimDuration operator *(SimDuration a, long factor)
+    {
+        long high = Math.BigMul(a.Micros, factor, out long low);
+        long product = high == low >> 63 ? low : high < 0 ? long.MinValue : long.MaxValue;
+        return new SimDuration(Math.Clamp(product, -Longest.Micros, Longest.Micros));
+    }
 
     /// <summary>Whether <paramref name="a"/> is shorter.</summary>
     public static bool operator <(SimDuration a, SimDuration b) => a.Micros < b.Micros;

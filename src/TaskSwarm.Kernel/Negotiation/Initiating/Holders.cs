@@ -158,11 +158,12 @@ internal sealed class Holders(
     private void Renew(AgentContext context, AgentId holder, ParticipantHeartbeat heartbeat)
     {
         var confirmed = new List<(ConversationId Conversation, int Attempt)>(heartbeat.Held.Count);
+        SimTime trusted = accrual.Trust(holder, context.Now);
         foreach ((ConversationId conversation, int attempt) in heartbeat.Held)
         {
             if (FindAward(conversation, holder, attempt) is OpenTask open)
             {
-                (open.HeardAt, open.UnconfirmedSince) = (accrual.Trust(holder, context.Now), SimTime.Never);
+                (open.HeardAt, open.UnconfirmedSince) = (trusted, SimTime.Never);
                 confirmed.Add((conversation, attempt));
             }
             else
