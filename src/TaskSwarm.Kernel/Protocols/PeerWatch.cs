@@ -116,6 +116,11 @@ public sealed class PeerWatch(SimDuration patience)
         return silent;
     }
 
+    /// <summary>Since when a peer is watched, and from when its silence counts; null if it is not watched, or
+    /// suspected already.</summary>
+    internal (SimTime Since, SimTime Heard)? WatchOf(AgentId peer) =>
+        Find(peer) is { IsWatched: true, IsSuspected: false } known ? (known.Since, known.Heard) : null;
+
     private Peer Find(AgentId peer) =>
         _peers.TryGetValue(peer, out Peer known) ? known : new Peer { Heard = SimTime.Never };
 

@@ -163,6 +163,32 @@ public sealed class SuccessionTests
         faults: [{ at: 20s, crash: dispatcher, repair: 400s }]
         """).Metrics.Values["tasks.makespan.seconds"].ShouldBe(200, tolerance: 1);
 
+    /// <summary>The plan gives the fast unit a task each second, so a lease of 3 s always runs. It is lost after ten
+    /// and missed within two leases and a heartbeat; the other twenty then take 2 s each.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData(", missedHeartbeats: 3")]
+    [InlineData(", directory: { first: 2 }")]
+    public void A_lost_agent_is_missed_although_it_keeps_getting_awards(string detector)
+    {
+        RunResult run = TextRuns.Run($$"""
+            taskswarm: 1
+            kind: workflow
+            name: stream
+            duration: 2min
+            allocation: { strategy: heft, heartbeat: 1s{{detector}} }
+            planning: 10s
+            faults: [{ at: 20s, crash: fast, permanent: true }]
+            units: [{ name: fast, speed: 100 }, { name: slow, speed: 1 }]
+            tasks:
+
+            """ + string.Concat(Enumerable.Range(0, 30).Select(
+                task => $"  - {{ name: t{task}, work: 2, release: {task}s, known: {task}s }}\n")));
+
+        run.Ledger.Done.ShouldBe(30);
+        run.Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(10 + 3 + 40, 10 + 7 + 40.1);
+    }
+
     /// <summary>Each unit works for 100 s at 1 a second; the report of the first is cut off.</summary>
     [Fact]
     public void Work_that_is_done_on_both_sides_of_a_cut_counts_with_its_cost()

@@ -47,11 +47,6 @@ internal sealed class Accrual(ContractNetOptions options)
 
     public void Hear(AgentId agent, SimTime sentAt, SimTime upSince, bool isBeating)
     {
-        if (!options.IsAccrual)
-        {
-            return;
-        }
-
         ref Peer peer = ref CollectionsMarshal.GetValueRefOrAddDefault(_peers, agent.Index, out _);
         if (sentAt < peer.SentAt)
         {
@@ -60,7 +55,8 @@ internal sealed class Accrual(ContractNetOptions options)
 
         // A longer gap was an outage, which says nothing about the next heartbeats.
         SimDuration gap = sentAt - peer.SentAt;
-        if (peer.IsBeating && upSince <= peer.SentAt && gap <= options.Lease + GraceAt(LossOf(peer)))
+        if (options.IsAccrual && peer.IsBeating && upSince <= peer.SentAt
+            && gap <= options.Lease + GraceAt(LossOf(peer)))
         {
             bool isLong = gap >= options.Heartbeat * 2;
             peer.Own = peer.Own.With(isLong, OwnMemory);

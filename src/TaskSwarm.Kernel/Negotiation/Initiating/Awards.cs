@@ -32,7 +32,7 @@ internal sealed class Awards(
     public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
     {
         HandTo(context, open, winner);
-        Send(context, open);
+        Send(context, open, open.HeardAt);
         open.RejectBids(context, winner.Bidder, team);
         KeepWatching(context);
         Recover(context, open);
@@ -47,7 +47,7 @@ internal sealed class Awards(
         HandTo(context, task, winner);
         KeepWatching(context);
         Recover(context, task);
-        Send(context, task);
+        Send(context, task, task.HeardAt);
         if (reason is Reason why && earlier != AgentId.None)
         {
             context.Send(earlier, new Cancel(task.ConversationOf(context), task.Round, attempt, why));
@@ -142,7 +142,8 @@ internal sealed class Awards(
     {
         End(context, open);
         tasks.SetState(open, TaskState.Awarded);
-        (open.Holder, open.IsPutOff, open.HeardAt) = (winner.Bidder, false, accrual.Trust(winner.Bidder, context.Now));
+        (open.Holder, open.IsPutOff) = (winner.Bidder, false);
+        open.HeardAt = LeaseStart(open, context.Now);
         groups?.BeginAward(open, context.Now);
 
         // The holder is not considered failed before its lease has expired.
@@ -151,6 +152,14 @@ internal sealed class Awards(
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
         AwaitConfirmation(context, open, repeats: 0);
     }
+
+    /// <summary>An award without a bid is no sign of life. If the holder has been silent for a whole lease, it ends
+    /// with the earlier ones: otherwise a stream of awards would hide a failure for ever.</summary>
+    private SimTime LeaseStart(OpenTask open, SimTime now) =>
+        open.Round == Direct && options.Heartbeat.Micros > 0 && peers.WatchOf(open.Holder) is var (since, heard)
+        && SimTime.Max(since, accrual.LastSentBy(open.Holder)) + accrual.GraceOf(open.Holder) < now - options.Lease
+            ? heard
+            : accrual.Trust(open.Holder, now);
 
     /// <summary>A failure is recovered when the last task that it affected has a new holder or is closed.</summary>
     private void Recover(AgentContext context, OpenTask placed)
