@@ -1,6 +1,7 @@
-using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -8,63 +9,37 @@ namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A JSON instance: returns values and collects problems with them. Comments, trailing commas and numbers in
 /// quotes are read, since editors and exporters produce them.</summary>
-public sealed class JsonInstance(string file)
+public sealed partial class JsonInstance(string file)
 {
     private static readonly JsonDocumentOptions Lenient =
         new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
     private readonly List<Problem> _problems = [];
-    private JsonPlaces? _places;
+    private byte[] _bytes = [];
+    private JsonElement _root;
+    private (int Offset, int Lines, int Columns) _counted;
 
     /// <summary>The problems found.</summary>
     public IReadOnlyList<Problem> Problems => _problems;
 
-    /// <summary>Parses a document whose root is an object; otherwise reports a problem and returns null.</summary>
-    public JsonElement? Root(string text)
-    {
-        JsonElement? root = Parse(text, "a complete JSON object");
-        if (root is { ValueKind: not JsonValueKind.Object })
-        {
-            Add("instance", "JSON that is not an object", "one object");
-            return null;
-        }
+    /// <summary>The line of the file in which the text begins.</summary>
+    internal int FirstLine { get; init; } = 1;
 
-        return root;
-    }
+    private bool Throws { get; init; }
+
+    /// <summary>Parses a document whose root is an object; otherwise reports a problem and returns null.</summary>
+    public JsonElement? Root(string text) => OpenObject(text)?.Value;
 
     /// <summary>Parses a document whose root is a list; otherwise reports a problem and returns no items.</summary>
     public IReadOnlyList<JsonElement> RootList(string text, int atMost) =>
-        Parse(text, "a complete JSON list") is { } root
-            ? ItemsOf(root, "instance", "JSON that is no such list", atMost)
-            : [];
-
-    private JsonElement? Parse(string text, string expected)
-    {
-        try
-        {
-            string bare = text.TrimStart('\uFEFF');
-            _places = new JsonPlaces(file, bare);
-            return JsonDocument.Parse(bare, Lenient).RootElement;
-        }
-        catch (JsonException e)
-        {
-            _places = null;
-            _problems.Add(NotJson(e, file, "instance", expected));
-            return null;
-        }
-    }
-
-    internal static Problem NotJson(JsonException error, string file, string field, string expected) => new(
-        new SourcePlace(file, (int)(error.LineNumber ?? 0) + 1, (int)(error.BytePositionInLine ?? 0) + 1), field,
-        "text that is not JSON", expected);
+        Array.ConvertAll(OpenList(text, atMost), item => item.Value);
 
     /// <summary>Reports a problem with a field, given by its path from the root if that is known.</summary>
     public void Add(string field, string found, string expected)
     {
-        if (_problems.Count < InstanceLimits.MaxErrors)
-        {
-            _problems.Add(new Problem(_places?.Find(field) ?? new SourcePlace(file, 1, 1), field, found, expected));
-        }
+        JsonPart part = field.Split(['.', '[', ']'], StringSplitOptions.RemoveEmptyEntries).Aggregate(
+            PartOf(_root), (at, step) => at.IsList && int.TryParse(step, out int i) && i >= 0 ? at[i] : at[step]);
+        (part with { Label = field }).Refuse(expected, found);
     }
 
     /// <summary>The last name of a field's path.</summary>
@@ -74,148 +49,101 @@ public sealed class JsonInstance(string file)
     /// </summary>
     public static JsonElement? Find(JsonElement of, string key) =>
         of.ValueKind == JsonValueKind.Object && of.TryGetProperty(key, out JsonElement value)
-        && value.ValueKind != JsonValueKind.Null
-            ? value
-            : null;
+        && value.ValueKind != JsonValueKind.Null ? value : null;
 
     /// <summary>The items of a list, found by the last name of a path; empty and a problem if it is invalid.</summary>
     public IReadOnlyList<JsonElement> List(JsonElement of, string field, int atMost) =>
-        ItemsOf(Find(of, LastOf(field)), field, "no such list", atMost);
-
-    private JsonElement[] ItemsOf(JsonElement? value, string field, string found, int atMost)
-    {
-        if (value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() <= atMost)
-        {
-            return [.. list.EnumerateArray()];
-        }
-
-        Add(field, found, $"a list of at most {atMost} items");
-        return [];
-    }
+        Array.ConvertAll(FieldOf(of, field).List(atMost), item => item.Value);
 
     /// <summary>A text, or a number as it is written, since ids are either; found by the last name of a path. Empty
     /// and a problem if there is none.</summary>
-    public string Text(JsonElement of, string field)
-    {
-        JsonElement? value = Find(of, LastOf(field));
-        if (value is { ValueKind: JsonValueKind.String or JsonValueKind.Number } text)
-        {
-            return text.ToString();
-        }
-
-        Add(field, value is { } other ? InstanceText.Quoted(other.GetRawText()) : "nothing", "a text");
-        return "";
-    }
+    public string Text(JsonElement of, string field) => FieldOf(of, field).Word();
 
     /// <summary>A finite number within bounds, found by the last name of a path; if invalid, 0 and a problem.</summary>
-    public double Number(JsonElement of, string field, double min, double max)
-    {
-        if (of.ValueKind == JsonValueKind.Object && of.TryGetProperty(LastOf(field), out JsonElement value))
-        {
-            return Value(value, field, min, max);
-        }
-
-        Add(field, "nothing", "a number");
-        return 0;
-    }
+    public double Number(JsonElement of, string field, double min, double max) => FieldOf(of, field).Number(min, max);
 
     /// <summary>A finite number within bounds; 0 and a problem if it is invalid.</summary>
-    public double Value(JsonElement value, string field, double min, double max)
-    {
-        double number = 0;
-        bool isNumber = value.ValueKind == JsonValueKind.String
-            ? double.TryParse(value.GetString(), NumberStyles.Float, CultureInfo.InvariantCulture, out number)
-            : value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out number);
-        if (isNumber && number >= min && number <= max)
-        {
-            return number;
-        }
-
-        Add(field, InstanceText.Quoted(value.GetRawText()), Invariant(
-            $"a number from {min} to {max}"));
-        return 0;
-    }
+    public double Value(JsonElement value, string field, double min, double max) =>
+        (PartOf(value) with { Label = field }).Number(min, max);
 
     /// <summary>A list of numbers of a given length.</summary>
-    public double[] Numbers(JsonElement list, string field, int length, double min, double max)
+    public double[] Numbers(JsonElement list, string field, int length, double min, double max) =>
+        (PartOf(list) with { Label = field }).Numbers(length, min, max);
+
+    /// <summary>A document whose first problem, now or later, is thrown as <see cref="InputException"/>.</summary>
+    internal static JsonPart Read(string file, string text, string expected = "a complete JSON object", int line = 1) =>
+        new JsonInstance(file) { Throws = true, FirstLine = line }.Open(text, expected)!.Value;
+
+    internal JsonPart? OpenObject(string text)
     {
-        if (list.ValueKind == JsonValueKind.Array && list.GetArrayLength() == length)
+        JsonPart? root = Open(text, "a complete JSON object");
+        if (root is { IsObject: false } other)
         {
-            return [.. list.EnumerateArray().Select(v => Value(v, field, min, max))];
+            other.Refuse("one object", "JSON that is not an object");
+            return null;
         }
 
-        Add(field, "no such list", Invariant($"a list of {length} numbers"));
-        return new double[length];
+        return root;
     }
-}
 
-/// <summary>
-/// Finds the location of a value in a JSON text by its path, such as <c>tasks[3].id</c>. Parses the text again for each
-/// call, since it is only used for errors.
-/// </summary>
-internal sealed class JsonPlaces(string file, string text)
-{
-    private byte[] Bytes => field ??= Encoding.UTF8.GetBytes(text);
+    internal JsonPart[] OpenList(string text, int atMost) => Open(text, "a complete JSON list")?.List(atMost) ?? [];
 
-    /// <summary>The location of a value; if it is missing, of the innermost object or list on its path.</summary>
-    public SourcePlace Find(string path)
+    internal JsonPart PartOf(JsonElement value) => new(this, value);
+
+    internal void Add(Problem problem) => _problems.Add(Throws ? throw new InputException([problem]) : problem);
+
+    /// <summary>Counts on from the last place, so that those of all items of a list take one pass.</summary>
+    internal SourcePlace PlaceOf(JsonElement value)
     {
-        var reader = new Utf8JsonReader(
-            Bytes, new JsonReaderOptions { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
-        var way = new Stack<(string Path, int Index)>();
-        long best = 0;
-        int matched = -1;
-        string name = "";
-        while (reader.Read())
+        int offset = OffsetOf(value);
+        (int from, int lines, int columns) = offset < _counted.Offset ? default : _counted;
+        ReadOnlySpan<byte> between = _bytes.AsSpan(from..offset);
+        int lineStart = between.LastIndexOf((byte)'\n') + 1;
+        columns = (lineStart > 0 ? 0 : columns) + Encoding.UTF8.GetCharCount(between[lineStart..]);
+        _counted = (offset, lines + between.Count((byte)'\n'), columns);
+        return new SourcePlace(file, FirstLine + _counted.Lines, columns + 1);
+    }
+
+    internal string PathOf(JsonElement value)
+    {
+        (string path, int offset) = ("", OffsetOf(value));
+        for (JsonElement at = _root; OffsetOf(at) < offset;)
         {
-            if (reader.TokenType == JsonTokenType.PropertyName)
-            {
-                name = reader.GetString()!;
-                continue;
-            }
-
-            if (reader.TokenType is JsonTokenType.EndArray or JsonTokenType.EndObject)
-            {
-                way.Pop();
-                continue;
-            }
-
-            string here = "";
-            if (way.TryPop(out (string Path, int Index) within))
-            {
-                here = within.Index < 0
-                    ? (within.Path.Length == 0 ? name : $"{within.Path}.{name}")
-                    : Invariant($"{within.Path}[{within.Index}]");
-                way.Push(within.Index < 0 ? within : (within.Path, within.Index + 1));
-            }
-
-            if (IsOnTheWay(here, path) && here.Length > matched)
-            {
-                (best, matched) = (reader.TokenStartIndex, here.Length);
-            }
-
-            if (here.Length == path.Length && matched == here.Length)
-            {
-                break;
-            }
-
-            if (reader.TokenType is JsonTokenType.StartArray or JsonTokenType.StartObject)
-            {
-                way.Push((here, reader.TokenType == JsonTokenType.StartArray ? 0 : -1));
-            }
+            (object step, at) = (at.ValueKind == JsonValueKind.Array
+                    ? at.EnumerateArray().Select((item, i) => (Step: (object)i, Value: item))
+                    : at.EnumerateObject().Select(member => (Step: (object)member.Name, member.Value)))
+                .TakeWhile(inner => OffsetOf(inner.Value) <= offset).Last();
+            path += step is string key ? $".{ScalarNode.Shorten(key)}" : Invariant($"[{step}]");
         }
 
-        return At((int)best);
+        return path;
     }
 
-    private static bool IsOnTheWay(string here, string path) => path.StartsWith(here, StringComparison.Ordinal)
-        && (here.Length is 0 || here.Length == path.Length || path[here.Length] is '.' or '[');
+    private int OffsetOf(JsonElement value) => value.ValueKind != JsonValueKind.Undefined
+        && _bytes.AsSpan().Overlaps(JsonMarshal.GetRawUtf8Value(value), out int offset) ? offset : 0;
 
-    private SourcePlace At(int offset)
+    private JsonPart FieldOf(JsonElement of, string field) => PartOf(of)[LastOf(field)] with { Label = field };
+
+    private JsonPart? Open(string text, string expected)
     {
-        ReadOnlySpan<byte> before = Bytes.AsSpan(0, offset);
-        int line = before.Count((byte)'\n') + 1;
-        int column = Encoding.UTF8.GetCharCount(before[(before.LastIndexOf((byte)'\n') + 1)..]) + 1;
-        return new SourcePlace(file, line, column);
+        (_root, _counted) = (default, default);
+        _bytes = Encoding.UTF8.GetBytes(HalfCharacter().Replace(text.TrimStart('\uFEFF'), @"\uFFFD"));
+        try
+        {
+            _root = JsonDocument.Parse(_bytes, Lenient).RootElement;
+            return PartOf(_root) with { Label = "instance" };
+        }
+        catch (JsonException e)
+        {
+            Add(new Problem(
+                new SourcePlace(file, FirstLine + (int)(e.LineNumber ?? 0), (int)(e.BytePositionInLine ?? 0) + 1),
+                "instance", "text that is not JSON", expected));
+            return null;
+        }
     }
+
+    /// <summary>Half of a surrogate pair, as in a text that was cut short; .NET throws when it decodes one.</summary>
+    [GeneratedRegex(
+        @"\\u[dD](?<=[^\\](\\\\)*...)([89abAB]\w\w(?!\\u[dD][c-fC-F])|(?<!\\u[dD][89abAB].{5})[c-fC-F]\w\w)")]
+    private static partial Regex HalfCharacter();
 }

@@ -44,6 +44,23 @@ public static class TextBytes
         return new StreamReader(new MemoryStream(bytes, mark, bytes.Length - mark), EncodingOf(bytes), false);
     }
 
+    /// <summary>The lines with text, numbered from 1.</summary>
+    internal static IEnumerable<(int Number, string Text)> Lines(Func<TextReader> open)
+    {
+        using TextReader reader = open();
+        for (int number = 1; reader.ReadLine() is { } line; number++)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return (number, line);
+            }
+        }
+    }
+
+    /// <summary>A file without its byte order mark, and with one byte for each character of ASCII.</summary>
+    internal static ReadOnlySpan<byte> Narrow(ReadOnlySpan<byte> bytes) =>
+        WideEncodingOf(bytes) is null ? bytes[MarkLength(bytes)..] : Encoding.UTF8.GetBytes(Decode(bytes));
+
     /// <summary>What was guessed about the encoding of a file, as a sentence; null if nothing was.</summary>
     public static string? Guess(ReadOnlySpan<byte> bytes)
     {

@@ -6,7 +6,6 @@ using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight;
 

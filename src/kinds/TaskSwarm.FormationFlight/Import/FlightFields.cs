@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Shapes;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 
@@ -35,7 +34,7 @@ internal static class FlightFields
                 ? read(new FlightFile(path, bytes, named.Note))
                 : null;
         }
-        catch (FlightFileException e)
+        catch (InputException e)
         {
             e.Problems.ToList().ForEach(named.Problem);
             return null;
@@ -56,7 +55,7 @@ internal static class FlightFields
             string part = written[(mark + 1)..];
             return !isPart ? take(file, map)
                 : map.Names.Contains(part) ? take(file, map.Named(part))
-                : throw new FlightFileException([named.Name.Problem(
+                : throw new InputException([named.Name.Problem(
                     $"no {InstanceText.Quoted(part)} in {file.Name}", "the name of a path, polygon or point",
                     Suggestion.DidYouMean(part, map.Names) ?? $"it has {NamesOf(map.Names)}")]);
         });

@@ -2,11 +2,10 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 
-/// <summary>A file of another program. Its readers stop at the first error, by <see cref="FlightFileException"/>.
+/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>.
 /// </summary>
 /// <param name="name">Its name for messages.</param>
 /// <param name="bytes">Its content.</param>
@@ -33,20 +32,10 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public bool IsZip => bytes is [(byte)'P', (byte)'K', 3 or 5, 4 or 6, ..];
 
     /// <summary>The lines with text, numbered from 1. The text of a large show is never in memory as a whole.</summary>
-    public IEnumerable<(int Number, string Text)> Lines
-    {
-        get
-        {
-            using StreamReader reader = TextBytes.Reader(NotingGuess());
-            for (int number = 1; reader.ReadLine() is { } line; number++)
-            {
-                if (!string.IsNullOrWhiteSpace(line))
-                {
-                    yield return (number, line.Trim());
-                }
-            }
-        }
-    }
+    public IEnumerable<(int Number, string Text)> Lines =>
+        TextBytes.Lines(() => TextBytes.Reader(NotingGuess())).Select(line => (line.Number, line.Text.Trim()));
+
+    public JsonPart Json => JsonInstance.Read(name, Text);
 
     /// <summary>A finite number with a decimal point; null if the text is none.</summary>
     public static double? NumberIn(ReadOnlySpan<char> text) =>
@@ -73,11 +62,11 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     /// <param name="found">What was found, as a noun phrase.</param>
     /// <param name="expected">What would be right, as a noun phrase.</param>
     /// <param name="hint">The remedy.</param>
-    public FlightFileException Error(int line, string what, string found, string expected, string? hint = null) =>
+    public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
     /// <summary>The error to throw, at an element.</summary>
-    public FlightFileException Error(XElement at, string found, string expected) =>
+    public InputException Error(XElement at, string found, string expected) =>
         Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
 
     /// <summary>The root of the file as XML. Nothing that it refers to is fetched.</summary>
@@ -151,17 +140,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     private FlightFile Unpack(ZipArchiveEntry entry)
     {
-        byte[] content = new byte[entry.Length];
-        using Stream stream = entry.Open();
-        stream.ReadExactly(content);
         string path = string.Concat(entry.FullName.Replace('\\', '/').Where(c => !char.IsControl(c)));
-        return new FlightFile($"{Path.TrimEndingDirectorySeparator(name)}/{path}", content, note);
+        return new FlightFile($"{Path.TrimEndingDirectorySeparator(name)}/{path}", PackedFile.ContentOf(entry), note);
     }
-}
-
-/// <summary>A file of another program cannot be used.</summary>
-/// <param name="problems">Why; at least one.</param>
-internal sealed class FlightFileException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
-{
-    public IReadOnlyList<Problem> Problems => problems;
 }

@@ -1,7 +1,6 @@
 using System.Text;
 using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Import.Shows;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 
@@ -81,7 +80,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
         {
             return new ImportResult(null, [new Problem(new SourcePlace(path, 0, 0), "file", e.Message, description)]);
         }
-        catch (FlightFileException e)
+        catch (InputException e)
         {
             return new ImportResult(null, e.Problems);
         }

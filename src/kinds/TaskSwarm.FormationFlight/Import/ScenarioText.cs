@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 

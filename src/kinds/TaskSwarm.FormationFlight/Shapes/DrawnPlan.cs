@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using TaskSwarm.FormationFlight.Import;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
@@ -13,8 +12,8 @@ internal sealed partial class JsonMatrices
 
     /// <summary>Reads a whole text.</summary>
     /// <exception cref="InvalidDataException">A matrix is damaged.</exception>
-    /// <exception cref="JsonException">The text is no JSON.</exception>
-    public JsonMatrices(MatrixText text)
+    /// <exception cref="InputException">The text is no JSON.</exception>
+    public JsonMatrices(MatrixText text, string file = "")
     {
         var rest = new StringBuilder();
         while (text.Through(']') is { Length: > 0 } piece && rest.Length < MatrixText.MostBytes)
@@ -23,7 +22,8 @@ internal sealed partial class JsonMatrices
             if (Opening().Match(part) is { Success: true } opening)
             {
                 rest.Append(part, 0, opening.Index).Append(Invariant($"{{\"number\":{_matrices.Count}}}"));
-                _matrices.Add(Rows(text, piece));
+                rest.Append('\n', part.AsSpan(opening.Index).Count('\n'));
+                _matrices.Add(Rows(text, piece, rest));
             }
             else
             {
@@ -31,61 +31,57 @@ internal sealed partial class JsonMatrices
             }
         }
 
-        Rest = JsonNode.Parse(rest.ToString(), documentOptions: new() { AllowDuplicateProperties = false });
+        Root = JsonInstance.Read(file, rest.ToString());
     }
 
     /// <summary>The document, with a mark in place of each matrix.</summary>
-    public JsonNode? Rest { get; }
+    public JsonPart Root { get; }
+
+    public JsonNode? Rest => JsonNode.Parse(Root.Value.GetRawText());
 
     /// <summary>Whether the document has any matrix.</summary>
     public bool HasAny => _matrices.Count > 0;
 
     /// <summary>The matrices by profile, and where their rows are.</summary>
     /// <exception cref="InvalidDataException">There is none, or rows and columns are different places.</exception>
-    /// <exception cref="InvalidOperationException">A field has another type.</exception>
+    /// <exception cref="InputException">A field has another type.</exception>
     public MatrixFile ToFile()
     {
-        JsonObject root = Rest as JsonObject ?? [];
-        IEnumerable<TravelMatrix?> found = MatrixOf("", root) is { } only ? [only]
-            : (root["matrices"] as JsonObject ?? root).Select(profile => MatrixOf(profile.Key, profile.Value));
+        IEnumerable<TravelMatrix?> found = MatrixOf("", Root) is { } only ? [only]
+            : Root["matrices"].Or(Root).Members.Select(profile => MatrixOf(profile.Key, profile.Value));
         TravelMatrix[] profiles = [.. found.OfType<TravelMatrix>()];
         if (profiles.Length == 0)
         {
-            throw new InvalidDataException(root["message"] is JsonValue message
-                ? $"the error {InstanceText.Quoted(message.ToString())} of a server"
+            throw new InvalidDataException(Root["message"].Text is { } message
+                ? $"the error {InstanceText.Quoted(message)} of a server"
                 : "JSON without \"durations\"");
         }
 
-        RoadPoint[] sources = PointsOf(root["sources"]), destinations = PointsOf(root["destinations"]);
+        RoadPoint[] sources = PointsOf(Root["sources"]), destinations = PointsOf(Root["destinations"]);
         return destinations.Length > 0 && !sources.Select(s => s.At).SequenceEqual(destinations.Select(d => d.At))
             ? throw new InvalidDataException("other destinations than sources")
             : new MatrixFile(profiles) { Points = sources };
     }
 
-    private TravelMatrix? MatrixOf(string profile, JsonNode? node)
+    private TravelMatrix? MatrixOf(string profile, JsonPart map)
     {
-        float[][]? Marked(JsonNode? mark) =>
-            (int?)(mark as JsonObject)?["number"] is { } number ? _matrices.ElementAtOrDefault(number) : null;
-        JsonObject map = node as JsonObject ?? [];
+        float[][]? Marked(JsonPart mark) => _matrices.ElementAtOrDefault((int)(mark["number"].Optional ?? -1));
         (float[][]? durations, float[][]? distances) =
-            (Marked(map["durations"] ?? map["matrix"] ?? map), Marked(map["distances"]));
+            (Marked(map["durations"].Or(map["matrix"]).Or(map)), Marked(map["distances"]));
         return (durations ?? distances) is null ? null : new TravelMatrix(profile, durations, distances);
     }
 
-    private static RoadPoint[] PointsOf(JsonNode? waypoints) =>
+    private static RoadPoint[] PointsOf(JsonPart waypoints) =>
     [
-        .. (waypoints as JsonArray ?? []).OfType<JsonObject>().Select(point =>
-            point["location"] is JsonArray and [{ } lon, { } lat, ..]
-                ? new RoadPoint(
-                    new GeoPoint((double)lat, (double)lon),
-                    (double?)(point["distance"] ?? point["snapped_distance"]) ?? 0)
-                : throw new InvalidDataException("a source without a location")),
+        .. waypoints.Items.Where(point => point.IsObject).Select(point => new RoadPoint(
+            GeoJson.PointOf(point["location"]), point["distance"].Or(point["snapped_distance"]).Optional ?? 0)),
     ];
 
-    private static float[][] Rows(MatrixText text, ReadOnlySpan<byte> piece)
+    /// <summary>Reads a matrix, and leaves its line breaks to the rest, for the lines in errors.</summary>
+    private static float[][] Rows(MatrixText text, ReadOnlySpan<byte> piece, StringBuilder rest)
     {
         List<float[]> rows = [];
-        for (; MatrixText.Trim(piece) is not [(byte)']']; piece = text.Through(']'))
+        while (piece.TrimStart(", \t\r\n"u8) is not [(byte)']'])
         {
             int open = piece.LastIndexOf((byte)'[');
             if (open < 0 || piece[^1] != ']' || rows.Count == MatrixText.MostPlaces)
@@ -94,6 +90,8 @@ internal sealed partial class JsonMatrices
             }
 
             rows.Add(MatrixText.Numbers(piece[(open + 1)..^1], (byte)',', rows.Count + 1));
+            piece = text.Through(']');
+            rest.Append('\n', piece.Count((byte)'\n'));
         }
 
         return MatrixText.Square(rows);

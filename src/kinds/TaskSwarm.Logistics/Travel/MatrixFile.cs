@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>The content of a file of travel times.</summary>
@@ -32,15 +30,16 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
         try
         {
             MatrixFile file = MatrixText.Read(
-                path, text => text.IsJson ? new JsonMatrices(text).ToFile() : CsvMatrices.Read(text));
+                path, text => text.IsJson ? new JsonMatrices(text, path).ToFile() : CsvMatrices.Read(text));
             int[] sizes =
                 [.. file.Matrices.Select(m => m.Length), .. file.Points is [] ? [] : new[] { file.Points.Length }];
             return sizes.Distinct().Count() == 1 ? file : throw new InvalidDataException(
                 sizes is [] ? "no row of numbers" : $"parts with {string.Join(" and ", sizes.Distinct())} places");
         }
-        catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
+        catch (InputException e)
         {
-            throw new InvalidDataException("JSON that is damaged or of another kind", e);
+            Problem problem = e.Problems[0];
+            throw new InvalidDataException(Invariant($"{problem.Found} in line {problem.Place.Line}"), e);
         }
     }
 }

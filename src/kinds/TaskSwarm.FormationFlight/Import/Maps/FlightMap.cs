@@ -39,7 +39,7 @@ internal sealed record FlightMap
         return file.Initial switch
         {
             '<' => KmlFile.Read(file, site),
-            '{' when JsonPart.Of(file) is var root => root["type"].Exists
+            '{' when file.Json is var root => root["type"].Exists
                 ? GeoJsonFile.Read(file, root, site)
                 : PlanFile.Read(file, root, site),
             _ when WaypointsFile.Begins(file.Text) => WaypointsFile.Read(file, site),

@@ -7,7 +7,7 @@ internal static class GeoJsonFile
 
     public static FlightMap Read(FlightFile file, JsonPart root, MapSite site)
     {
-        MapFeature[] features = [.. FeaturesOf(root, root["properties"]).Where(feature => feature.Places.Count > 0)];
+        MapFeature[] features = [.. GeoJson.ShapesOf(root).Select(FeatureOf).Where(f => f.Places.Count > 0)];
         return features.Length > 0
             ? MapFeature.ToMap(file, site, features, OriginOf(root))
             : throw root["features"].Error("a feature with a line, a polygon or a point");
@@ -19,42 +19,21 @@ internal static class GeoJsonFile
 
     /// <summary>A position: longitude, latitude and perhaps altitude. The standard counts that from the ellipsoid, but
     /// programs for drones often from the ground.</summary>
-    public static GeoPlace PlaceOf(JsonPart position) =>
-        position[0].Optional is >= -180 and <= 180 and { } longitude
-        && position[1].Optional is >= -GeoPlace.MostLatitude and <= GeoPlace.MostLatitude and { } latitude
-            ? new GeoPlace(
-                new GeoPoint(latitude, longitude),
-                position[2].Exists ? position[2].Number(-GeoPlace.MostHeight, GeoPlace.MostHeight) : double.NaN,
-                HeightDatum.Either)
-            : throw position.Error("[longitude, latitude] in degrees", "save the layer in WGS 84 (EPSG:4326)");
+    public static GeoPlace PlaceOf(JsonPart position) => new(
+        GeoJson.PointOf(position, GeoPlace.MostLatitude),
+        position[2].Exists ? position[2].Number(-GeoPlace.MostHeight, GeoPlace.MostHeight) : double.NaN,
+        HeightDatum.Either);
 
-    private static IEnumerable<MapFeature> FeaturesOf(JsonPart part, JsonPart properties)
+    private static MapFeature FeatureOf(GeoShape shape)
     {
-        JsonPart coordinates = part["coordinates"];
-        return part["type"].Text switch
+        JsonPart properties = shape.Feature["properties"];
+        string name = properties["name"].Or(properties["Name"]).Text ?? "";
+        return new(name, shape.Form, [.. shape.Positions.Select(PlaceOf)])
         {
-            "FeatureCollection" => part["features"].Items.SelectMany(f => FeaturesOf(f, f["properties"])),
-            "Feature" => part["geometry"].Exists ? FeaturesOf(part["geometry"], properties) : [],
-            "GeometryCollection" => part["geometries"].Items.SelectMany(inner => FeaturesOf(inner, properties)),
-            "Point" => [Feature(FeatureForm.Point, [coordinates])],
-            "MultiPoint" => [Feature(FeatureForm.Point, coordinates.Items)],
-            "LineString" => [Feature(FeatureForm.Line, coordinates.Items)],
-            "MultiLineString" => coordinates.Items.Select(line => Feature(FeatureForm.Line, line.Items)),
-            "Polygon" => Rings(coordinates),
-            "MultiPolygon" => coordinates.Items.SelectMany(Rings),
-            _ => throw part["type"].Error("a type of GeoJSON, such as FeatureCollection or Polygon"),
+            Labels = properties["inclusion"].Truth is { } isInside
+                ? isInside ? "inclusion" : "exclusion"
+                : string.Join(' ', LabelKeys.Select(key => properties[key].Text)),
+            Ceiling = MapFeature.CeilingKeys.Select(key => properties[key].Optional).FirstOrDefault(h => h > 0),
         };
-
-        IEnumerable<MapFeature> Rings(JsonPart polygon) =>
-            polygon.Items.Select((ring, i) => Feature(i == 0 ? FeatureForm.Outline : FeatureForm.Hole, ring.Items));
-
-        MapFeature Feature(FeatureForm form, IEnumerable<JsonPart> positions) =>
-            new(properties["name"].Or(properties["Name"]).Text ?? "", form, [.. positions.Select(PlaceOf)])
-            {
-                Labels = properties["inclusion"].Truth is { } isInside
-                    ? isInside ? "inclusion" : "exclusion"
-                    : string.Join(' ', LabelKeys.Select(key => properties[key].Text)),
-                Ceiling = MapFeature.CeilingKeys.Select(key => properties[key].Optional).FirstOrDefault(h => h > 0),
-            };
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 

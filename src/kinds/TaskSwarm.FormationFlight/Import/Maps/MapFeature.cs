@@ -1,20 +1,6 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
-
-/// <summary>The geometries that KML and GeoJSON share.</summary>
-internal enum FeatureForm
-{
-    Point,
-    Line,
-
-    /// <summary>The outer ring of a polygon.</summary>
-    Outline,
-
-    /// <summary>An inner ring of a polygon.</summary>
-    Hole,
-}
 
 /// <summary>A geometry of a map, in degrees.</summary>
 /// <param name="Name">The name of its feature; may be empty.</param>

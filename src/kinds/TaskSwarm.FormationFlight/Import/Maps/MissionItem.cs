@@ -34,7 +34,7 @@ internal enum MavCommand
 /// <param name="Error">Makes an error at the item from what was expected.</param>
 internal sealed record MissionItem(
     int Number, MavCommand Command, int Frame, IReadOnlyList<double> Parameters,
-    Func<string, FlightFileException> Error)
+    Func<string, InputException> Error)
 {
     /// <summary>The frame of altitudes above sea level.</summary>
     public const int Global = 0;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
@@ -37,7 +36,7 @@ internal static class PlaceTable
         IReadOnlyList<JsonObject> records = TableImport.Read(file.Name, file.Bytes, Layout, problems, notes, rows);
         if (problems.Count > 0)
         {
-            throw new FlightFileException(problems);
+            throw new InputException(problems);
         }
 
         bool isInDegrees = records.Count > 0 && records[0]["lat"] is not null;

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads MAVLink's plain-text missions (<c>QGC WPL 110</c>), as Mission Planner and MAVProxy write them.
@@ -33,7 +31,7 @@ internal static class WaypointsFile
 
     private static MissionItem ItemOf(FlightFile file, (int Number, string Text) line)
     {
-        FlightFileException Error(string expected) =>
+        InputException Error(string expected) =>
             file.Error(line.Number, "item", InstanceText.Quoted(line.Text.Replace('\t', ' ')), expected);
 
         double[] numbers =

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using TaskSwarm.FormationFlight.Import.Maps;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
@@ -64,7 +63,7 @@ internal static partial class ShowFiles
                 $"\"{path.Value}\": {e.Message}",
                 "a zip file or folder of CSV files, named from the scenario's folder"));
         }
-        catch (FlightFileException e)
+        catch (InputException e)
         {
             e.Problems.ToList().ForEach(scenario.Problem);
         }

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Writes the scenario that flies a show. Its limits are those of the drones that fly such shows, not those

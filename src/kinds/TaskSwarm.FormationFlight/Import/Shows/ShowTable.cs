@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Import;
-
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>A CSV file of a show, whose columns have names or the usual order. It is read line by line, since shows

@@ -11,11 +11,11 @@ internal static class TimedLines
 
     /// <summary>Whether a file holds such lines.</summary>
     public static bool AreIn(FlightFile file) =>
-        !file.IsZip && file.Initial == '{' && JsonPart.Of(file)["features"][0]["properties"][TimesKey].Exists;
+        !file.IsZip && file.Initial == '{' && file.Json["features"][0]["properties"][TimesKey].Exists;
 
     public static IReadOnlyList<TimedPath> Read(FlightFile file, MapSite site)
     {
-        var root = JsonPart.Of(file);
+        JsonPart root = file.Json;
         (JsonPart Properties, GeoPlace[] Places)[] lines = [.. root["features"].Items.Select(
             line => (line["properties"], line["geometry"]["coordinates"].Items.Select(GeoJsonFile.PlaceOf).ToArray()))];
         GeoPlace? origin = GeoJsonFile.OriginOf(root);

@@ -6,6 +6,7 @@ using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.FormationFlight.Import.Shows;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Tests.Scenarios.FormationFlight.Files;
 
@@ -72,7 +73,7 @@ internal static class SomeFile
         return packed.ToArray();
     }
 
-    public static string Refusal(Func<object> read) => Should.Throw<FlightFileException>(read).Message;
+    public static string Refusal(Func<object> read) => Should.Throw<InputException>(read).Message;
 
     /// <summary>The places are those of some coordinates, three for each, within 2 mm.</summary>
     public static void ShouldBeAt(this IEnumerable<Vec3> places, params double[] coordinates) =>

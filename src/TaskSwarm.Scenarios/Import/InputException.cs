@@ -1,0 +1,16 @@
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>A file of another program cannot be used.</summary>
+/// <param name="problems">Why; at least one.</param>
+internal sealed class InputException(IReadOnlyList<Problem> problems) : Exception(problems[0].ToString())
+{
+    /// <summary>A problem of the file as a whole.</summary>
+    public InputException(string file, string found, string expected, string? hint = null)
+        : this([new Problem(new SourcePlace(file, 0, 0), "file", found, expected, hint)])
+    {
+    }
+
+    public IReadOnlyList<Problem> Problems => problems;
+}

@@ -1,0 +1,139 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Makes rows of JSON, JSON Lines and GeoJSON: a column for each path of keys.</summary>
+internal sealed class JsonTable(string path)
+{
+    /// <summary>Different keys in the objects; each becomes a cell of every row.</summary>
+    private const int MostKeys = 1000;
+
+    private const string Expected = "a list of objects, one object a line, or GeoJSON";
+
+    private readonly OrderedDictionary<string, string> _cells = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a file begins like JSON.</summary>
+    public static bool Begins(byte[] bytes) =>
+        TextBytes.Decode(bytes.AsSpan(0, Math.Min(bytes.Length, 4096))).AsSpan().TrimStart() is ['{' or '[', ..];
+
+    /// <summary>The names of the columns, and a row for each record.</summary>
+    /// <exception cref="InputException">The file is no such table.</exception>
+    public static RawRow[] Read(string path, byte[] bytes, ICollection<string> notes)
+    {
+        var table = new JsonTable(path);
+        RawRow[] rows = [.. table.RecordsOf(bytes, notes).Select(table.RowOf)];
+
+        // Where records share a line, their numbers tell more.
+        bool haveLines = rows.DistinctBy(row => row.Line).Count() == rows.Length;
+        return [new(0, [.. table._cells.Keys]), .. rows.Select((row, i) => haveLines ? row : new(i + 1, row.Cells))];
+    }
+
+    /// <summary>The objects of lines, of a list, or of the first list of objects in an object.</summary>
+    private IEnumerable<JsonPart> RecordsOf(byte[] bytes, ICollection<string> notes)
+    {
+        if (CountDocuments(bytes) > 1)
+        {
+            return TextBytes.Lines(() => TextBytes.Reader(bytes))
+                .Select(line => JsonInstance.Read(path, line.Text, Expected, line.Number));
+        }
+
+        JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes, path, notes), Expected);
+        (string Key, JsonPart Value)[] lists =
+            [.. root.Members.Where(member => member.Value[0].IsObject).OrderBy(member => member.Key != "features")];
+        if (lists is [var read, var other, ..])
+        {
+            notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(read.Key)}, "
+                + $"not {InstanceText.Quoted(other.Key)}");
+        }
+
+        return (lists is [var first, ..] ? first.Value : root["features"].Or(root)) is { IsList: true } list
+            ? list.Items
+            : [root];
+    }
+
+    /// <summary>Also refuses a file that is too long, before it takes many times its size in memory.</summary>
+    private int CountDocuments(byte[] bytes)
+    {
+        var reader = new Utf8JsonReader(
+            TextBytes.Narrow(bytes),
+            new() { AllowMultipleValues = true, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
+        (int documents, int items, int depthOfItems) = (0, 0, -1);
+        try
+        {
+            for (int tokens = 0; reader.Read(); tokens++)
+            {
+                if (reader is { TokenType: JsonTokenType.StartArray, CurrentDepth: <= 1 })
+                {
+                    (items, depthOfItems) = (0, reader.CurrentDepth + 1);
+                }
+                else if (reader.TokenType == JsonTokenType.StartObject)
+                {
+                    documents += reader.CurrentDepth == 0 ? 1 : 0;
+                    items += reader.CurrentDepth == depthOfItems ? 1 : 0;
+                }
+
+                TableFile.CheckSize(path, Math.Max(documents, items), tokens);
+            }
+        }
+        catch (JsonException)
+        {
+            // Reading the records reports it, with its place.
+        }
+
+        return documents;
+    }
+
+    private RawRow RowOf(JsonPart record, int index)
+    {
+        TableFile.CheckSize(path, index, (long)index * _cells.Count);
+        for (int column = 0; column < _cells.Count; column++)
+        {
+            _cells.SetAt(column, "");
+        }
+
+        bool isFeature = record["type"].Text == "Feature"
+            || (record["properties"].IsObject && record["geometry"]["coordinates"].IsList);
+        if (isFeature && record["id"].Exists)
+        {
+            Add(record["id"], "id");
+        }
+
+        Add(isFeature ? record["properties"] : record, "");
+        if (isFeature && GeoJson.ShapesOf(record).SelectMany(shape => shape.Positions).Take(2).ToArray() is [var place])
+        {
+            _ = GeoJson.PointOf(place);
+            Add(place[0], "lon");
+            Add(place[1], "lat");
+        }
+
+        return new RawRow(record.Place.Line, [.. _cells.Values]);
+    }
+
+    private void Add(JsonPart part, string name)
+    {
+        if (part.IsObject || (name.Length == 0 && !part.Exists))
+        {
+            foreach ((string key, JsonPart value) in part.Members)
+            {
+                Add(value, name.Length == 0 ? key : $"{name}.{key}");
+            }
+
+            return;
+        }
+
+        _cells[name.Length == 0 ? "value" : name] = part.Text
+            ?? (part.IsList ? YamlOf(part) : part.Exists ? TableFile.CellOf(part.Value.GetRawText()) : "");
+        if (_cells.Count > MostKeys)
+        {
+            throw new InputException(path, "more different keys", Invariant($"at most {MostKeys}"));
+        }
+    }
+
+    private static string YamlOf(JsonPart part) =>
+        part.IsList ? ImportText.List(part.Items.Select(YamlOf))
+        : part.IsObject
+            ? $"{{ {string.Join(", ", part.Members.Select(m => $"{TableImport.ToYaml(m.Key)}: {YamlOf(m.Value)}"))} }}"
+            : TableImport.ToYaml(JsonValue.Create(part.Value));
+}

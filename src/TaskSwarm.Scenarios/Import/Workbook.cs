@@ -1,0 +1,167 @@
+using System.IO.Compression;
+using System.Text;
+using System.Xml;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Reads Excel workbooks (ECMA-376) as a stream of the cells that have values. Readers that fill in the cells
+/// between need gigabytes for one that is far away.</summary>
+internal sealed class Workbook(string path, ZipArchive zip)
+{
+    /// <summary>Bytes of a part, unpacked: 200,000 orders with twenty columns.</summary>
+    private const int MostBytes = 256 << 20;
+
+    /// <summary>Characters of all texts.</summary>
+    private const int MostText = 64 << 20;
+
+    private readonly StringBuilder _text = new();
+    private readonly char[] _chunk = new char[4096];
+    private long _textRead;
+
+    public string File => path;
+
+    /// <summary>The texts that cells refer to by number.</summary>
+    public List<string> Texts { get; } = [];
+
+    /// <summary>The number formats that cells refer to by number.</summary>
+    public List<CellFormat> Formats { get; } = [];
+
+    /// <summary>The rows of the sheet that is wanted, or else of the one whose first rows fit best.</summary>
+    /// <exception cref="InputException">The file is damaged or too large, or lacks the sheet.</exception>
+    public static RawRow[] Read(
+        string path, byte[] bytes, ICollection<string> notes, string? wanted, Func<RawRow[], int> fit)
+    {
+        try
+        {
+            using var zip = new ZipArchive(new MemoryStream(bytes));
+            return new Workbook(path, zip).Read(wanted, fit, note => notes.Add($"{Path.GetFileName(path)}: {note}"));
+        }
+        catch (Exception e) when (
+            e is IOException or InvalidDataException or NotSupportedException or XmlException or FormatException
+            or OverflowException or ArgumentException)
+        {
+            throw new InputException(
+                path, "no Excel workbook", "a workbook that Excel or LibreOffice has saved as .xlsx");
+        }
+    }
+
+    /// <summary>The reader of a part at each of its elements; none if there is no such part.</summary>
+    public IEnumerable<XmlReader> Elements(string? part)
+    {
+        if (zip.Entries.FirstOrDefault(e => e.FullName.Replace('\\', '/').Equals(
+            part, StringComparison.OrdinalIgnoreCase)) is not { } entry)
+        {
+            yield break;
+        }
+
+        // No more is unpacked than an entry declares.
+        using Stream content = (ulong)entry.Length <= MostBytes ? entry.Open() : throw new InputException(
+            path, Invariant($"a workbook that unpacks to {entry.Length >> 20} MB"),
+            Invariant($"at most {MostBytes >> 20} MB"), "save the sheet as CSV");
+        using var xml = XmlReader.Create(content);
+        while (xml.Read())
+        {
+            if (xml.NodeType == XmlNodeType.Element)
+            {
+                yield return xml;
+            }
+        }
+    }
+
+    /// <summary>The value in a cell or a shared text, without phonetic aids; null for a formula without one.</summary>
+    public string? ValueIn(XmlReader xml)
+    {
+        (int depth, bool isValue, bool isPhonetic, bool isFormula) = (xml.Depth, false, false, false);
+        _text.Clear();
+        for (bool isOpen = !xml.IsEmptyElement; isOpen && xml.Read() && xml.Depth > depth;)
+        {
+            if (!xml.HasValue)
+            {
+                isPhonetic |= xml.LocalName == "rPh";
+                isFormula |= xml.LocalName == "f";
+                isValue = xml is { NodeType: XmlNodeType.Element, IsEmptyElement: false, LocalName: "v" or "t" };
+                continue;
+            }
+
+            while (isValue && !isPhonetic && xml.ReadValueChunk(_chunk, 0, _chunk.Length) is > 0 and var length)
+            {
+                _text.Append(_chunk, 0, length);
+                if ((_textRead += length) > MostText)
+                {
+                    throw new InputException(path, "more text", Invariant($"at most {MostText} characters"));
+                }
+            }
+        }
+
+        return isFormula && _text.Length == 0 ? null : XmlConvert.DecodeName(_text.ToString()).Trim();
+    }
+
+    private RawRow[] Read(string? wanted, Func<RawRow[], int> fit, Action<string> note)
+    {
+        static string Names(IEnumerable<Sheet> some) => string.Join(", ", some.Select(s => InstanceText.Quoted(s.Name)));
+        List<Sheet> sheets = Open();
+        if (wanted is not null)
+        {
+            Sheet named = sheets.Find(s => s.Name.Trim().Equals(wanted.Trim(), StringComparison.OrdinalIgnoreCase))
+                ?? sheets.ElementAtOrDefault(int.TryParse(wanted, out int number) ? number - 1 : -1)
+                ?? throw new InputException(path, $"no sheet {InstanceText.Quoted(wanted)}", $"one of {Names(sheets)}");
+            return new Worksheet(this).Read(named.Part, note);
+        }
+
+        (Sheet Sheet, int Fit)[] ranked =
+        [
+            .. sheets.Select(s => (Sheet: s, Fit: sheets is [_] ? 1 : fit(new Worksheet(this).Head(s.Part))))
+                .OrderBy(s => s.Fit <= 0).ThenBy(s => s.Sheet.IsHidden).ThenByDescending(s => s.Fit),
+        ];
+        (Sheet best, int most) = ranked is [var first, ..] ? first : throw new InvalidDataException();
+        Sheet[] others = [.. ranked.Skip(1).Where(s => s.Fit >= Math.Min(most, 1)).Select(s => s.Sheet)];
+        if (sheets.Count > 1)
+        {
+            note($"read the {(best.IsHidden ? "hidden " : "")}sheet {Names([best])}" + (others is [var next, ..]
+                ? $" and left out {Names(others)}; --sheet {Names([next])} reads that one"
+                : ""));
+        }
+
+        return new Worksheet(this).Read(best.Part, note);
+    }
+
+    /// <summary>Reads what the sheets share, and lists them.</summary>
+    private List<Sheet> Open()
+    {
+        string main = LinksOf("").Find(link => link.Type == "officeDocument").Part ?? "xl/workbook.xml";
+        List<(string? Id, string? Type, string? Part)> links = LinksOf(main);
+        string PartOf(string type) => links.Find(link => link.Type == type).Part ?? $"xl/{type}.xml";
+        (List<Sheet> sheets, bool isFrom1904) = ([], false);
+        foreach (XmlReader xml in Elements(main))
+        {
+            isFrom1904 |= xml["date1904"] is "1" or "true";
+            if (xml.LocalName == "sheet")
+            {
+                string? id = xml["id", "http://schemas.openxmlformats.org/officeDocument/2006/relationships"]
+                    ?? xml["r:id"];
+                sheets.Add(new Sheet(
+                    xml["name"] ?? "", links.Find(link => link.Id == id).Part, xml["state"] is not (null or "visible")));
+            }
+        }
+
+        foreach (XmlReader xml in Elements(PartOf("sharedStrings")).Where(xml => xml.LocalName == "si"))
+        {
+            Texts.Add(ValueIn(xml) ?? "");
+            TableFile.CheckSize(path, 0, Texts.Count);
+        }
+
+        Formats.AddRange(CellFormat.AllIn(Elements(PartOf("styles")), isFrom1904));
+        return sheets;
+    }
+
+    private List<(string? Id, string? Type, string? Part)> LinksOf(string part)
+    {
+        string folder = part[..(part.LastIndexOf('/') + 1)];
+        return [.. Elements($"{folder}_rels/{part[folder.Length..]}.rels").Select(xml => (
+            xml["Id"], Path.GetFileName(xml["Type"]),
+            xml["Target"] is ['/', .. var absolute] ? absolute : folder + xml["Target"]))];
+    }
+
+    private sealed record Sheet(string Name, string? Part, bool IsHidden);
+}

@@ -1,0 +1,162 @@
+using System.Globalization;
+using System.Xml;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Reads the rows of one sheet of a workbook, without the rows and columns that are empty.</summary>
+internal sealed class Worksheet(Workbook book)
+{
+    /// <summary>Rows that are read to choose a sheet. Merged cells are listed behind the last.</summary>
+    private const int HeadRows = 2000;
+
+    /// <summary>Stands for the result of a formula that was never calculated, so that it passes for no empty cell.
+    /// </summary>
+    private const string NoValue = "=formula without a value";
+
+    private static readonly CellFormat General = new("General", false);
+
+    private readonly List<(int Line, List<(int Column, string Text)> Cells)> _rows = [];
+    private readonly List<((int Line, int Column) From, (int Line, int Column) To)> _merged = [];
+    private readonly HashSet<int> _hidden = [];
+    private readonly HashSet<int> _columns = [];
+
+    public RawRow[] Head(string? part) => Rows(book.Elements(part).TakeWhile(_ => _rows.Count <= HeadRows));
+
+    public RawRow[] Read(string? part, Action<string> note)
+    {
+        RawRow[] rows = Rows(book.Elements(part));
+        Note(row => _hidden.Contains(row.Line), "hidden rows are read too", "delete those that do not count");
+        Note(row => row.Cells.Contains(NoValue), "formulas have no values", "save it in Excel or LibreOffice");
+        return rows;
+
+        void Note(Predicate<RawRow> applies, string fact, string remedy)
+        {
+            if (Array.FindAll(rows, applies) is [var first, .. var more])
+            {
+                string others = more is [] ? "" : Invariant($" and {more.Length} more");
+                note(Invariant($"{fact} (row {first.Line}{others}); {remedy}"));
+            }
+        }
+    }
+
+    /// <summary>Row and column of a name such as <c>B7</c>, both from 1.</summary>
+    private static (int Line, int Column) PlaceOf(string name)
+    {
+        (int letters, int column) = (0, 0);
+        for (; letters < name.Length && char.IsAsciiLetter(name[letters]); letters++)
+        {
+            column = (26 * column) + char.ToUpperInvariant(name[letters]) - 'A' + 1;
+        }
+
+        return (int.TryParse(name.AsSpan(letters), out int line) ? line : 0, column);
+    }
+
+    private RawRow[] Rows(IEnumerable<XmlReader> elements)
+    {
+        (int line, int column, int cells) = (0, 0, 0);
+        foreach (XmlReader xml in elements)
+        {
+            if (xml.LocalName == "c")
+            {
+                column = xml["r"] is { } name ? PlaceOf(name).Column : column + 1;
+                if (TextIn(xml) is { Length: > 0 } text)
+                {
+                    Add(line, column, text);
+                    TableFile.CheckSize(book.File, _rows.Count, Math.Max(++cells, (long)_rows.Count * _columns.Count));
+                }
+            }
+            else if (xml.LocalName == "row")
+            {
+                (line, column) = (xml["r"] is { } number ? XmlConvert.ToInt32(number) : line + 1, 0);
+                _ = xml["hidden"] is "1" or "true" && _hidden.Add(line);
+            }
+            else if (xml.LocalName == "mergeCell" && xml["ref"]?.Split(':') is [var from, var to])
+            {
+                _merged.Add((PlaceOf(from), PlaceOf(to)));
+            }
+        }
+
+        int[] columns = [.. _columns.Order()];
+        RawRow[] rows = [.. _rows.Select(row =>
+        {
+            string[] texts = Array.ConvertAll(columns, _ => "");
+            row.Cells.ForEach(cell => texts[Array.BinarySearch(columns, cell.Column)] = cell.Text);
+            return new RawRow(row.Line, texts);
+        })];
+        return Unmerged(rows, columns);
+    }
+
+    private void Add(int line, int column, string text)
+    {
+        if (_rows is [] || _rows[^1].Line != line)
+        {
+            _rows.Add((line, new(_columns.Count)));
+        }
+
+        _rows[^1].Cells.Add((column, text));
+        _columns.Add(column);
+    }
+
+    private string TextIn(XmlReader cell)
+    {
+        (string? type, string? style) = (cell["t"], cell["s"]);
+        return (type, book.ValueIn(cell)) switch
+        {
+            ("str", null) or (_, "") => "",
+            (_, null) => NoValue,
+            ("s", var index) => book.Texts[XmlConvert.ToInt32(index)],
+            ("b", var truth) => truth is "1" or "true" ? bool.TrueString : bool.FalseString,
+            ("d", [_, _, _, _, '-', .., not 'Z'] date) =>
+                date.Replace("T00:00:00", "", StringComparison.Ordinal).Replace('T', ' ').Split('.')[0],
+            (null or "n", var text) when double.TryParse(
+                text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) =>
+                (book.Formats.ElementAtOrDefault(XmlConvert.ToInt32(style ?? "0")) ?? General).TextOf(number),
+            (_, var text) => text,
+        };
+    }
+
+    /// <summary>Gives the value of a merged cell to each of its rows, and makes one row of a header of two.</summary>
+    private RawRow[] Unmerged(RawRow[] rows, int[] columns)
+    {
+        static bool IsName(string cell) => cell.Length == 0 || (!char.IsDigit(cell[0]) && cell.Any(char.IsLetter));
+        int[] lines = Array.ConvertAll(rows, row => row.Line);
+
+        // The header is the last of the rows of names that come first; a title may stand beside a date.
+        int header = Array.FindIndex(rows, row => !row.Cells.All(IsName) && row.Cells.Count(c => c.Length > 0) > 2) - 1;
+        string?[] groups = new string?[columns.Length];
+        foreach (((int top, int left), (int bottom, int right)) in _merged)
+        {
+            (int row, int column) = (Array.BinarySearch(lines, top), Array.BinarySearch(columns, left));
+            if (row < 0 || column < 0)
+            {
+                continue;
+            }
+
+            for (int below = row + 1; below < rows.Length && lines[below] <= bottom; below++)
+            {
+                rows[below].Cells[column] = rows[row].Cells[column];
+            }
+
+            for (int c = column; row == header - 1 && c < columns.Length && columns[c] <= right; c++)
+            {
+                groups[c] = rows[row].Cells[column];
+            }
+        }
+
+        if (groups.All(group => group is null))
+        {
+            return rows;
+        }
+
+        (string[] above, string[] names) = (rows[header - 1].Cells, rows[header].Cells);
+        string NameOf(string name, int column) => (groups[column] ?? above[column]) switch
+        {
+            var group when name.Length == 0 || name == group => above[column],
+            var group => $"{group} {name}".Trim(),
+        };
+        return above.Count(cell => cell.Length > 0) == 1 && groups[0] is not null
+            ? rows
+            : [new RawRow(lines[header], [.. names.Select(NameOf)]), .. rows[(header + 1)..]];
+    }
+}
