@@ -3,6 +3,7 @@ using System.Numerics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
 
@@ -25,27 +26,40 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     // A time needs a unit: units differ by a factor of 10^10, so a wrong guess would be severe.
     public static Quantity Time { get; } = new("a time", "20ms, 1.5s or 2h", false,
         new("us", 1) { Also = "µs μs" }, new("ms", 1e3) { Also = "msec millisecond milliseconds" },
-        new("s", 1e6) { Also = "sec secs second seconds" }, new("min", 60e6) { Also = "mins minute minutes" },
-        new("m", 60e6), new("h", 3600e6) { Also = "hr hrs hour hours" }, new("d", 86400e6) { Also = "day days" })
+        new("s", 1e6) { Also = "sec secs second seconds", InTables = "sek sekunden" },
+        new("min", 60e6) { Also = "mins minute minutes", InTables = "minuten" }, new("m", 60e6),
+        new("h", 3600e6) { Also = "hr hrs hour hours", InTables = "std stunde stunden" },
+        new("d", 86400e6) { Also = "day days", InTables = "tage" })
     { Min = "0s", Max = "36500d" };
+
+    // No unit is needed: coordinates are lists of lengths, and a unit after each would make them hard to read.
+    public static Quantity Length { get; } = new("a length", "20m, 1.5km or 250mm", true,
+        new("m", 1) { Also = "meter meters metre metres" }, new("mm", 1, 1000), new("cm", 1, 100),
+        new("km", 1000) { Also = "kilometer kilometers kilometre kilometres", InTables = "kms" },
+        new("ft", 3048, 10_000) { Also = "feet" },
+        new("mi", 1_609_344, 1000) { Also = "mile miles", InTables = "meilen" });
 
     private static readonly Quantity[] OfNumbers =
     [
-        // No unit is needed: coordinates are lists of lengths, and a unit after each would make them hard to read.
-        new("a length", "20m, 1.5km or 250mm", true,
-            new("m", 1) { Also = "meter meters metre metres" }, new("mm", 1, 1000), new("cm", 1, 100),
-            new("km", 1000) { Also = "kilometer kilometers kilometre kilometres" },
-            new("ft", 3048, 10_000) { Also = "feet" }, new("mi", 1_609_344, 1000) { Also = "mile miles" }),
+        Length,
         new("a speed", "8m/s or 50km/h", true,
-            new("m/s", 1), new("km/h", 1000, 3600) { Also = "kmh kph km/hr" }, new("mph", 1_609_344, 3_600_000),
-            new("kt", 1852, 3600) { Also = "kn knots" }),
+            new("m/s", 1) { InTables = "mps" }, new("km/h", 1000, 3600) { Also = "kmh kph km/hr", InTables = "kmph" },
+            new("mph", 1_609_344, 3_600_000), new("kt", 1852, 3600) { Also = "kn knots" }),
         new("an acceleration", "3m/s2", true,
             new("m/s2", 1) { Also = "m/s²" }, new("m/s^2", 1)),
         new("a force", "12N or 1.5kN", true,
             new("N", 1), new("kN", 1000)),
         new("a mass", "250g, 1.5kg or 2t", false,
-            new("kg", 1), new("g", 1, 1000), new("t", 1000), new("lb", 45_359_237, 100_000_000) { Also = "lbs" })
+            new("kg", 1) { InTables = "kgs kilo kilos kilogram kilograms kilogramm" },
+            new("g", 1, 1000) { InTables = "gr gram grams gramm" },
+            new("t", 1000) { InTables = "ton tons tonne tonnes tonnen" },
+            new("lb", 45_359_237, 100_000_000) { Also = "lbs", InTables = "pound pounds" },
+            new("oz", 45_359_237, 1_600_000_000) { InTables = "ounces" })
         { Min = "0kg" },
+        new("a volume", "1.5m3 or 200l", false,
+            new("m3", 1) { InTables = "cbm m^3 cubic_meters cubic_metres" }, new("cm3", 1, 1e6) { InTables = "ml ccm" },
+            new("l", 1, 1000) { InTables = "ltr liter liters litre litres dm3" },
+            new("ft3", 28_316_846_592, 1e12) { InTables = "cuft cu_ft cft cubic_feet" }),
         new("an energy", "50Wh, 1.2kWh or 90kJ", false,
             new("J", 1), new("kJ", 1e3), new("MJ", 1e6), new("Wh", 3600), new("kWh", 3.6e6))
         { Min = "0J" },
@@ -69,6 +83,44 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
             new("TB", 1e12), new("KiB", 1 << 10), new("MiB", 1 << 20), new("GiB", 1 << 30))
         { Min = "0B" },
     ];
+
+    /// <summary>The units as tables write them, folded. There, <c>m</c> is a length before it is a time.</summary>
+    private static ILookup<string, (Quantity Quantity, Unit Unit)> Folded => field ??= (
+        from quantity in OfNumbers.Append(Time)
+        from unit in quantity.Units
+        from word in $"{unit.Symbol} {unit.Also} {unit.InTables}".Split(' ').Select(TableColumn.Fold)
+        where word != ""
+        select (word, quantity, unit)).ToLookup(one => one.word, one => (one.quantity, one.unit));
+
+    /// <summary>The quantity that a folded word of a table is a unit of; null if it is no unit.</summary>
+    public static Quantity? Of(string word) => Folded[word].FirstOrDefault().Quantity;
+
+    /// <summary>How many of <paramref name="unit"/> a folded word of a table stands for: 1000 for <c>tonnes</c> in
+    /// <c>kg</c>. Null if it is no unit of the same quantity.</summary>
+    public static double? SizeOf(string word, string unit) =>
+        Folded[TableColumn.Fold(unit)].First() is var (quantity, wanted)
+        && Folded[word].FirstOrDefault(one => ReferenceEquals(one.Quantity, quantity)).Unit is { } found
+            ? found.Size * wanted.Per / (found.Per * wanted.Size)
+            : null;
+
+    /// <summary>The same for the last unit among the words of a title: 60 for <c>Time (mins)</c> in <c>s</c>.</summary>
+    public static double? SizeIn(string title, string unit)
+    {
+        string[] words = TableColumn.Fold(title).Split('_');
+        for (int last = words.Length - 1; last >= 0; last--)
+        {
+            // km/h is neither a length nor a time.
+            string word = last > 0 && Of($"{words[last - 1]}_{words[last]}") is not null
+                ? $"{words[--last]}_{words[last + 1]}"
+                : words[last];
+            if (ReferenceEquals(Of(word), Of(TableColumn.Fold(unit))))
+            {
+                return SizeOf(word, unit);
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Splits a value into its number and its unit; null if it has none.</summary>
     public (string Number, Unit? Unit) Split(string written)
@@ -106,6 +158,9 @@ internal sealed record Unit(string Symbol, double Size, double Per = 1)
 {
     /// <summary>Other ways to write it, with spaces between them.</summary>
     public string Also { get; init; } = "";
+
+    /// <summary>Further ways that only tables use.</summary>
+    public string InTables { get; init; } = "";
 }
 
 /// <summary>Converts numbers to the base unit, exactly or as floating-point numbers.</summary>

@@ -38,15 +38,18 @@ internal static class TableSections
             }
 
             Dictionary<string, string> chosen = ChosenIn(map);
-            TableLayout layout = layouts.FirstOrDefault(l => l.Section == section) ?? Plain(section, rows, chosen);
+            string[] names = [.. rows.Names.Concat(chosen.Keys).Select(TableColumn.Fold)];
+            TableLayout layout = layouts.FirstOrDefault(l => l.Section == section && l.Suits(names))
+                ?? new(section, [.. chosen.Keys.Select(FieldColumn)], ToFields) { KeepsOthers = true };
             string[] keys = [.. layout.Columns.Select(column => column.Key)];
             foreach (string key in chosen.Keys.Except(keys))
             {
                 problems.Add(map.Place, $"{section}.{ColumnsKey}", $"\"{key}\"", $"one of {string.Join(", ", keys)}");
             }
 
+            TableItem[] read = [.. layout.Read(rows, chosen, table.Text, notes)];
             SourceNode[] items =
-                [.. layout.Read(rows, chosen, table.Text, notes).Select(item => ToNode(item.Record, item.Place))];
+                [.. (errors.Count > 0 ? read : layout.Gather(read, errors)).Select(i => ToNode(i.Record, i.Place))];
             errors.ForEach(problems.Add);
             return new ListNode(map.Place, items);
         });
@@ -73,33 +76,30 @@ internal static class TableSections
         (map.Find(ColumnsKey)?.Value as MapNode)?.Entries.Where(entry => entry.Value is ScalarNode)
             .ToDictionary(entry => entry.Key, entry => ((ScalarNode)entry.Value).Text, StringComparer.Ordinal) ?? [];
 
-    /// <summary>A table whose columns are named like the fields, with dotted names for nested maps. A cell in
-    /// brackets or braces is a list or a map.</summary>
-    private static TableLayout Plain(string section, TextTable table, Dictionary<string, string> chosen) => new(
-        section,
-        [
-            .. chosen.Keys.Union(table.Names.ExceptBy(chosen.Values.Select(TableColumn.Fold), TableColumn.Fold)).Select(
-                key => new TableColumn(key, key == "name" ? CellForm.Text : CellForm.Any, TableColumn.Fold(key))),
-        ],
-        values =>
-        {
-            var record = new JsonObject();
-            foreach ((string path, JsonNode? value) in values)
-            {
-                string[] steps = path.Split('.');
-                JsonNode inner = record;
-                foreach (string step in steps[..^1])
-                {
-                    inner = inner[step] as JsonObject ?? (inner[step] = new JsonObject());
-                }
+    /// <summary>A column that is named like its field.</summary>
+    public static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);
 
-                inner[steps[^1]] = value?.ToString() is ['[' or '{', ..] text
-                    ? YamlReader.Read(new SourceText(section, text), new Problems())?.ToJson() ?? text
-                    : value?.DeepClone();
+    /// <summary>The item of a row whose keys are fields, with dotted names for nested maps. A cell in brackets or
+    /// braces is a list or a map.</summary>
+    public static JsonObject ToFields(JsonObject values)
+    {
+        var record = new JsonObject();
+        foreach ((string path, JsonNode? value) in values)
+        {
+            string[] steps = path.Split('.');
+            JsonNode inner = record;
+            foreach (string step in steps[..^1])
+            {
+                inner = inner[step] as JsonObject ?? (inner[step] = new JsonObject());
             }
 
-            return record;
-        });
+            inner[steps[^1]] = value is JsonValue && value.ToString() is ['[' or '{', ..] text
+                ? YamlReader.Read(new SourceText(path, text), new Problems())?.ToJson() ?? text
+                : value?.DeepClone();
+        }
+
+        return record;
+    }
 
     /// <summary>Converts JSON to nodes that all have the same source location.</summary>
     public static SourceNode ToNode(JsonNode? node, SourcePlace place) => node switch

@@ -20,12 +20,23 @@ public sealed record TableLayout(
     /// columns.</summary>
     public IReadOnlyList<string> Unnamed { get; init; } = [];
 
+    /// <summary>Whether it is meant for a table with these columns, folded, and keys of <c>columns</c>. Otherwise the
+    /// next layout of the section is asked, and at last the columns are taken for the fields.</summary>
+    internal Func<IReadOnlyList<string>, bool> Suits { get; init; } = _ => true;
+
+    /// <summary>Whether columns that it does not know are fields, as in <see cref="TableSections.ToFields"/>.</summary>
+    internal bool KeepsOthers { get; init; }
+
+    /// <summary>Makes the list from the items of all rows, if these have no errors, and may add problems.</summary>
+    internal Func<IReadOnlyList<TableItem>, ICollection<Problem>, IEnumerable<TableItem>> Gather { get; init; } =
+        (items, _) => items;
+
     /// <summary>The items that a table describes, each with the location of its row.</summary>
     /// <param name="table">The table.</param>
     /// <param name="chosen">Column names by key that the scenario sets instead of the known ones.</param>
     /// <param name="file">The file's name, for the note.</param>
     /// <param name="notes">Receives a note on unknown columns, after the last item.</param>
-    internal IEnumerable<(SourcePlace Place, JsonObject Record)> Read(
+    internal IEnumerable<TableItem> Read(
         TextTable table, IReadOnlyDictionary<string, string> chosen, string file, ICollection<string> notes)
     {
         (int Place, TableColumn Column, string Unit)[] found = [.. Find(table, chosen)];
@@ -49,7 +60,7 @@ public sealed record TableLayout(
                 }
             }
 
-            yield return (table.PlaceOf(row.Line), ToRecord(values));
+            yield return new(table.PlaceOf(row.Line), ToRecord(values));
         }
 
         string[] unused = [.. table.Names.Where((_, place) => !Array.Exists(found, known => known.Place == place))];
@@ -82,8 +93,16 @@ public sealed record TableLayout(
                 table.RefuseWithout(own ?? names[0]);
             }
         }
+
+        foreach (int place in free.Select(other => other.Place).Where(_ => KeepsOthers))
+        {
+            yield return (place, TableSections.FieldColumn(table.Names[place]), "");
+        }
     }
 }
+
+/// <summary>An item of a list, and the row that it comes from.</summary>
+internal readonly record struct TableItem(SourcePlace Place, JsonObject Record);
 
 /// <summary>A column that a kind knows.</summary>
 /// <param name="Key">What it is called for <c>columns</c> in a scenario.</param>
@@ -106,7 +125,7 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
 
     /// <summary>A name in lower case without accents, with <c>_</c> for everything else.</summary>
     public static string Fold(string name) => Others().Replace(
-        string.Concat(name.Normalize(NormalizationForm.FormD).Where(
+        string.Concat(name.Normalize(NormalizationForm.FormKD).Where(
             c => CharUnicodeInfo.GetUnicodeCategory(c) != UnicodeCategory.NonSpacingMark)).ToLowerInvariant(),
         "_").Trim('_');
 
