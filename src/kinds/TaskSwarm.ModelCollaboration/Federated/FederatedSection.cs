@@ -186,7 +186,7 @@ internal sealed record SparsificationSection(
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class AggregationAttribute(string description) : FieldAttribute(description)
 {
-    protected override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
+    protected internal override Shape? ShapeOf(Type type) => type != typeof(IAggregationRule) ? null : Shape.Form(
         scalar: Shape.Choice<IAggregationRule>(("average", new WeightedAverage()), ("median", new CoordinateMedian())),
         map: Shape.Of<RobustAggregation>().Select(declared => declared.Rule));
 }
