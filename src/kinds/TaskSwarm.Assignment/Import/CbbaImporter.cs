@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 
 namespace TaskSwarm.Assignments.Import;
 
@@ -21,16 +20,15 @@ internal sealed class CbbaImporter : IScenarioImporter
     public ImportResult Import(string text, string file)
     {
         var json = new JsonInstance(file);
-        if (json.Root(text) is not { } root)
+        if (json.OpenObject(text) is not { } root)
         {
             return new ImportResult(null, json.Problems);
         }
 
-        bool hasWindows =
-            root.TryGetProperty("time_windows", out JsonElement flag) && flag.ValueKind == JsonValueKind.True;
-        int most = (int)json.Number(root, "max_tasks_per_agent", 1, 100_000);
-        Entry[] agents = [.. json.List(root, "agents", 1000).Select(a => Agent(json, a))];
-        Entry[] tasks = [.. json.List(root, "tasks", 10_000).Select(t => Task(json, t))];
+        bool hasWindows = root["time_windows"].Truth == true;
+        int most = (int)root["max_tasks_per_agent"].Number(1, 100_000);
+        Entry[] agents = [.. root["agents"].List(1000).Select(Agent)];
+        Entry[] tasks = [.. root["tasks"].List(10_000).Select(Task)];
         if (json.Problems.Count == 0 && (agents.Length == 0 || tasks.Length == 0))
         {
             json.Add("agents", "no agent or no task", "at least one of each");
@@ -41,16 +39,16 @@ internal sealed class CbbaImporter : IScenarioImporter
             : new ImportResult(Write(agents, tasks, most, hasWindows, file), []);
     }
 
-    private static Entry Agent(JsonInstance json, JsonElement a) => new(
-        json.Number(a, "agent_type", 0, 63), json.Number(a, "x", -Far, Far), json.Number(a, "y", -Far, Far),
-        json.Number(a, "nom_velocity", 0.001, 100_000), 0, 0, 0, 0);
+    private static Entry Agent(JsonPart a) => new(
+        a["agent_type"].Number(0, 63), a["x"].Number(-Far, Far), a["y"].Number(-Far, Far),
+        a["nom_velocity"].Number(0.001, 100_000), 0, 0, 0, 0);
 
-    private static Entry Task(JsonInstance json, JsonElement t) => new(
-        json.Number(t, "task_type", 0, 63), json.Number(t, "x", -Far, Far), json.Number(t, "y", -Far, Far), 0,
-        json.Number(t, "task_value", 0, 1e9), json.Number(t, "discount", 0, 1000),
-        json.Number(t, "start_time", 0, Far), json.Number(t, "end_time", 0, Far))
+    private static Entry Task(JsonPart t) => new(
+        t["task_type"].Number(0, 63), t["x"].Number(-Far, Far), t["y"].Number(-Far, Far), 0,
+        t["task_value"].Number(0, 1e9), t["discount"].Number(0, 1000),
+        t["start_time"].Number(0, Far), t["end_time"].Number(0, Far))
     {
-        Length = json.Number(t, "duration", 0, Far),
+        Length = t["duration"].Number(0, Far),
     };
 
     private string Write(Entry[] agents, Entry[] tasks, int most, bool hasWindows, string file)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 
 namespace TaskSwarm.Assignments.Import;
 
@@ -25,40 +24,34 @@ internal sealed class MrtaImporter : IScenarioImporter
     public ImportResult Import(string text, string file)
     {
         var json = new JsonInstance(file);
-        if (json.Root(text) is not { } root)
+        if (json.OpenObject(text) is not { } root)
         {
             return new ImportResult(null, json.Problems);
         }
 
-        IReadOnlyList<JsonElement> needs = json.List(root, "R", MaxNodes);
-        IReadOnlyList<JsonElement> robots = json.List(root, "Q", MaxRobots);
-        if (needs.Count < 3 || robots.Count == 0)
+        JsonPart[] needs = root["R"].List(MaxNodes);
+        JsonPart[] robots = root["Q"].List(MaxRobots);
+        if (needs.Length < 3 || robots.Length == 0)
         {
             json.Add("R", "fewer than three nodes, or no robot", "a start, at least one task, an end, and robots");
             return new ImportResult(null, json.Problems);
         }
 
-        int skills = robots[0].ValueKind == JsonValueKind.Array ? Math.Min(64, robots[0].GetArrayLength()) : 0;
+        const double Far = InstanceLimits.MaxNumber;
+        int skills = Math.Min(64, robots[0].Items.Count());
         var instance = new Instance(
-            [.. robots.Select(r => json.Numbers(r, "Q", skills, 0, 1))],
-            [.. needs.Select(r => json.Numbers(r, "R", skills, 0, 1))],
-            [.. json.List(root, "T_e", MaxNodes).Select(v => json.Value(v, "T_e", 0, InstanceLimits.MaxNumber))],
-            [
-                .. json.List(root, "task_locations", MaxNodes).Select(v => json.Numbers(
-                    v, "task_locations", 2, -InstanceLimits.MaxNumber, InstanceLimits.MaxNumber)),
-            ],
-            [
-                .. OptionalList(json, root, "precedence_constraints", 100_000).Select(v => json.Numbers(
-                    v, "precedence_constraints", 2, 1, needs.Count - 2)),
-            ]);
-        if (instance.Lengths.Length != needs.Count || instance.Places.Length != needs.Count)
+            [.. robots.Select(r => r.Numbers(skills, 0, 1))], [.. needs.Select(r => r.Numbers(skills, 0, 1))],
+            [.. root["T_e"].List(MaxNodes).Select(v => v.Number(0, Far))],
+            [.. root["task_locations"].List(MaxNodes).Select(v => v.Numbers(2, -Far, Far))],
+            [.. root["precedence_constraints"].OptionalList(100_000).Select(v => v.Numbers(2, 1, needs.Length - 2))]);
+        if (instance.Lengths.Length != needs.Length || instance.Places.Length != needs.Length)
         {
             json.Add("T_e", "lists of different lengths", "R, T_e and task_locations of the same length");
         }
 
         if (json.Problems.Count == 0)
         {
-            CheckTravelTimes(json, OptionalList(json, root, "T_t", MaxNodes), instance.Places);
+            CheckTravelTimes(json, root["T_t"].OptionalList(MaxNodes), instance.Places);
         }
 
         return json.Problems.Count > 0
@@ -66,17 +59,13 @@ internal sealed class MrtaImporter : IScenarioImporter
             : new ImportResult(Write(instance, file), []);
     }
 
-    private static IReadOnlyList<JsonElement> OptionalList(
-        JsonInstance json, JsonElement root, string name, int most) =>
-        JsonInstance.Find(root, name) is null ? [] : json.List(root, name, most);
-
     /// <summary>The published instances repeat the distances of their places as a table; another table is refused.
     /// </summary>
-    private static void CheckTravelTimes(JsonInstance json, IReadOnlyList<JsonElement> rows, double[][] places)
+    private static void CheckTravelTimes(JsonInstance json, JsonPart[] rows, double[][] places)
     {
-        for (int from = 0; from < Math.Min(rows.Count, places.Length) && json.Problems.Count == 0; from++)
+        for (int from = 0; from < Math.Min(rows.Length, places.Length) && json.Problems.Count == 0; from++)
         {
-            double[] times = json.Numbers(rows[from], Invariant($"T_t[{from}]"), places.Length, 0, double.MaxValue);
+            double[] times = rows[from].Numbers(places.Length, 0, double.MaxValue);
             for (int to = 0; to < times.Length && json.Problems.Count == 0; to++)
             {
                 double distance = double.Hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]);

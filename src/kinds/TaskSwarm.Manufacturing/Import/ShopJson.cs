@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Manufacturing.Import;
 
 /// <summary>
@@ -11,7 +9,7 @@ namespace TaskSwarm.Manufacturing.Import;
 /// <item>JobShopLib: <c>duration_matrix</c> and <c>machines_matrix</c>, also as an object of named instances.</item>
 /// </list>
 /// </summary>
-internal sealed class ShopJson(JsonInstance json)
+internal static class ShopJson
 {
     private const int MostItems = 1_000_000;
     private const string Durations = "duration_matrix";
@@ -22,28 +20,22 @@ internal sealed class ShopJson(JsonInstance json)
         string text, string file, string? wanted, Func<ShopInstance, ImportResult> convert)
     {
         var json = new JsonInstance(file);
-        if (json.Root(text) is not { } root)
+        if (json.OpenObject(text) is not { } root)
         {
             return new ImportResult(null, json.Problems);
         }
 
-        JsonProperty[] named = [.. root.EnumerateObject().Where(p => IsList(p.Value, Durations))];
+        (string Name, JsonPart Value)[] named = [.. root.Members.Where(p => p.Value[Durations].IsList)];
         ListedInstance[] listed = named.Length == 0
             ? [new(null, "the only instance")]
-            : [.. named.Select(p => new ListedInstance(
-                p.Name, Invariant($"{p.Value.GetProperty(Durations).GetArrayLength()} jobs")))];
+            : [.. named.Select(p => new ListedInstance(p.Name, Invariant($"{p.Value[Durations].Items.Count()} jobs")))];
         if (InstanceChoice.Of(file, listed, wanted, out ImportResult? refusal) is not { } choice)
         {
             return refusal!;
         }
 
-        var reader = new ShopJson(json);
-        List<List<ShopOperation>> jobs = named.Length == 0
-            ? reader.Jobs(root)
-            : reader.OfMatrices(named[choice.Index].Value, named[choice.Index].Name + ".");
-        int? stated = root.TryGetProperty("machines", out JsonElement count) && count.ValueKind == JsonValueKind.Number
-            ? reader.Whole(count, "machines", 1, ShopInstance.MostMachines)
-            : null;
+        List<List<ShopOperation>> jobs = named.Length == 0 ? Jobs(root) : OfMatrices(named[choice.Index].Value);
+        int? stated = root["machines"].Optional is null ? null : root["machines"].Whole(1, ShopInstance.MostMachines);
         if (json.Problems.Count == 0 && (jobs.Count == 0 || jobs.Exists(job => job.Count == 0)))
         {
             json.Add("jobs", "no job, or one without operations", "jobs with at least one operation each");
@@ -58,60 +50,44 @@ internal sealed class ShopJson(JsonInstance json)
         return convert(new ShopInstance(choice, stated ?? used.Max() + (used.Contains(0) ? 1 : 0), jobs));
     }
 
-    private static bool IsList(JsonElement of, string name) =>
-        JsonInstance.Find(of, name)?.ValueKind == JsonValueKind.Array;
+    private static List<List<ShopOperation>> Jobs(JsonPart root) =>
+        root["jobs"].IsList ? EachStep(root["jobs"], step => Operation(Each(step, on => On(on, "processing")), step))
+        : root["data"].IsList ? OfRows(root["data"])
+        : root["operations"].IsList ? OfPrecedences(root)
+        : root[Durations].IsList ? OfMatrices(root)
+        : Refuse(root, "JSON of another form", $"a list named jobs, data, operations or {Durations}");
 
-    private List<List<ShopOperation>> Jobs(JsonElement root)
-    {
-        if (IsList(root, "jobs"))
-        {
-            return Each(root.GetProperty("jobs"), "jobs", (job, path) => Each(job, path, Alternatives));
-        }
-
-        return IsList(root, "data") ? OfRows(root)
-            : IsList(root, "operations") ? OfPrecedences(root)
-            : IsList(root, Durations) ? OfMatrices(root, "")
-            : Refuse("instance", "JSON of another form", $"a list named jobs, data, operations or {Durations}");
-    }
-
-    private ShopOperation Alternatives(JsonElement list, string path) =>
-        Operation(Each(list, path, (item, at) => Alternative(item, at, "processing")), path);
-
-    private List<List<ShopOperation>> OfRows(JsonElement root) =>
+    private static List<List<ShopOperation>> OfRows(JsonPart rows) =>
     [
-        .. Each(root.GetProperty("data"), "data", (item, path) => (
-                Job: Field(item, path + ".job", MostItems), Step: Field(item, path + ".operation", MostItems),
-                On: Alternative(item, path, "duration")))
-            .GroupBy(row => row.Job).OrderBy(job => job.Key).Select(job => job
-                .GroupBy(row => row.Step, row => row.On).OrderBy(step => step.Key)
-                .Select(step => Operation(step, "data")).ToList()),
+        .. rows.Items.GroupBy(row => row["job"].Whole(0, MostItems)).OrderBy(job => job.Key)
+            .Select(job => ByOperation(job).OrderBy(step => step.Key).Select(step => Operation(step, rows)).ToList()),
     ];
 
-    private List<List<ShopOperation>> OfPrecedences(JsonElement root)
+    private static ILookup<int, (int, double)> ByOperation(IEnumerable<JsonPart> rows) =>
+        rows.ToLookup(row => row["operation"].Whole(0, MostItems), row => On(row, "duration"));
+
+    private static List<List<ShopOperation>> OfPrecedences(JsonPart root)
     {
-        ILookup<int, (int, double)> operations = Each(root.GetProperty("operations"), "operations", (item, path) => (
-                Number: Field(item, path + ".operation", MostItems), On: Alternative(item, path, "duration")))
-            .ToLookup(row => row.Number, row => row.On);
+        ILookup<int, (int, double)> operations = ByOperation(root["operations"].Items);
         var next = new Dictionary<int, int>();
         var later = new HashSet<int>();
-        foreach ((int i, JsonElement item) in json.List(root, "precedences", MostItems).Index())
+        foreach (JsonPart item in root["precedences"].List(MostItems))
         {
-            string path = Invariant($"precedences[{i}]");
-            int before = Field(item, path + ".before", MostItems), after = Field(item, path + ".after", MostItems);
-            if (json.Problems.Count > 0)
+            int before = item["before"].Whole(0, MostItems), after = item["after"].Whole(0, MostItems);
+            if (root.File.Problems.Count > 0)
             {
                 return [];
             }
 
             if (!operations.Contains(before) || !operations.Contains(after))
             {
-                return Refuse(path, Invariant($"{before} and {after}"), "the numbers of two operations");
+                return Refuse(item, Invariant($"{before} and {after}"), "the numbers of two operations");
             }
 
             if (!next.TryAdd(before, after) || !later.Add(after))
             {
                 return Refuse(
-                    path, "a job that branches or joins, as in assembly", "jobs whose operations follow in one line");
+                    item, "a job that branches or joins, as in assembly", "jobs whose operations follow in one line");
             }
         }
 
@@ -121,75 +97,48 @@ internal sealed class ShopJson(JsonInstance json)
             jobs.Add([]);
             for (int at = first; at >= 0; at = next.GetValueOrDefault(at, -1))
             {
-                jobs[^1].Add(Operation(operations[at], "operations"));
+                jobs[^1].Add([.. operations[at]]);
             }
         }
 
         return jobs.Sum(job => job.Count) == operations.Count
             ? jobs
-            : Refuse("precedences", "a cycle", "jobs with a first and a last operation");
+            : Refuse(root["precedences"], "a cycle", "jobs with a first and a last operation");
     }
 
-    private List<List<ShopOperation>> OfMatrices(JsonElement of, string prefix)
+    private static List<List<ShopOperation>> OfMatrices(JsonPart of)
     {
-        List<List<double>> times = Each(of.GetProperty(Durations), prefix + Durations, (job, path) =>
-            Each(job, path, (time, at) => json.Value(time, at, 0, InstanceLimits.MaxNumber)));
-        of.TryGetProperty(Machines, out JsonElement matrix);
-        List<List<List<int>>> machines = Each(matrix, prefix + Machines, (job, path) => Each(job, path, MachinesOf));
+        List<List<double>> times = EachStep(of[Durations], time => time.Number(0, InstanceLimits.MaxNumber));
+        List<List<List<int>>> machines = EachStep(of[Machines], on => on.IsList ? Each(on, Machine) : [Machine(on)]);
         return times.Select(job => job.Count).SequenceEqual(machines.Select(job => job.Count))
             ? [.. machines.Zip(times, (on, takes) => on.Zip(
-                takes, (able, time) => Operation(able.Select(m => (m, time)), prefix + Machines)).ToList())]
-            : Refuse(prefix + Machines, "another shape", $"an entry for each of {Durations}");
+                takes, (able, time) => Operation(able.Select(m => (m, time)), of[Machines])).ToList())]
+            : Refuse(of[Machines], "another shape", $"an entry for each of {Durations}");
     }
 
-    private List<int> MachinesOf(JsonElement entry, string path) => entry.ValueKind == JsonValueKind.Array
-        ? Each(entry, path, (machine, at) => Whole(machine, at, 0, ShopInstance.MostMachines))
-        : [Whole(entry, path, 0, ShopInstance.MostMachines)];
-
-    private ShopOperation Operation(IEnumerable<(int, double)> alternatives, string path)
+    private static ShopOperation Operation(IEnumerable<(int, double)> alternatives, JsonPart at)
     {
         ShopOperation operation = [.. alternatives];
-        if (operation.Count == 0 && json.Problems.Count == 0)
+        if (operation.Count == 0 && at.File.Problems.Count == 0)
         {
-            json.Add(path, "an operation without machines", "at least one machine");
+            at.Refuse("at least one machine", "an operation without machines");
         }
 
         return operation;
     }
 
-    private (int, double) Alternative(JsonElement item, string path, string time) => (
-        Field(item, path + ".machine", ShopInstance.MostMachines),
-        json.Number(item, $"{path}.{time}", 0, InstanceLimits.MaxNumber));
+    private static int Machine(JsonPart number) => number.Whole(0, ShopInstance.MostMachines);
 
-    private List<T> Each<T>(JsonElement list, string path, Func<JsonElement, string, T> read)
+    private static (int, double) On(JsonPart item, string time) =>
+        (Machine(item["machine"]), item[time].Number(0, InstanceLimits.MaxNumber));
+
+    private static List<T> Each<T>(JsonPart list, Func<JsonPart, T> read) => [.. list.List(MostItems).Select(read)];
+
+    private static List<List<T>> EachStep<T>(JsonPart jobs, Func<JsonPart, T> read) => Each(jobs, j => Each(j, read));
+
+    private static List<List<ShopOperation>> Refuse(JsonPart part, string found, string expected)
     {
-        if (list.ValueKind == JsonValueKind.Array)
-        {
-            return [.. list.EnumerateArray().Select((item, i) => read(item, Invariant($"{path}[{i}]")))];
-        }
-
-        json.Add(path, "no list", "a list");
-        return [];
-    }
-
-    private int Field(JsonElement of, string path, int max) => Whole(json.Number(of, path, 0, max), path);
-
-    private int Whole(JsonElement value, string path, int min, int max) =>
-        Whole(json.Value(value, path, min, max), path);
-
-    private int Whole(double number, string path)
-    {
-        if (!double.IsInteger(number))
-        {
-            json.Add(path, ImportText.Number(number), "a whole number");
-        }
-
-        return (int)number;
-    }
-
-    private List<List<ShopOperation>> Refuse(string path, string found, string expected)
-    {
-        json.Add(path, found, expected);
+        part.Refuse(expected, found);
         return [];
     }
 }

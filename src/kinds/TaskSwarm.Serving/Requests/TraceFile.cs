@@ -40,24 +40,14 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         new(row.Line, row.Instant(0).Micros, row.Whole(1, MostTokens), row.Whole(2, MostTokens));
 
     /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
-    private IEnumerable<(int Number, string Text)> Lines()
-    {
-        using TextReader reader = text();
-        for (int number = 1; reader.ReadLine() is { } line; number++)
-        {
-            if (line.AsSpan().TrimStart() is not ([] or ['/', '/', ..]))
-            {
-                yield return (number, line);
-            }
-        }
-    }
+    private IEnumerable<(int Number, string Text)> Lines() =>
+        TextBytes.Lines(text).Where(line => line.Text.AsSpan().TrimStart() is not ['/', '/', ..]);
 
     private TracedRequest OfLine((int Number, string Text) line)
     {
-        var json = new JsonInstance(section.File);
-        TracedRequest request = json.Root(line.Text) is { } root ? OfObject(json, root, "", line.Number) : default;
-        problems.AddRange(json.Problems.Select(
-            p => p with { Place = new SourcePlace(section.File, line.Number, p.Place.Column) }));
+        var json = new JsonInstance(section.File) { FirstLine = line.Number };
+        TracedRequest request = json.OpenObject(line.Text) is { } root ? OfObject(root, line.Number) : default;
+        problems.AddRange(json.Problems);
         return request;
     }
 
@@ -67,20 +57,17 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         using TextReader reader = text();
         var json = new JsonInstance(section.File);
         List<TracedRequest> requests =
-        [
-            .. json.RootList(reader.ReadToEnd(), RequestReader.Most)
-                .Select((item, i) => OfObject(json, item, Invariant($"[{i}]."), i + 1)),
-        ];
+            [.. json.OpenList(reader.ReadToEnd(), RequestReader.Most).Select((item, i) => OfObject(item, i + 1))];
         problems.AddRange(json.Problems);
         return requests;
     }
 
-    private TracedRequest OfObject(JsonInstance json, JsonElement item, string path, int line)
+    private TracedRequest OfObject(JsonPart item, int line)
     {
-        SimTime arrival = InstantOf(json.Number(item, path + "timestamp", 0, 1e19));
-        int prompt = (int)json.Number(item, path + "input_length", 0, MostTokens);
-        int output = (int)json.Number(item, path + "output_length", 0, MostTokens);
-        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(json, item, path, prompt));
+        SimTime arrival = InstantOf(item["timestamp"].Number(0, 1e19));
+        int prompt = (int)item["input_length"].Number(0, MostTokens);
+        int output = (int)item["output_length"].Number(0, MostTokens);
+        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(item, prompt));
     }
 
     /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
@@ -92,23 +79,21 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
             : SimTime.FromSeconds(timestamp / 1000);
     }
 
-    private long[]? BlocksOf(JsonInstance json, JsonElement item, string path, int prompt)
+    private long[]? BlocksOf(JsonPart item, int prompt)
     {
-        if (JsonInstance.Find(item, "hash_ids") is not { } ids)
+        if (item["hash_ids"] is not { Exists: true } ids)
         {
             return null;
         }
 
         int blocks = (prompt + section.Block - 1) / section.Block;
-        if (ids.ValueKind == JsonValueKind.Array && ids.GetArrayLength() == blocks
-            && ids.EnumerateArray().All(id => IdOf(id) is not null))
+        long[] numbers = [.. ids.Items.Select(id => IdOf(id.Value)).OfType<long>()];
+        if (ids.IsList && ids.Value.GetArrayLength() == blocks && numbers.Length == blocks)
         {
-            return [.. ids.EnumerateArray().Select(id => IdOf(id)!.Value)];
+            return numbers;
         }
 
-        json.Add(
-            path + "hash_ids", InstanceText.Quoted(ids.GetRawText()),
-            Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
+        ids.Refuse(Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
         return null;
     }
 

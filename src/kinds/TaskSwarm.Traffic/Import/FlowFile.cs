@@ -1,4 +1,3 @@
-using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Traffic.Import;
@@ -14,45 +13,41 @@ internal sealed class FlowFile
     public FlowFile(string text, string file, RoadnetFile roadnet)
     {
         (_roadnet, Json) = (roadnet, new JsonInstance(file));
-        Flows = [.. Json.RootList(text, MostFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
+        Flows = [.. Json.OpenList(text, MostFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
     }
 
     public JsonInstance Json { get; }
 
     public IReadOnlyList<Flow> Flows { get; }
 
-    private Flow FlowOf(JsonElement flow, string field)
+    private Flow FlowOf(JsonPart flow, string field)
     {
-        JsonElement vehicle = JsonInstance.Find(flow, "vehicle") ?? flow;
-        string Value(string name) => ImportText.Number(Json.Number(vehicle, $"{field}.vehicle.{name}", 0.001, 100));
+        JsonPart vehicle = flow["vehicle"].Or(flow);
+        string Value(string name) => ImportText.Number(vehicle[name].Number(0.001, 100));
         string type = $"length: {Value("length")}m, gap: {Value("minGap")}m, speed: {Value("maxSpeed")}m/s, "
             + $"acceleration: {Value("maxPosAcc")}m/s2, braking: {Value("maxNegAcc")}m/s2, "
             + $"usualAcceleration: {Value("usualPosAcc")}m/s2, usualBraking: {Value("usualNegAcc")}m/s2, "
             + $"headway: {Value("headwayTime")}s";
 
-        double Time(string name, double usual) => JsonInstance.Find(flow, name) is { } time
-            ? Json.Value(time, $"{field}.{name}", -LongestRun, LongestRun)
-            : usual;
+        double Time(string key, double usual) => flow[key].Exists ? flow[key].Number(-LongestRun, LongestRun) : usual;
         (double start, double end) = (Math.Max(0, Time("startTime", 0)), Time("endTime", Flow.Endless));
-        double interval = end != Flow.Endless && end <= start
-            ? LongestRun
-            : Json.Number(flow, field + ".interval", 0.001, LongestRun);
-        return new Flow(field, type, RouteOf(flow, field + ".route"), start, end, interval);
+        double interval = end != Flow.Endless && end <= start ? LongestRun : flow["interval"].Number(0.001, LongestRun);
+        return new Flow(field, type, RouteOf(flow), start, end, interval);
     }
 
-    private List<RoadnetRoad> RouteOf(JsonElement flow, string field)
+    private List<RoadnetRoad> RouteOf(JsonPart flow)
     {
         var route = new List<RoadnetRoad>();
-        foreach ((int i, JsonElement item) in Json.List(flow, field, 10_000).Index())
+        foreach (JsonPart item in flow["route"].List(10_000))
         {
-            RoadnetRoad? road = _roadnet.RoadOf(item.ToString());
+            RoadnetRoad? road = _roadnet.RoadOf(item.Value.ToString());
             if (road is not null && !ReferenceEquals(road, route.LastOrDefault()))
             {
                 route.Add(road);
             }
             else if (road is null && _roadnet.Json.Problems.Count == 0)
             {
-                Json.Add(Invariant($"{field}[{i}]"), $"\"{item}\"", "the id of a road of the network");
+                item.Refuse("the id of a road of the network", $"\"{item.Value}\"");
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Traffic.Import;
@@ -8,6 +7,7 @@ internal sealed class RoadnetFile
 {
     private const int MostItems = 100_000;
     private const int MostLanes = 20;
+    private const double Far = InstanceLimits.MaxNumber;
 
     private readonly OrderedDictionary<string, Intersection> _intersections = [];
     private readonly OrderedDictionary<string, RoadnetRoad> _roads = [];
@@ -15,26 +15,22 @@ internal sealed class RoadnetFile
     public RoadnetFile(string text, string file)
     {
         Json = new JsonInstance(file);
-        if (Json.Root(text) is not { } root)
+        if (Json.OpenObject(text) is not { } root)
         {
             return;
         }
 
-        IReadOnlyList<JsonElement> intersections = Json.List(root, "intersections", MostItems);
-        IReadOnlyList<JsonElement> roads = Json.List(root, "roads", MostItems);
-        for (int i = 0; i < intersections.Count; i++)
+        JsonPart[] intersections = root["intersections"].List(MostItems);
+        JsonPart[] roads = root["roads"].List(MostItems);
+        Array.ForEach(intersections, AddIntersection);
+        for (int i = 0; i < roads.Length && Json.Problems.Count == 0; i++)
         {
-            AddIntersection(intersections[i], Invariant($"intersections[{i}]"));
+            AddRoad(roads[i]);
         }
 
-        for (int i = 0; i < roads.Count && Json.Problems.Count == 0; i++)
+        for (int i = 0; i < intersections.Length && Json.Problems.Count == 0; i++)
         {
-            AddRoad(roads[i], Invariant($"roads[{i}]"));
-        }
-
-        for (int i = 0; i < intersections.Count && Json.Problems.Count == 0; i++)
-        {
-            AddLinks(_intersections.GetAt(i).Value, intersections[i], Invariant($"intersections[{i}]"));
+            AddLinks(_intersections.GetAt(i).Value, intersections[i]);
         }
     }
 
@@ -47,134 +43,99 @@ internal sealed class RoadnetFile
     /// <summary>The road with an id; null if there is none.</summary>
     public RoadnetRoad? RoadOf(string id) => _roads.GetValueOrDefault(id);
 
-    private void AddIntersection(JsonElement item, string field)
+    private void AddIntersection(JsonPart item)
     {
-        string id = Json.Text(item, field + ".id");
-        bool isVirtual = JsonInstance.Find(item, "virtual")?.ValueKind == JsonValueKind.True;
+        string id = item["id"].Word();
+        bool isVirtual = item["virtual"].Truth == true;
         var intersection = new Intersection(
-            id, PlaceOf(JsonInstance.Find(item, "point") ?? item, field + ".point"),
-            isVirtual ? 0 : Json.Number(item, field + ".width", 0, 1000), isVirtual);
+            id, PlaceOf(item["point"].Or(item)), isVirtual ? 0 : item["width"].Number(0, 1000), isVirtual);
         if (!_intersections.TryAdd(id, intersection))
         {
-            Json.Add(field + ".id", $"\"{id}\" once more", "names that differ");
+            item["id"].Refuse("names that differ", $"\"{id}\" once more");
         }
     }
 
-    private Vec3 PlaceOf(JsonElement point, string field)
-    {
-        double Coordinate(string name) =>
-            Json.Number(point, $"{field}.{name}", -InstanceLimits.MaxNumber, InstanceLimits.MaxNumber);
-        return new Vec3(Coordinate("x"), Coordinate("y"), 0);
-    }
+    private static Vec3 PlaceOf(JsonPart at) => new(at["x"].Number(-Far, Far), at["y"].Number(-Far, Far), 0);
 
-    private void AddRoad(JsonElement item, string field)
+    private void AddRoad(JsonPart item)
     {
-        string id = Json.Text(item, field + ".id");
-        if (EndOf(item, field + ".startIntersection") is not { } from
-            || EndOf(item, field + ".endIntersection") is not { } to)
+        string id = item["id"].Word();
+        if (EndOf(item["startIntersection"]) is not { } from || EndOf(item["endIntersection"]) is not { } to)
         {
             return;
         }
 
-        IReadOnlyList<JsonElement> lanes = Json.List(item, field + ".lanes", MostLanes);
-        IReadOnlyList<JsonElement> points = Json.List(item, field + ".points", 1000);
-        if (lanes.Count == 0 || points.Count < 2)
+        JsonPart[] lanes = item["lanes"].List(MostLanes);
+        JsonPart[] points = item["points"].List(1000);
+        if (lanes.Length == 0 || points.Length < 2)
         {
-            Json.Add(field, "no lane or no line", "at least one lane and two points");
+            item.Refuse("at least one lane and two points", "no lane or no line");
             return;
         }
 
         // A piece without length has no direction.
-        Vec3[] bends =
-        [
-            .. points.Skip(1).SkipLast(1).Select((p, i) => PlaceOf(p, Invariant($"{field}.points[{i + 1}]")))
-                .Where(p => p != from.At && p != to.At).Distinct(),
-        ];
-        double limit = Json.Number(lanes[0], field + ".lanes[0].maxSpeed", 0.1, 100);
+        Vec3[] bends = [.. points[1..^1].Select(PlaceOf).Where(p => p != from.At && p != to.At).Distinct()];
+        double limit = lanes[0]["maxSpeed"].Number(0.1, 100);
         var shape = new RoadShape(
-            [.. lanes.Select(_ => LaneUse.Any)], limit, Json.Number(lanes[0], field + ".lanes[0].width", 0.1, 10),
-            bends);
-        bool hasOneLimit = lanes.All(lane =>
-            JsonInstance.Find(lane, "maxSpeed") is not { ValueKind: JsonValueKind.Number } speed
-            || speed.GetDouble() == limit);
+            [.. lanes.Select(_ => LaneUse.Any)], limit, lanes[0]["width"].Number(0.1, 10), bends);
+        bool hasOneLimit = lanes.All(lane => (lane["maxSpeed"].Optional ?? limit) == limit);
         if (!_roads.TryAdd(id, new RoadnetRoad(id, from, to, shape, hasOneLimit)))
         {
-            Json.Add(field + ".id", $"\"{id}\" once more", "names that differ");
+            item["id"].Refuse("names that differ", $"\"{id}\" once more");
         }
     }
 
-    private Intersection? EndOf(JsonElement road, string field)
+    private Intersection? EndOf(JsonPart name)
     {
-        string id = Json.Text(road, field);
+        string id = name.Word();
         if (!_intersections.TryGetValue(id, out Intersection? end) && Json.Problems.Count == 0)
         {
-            Json.Add(field, $"\"{id}\"", "the id of an intersection");
+            name.Refuse("the id of an intersection", $"\"{id}\"");
         }
 
         return end;
     }
 
-    private void AddLinks(Intersection here, JsonElement item, string field)
+    private void AddLinks(Intersection here, JsonPart item)
     {
         // CityFlow reads no links of a virtual intersection, so nothing in them is an error.
-        JsonInstance json = here.IsVirtual ? new JsonInstance("") : Json;
-        RoadLink?[] links =
-        [
-            .. json.List(item, field + ".roadLinks", MostItems)
-                .Select((link, i) => LinkOf(here, link, Invariant($"{field}.roadLinks[{i}]"), json)),
-        ];
+        item = here.IsVirtual ? item with { File = new JsonInstance("") } : item;
+        RoadLink?[] links = [.. item["roadLinks"].List(MostItems).Select(link => LinkOf(here, link))];
         here.Links.AddRange(links.OfType<RoadLink>());
         if (here.IsVirtual || here.Links.Count == 0 || Json.Problems.Count > 0)
         {
             return;
         }
 
-        JsonElement light = JsonInstance.Find(item, "trafficLight") ?? item;
-        foreach ((int i, JsonElement phase) in Json.List(light, field + ".trafficLight.lightphases", 100).Index())
-        {
-            string at = Invariant($"{field}.trafficLight.lightphases[{i}]");
-            RoadLink Listed(JsonElement index, int k) =>
-                links[(int)Json.Value(index, Invariant($"{at}.availableRoadLinks[{k}]"), 0, links.Length - 1)]!;
-            here.Phases.Add(new LightPhase(
-                JsonInstance.Find(phase, "time") is { } time ? Math.Max(0, Json.Value(time, at + ".time", -1, 1e8)) : 0,
-                [.. Json.List(phase, at + ".availableRoadLinks", MostItems).Select(Listed)]));
-        }
+        here.Phases.AddRange(item["trafficLight"].Or(item)["lightphases"].List(100).Select(phase => new LightPhase(
+            phase["time"].Exists ? Math.Max(0, phase["time"].Number(-1, 1e8)) : 0,
+            [.. phase["availableRoadLinks"].List(MostItems).Select(i => links[(int)i.Number(0, links.Length - 1)]!)])));
     }
 
-    private RoadLink? LinkOf(Intersection here, JsonElement item, string field, JsonInstance json)
+    private RoadLink? LinkOf(Intersection here, JsonPart item)
     {
-        (string start, string end) = (json.Text(item, field + ".startRoad"), json.Text(item, field + ".endRoad"));
+        (string start, string end) = (item["startRoad"].Word(), item["endRoad"].Word());
         (RoadnetRoad? from, RoadnetRoad? to) = (RoadOf(start), RoadOf(end));
         if (from?.To != here || to?.From != here)
         {
             (string key, string id, string verb) =
                 from?.To != here ? ("startRoad", start, "ends") : ("endRoad", end, "begins");
-            json.Add($"{field}.{key}", $"\"{id}\"", $"the id of a road that {verb} at {here.Id}");
+            item[key].Refuse($"the id of a road that {verb} at {here.Id}", $"\"{id}\"");
             return null;
         }
 
-        IReadOnlyList<JsonElement> paths = json.List(item, field + ".laneLinks", MostItems);
-        int[] lanes =
-        [
-            .. paths.Select((path, i) => (int)json.Number(
-                path, Invariant($"{field}.laneLinks[{i}].startLaneIndex"), 0, from.Shape.Lanes.Count - 1)),
-        ];
-        Turn turn = json.Text(item, field + ".type") switch
+        JsonPart[] paths = item["laneLinks"].List(MostItems);
+        int[] lanes = [.. paths.Select(path => (int)path["startLaneIndex"].Number(0, from.Shape.Lanes.Count - 1))];
+        Turn turn = item["type"].Word() switch
         {
             "turn_left" or "turn_u" => Turn.Left,
             "turn_right" => Turn.Right,
             _ => Turn.Straight,
         };
-        bool needsStopLine = here.Width == 0 && paths.Count > 0;
-        return new RoadLink(from, to, turn, lanes, needsStopLine ? StartOf(paths[0]) : null);
+        JsonPart first = item["laneLinks"][0]["points"][0];
+        bool hasStopLine = here.Width == 0 && first["x"].Optional is not null && first["y"].Optional is not null;
+        return new RoadLink(from, to, turn, lanes, hasStopLine ? PlaceOf(first) : null);
     }
-
-    private static Vec3? StartOf(JsonElement path) =>
-        JsonInstance.Find(path, "points") is { ValueKind: JsonValueKind.Array } points && points.GetArrayLength() > 0
-        && JsonInstance.Find(points[0], "x") is { ValueKind: JsonValueKind.Number } x
-        && JsonInstance.Find(points[0], "y") is { ValueKind: JsonValueKind.Number } y
-            ? new Vec3(x.GetDouble(), y.GetDouble(), 0)
-            : null;
 }
 
 /// <summary>An intersection of CityFlow.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Workflow.Import;
 
 /// <summary>
@@ -19,13 +17,13 @@ internal sealed class WfFormatImporter : IScenarioImporter
     public ImportResult Import(string text, string file)
     {
         var json = new JsonInstance(file);
-        var record = new WfRecord(json);
-        if (json.Root(text) is JsonElement root)
+        var record = new WfRecord();
+        if (json.OpenObject(text) is JsonPart root)
         {
             record.Read(root);
         }
 
-        List<int>[] parents = json.Problems.Count > 0 ? [] : ParentsOf(json, record);
+        List<int>[] parents = json.Problems.Count > 0 ? [] : ParentsOf(record);
         if (json.Problems.Count > 0)
         {
             return new ImportResult(null, json.Problems);
@@ -51,10 +49,10 @@ internal sealed class WfFormatImporter : IScenarioImporter
 
     /// <summary>The parents of each task: those that it names; in a file without any, the tasks that name it as their
     /// child; in one before 1.5 without these either, the writers of its files.</summary>
-    private static List<int>[] ParentsOf(JsonInstance json, WfRecord record)
+    private static List<int>[] ParentsOf(WfRecord record)
     {
         List<WfTask> tasks = record.Tasks;
-        List<int>[] parents = [.. tasks.Select(task => NamedParents(json, record, task))];
+        List<int>[] parents = [.. tasks.Select(task => NamedParents(record, task))];
         if (parents.Any(p => p.Count > 0))
         {
             return parents;
@@ -90,7 +88,7 @@ internal sealed class WfFormatImporter : IScenarioImporter
         return parents;
     }
 
-    private static List<int> NamedParents(JsonInstance json, WfRecord record, WfTask child)
+    private static List<int> NamedParents(WfRecord record, WfTask child)
     {
         var tasks = new List<int>();
         for (int r = 0; r < child.Parents.Length; r++)
@@ -101,9 +99,9 @@ internal sealed class WfFormatImporter : IScenarioImporter
             }
             else
             {
-                json.Add(
-                    Invariant($"{child.Path}.parents[{r}]"), InstanceText.Quoted(child.Parents[r]),
-                    record.HasSpecification ? "the id of a task" : "the name or id of exactly one task");
+                child.Json["parents"][r].Refuse(
+                    record.HasSpecification ? "the id of a task" : "the name or id of exactly one task",
+                    InstanceText.Quoted(child.Parents[r]));
             }
         }
 

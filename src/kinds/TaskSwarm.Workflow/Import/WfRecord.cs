@@ -1,10 +1,8 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Workflow.Import;
 
-/// <summary>A task of a recorded workflow, with its path in the JSON and the files that it reads and writes.</summary>
+/// <summary>A task of a recorded workflow, with its JSON and the files that it reads and writes.</summary>
 internal sealed record WfTask(
-    string Path, string Id, double Seconds, string[] Parents, string[] Children, SortedSet<string> Read,
+    JsonPart Json, string Id, double Seconds, string[] Parents, string[] Children, SortedSet<string> Read,
     SortedSet<string> Written);
 
 /// <summary>
@@ -12,13 +10,11 @@ internal sealed record WfTask(
 /// <c>execution</c>. Before, each item of <c>tasks</c> (until 1.2: <c>jobs</c>) had its run time and its files. The
 /// fields decide how a file is read, not its <c>schemaVersion</c>.
 /// </summary>
-internal sealed class WfRecord(JsonInstance json)
+internal sealed class WfRecord
 {
     private const int MaxFiles = 1_000_000;
     private const int LongestId = 1000;
     private const double MaxBytes = 1e15;
-    private const string Specification = "workflow.specification";
-    private const string Execution = "workflow.execution";
 
     private Dictionary<string, double> _bytes = new(StringComparer.Ordinal);
     private bool _hasSizesWithoutUnit;
@@ -38,82 +34,66 @@ internal sealed class WfRecord(JsonInstance json)
     public double BytesOf(IEnumerable<string> files) => files.Sum(f => _bytes.GetValueOrDefault(f));
 
     /// <summary>Reads a document; its problems go to the <see cref="JsonInstance"/>.</summary>
-    public void Read(JsonElement root)
+    public void Read(JsonPart root)
     {
-        JsonElement workflow = Field(root, "workflow");
-        JsonElement specification = Field(workflow, "specification"), execution = Field(workflow, "execution");
-        HasSpecification = specification.ValueKind == JsonValueKind.Object;
-        string list = HasSpecification ? Specification + ".tasks"
-            : Has(workflow, "jobs") ? "workflow.jobs"
-            : "workflow.tasks";
-        if (HasSpecification && execution.ValueKind == JsonValueKind.Object)
+        JsonPart workflow = root["workflow"], specification = workflow["specification"];
+        HasSpecification = specification.IsObject;
+        JsonPart list = HasSpecification ? specification["tasks"] : workflow["jobs"].Or(workflow["tasks"]);
+        if (HasSpecification && workflow["execution"].IsObject)
         {
-            ReadSpecification(specification, execution);
+            ReadSpecification(specification, workflow["execution"]);
         }
         else if (HasSpecification)
         {
-            json.Add("workflow", "no execution", "a recorded workflow, whose execution has the run times");
+            workflow.Refuse("a recorded workflow, whose execution has the run times", "no execution");
         }
-        else if (Has(workflow, JsonInstance.LastOf(list)))
+        else if (list.Exists)
         {
-            ReadWholeTasks(json.List(workflow, list, GraphText.MaxTasks), list);
+            ReadWholeTasks(list.List(GraphText.MaxTasks));
         }
         else
         {
-            json.Add("workflow", "no tasks", "specification and execution (WfFormat 1.5), or tasks (1.3 and 1.4)");
+            workflow.Refuse("specification and execution (WfFormat 1.5), or tasks (1.3 and 1.4)", "no tasks");
         }
 
-        if (json.Problems.Count == 0 && Tasks.Count == 0)
+        if (root.File.Problems.Count == 0 && Tasks.Count == 0)
         {
-            json.Add(list, "an empty list", "at least one task");
+            list.Refuse("at least one task", "an empty list");
         }
     }
 
-    private void ReadSpecification(JsonElement specification, JsonElement execution)
+    private void ReadSpecification(JsonPart specification, JsonPart execution)
     {
-        Dictionary<string, double> seconds = NumbersById(
-            execution, Execution + ".tasks", "runtimeInSeconds", InstanceLimits.MaxNumber);
-        if (Has(specification, "files"))
+        Dictionary<string, double> seconds =
+            NumbersById(execution["tasks"].List(MaxFiles), "runtimeInSeconds", InstanceLimits.MaxNumber);
+        _bytes = NumbersById(specification["files"].OptionalList(MaxFiles), "sizeInBytes", MaxBytes);
+        foreach (JsonPart task in specification["tasks"].List(GraphText.MaxTasks))
         {
-            _bytes = NumbersById(specification, Specification + ".files", "sizeInBytes", MaxBytes);
-        }
-
-        IReadOnlyList<JsonElement> tasks = json.List(specification, Specification + ".tasks", GraphText.MaxTasks);
-        foreach ((int t, JsonElement task) in tasks.Index())
-        {
-            string path = Invariant($"{Specification}.tasks[{t}]");
-            string? id = Text(task, "id");
-            if (Register(id, t, path + ".id") && !seconds.ContainsKey(id!))
+            string? id = task["id"].Text;
+            if (!seconds.TryGetValue(id ?? "", out double time) & Register(id, task["id"]))
             {
-                json.Add(
-                    path + ".id", InstanceText.Quoted(id!),
-                    $"the id of an item of {Execution}.tasks, which has its run time");
+                task["id"].Refuse(
+                    "the id of an item of workflow.execution.tasks, which has its run time", InstanceText.Quoted(id!));
             }
 
-            Add(
-                task, path, id ?? "", seconds.GetValueOrDefault(id ?? ""), Texts(task, path + ".inputFiles"),
-                Texts(task, path + ".outputFiles"));
+            Add(task, id ?? "", time, Texts(task["inputFiles"]), Texts(task["outputFiles"]));
         }
     }
 
-    private void ReadWholeTasks(IReadOnlyList<JsonElement> tasks, string list)
+    private void ReadWholeTasks(JsonPart[] tasks)
     {
         // Records of Nextflow name a task after its process, so names repeat. WfInstances then appends the id.
-        string?[] names = [.. tasks.Select(task => Text(task, "name"))];
-        string[] ids = [.. tasks.Select((task, t) => Text(task, "id") ?? Invariant($"{t + 1}"))];
+        string?[] names = [.. tasks.Select(task => task["name"].Text)];
+        string[] ids = [.. tasks.Select((task, t) => task["id"].Text ?? Invariant($"{t + 1}"))];
         bool areDistinct = names.Distinct().Count() == names.Length;
-        foreach ((int t, JsonElement task) in tasks.Index())
+        foreach ((int t, JsonPart task) in tasks.Index())
         {
-            string path = Invariant($"{list}[{t}]");
             string? id = areDistinct || names[t] is null ? names[t] : $"{names[t]}_{ids[t]}";
-            Register(id, t, path + ".name");
-            string runtime = Has(task, "runtime") && !Has(task, "runtimeInSeconds") ? "runtime" : "runtimeInSeconds";
-            ILookup<bool, string> files = Items(task, path + ".files")
-                .Select((file, f) => ReadFile(file, Invariant($"{path}.files[{f}]")))
-                .ToLookup(file => file.IsInput, file => file.Name);
-            Add(
-                task, path, id ?? "", json.Number(task, $"{path}.{runtime}", 0, InstanceLimits.MaxNumber), files[true],
-                files[false]);
+            Register(id, task["name"]);
+            ILookup<bool, string> files =
+                task["files"].OptionalList(MaxFiles).Select(ReadFile).ToLookup(file => file.IsInput, file => file.Name);
+            double seconds = task["runtimeInSeconds"].Or(task["runtime"]).Number(0, InstanceLimits.MaxNumber);
+            Add(task, id ?? "", seconds, files[true], files[false]);
         }
 
         foreach (IGrouping<string?, int> alias in new[] { names, ids }.SelectMany(
@@ -131,92 +111,51 @@ internal sealed class WfRecord(JsonInstance json)
         }
     }
 
-    private (string Name, bool IsInput) ReadFile(JsonElement file, string path)
+    private (string Name, bool IsInput) ReadFile(JsonPart file)
     {
-        string name = Text(file, "path") + json.Text(file, path + ".name");
-        string link = json.Text(file, path + ".link");
+        string name = file["path"].Text + file["name"].Word();
+        string link = file["link"].Word();
         bool isInput = link.Equals("input", StringComparison.OrdinalIgnoreCase);
-        if (!isInput && Text(file, "link") is not null && !link.Equals("output", StringComparison.OrdinalIgnoreCase))
+        if (!isInput && file["link"].Text is not null && !link.Equals("output", StringComparison.OrdinalIgnoreCase))
         {
-            json.Add(path + ".link", InstanceText.Quoted(link), "input or output");
+            file["link"].Refuse("input or output", InstanceText.Quoted(link));
         }
 
-        bool lacksUnit = Has(file, "size") && !Has(file, "sizeInBytes");
-        _hasSizesWithoutUnit |= lacksUnit;
-        _bytes.TryAdd(name, json.Number(file, path + (lacksUnit ? ".size" : ".sizeInBytes"), 0, MaxBytes));
+        _hasSizesWithoutUnit |= !file["sizeInBytes"].Exists;
+        _bytes.TryAdd(name, file["sizeInBytes"].Or(file["size"]).Number(0, MaxBytes));
         return (name, isInput);
     }
 
-    private void Add(
-        JsonElement task, string path, string id, double seconds, IEnumerable<string> read,
-        IEnumerable<string> written) => Tasks.Add(new WfTask(
-        path, id, seconds, Texts(task, path + ".parents"), ChildrenOf(task),
-        new SortedSet<string>(read, StringComparer.Ordinal), new SortedSet<string>(written, StringComparer.Ordinal)));
-
     // Children mostly repeat what parents say, so their form is no reason to refuse a file.
-    private static string[] ChildrenOf(JsonElement task) =>
-        Field(task, "children") is { ValueKind: JsonValueKind.Array } list
-            ? [.. list.EnumerateArray().Where(c => c.ValueKind == JsonValueKind.String).Select(c => c.GetString()!)]
-            : [];
+    private void Add(JsonPart task, string id, double seconds, IEnumerable<string> read, IEnumerable<string> written) =>
+        Tasks.Add(new WfTask(
+            task, id, seconds, Texts(task["parents"]), [.. task["children"].Items.Select(c => c.Text).OfType<string>()],
+            new(read, StringComparer.Ordinal), new(written, StringComparer.Ordinal)));
 
-    private bool Register(string? id, int task, string path)
+    /// <summary>Gives an id to the task that is added next.</summary>
+    private bool Register(string? id, JsonPart at)
     {
         if (string.IsNullOrEmpty(id) || id.Length > LongestId)
         {
-            json.Add(
-                path, id is null ? "nothing" : InstanceText.Quoted(id),
-                Invariant($"a text of 1 to {LongestId} characters"));
+            at.Refuse(Invariant($"a text of 1 to {LongestId} characters"), id is null ? null : InstanceText.Quoted(id));
             return false;
         }
 
-        if (!Numbers.TryAdd(id, task))
+        if (!Numbers.TryAdd(id, Tasks.Count))
         {
-            json.Add(path, $"{InstanceText.Quoted(id)} a second time", "an id that no other task has");
+            at.Refuse("an id that no other task has", $"{InstanceText.Quoted(id)} a second time");
             return false;
         }
 
         return true;
     }
 
-    /// <summary>The number for each id in the list named by the last word of <c>list</c>.</summary>
-    private Dictionary<string, double> NumbersById(JsonElement of, string list, string field, double max)
+    private static Dictionary<string, double> NumbersById(JsonPart[] items, string field, double max)
     {
         var numbers = new Dictionary<string, double>(StringComparer.Ordinal);
-        foreach ((int i, JsonElement item) in json.List(of, list, MaxFiles).Index())
-        {
-            string path = Invariant($"{list}[{i}]");
-            if (Text(item, "id") is string id)
-            {
-                numbers[id] = json.Number(item, $"{path}.{field}", 0, max);
-            }
-            else
-            {
-                json.Add($"{path}.id", "nothing", "a text");
-            }
-        }
-
+        Array.ForEach(items, item => numbers[item["id"].Word()] = item[field].Number(0, max));
         return numbers;
     }
 
-    private static JsonElement Field(JsonElement of, string name) => JsonInstance.Find(of, name) ?? default;
-
-    private static bool Has(JsonElement of, string name) => JsonInstance.Find(of, name) is not null;
-
-    private static string? Text(JsonElement of, string name) =>
-        Field(of, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
-
-    private IReadOnlyList<JsonElement> Items(JsonElement of, string path) =>
-        Has(of, JsonInstance.LastOf(path)) ? json.List(of, path, MaxFiles) : [];
-
-    private string[] Texts(JsonElement of, string path)
-    {
-        IReadOnlyList<JsonElement> items = Items(of, path);
-        if (items.Any(i => i.ValueKind != JsonValueKind.String))
-        {
-            json.Add(path, "an item that is no text", "a list of texts");
-            return [];
-        }
-
-        return [.. items.Select(i => i.GetString()!)];
-    }
+    private static string[] Texts(JsonPart list) => Array.ConvertAll(list.OptionalList(MaxFiles), item => item.Word());
 }

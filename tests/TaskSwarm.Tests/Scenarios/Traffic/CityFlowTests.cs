@@ -38,7 +38,7 @@ public sealed class CityFlowTests
     [InlineData("""{ "intersections": [], "roads": 3 }""", "[]", "roads: found no such list")]
     [InlineData("""{ "intersections": [ { "id": "a", "virtual": true, "point": { "x": 0 } } ], "roads": [] }""", "[]",
         "intersections[0].point.y: found nothing")]
-    [InlineData("""{ "intersections": [], "roads": [] }""", "{}", "instance: found JSON that is no such list")]
+    [InlineData("""{ "intersections": [], "roads": [] }""", "{}", "instance: found no such list")]
     [InlineData("""{ "intersections": [], "roads": [] }""", """[ { "vehicle": { "length": -1 } } ]""",
         "[0].vehicle.length: found")]
     public void Problems_name_the_field(string network, string flow, string problem) =>
