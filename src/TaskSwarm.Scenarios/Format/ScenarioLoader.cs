@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
@@ -14,7 +15,7 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>Loads scenario files as simulations. Starts nothing, and throws no exception for an invalid file.</summary>
 /// <param name="kinds">The supported kinds of scenarios.</param>
 /// <param name="strategies">The available strategies.</param>
-public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyCatalog strategies)
+public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyCatalog strategies)
 {
     /// <summary>Whether a kind is supported.</summary>
     public bool Knows(string kind) => kinds.Any(k => k.Name == kind);
@@ -65,10 +66,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
 
     private static string? Read(string path, ICollection<string>? notes, out IReadOnlyList<Problem> problems)
     {
-        byte[]? bytes =
-            InstanceFile.Read(path, "a scenario file", ScenarioLimits.FileBytes, unzips: true, out Problem? error);
+        string? text =
+            InstanceFile.ReadText(path, "a scenario file", notes, ScenarioLimits.FileBytes, out Problem? error);
         problems = error is null ? [] : [error with { Path = "" }];
-        return bytes is null ? null : TextBytes.Decode(bytes, path, notes);
+        return text;
     }
 
     /// <summary>Loads a text.</summary>
@@ -90,6 +91,10 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
         ArgumentNullException.ThrowIfNull(companions);
         var source = new SourceText(file, text);
         ScenarioResult loaded = Load(source, overrides, companions);
+        if (loaded.ProblemCount > 0 && !KeyOfScenario().IsMatch(text) && FileFormat.Of(text) is { } other)
+        {
+            return loaded with { Problems = [other.InsteadOf("a scenario", file)], ProblemCount = 1 };
+        }
 
         // Text copied from a page has no-break spaces for spaces. In a file that is good with them, they are meant.
         return loaded.ProblemCount > 0 && source.WithPlainSpaces() is { } plain
@@ -282,6 +287,9 @@ public sealed class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyC
     private IScenarioKind? FindKind(MapNode map, Problems problems) =>
         IScenarioFields.KindAmong(kinds, SectionFields.Of(typeof(KindName)))
             .TryRead(map, NodePath.Root, problems, _ => true, out _) ? KindOf(map) : null;
+
+    [GeneratedRegex("""\b(taskswarm|kind)"?\s*:""")]
+    private static partial Regex KeyOfScenario();
 
     private static ScenarioResult Failed(Problems problems, string resolved) =>
         new(null, problems.InOrder(), problems.Count, resolved, ResolvedScenario.Hash(resolved));

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml;
 using ExcelNumberFormat;
+using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -17,7 +18,9 @@ internal sealed partial class CellFormat(string code, bool isFrom1904)
 
     private readonly NumberFormat _format = new(code);
     private readonly bool _isPadded = Padded().IsMatch(code);
-    private readonly string _unit = WithUnit().Match(code).Groups[1].Value.Replace("\\", "", StringComparison.Ordinal);
+    private readonly string _unit =
+        WithUnit().Match(code).Groups[1].Value.Replace("\\", "", StringComparison.Ordinal) is var word
+        && Quantity.Of(TableColumn.Fold(word)) is not null ? $" {word}" : "";
 
     /// <summary>The formats of cells among the elements of a workbook's styles.</summary>
     public static IEnumerable<CellFormat> AllIn(IEnumerable<XmlReader> styles, bool isFrom1904)
@@ -53,7 +56,7 @@ internal sealed partial class CellFormat(string code, bool isFrom1904)
         }
 
         return _isPadded && double.IsInteger(number) ? _format.Format(number, CultureInfo.InvariantCulture)
-            : TableFile.CellOf(ImportText.Number(number)) + (_unit.Length > 0 ? $" {_unit}" : "");
+            : TableFile.CellOf(ImportText.Number(number)) + _unit;
     }
 
     /// <summary>A format of the same meaning as one that files have only the number of (ECMA-376, 18.8.30).</summary>

@@ -1,4 +1,5 @@
 using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -13,4 +14,8 @@ internal sealed class InputException(IReadOnlyList<Problem> problems) : Exceptio
     }
 
     public IReadOnlyList<Problem> Problems => problems;
+
+    /// <summary>What is wrong and where, as a noun phrase, for a problem of the field that names the file.</summary>
+    public string Found =>
+        problems[0].Found + (problems[0].Place.Line is > 0 and var line ? Invariant($" in line {line}") : "");
 }

@@ -18,7 +18,7 @@ public static class InstanceFile
     /// <param name="most">Most bytes, uncompressed.</param>
     public static string? ReadText(
         string path, ICollection<string>? notes, out Problem? error, int most = ScenarioLimits.FileBytes) =>
-        ReadContent(path, out error, most) is { } bytes ? TextBytes.Decode(bytes, path, notes) : null;
+        ReadText(path, "an instance file", notes, most, out error);
 
     /// <summary>The bytes of a file, uncompressed, or of the only file of a <c>.zip</c>; null and an error if it is
     /// unreadable or too large.</summary>
@@ -29,7 +29,14 @@ public static class InstanceFile
     public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
         Read(path, "an instance file", most, unzips: false, out error);
 
-    internal static byte[]? Read(string path, string what, int most, bool unzips, out Problem? error)
+    internal static string? ReadText(string path, string what, ICollection<string>? notes, int most, out Problem? error)
+    {
+        byte[]? bytes = Read(path, what, most, unzips: true, out error);
+        error ??= FileFormat.OfBinary(bytes)?.InsteadOf(what, path);
+        return error is null ? TextBytes.Decode(bytes, path, notes) : null;
+    }
+
+    private static byte[]? Read(string path, string what, int most, bool unzips, out Problem? error)
     {
         ArgumentNullException.ThrowIfNull(path);
         string found, expected;
@@ -42,6 +49,7 @@ public static class InstanceFile
             }
 
             (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
+            found += FileFormat.OfFile(path) is { } format ? $", in {format.Name}" : "";
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

@@ -14,51 +14,56 @@ internal sealed class JsonTable(string path)
 
     private readonly OrderedDictionary<string, string> _cells = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a file begins like JSON.</summary>
-    public static bool Begins(byte[] bytes) =>
-        TextBytes.Decode(bytes.AsSpan(0, Math.Min(bytes.Length, 4096))).AsSpan().TrimStart() is ['{' or '[', ..];
-
-    /// <summary>The names of the columns, and a row for each record.</summary>
+    /// <summary>The names of the columns, and a row for each record. Several lists are like sheets.</summary>
     /// <exception cref="InputException">The file is no such table.</exception>
-    public static RawRow[] Read(string path, byte[] bytes, ICollection<string> notes)
+    public static RawRow[] Read(
+        string path, byte[] bytes, ICollection<string> notes, string? wanted, Func<RawRow[], int> fit)
     {
         var table = new JsonTable(path);
-        RawRow[] rows = [.. table.RecordsOf(bytes, notes).Select(table.RowOf)];
-
-        // Where records share a line, their numbers tell more.
-        bool haveLines = rows.DistinctBy(row => row.Line).Count() == rows.Length;
-        return [new(0, [.. table._cells.Keys]), .. rows.Select((row, i) => haveLines ? row : new(i + 1, row.Cells))];
-    }
-
-    /// <summary>The objects of lines, of a list, or of the first list of objects in an object.</summary>
-    private IEnumerable<JsonPart> RecordsOf(byte[] bytes, ICollection<string> notes)
-    {
-        if (CountDocuments(bytes) > 1)
+        if (table.CountDocuments(bytes) > 1)
         {
-            return TextBytes.Lines(() => TextBytes.Reader(bytes))
-                .Select(line => JsonInstance.Read(path, line.Text, Expected, line.Number));
+            if (TextBytes.Guess(bytes) is { } guess)
+            {
+                notes.Add($"{Path.GetFileName(path)}: {guess}");
+            }
+
+            return table.RowsOf(TextBytes.Lines(() => TextBytes.Reader(bytes))
+                .Select(line => JsonInstance.Read(path, line.Text, Expected, line.Number)));
         }
 
         JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes, path, notes), Expected);
-        (string Key, JsonPart Value)[] lists =
-            [.. root.Members.Where(member => member.Value[0].IsObject).OrderBy(member => member.Key != "features")];
-        if (lists is [var read, var other, ..])
+        (string Key, JsonPart Value)[] lists = [.. root.Members.Where(member => member.Value[0].IsObject)];
+        (string key, JsonPart list) = lists is []
+            ? ("", root.Members.Select(m => m.Value).FirstOrDefault(value => value.IsList && !value[0].Exists, root))
+            : lists.MaxBy(l => l.Key == (wanted ?? "features")
+                ? int.MaxValue
+                : fit(new JsonTable(path).RowsOf(l.Value.Items.Take(TextTable.TitleRows))));
+        if (lists.Length > 1 && key != wanted)
         {
-            notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(read.Key)}, "
-                + $"not {InstanceText.Quoted(other.Key)}");
+            notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(key)}; --sheet reads another");
         }
 
-        return (lists is [var first, ..] ? first.Value : root["features"].Or(root)) is { IsList: true } list
-            ? list.Items
-            : [root];
+        return table.RowsOf(list.IsList ? list.Items : [root]);
+    }
+
+    private RawRow[] RowsOf(IEnumerable<JsonPart> records)
+    {
+        RawRow[] rows = [.. records.Select(RowOf)];
+
+        // Where records share a line, their numbers tell more.
+        bool haveLines = rows.DistinctBy(row => row.Line).Count() == rows.Length;
+        return [new(0, [.. _cells.Keys]), .. rows.Select((row, i) => haveLines ? row : new(i + 1, row.Cells))];
     }
 
     /// <summary>Also refuses a file that is too long, before it takes many times its size in memory.</summary>
     private int CountDocuments(byte[] bytes)
     {
-        var reader = new Utf8JsonReader(
-            TextBytes.Narrow(bytes),
-            new() { AllowMultipleValues = true, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
+        var reader = new Utf8JsonReader(TextBytes.Narrow(bytes), new JsonReaderOptions
+        {
+            AllowMultipleValues = true,
+            AllowTrailingCommas = true,
+            CommentHandling = JsonCommentHandling.Skip,
+        });
         (int documents, int items, int depthOfItems) = (0, 0, -1);
         try
         {

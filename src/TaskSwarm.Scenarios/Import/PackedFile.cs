@@ -60,6 +60,22 @@ public static class PackedFile
         return head[..Read(path, content => content.ReadAtLeast(head, length, throwOnEndOfStream: false))];
     }
 
+    /// <summary>The same as <see cref="Head"/>; empty for a pipe, and for a file that cannot be read.</summary>
+    internal static byte[] HeadOrNothing(string path, int length)
+    {
+        try
+        {
+            return (File.ResolveLinkTarget(path, true) ?? new FileInfo(path)) is FileInfo { Exists: true, Length: > 0 }
+                ? Head(path, length)
+                : [];
+        }
+        catch (Exception e) when (
+            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
+        {
+            return [];
+        }
+    }
+
     /// <summary>The uncompressed content of a file; null if it has more than a number of bytes.</summary>
     /// <param name="path">The file.</param>
     /// <param name="most">Most bytes.</param>

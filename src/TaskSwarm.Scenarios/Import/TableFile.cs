@@ -8,7 +8,7 @@ namespace TaskSwarm.Scenarios.Import;
 internal static class TableFile
 {
     /// <summary>Cells of a workbook or of JSON, where empty ones take memory but no room in the file.</summary>
-    public const int MostCells = 10_000_000;
+    private const int MostCells = 10_000_000;
 
     /// <summary>Bytes of a table that are read at most: 200,000 orders with twenty columns.</summary>
     private const int MostBytes = 64 * 1024 * 1024;
@@ -17,13 +17,15 @@ internal static class TableFile
     private const int MostRows = 200_000;
 
     /// <summary>The limit on rows, including titles and the header.</summary>
-    public const int MostRowsRead = MostRows + TextTable.TitleRows;
+    private const int MostRowsRead = MostRows + TextTable.TitleRows;
+
+    private const int LongestLine = 4 << 20;
 
     /// <summary>Reads a table with all its columns; null if errors were reported.</summary>
     /// <param name="path">The file.</param>
     /// <param name="problems">Receives errors.</param>
     /// <param name="notes">Receives what was guessed or left out.</param>
-    /// <param name="sheet">The sheet of a workbook, by its name or its number from 1.</param>
+    /// <param name="sheet">The sheet of a workbook, by its name or its number from 1; or a list in JSON.</param>
     /// <param name="fit">How well a table's columns fit, 0 for not at all. Unless a sheet is named, the first visible
     /// one of those that fit best is read.</param>
     public static TextTable? Open(
@@ -44,25 +46,37 @@ internal static class TableFile
         string path, byte[] bytes, IReadOnlyList<string> unnamed, List<Problem> problems,
         ICollection<string>? notes = null, string? sheet = null, Func<TextTable, int>? fit = null)
     {
+        int FitOf(RawRow[] head) => TextTable.OpenAny(path, () => head, []) is { } table ? fit?.Invoke(table) ?? 1 : -1;
         try
         {
-            if (IsWorkbook(path) || bytes is [(byte)'P', (byte)'K', 3, 4, ..])
+            string start = TextBytes.Decode(bytes.AsSpan(0, Math.Min(bytes.Length, 4096))).TrimStart();
+            FileFormat? format = start is ['<', ..] ? FileFormat.Of(start) : FileFormat.OfBinary(bytes);
+            if (format is not null && format != FileFormat.Excel)
             {
-                RawRow[] rows = Workbook.Read(path, bytes, notes ?? [], sheet, head =>
-                    TextTable.OpenAny(path, () => head, []) is { } table ? fit?.Invoke(table) ?? 1 : -1);
+                throw new InputException([format.InsteadOf("a table as CSV, .xlsx, JSON or GeoJSON", path)]);
+            }
+
+            RawRow[]? rows =
+                format is not null || IsWorkbook(path) ? Workbook.Read(path, bytes, notes ?? [], sheet, FitOf)
+                : start is ['{' or '[', ..] ? JsonTable.Read(path, bytes, notes ?? [], sheet, FitOf)
+                : null;
+            if (rows is not null)
+            {
                 return TextTable.OpenAny(path, () => rows, problems);
             }
 
-            if (JsonTable.Begins(bytes))
+            int lines = 0;
+            foreach (Range line in ((ReadOnlySpan<byte>)bytes).SplitAny("\r\n"u8))
             {
-                RawRow[] rows = JsonTable.Read(path, bytes, notes ?? []);
-                return TextTable.OpenAny(path, () => rows, problems);
+                lines += bytes.AsSpan(line).Length <= LongestLine ? 1 : throw new InputException(
+                    path, "a longer line", Invariant($"lines of at most {LongestLine >> 20} MB"));
             }
 
-            if (bytes.AsSpan().CountAny("\r\n"u8) >= MostRowsRead)
+            if (lines > MostRowsRead)
             {
                 CheckSize(path, CsvText.Rows(() => TextBytes.Reader(bytes), ",")
-                    .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit))).Take(MostRowsRead + 1).Count());
+                    .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit)))
+                    .Take(MostRowsRead + 1).Count());
             }
 
             return TextTable.OpenAny(path, TextBytes.Decode(bytes, path, notes), problems, unnamed);

@@ -49,16 +49,12 @@ internal sealed class Workbook(string path, ZipArchive zip)
     /// <summary>The reader of a part at each of its elements; none if there is no such part.</summary>
     public IEnumerable<XmlReader> Elements(string? part)
     {
-        if (zip.Entries.FirstOrDefault(e => e.FullName.Replace('\\', '/').Equals(
-            part, StringComparison.OrdinalIgnoreCase)) is not { } entry)
+        if (EntryOf(part) is not { } entry)
         {
             yield break;
         }
 
-        // No more is unpacked than an entry declares.
-        using Stream content = (ulong)entry.Length <= MostBytes ? entry.Open() : throw new InputException(
-            path, Invariant($"a workbook that unpacks to {entry.Length >> 20} MB"),
-            Invariant($"at most {MostBytes >> 20} MB"), "save the sheet as CSV");
+        using Stream content = entry.Open();
         using var xml = XmlReader.Create(content);
         while (xml.Read())
         {
@@ -99,14 +95,14 @@ internal sealed class Workbook(string path, ZipArchive zip)
 
     private RawRow[] Read(string? wanted, Func<RawRow[], int> fit, Action<string> note)
     {
-        static string Names(IEnumerable<Sheet> some) => string.Join(", ", some.Select(s => InstanceText.Quoted(s.Name)));
+        static string Names(IEnumerable<Sheet> all) => string.Join(", ", all.Select(s => InstanceText.Quoted(s.Name)));
         List<Sheet> sheets = Open();
         if (wanted is not null)
         {
             Sheet named = sheets.Find(s => s.Name.Trim().Equals(wanted.Trim(), StringComparison.OrdinalIgnoreCase))
                 ?? sheets.ElementAtOrDefault(int.TryParse(wanted, out int number) ? number - 1 : -1)
                 ?? throw new InputException(path, $"no sheet {InstanceText.Quoted(wanted)}", $"one of {Names(sheets)}");
-            return new Worksheet(this).Read(named.Part, note);
+            return Read(named, note);
         }
 
         (Sheet Sheet, int Fit)[] ranked =
@@ -123,7 +119,32 @@ internal sealed class Workbook(string path, ZipArchive zip)
                 : ""));
         }
 
-        return new Worksheet(this).Read(best.Part, note);
+        return Read(best, note);
+    }
+
+    /// <summary>First counts the rows that end in a value, which is much quicker than parsing them.</summary>
+    private RawRow[] Read(Sheet sheet, Action<string> note)
+    {
+        using Stream content = EntryOf(sheet.Part)?.Open() ?? Stream.Null;
+        byte[] chunk = new byte[1 << 20];
+        for (int rows = 0; content.Read(chunk) is > 0 and var length;)
+        {
+            ReadOnlySpan<byte> xml = chunk.AsSpan(0, length);
+            rows += xml.Count("</v></c></row>"u8) - xml.Count("<v></v></c></row>"u8) + xml.Count("</is></c></row>"u8);
+            TableFile.CheckSize(path, rows);
+        }
+
+        return new Worksheet(this).Read(sheet.Part, note);
+    }
+
+    /// <summary>No more is unpacked than an entry declares.</summary>
+    private ZipArchiveEntry? EntryOf(string? part)
+    {
+        ZipArchiveEntry? entry = zip.Entries.FirstOrDefault(
+            e => e.FullName.Replace('\\', '/').Equals(part, StringComparison.OrdinalIgnoreCase));
+        return entry is null or { Length: >= 0 and <= MostBytes } ? entry : throw new InputException(
+            path, Invariant($"a workbook that unpacks to {entry.Length >> 20} MB"),
+            Invariant($"at most {MostBytes >> 20} MB"), "save the sheet as CSV");
     }
 
     /// <summary>Reads what the sheets share, and lists them.</summary>
@@ -141,7 +162,7 @@ internal sealed class Workbook(string path, ZipArchive zip)
                 string? id = xml["id", "http://schemas.openxmlformats.org/officeDocument/2006/relationships"]
                     ?? xml["r:id"];
                 sheets.Add(new Sheet(
-                    xml["name"] ?? "", links.Find(link => link.Id == id).Part, xml["state"] is not (null or "visible")));
+                    xml["name"] ?? "", links.Find(l => l.Id == id).Part, xml["state"] is not (null or "visible")));
             }
         }
 

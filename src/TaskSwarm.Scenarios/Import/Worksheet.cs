@@ -19,6 +19,7 @@ internal sealed class Worksheet(Workbook book)
     private readonly List<(int Line, List<(int Column, string Text)> Cells)> _rows = [];
     private readonly List<((int Line, int Column) From, (int Line, int Column) To)> _merged = [];
     private readonly HashSet<int> _hidden = [];
+    private readonly HashSet<int> _filled = [];
     private readonly HashSet<int> _columns = [];
 
     public RawRow[] Head(string? part) => Rows(book.Elements(part).TakeWhile(_ => _rows.Count <= HeadRows));
@@ -27,6 +28,7 @@ internal sealed class Worksheet(Workbook book)
     {
         RawRow[] rows = Rows(book.Elements(part));
         Note(row => _hidden.Contains(row.Line), "hidden rows are read too", "delete those that do not count");
+        Note(row => _filled.Contains(row.Line), "merged cells count in each of their rows", "split those with sums");
         Note(row => row.Cells.Contains(NoValue), "formulas have no values", "save it in Excel or LibreOffice");
         return rows;
 
@@ -120,10 +122,11 @@ internal sealed class Worksheet(Workbook book)
     private RawRow[] Unmerged(RawRow[] rows, int[] columns)
     {
         static bool IsName(string cell) => cell.Length == 0 || (!char.IsDigit(cell[0]) && cell.Any(char.IsLetter));
+        static bool IsWide(RawRow row) => row.Cells.Count(cell => cell.Length > 0) > 2;
         int[] lines = Array.ConvertAll(rows, row => row.Line);
 
         // The header is the last of the rows of names that come first; a title may stand beside a date.
-        int header = Array.FindIndex(rows, row => !row.Cells.All(IsName) && row.Cells.Count(c => c.Length > 0) > 2) - 1;
+        int header = Array.FindIndex(rows, row => !row.Cells.All(IsName) && IsWide(row)) - 1;
         string?[] groups = new string?[columns.Length];
         foreach (((int top, int left), (int bottom, int right)) in _merged)
         {
@@ -136,6 +139,7 @@ internal sealed class Worksheet(Workbook book)
             for (int below = row + 1; below < rows.Length && lines[below] <= bottom; below++)
             {
                 rows[below].Cells[column] = rows[row].Cells[column];
+                _ = below != header && _filled.Add(lines[below]);
             }
 
             for (int c = column; row == header - 1 && c < columns.Length && columns[c] <= right; c++)
@@ -144,7 +148,8 @@ internal sealed class Worksheet(Workbook book)
             }
         }
 
-        if (groups.All(group => group is null))
+        if (groups.All(group => group is null) || lines[header - 1] + 1 != lines[header]
+            || !rows[header - 1].Cells.All(IsName) || rows.Take(header - 1).Any(IsWide))
         {
             return rows;
         }

@@ -17,8 +17,10 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     private const int MostEntries = 100_000;
     private const int DeepestXml = 200;
+    private const int MostXmlNodes = 2_000_000;
 
     private bool _isDecoded;
+    private JsonPart? _json;
 
     public string Name => name;
 
@@ -35,7 +37,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public IEnumerable<(int Number, string Text)> Lines =>
         TextBytes.Lines(() => TextBytes.Reader(NotingGuess())).Select(line => (line.Number, line.Text.Trim()));
 
-    public JsonPart Json => JsonInstance.Read(name, Text);
+    public JsonPart Json => _json ??= JsonInstance.Read(name, Text);
 
     /// <summary>A finite number with a decimal point; null if the text is none.</summary>
     public static double? NumberIn(ReadOnlySpan<char> text) =>
@@ -77,14 +79,21 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
         {
             DtdProcessing = DtdProcessing.Parse,
             XmlResolver = null,
+            IgnoreWhitespace = true,
             MaxCharactersFromEntities = 1 << 20,
         };
         try
         {
             using (var scout = XmlReader.Create(new StringReader(Text), settings))
             {
-                while (scout.Read())
+                for (int nodes = 0; scout.Read();)
                 {
+                    nodes += scout.NodeType == XmlNodeType.EndElement ? 0 : 1 + scout.AttributeCount;
+                    if (nodes > MostXmlNodes)
+                    {
+                        throw Error(0, "file", "more elements and attributes", Invariant($"at most {MostXmlNodes}"));
+                    }
+
                     if (scout.Depth > DeepestXml)
                     {
                         throw Error(

@@ -108,22 +108,9 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     /// <summary>The start of a regular file with an ending; otherwise empty.</summary>
     private static string HeadOf(string path, string ending)
     {
-        try
-        {
-            if (!Holds(path, ending) || new FileInfo(path) is not { Exists: true, Length: > 0 })
-            {
-                return "";
-            }
-
-            // Without the last line, which may be cut inside a character.
-            byte[] head = PackedFile.Head(path, Glance);
-            return TextBytes.Decode(
-                head.Length == Glance && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);
-        }
-        catch (Exception e) when (
-            e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException)
-        {
-            return "";
-        }
+        // Without the last line, which may be cut inside a character.
+        byte[] head = Holds(path, ending) ? PackedFile.HeadOrNothing(path, Glance) : [];
+        return TextBytes.Decode(
+            head.Length == Glance && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);
     }
 }

@@ -8,8 +8,9 @@ internal static class SvgPath
 {
     private const int StepsOfCurve = 16;
 
-    /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid.</summary>
-    public static Vec3[][]? Strokes(string data)
+    /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid. Stops
+    /// when they have more than a number of points.</summary>
+    public static Vec3[][]? Strokes(string data, int most = int.MaxValue)
     {
         using var path = SKPath.ParseSvgPathData(data);
         if (path is null)
@@ -20,15 +21,21 @@ internal static class SvgPath
         var strokes = new List<List<Vec3>>();
         using SKPath.RawIterator verbs = path.CreateRawIterator();
         var points = new SKPoint[4];
-        while (verbs.Next(points) is var verb && verb != SKPathVerb.Done)
+        while (most >= 0 && verbs.Next(points) is var verb && verb != SKPathVerb.Done)
         {
             Vec3[] p = Array.ConvertAll(points, point => new Vec3(point.X, point.Y, 0));
             if (verb == SKPathVerb.Move)
             {
+                if (strokes is [.., [_]])
+                {
+                    strokes.RemoveAt(strokes.Count - 1);
+                }
+
                 strokes.Add([p[0]]);
                 continue;
             }
 
+            most -= verb is SKPathVerb.Line or SKPathVerb.Close ? 1 : StepsOfCurve;
             double weight = verb == SKPathVerb.Conic ? verbs.ConicWeight() : 1;
             strokes[^1].AddRange(verb switch
             {

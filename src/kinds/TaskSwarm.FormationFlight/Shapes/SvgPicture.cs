@@ -38,15 +38,19 @@ internal sealed partial class SvgPicture
         return picture._strokes;
     }
 
-    private void Draw(XElement element, Affine outer, int depth)
+    private void Count(XElement element, int points, int depth = 0)
     {
-        if (depth > Deepest || ++_points > MostPoints)
+        if (depth > Deepest || (_points += points) > MostPoints)
         {
             throw _file.Error(
                 element, "more than the limit, or an element that uses itself",
                 Invariant($"a picture of at most {MostPoints} points"));
         }
+    }
 
+    private void Draw(XElement element, Affine outer, int depth)
+    {
+        Count(element, 1, depth);
         if (Own(element, "display") == "none" || Own(element, "opacity") == "0")
         {
             return;
@@ -89,10 +93,10 @@ internal sealed partial class SvgPicture
             return;
         }
 
-        foreach (Vec3[] stroke in SvgPath.Strokes(data)
+        foreach (Vec3[] stroke in SvgPath.Strokes(data, MostPoints - _points)
             ?? throw _file.Error(shape, InstanceText.Quoted(data), "path data of SVG"))
         {
-            _points += stroke.Length;
+            Count(shape, stroke.Length);
             _strokes.Add(Array.ConvertAll(stroke, transform.Apply));
         }
     }

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace TaskSwarm.Logistics.Runs;
 
 /// <summary>The section <c>background</c>: what lies below the vehicles when a run is watched.</summary>
@@ -67,64 +65,31 @@ internal sealed record Background(ScenePicture? Picture, IReadOnlyList<IReadOnly
 
     private static List<IReadOnlyList<Vec3>> ReadLines(ScenarioReading scenario, Located<string> path)
     {
-        var lines = new List<IReadOnlyList<Vec3>>();
         if (scenario.Map is not { } map)
         {
             scenario.Problem(path.Problem(
                 "GeoJSON in a scenario without degrees", "places in degrees, or an origin",
                 "origin: { lat: 48.14, lon: 11.58 } says where on the Earth [0m, 0m] is"));
-            return lines;
+            return [];
         }
 
         try
         {
-            using var json = JsonDocument.Parse(
-                scenario.ReadText(path.Value, out Problem? error) ?? throw new InvalidDataException(error!.Found));
-            Collect(json.RootElement, map, lines);
-            return lines.Count > 0 ? lines : throw new InvalidDataException("no line or polygon");
+            string text = scenario.ReadText(path.Value, out Problem? error) ?? throw new InputException([error!]);
+            List<IReadOnlyList<Vec3>> lines =
+            [
+                .. from shape in GeoJson.ShapesOf(JsonInstance.Read(path.Value, text))
+                   where shape.Form != FeatureForm.Point && shape.Positions.Skip(1).Any()
+                   select shape.Positions.Select(position => map.ToPlane(GeoJson.PointOf(position))).ToArray(),
+            ];
+            return lines.Count > 0 ? lines : throw new InputException(path.Value, "no line or polygon", "one");
         }
-        catch (Exception e) when (e is InvalidDataException or JsonException)
+        catch (InputException e)
         {
-            string found = e is JsonException bad ? Invariant($"no JSON in line {bad.LineNumber + 1}") : e.Message;
             scenario.Problem(path.Problem(
-                $"\"{path.Value}\": {found}",
+                $"\"{path.Value}\": {e.Found}",
                 "GeoJSON with lines or polygons in degrees (WGS 84), named from the scenario's folder"));
             return [];
         }
     }
-
-    /// <summary>Lines, and rings of polygons, are the arrays of positions at any depth (RFC 7946).</summary>
-    private static void Collect(JsonElement node, MapProjection map, List<IReadOnlyList<Vec3>> lines)
-    {
-        if (node.ValueKind == JsonValueKind.Object
-            && !(node.TryGetProperty("type", out JsonElement type) && type.ToString() == "MultiPoint"))
-        {
-            foreach (JsonProperty part in node.EnumerateObject()
-                .Where(p => p.Name is "features" or "geometry" or "geometries" or "coordinates"))
-            {
-                Collect(part.Value, map, lines);
-            }
-        }
-        else if (node.ValueKind == JsonValueKind.Array && node.GetArrayLength() > 1 && IsPosition(node[0]))
-        {
-            lines.Add([.. node.EnumerateArray().Select(position => map.ToPlane(PointOf(position)))]);
-        }
-        else if (node.ValueKind == JsonValueKind.Array)
-        {
-            foreach (JsonElement part in node.EnumerateArray())
-            {
-                Collect(part, map, lines);
-            }
-        }
-    }
-
-    private static bool IsPosition(JsonElement node) => node.ValueKind == JsonValueKind.Array
-        && node.GetArrayLength() > 1 && node[0].ValueKind == JsonValueKind.Number
-        && node[1].ValueKind == JsonValueKind.Number;
-
-    private static GeoPoint PointOf(JsonElement position) =>
-        IsPosition(position) && position[0].TryGetDouble(out double east) && position[1].TryGetDouble(out double north)
-        && Math.Abs(east) <= 180 && Math.Abs(north) <= 90
-            ? new GeoPoint(north, east)
-            : throw new InvalidDataException("a position that is no longitude and latitude");
 }

@@ -4,17 +4,17 @@ namespace TaskSwarm.Logistics.Travel;
 /// of places.</summary>
 internal static class CsvMatrices
 {
-    private const int TitleRows = 20;
-
     private static readonly string[] Origins = ["from", "origin", "source", "von", "start"];
     private static readonly string[] Destinations = ["to", "destination", "target", "nach", "ziel"];
     private static readonly string[] Times = ["duration", "time", "dauer", "fahrzeit", "zeit"];
+    private static readonly string[] Instants = ["departure", "arrival", "start", "hour", "day", "abfahrt"];
     private static readonly string[] Lengths = ["distance", "length", "entfernung", "distanz", "strecke"];
 
     /// <exception cref="InvalidDataException">The text is no such table.</exception>
     public static MatrixFile Read(MatrixText text)
     {
-        for (int line = 1; line <= TitleRows; line++)
+        string title = "";
+        for (int line = 1; line <= TextTable.TitleRows; line++)
         {
             byte[] first = [.. text.Through('\n')];
             char separator = "\t;|,".FirstOrDefault(s => Cells(first, s).Length > 1, ',');
@@ -22,16 +22,18 @@ internal static class CsvMatrices
             if (head.Count(cell => cell.Length > 0) > 1)
             {
                 return Find(head, Origins) is >= 0 and var from && Find(head, Destinations) is >= 0 and var to
-                    && from != to && head.Any(cell => SecondsIn(cell) is not null || Has(cell, Times))
+                    && from != to && Find(head, Times, SecondsIn) >= 0
                     ? Pairs(text, separator, head, line)
-                    : Square(text, separator, head, line);
+                    : Square(text, separator, head, line, title);
             }
+
+            title = string.Join(' ', [title, .. head]);
         }
 
         throw new InvalidDataException("no row with several cells");
     }
 
-    private static MatrixFile Square(MatrixText text, char separator, string[] head, int line)
+    private static MatrixFile Square(MatrixText text, char separator, string[] head, int line, string title)
     {
         // A matrix begins with the way from the first place to itself.
         bool hasNames = head[0].Length == 0 || head[0].Any(c => c is not ('0' or '.' or ','));
@@ -42,19 +44,24 @@ internal static class CsvMatrices
             int skipped = hasNames ? NameLength(row, separator) : 0;
             names.AddRange(hasNames ? Cells(row[..skipped], separator).Take(1) : []);
             rows.Add(MatrixText.Numbers(row[skipped..], (byte)separator, line));
+            Mirror(rows, rows.Count - 1);
         }
 
-        float[][] matrix = MatrixText.Square(rows);
-        if (hasNames && !names.SequenceEqual(head.Skip(1)))
+        // Spreadsheets save empty columns behind the last.
+        float[][] matrix = MatrixText.Square(rows.ConvertAll(row =>
+            row.Length > rows.Count && !row.AsSpan(rows.Count).ContainsAnyExcept(MatrixText.Empty)
+                ? row[..rows.Count]
+                : row));
+        if (hasNames && !names.SequenceEqual(head[1..(Array.FindLastIndex(head, cell => cell != "") + 1)]))
         {
             throw new InvalidDataException("other names before the rows than above the columns, or in another order");
         }
 
         bool isLength = MetresIn(head[0]) is not null || Has(head[0], Lengths);
-        return new MatrixFile([isLength ? new("", null, Mirrored(matrix)) : new("", Mirrored(matrix), null)])
+        return new MatrixFile([isLength ? new("", null, matrix) : new("", matrix, null)])
         {
             Names = [.. names],
-            Seconds = SecondsIn(head[0]),
+            Seconds = SecondsIn(head[0]) ?? (SecondsIn(title) is 60 && Has(title, [.. Times, "times"]) ? 60 : null),
             Metres = MetresIn(head[0]),
         };
     }
@@ -63,8 +70,7 @@ internal static class CsvMatrices
     {
         (int from, int to, int profile) =
             (Find(head, Origins), Find(head, Destinations), Find(head, ["profile", "profil"]));
-        int time = Array.FindIndex(head, cell => Has(cell, Times) || SecondsIn(cell) is not null);
-        int length = Array.FindIndex(head, cell => Has(cell, Lengths) || MetresIn(cell) is not null);
+        (int time, int length) = (Find(head, Times, SecondsIn), Find(head, Lengths, MetresIn));
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
         OrderedDictionary<string, List<Pair>> profiles = new(StringComparer.Ordinal);
         int NumberOf(string name) => places.TryAdd(name, places.Count) && places.Count > MatrixText.MostPlaces
@@ -80,6 +86,14 @@ internal static class CsvMatrices
             profiles.TryAdd(Cell(profile), []);
             profiles[Cell(profile)]
                 .Add(new(line, NumberOf(Cell(from)), NumberOf(Cell(to)), Value(time), Value(length)));
+        }
+
+        // The matrix for a few pairs of many places would take gigabytes.
+        long needed = places.Count * (places.Count - 1L) / 2;
+        if (profiles.Values.FirstOrDefault(pairs => 2L * pairs.Count < needed) is { } few)
+        {
+            throw new InvalidDataException(Invariant(
+                $"only {few.Count} of the {needed} pairs of {places.Count} places; write null where no road leads"));
         }
 
         return new MatrixFile([.. profiles.Select(p => new TravelMatrix(
@@ -104,27 +118,30 @@ internal static class CsvMatrices
                     $"a pair of places again in row {pair.Line}; each of \"hours\" needs a file of its own"));
         }
 
-        return Mirrored(matrix);
-    }
-
-    /// <summary>Fills each empty cell with the way back, as tables with one triangle mean it.</summary>
-    private static float[][] Mirrored(float[][] matrix)
-    {
-        for (int from = 0; from < matrix.Length; from++)
+        for (int row = 0; row < count; row++)
         {
-            for (int to = 0; to < matrix.Length; to++)
-            {
-                if (matrix[from][to] == MatrixText.Empty)
-                {
-                    matrix[from][to] = from == to ? 0
-                        : matrix[to][from] != MatrixText.Empty ? matrix[to][from]
-                        : throw new InvalidDataException(Invariant(
-                            $"no value between places {from + 1} and {to + 1}; write null where no road leads"));
-                }
-            }
+            Mirror(matrix, row);
         }
 
         return matrix;
+    }
+
+    /// <summary>Fills the empty cells between a row and those before it with the way back, as tables with one triangle
+    /// mean it.</summary>
+    private static void Mirror(IReadOnlyList<float[]> matrix, int from)
+    {
+        float[] row = matrix[from];
+        for (int to = 0; to <= from && to < row.Length && from < matrix[to].Length; to++)
+        {
+            (float there, float back) = (row[to], matrix[to][from]);
+            if (there == MatrixText.Empty || back == MatrixText.Empty)
+            {
+                row[to] = matrix[to][from] = from == to ? 0
+                    : there != back ? Math.Max(there, back)
+                    : throw new InvalidDataException(Invariant(
+                        $"no value between places {to + 1} and {from + 1}; write null where no road leads"));
+            }
+        }
     }
 
     /// <summary>The next row that has any text; empty at the end.</summary>
@@ -160,18 +177,24 @@ internal static class CsvMatrices
 
     private static int Find(string[] head, string[] words) => Array.FindIndex(head, cell => Has(cell, words));
 
+    /// <summary>The column of a quantity: <c>duration_min</c> before <c>duration</c>, that before <c>time</c>, and
+    /// that before <c>minutes</c>. A time of departure comes last.</summary>
+    private static int Find(string[] head, string[] words, Func<string, double?> unit) => head.Index()
+        .Where(c => Has(c.Item, words) || unit(c.Item) is not null)
+        .OrderBy(c => (Has(c.Item, Instants), !Has(c.Item, words), unit(c.Item) is null, !Has(c.Item, words[0])))
+        .Select(c => c.Index).FirstOrDefault(-1);
+
     private static bool Has(string title, params string[] words) =>
-        TableColumn.Fold(title).Split('_').Any(words.Contains);
+        TableColumn.Fold(Spaced(title)).Split('_').Any(words.Contains);
 
+    private static string Spaced(string title) => string.Concat(
+        title.Select((c, i) => i > 0 && char.IsUpper(c) && char.IsLower(title[i - 1]) ? $" {c}" : $"{c}"));
+
+    /// <summary>No way takes days: the <c>D</c> of <c>O/D</c> is the destination.</summary>
     private static double? SecondsIn(string title) =>
-        Has(title, "min", "minutes", "minuten") ? 60
-        : Has(title, "h", "hours", "stunden") ? 3600
-        : Has(title, "s", "sec", "seconds", "sekunden") ? 1 : null;
+        Quantity.SizeIn(Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
 
-    private static double? MetresIn(string title) =>
-        Has(title, "km", "kilometres", "kilometers", "kilometer") ? 1000
-        : Has(title, "mi", "miles") ? 1609.344
-        : Has(title, "m", "metres", "meters", "meter") ? 1 : null;
+    private static double? MetresIn(string title) => Quantity.SizeIn(Spaced(title), "m");
 
     private readonly record struct Pair(int Line, int From, int To, float Time, float Length);
 }

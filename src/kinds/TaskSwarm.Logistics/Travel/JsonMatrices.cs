@@ -8,6 +8,9 @@ namespace TaskSwarm.Logistics.Travel;
 /// rows.</summary>
 internal sealed partial class JsonMatrices
 {
+    /// <summary>Metres below zero that OSRM may give for two places on the same piece of road.</summary>
+    private const float Slack = 50;
+
     private readonly List<float[][]> _matrices = [];
 
     /// <summary>Reads a whole text.</summary>
@@ -23,7 +26,7 @@ internal sealed partial class JsonMatrices
             {
                 rest.Append(part, 0, opening.Index).Append(Invariant($"{{\"number\":{_matrices.Count}}}"));
                 rest.Append('\n', part.AsSpan(opening.Index).Count('\n'));
-                _matrices.Add(Rows(text, piece, rest));
+                _matrices.Add(Rows(text, piece, rest, opening.Groups[1].Value == "distances" ? Slack : 1));
             }
             else
             {
@@ -78,7 +81,7 @@ internal sealed partial class JsonMatrices
     ];
 
     /// <summary>Reads a matrix, and leaves its line breaks to the rest, for the lines in errors.</summary>
-    private static float[][] Rows(MatrixText text, ReadOnlySpan<byte> piece, StringBuilder rest)
+    private static float[][] Rows(MatrixText text, ReadOnlySpan<byte> piece, StringBuilder rest, float slack)
     {
         List<float[]> rows = [];
         while (piece.TrimStart(", \t\r\n"u8) is not [(byte)']'])
@@ -89,7 +92,7 @@ internal sealed partial class JsonMatrices
                 throw new InvalidDataException(Invariant($"a matrix that breaks off in row {rows.Count + 1}"));
             }
 
-            rows.Add(MatrixText.Numbers(piece[(open + 1)..^1], (byte)',', rows.Count + 1));
+            rows.Add(MatrixText.Numbers(piece[(open + 1)..^1], (byte)',', rows.Count + 1, slack));
             piece = text.Through(']');
             rest.Append('\n', piece.Count((byte)'\n'));
         }
@@ -97,6 +100,6 @@ internal sealed partial class JsonMatrices
         return MatrixText.Square(rows);
     }
 
-    [GeneratedRegex("""(?<=(?:\A|"(?:durations|distances|matrix|costs)"\s*:)\s*)\[\s*\[""")]
+    [GeneratedRegex("""(?<=(?:\A|"(durations|distances|matrix|costs)"\s*:)\s*)\[\s*\[""")]
     private static partial Regex Opening();
 }

@@ -36,10 +36,13 @@ internal sealed record MatrixFile(TravelMatrix[] Profiles)
             return sizes.Distinct().Count() == 1 ? file : throw new InvalidDataException(
                 sizes is [] ? "no row of numbers" : $"parts with {string.Join(" and ", sizes.Distinct())} places");
         }
+        catch (InvalidDataException e) when (FileFormat.OfBinary(PackedFile.HeadOrNothing(path, 1 << 16)) is { } other)
+        {
+            throw new InvalidDataException(other.Name, e);
+        }
         catch (InputException e)
         {
-            Problem problem = e.Problems[0];
-            throw new InvalidDataException(Invariant($"{problem.Found} in line {problem.Place.Line}"), e);
+            throw new InvalidDataException(e.Found, e);
         }
     }
 }

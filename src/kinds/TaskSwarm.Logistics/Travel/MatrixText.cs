@@ -72,9 +72,10 @@ internal sealed class MatrixText : IDisposable
     /// <param name="text">The row, without brackets or name.</param>
     /// <param name="separator">What stands between numbers. If it is no comma, one may stand before decimals.</param>
     /// <param name="row">The number of the row, for errors.</param>
+    /// <param name="slack">Numbers that are less than this below zero count as zero.</param>
     /// <exception cref="InvalidDataException">A cell is no number from 0.</exception>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static float[] Numbers(ReadOnlySpan<byte> text, byte separator, int row)
+    public static float[] Numbers(ReadOnlySpan<byte> text, byte separator, int row, float slack = 1)
     {
         int count = text.Count(separator) + 1;
         float[] numbers = count <= MostPlaces
@@ -113,24 +114,25 @@ internal sealed class MatrixText : IDisposable
             }
 
             at = text[from..].IndexOf(separator) is >= 0 and var length ? from + length : text.Length;
-            numbers[n] = Number(Encoding.UTF8.GetString(text[from..at]), row, n + 1);
+            numbers[n] = Number(Encoding.UTF8.GetString(text[from..at]), row, n + 1, slack);
         }
 
         return numbers;
     }
 
-    /// <summary>The number of a cell in any spelling.</summary>
+    /// <summary>The number of a cell in any spelling. Routers round some ways to less than zero, whereas -1 may stand
+    /// for no road.</summary>
     /// <exception cref="InvalidDataException">It is no number from 0.</exception>
-    public static float Number(string cell, int row, int column) => cell.Trim().Trim('"').ToLowerInvariant() switch
-    {
-        "" or "-" => Empty,
-        "null" or "nan" or "inf" or "infinity" or "na" or "n/a" => float.NaN,
-        var text when float.TryParse(
-            text.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out float value) && value >= 0 =>
-            value,
-        _ => throw new InvalidDataException(Invariant(
-            $"{InstanceText.Quoted(cell.Trim())} as number {column} of row {row}, which is no number from 0")),
-    };
+    public static float Number(string cell, int row, int column, float slack = 1) =>
+        cell.Trim().Trim('"').ToLowerInvariant().Replace(',', '.') switch
+        {
+            "" or "-" => Empty,
+            "null" or "nan" or "inf" or "infinity" or "na" or "n/a" => float.NaN,
+            var text when float.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out float value)
+                && value > -slack && value != -1 => Math.Max(value, 0),
+            _ => throw new InvalidDataException(Invariant(
+                $"{InstanceText.Quoted(cell.Trim())} as number {column} of row {row}, which is no number from 0")),
+        };
 
     /// <summary>The rows as a matrix.</summary>
     /// <exception cref="InvalidDataException">It is not square.</exception>

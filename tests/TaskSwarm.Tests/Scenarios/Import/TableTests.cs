@@ -137,14 +137,6 @@ public sealed class TableTests : IDisposable
         problems.Count.ShouldBe(refusals);
     }
 
-    [Theory]
-    [InlineData("id,note\r\n1,\"two\nlines\"\r\n,,\r\n\r\n2,x", 3)]
-    [InlineData("[{\"a\":[1,2,3]},\n{\"a\":[]}]", 2)]
-    [InlineData("{\"crs\":{\"a\":[1]},\"features\":[{},{},{}],\"more\":[1,2,3,4]}", 3)]
-    [InlineData("{\"a\":[1,2,3]}\n{\"a\":[]}\n", 2)]
-    public void Records_are_counted_without_their_parts_and_empty_rows(string text, int count) =>
-        RecordCount.Of(Encoding.UTF8.GetBytes(text), 100).ShouldBe(count);
-
     [Fact]
     public void A_table_that_no_list_can_hold_is_refused_unread()
     {

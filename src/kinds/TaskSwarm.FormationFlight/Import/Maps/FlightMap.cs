@@ -3,6 +3,9 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <summary>What a mission or map holds, in metres east, north and up. A height that the file lacks is NaN.</summary>
 internal sealed record FlightMap
 {
+    /// <summary>Numbers in a file, as counted by its commas: a million places with their heights.</summary>
+    private const int MostNumbers = 3_000_000;
+
     /// <summary>Where the flight takes off; null if the file does not say.</summary>
     public Vec3? Home { get; init; }
 
@@ -19,9 +22,8 @@ internal sealed record FlightMap
     /// <summary>Reads a file of any format that has places; its content decides which it is.</summary>
     public static FlightMap Read(FlightFile file, MapSite site)
     {
-        static bool IsWorkbook(FlightFile file) => FlightFile.EndsIn(file.Name, ".xlsx");
-
-        if (IsWorkbook(file))
+        // The reader of tables takes a workbook, and calls the other formats by their names.
+        if (FileFormat.OfBinary(file.Bytes) is not null && !FlightFile.EndsIn(file.Name, ".kmz", ".zip"))
         {
             return PlaceTable.Read(file, site);
         }
@@ -30,14 +32,18 @@ internal sealed record FlightMap
         {
             return file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MostBytes) is [var first, ..]
                 ? KmlFile.Read(first, site)
-                : file.Unzip(_ => true, FlightFile.MostBytes) is [var only] && (!only.IsZip || IsWorkbook(only))
+                : file.Unzip(_ => true, FlightFile.MostBytes) is [var only]
+                    && (!only.IsZip || TableFile.IsWorkbook(only.Name))
                     ? Read(only, site)
                     : throw file.Error(
-                        0, "file", "an archive without a .kml", "a KMZ file, or one file", "a show is drones.paths");
+                        0, "file", FileFormat.OfBinary(file.Bytes)?.Name ?? "an archive without a .kml",
+                        "a KMZ file, or one file", "a show is drones.paths");
         }
 
         return file.Initial switch
         {
+            '<' or '{' when file.Text.AsSpan().Count(',') > MostNumbers => throw file.Error(
+                0, "file", "more numbers", Invariant($"at most {MostNumbers}"), "simplify the map, or save a part"),
             '<' => KmlFile.Read(file, site),
             '{' when file.Json is var root => root["type"].Exists
                 ? GeoJsonFile.Read(file, root, site)

@@ -14,14 +14,26 @@ internal static partial class KmlFile
             file.Note("left out its network links");
         }
 
-        MapFeature[] features = [.. Inside(root, "Placemark").SelectMany(mark => FeaturesOf(file, mark))];
+        // Looking for the name of a folder that has none passes all its placemarks.
+        var folders = Inside(root, "Folder").ToDictionary(folder => folder, folder => Child(folder, "name") ?? "");
+        MapFeature[] features = [.. Inside(root, "Placemark").SelectMany(
+            mark => FeaturesOf(file, mark, folders.GetValueOrDefault(mark.Parent!, "")))];
+        if (features is [] && FileFormat.Of(file.Text) is { Remedy: not null } other)
+        {
+            throw new InputException([other.InsteadOf("a mission or map", file.Name)]);
+        }
+
         return features.Length > 0
             ? MapFeature.ToMap(file, site, features)
             : throw file.Error(root, "no placemark with coordinates", "KML with a path, a polygon or points");
     }
 
-    private static IEnumerable<MapFeature> FeaturesOf(FlightFile file, XElement mark)
+    private static IEnumerable<MapFeature> FeaturesOf(FlightFile file, XElement mark, string folder)
     {
+        (string name, Dictionary<XElement, string?> modes) = (Child(mark, "name") ?? "", []);
+        string? ModeOf(XElement at) => at == mark ? null
+            : modes.TryGetValue(at, out string? mode) ? mode
+            : modes[at] = Child(at, "altitudeMode") ?? ModeOf(at.Parent!);
         double? ceiling = mark.Descendants()
             .Where(e => e.Name.LocalName is "Data" or "SimpleData"
                 && MapFeature.CeilingKeys.Contains(e.Attribute("name")?.Value))
@@ -36,22 +48,16 @@ internal static partial class KmlFile
                 ("LinearRing", _) => FeatureForm.Outline,
                 _ => null,
             };
-            if (form is not null && PlacesOf(file, shape) is [_, ..] places)
+            if (form is not null && PlacesOf(file, shape, ModeOf(shape)) is [_, ..] places)
             {
-                yield return new MapFeature(Child(mark, "name") ?? "", form.Value, places)
-                {
-                    Labels = mark.Parent?.Name.LocalName == "Folder" ? Child(mark.Parent, "name") ?? "" : "",
-                    Ceiling = ceiling,
-                };
+                yield return new MapFeature(name, form.Value, places) { Labels = folder, Ceiling = ceiling };
             }
         }
     }
 
-    private static GeoPlace[] PlacesOf(FlightFile file, XElement shape)
+    private static GeoPlace[] PlacesOf(FlightFile file, XElement shape, string? mode)
     {
         // Without a mode, KML puts a geometry on the ground whatever its altitudes.
-        string? mode = shape.AncestorsAndSelf().TakeWhile(e => e.Name.LocalName != "Placemark")
-            .Select(e => Child(e, "altitudeMode")).FirstOrDefault(word => word is not null);
         return
         [
             .. Inside(shape, "coordinates").SelectMany(list => Commas().Replace(list.Value, ",")

@@ -19,6 +19,9 @@ internal static class MapScenario
     private const double Descent = 1;
     private const int Searchers = 4;
 
+    /// <summary>A place is four values of a scenario.</summary>
+    private const int MostPlaces = ScenarioLimits.Nodes / 4;
+
     /// <summary>The scenario.</summary>
     /// <param name="file">The file; it receives what was guessed.</param>
     /// <param name="map">What it holds.</param>
@@ -26,6 +29,11 @@ internal static class MapScenario
     /// <param name="format">The format that the user named.</param>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
+        if (map.Waypoints.Count is > MostPlaces and var count)
+        {
+            throw file.Error(0, "file", FlightFile.Count(count, "place"), Invariant($"at most {MostPlaces}"));
+        }
+
         string use = format is Offsets or Pads ? format
             : map.Routes.Count + map.Zones.Count > 0 ? ""
             : UseOf(file, map);

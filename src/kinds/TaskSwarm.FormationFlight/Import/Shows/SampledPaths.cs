@@ -33,7 +33,7 @@ internal static class SampledPaths
 
     private static IEnumerable<TimedPath> Read(ShowTable table, double perSecond, PointBudget budget)
     {
-        int[] place = table.Place;
+        (int Column, double Unit)[] place = table.Place;
         int[] colour = [table.Find("red", "r"), table.Find("green", "g"), table.Find("blue", "b")];
         int drone = table.Find("drone", "agent", "name", "drone_id", "id");
         string own = Path.GetFileNameWithoutExtension(table.File.Name);
@@ -41,7 +41,7 @@ internal static class SampledPaths
         var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
         foreach ((int Line, string[] Cells) row in table.Rows)
         {
-            double Metres(int axis) => table.Number(row, place[axis], -Farthest, Farthest);
+            double Metres(int axis) => table.Number(row, place[axis].Column, -Farthest, Farthest) * place[axis].Unit;
             int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, 255));
 
             // PX4 counts north, east and down.

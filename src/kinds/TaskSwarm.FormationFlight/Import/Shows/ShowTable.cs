@@ -9,12 +9,6 @@ internal sealed class ShowTable
 
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
 
-    private static readonly (string Name, double PerSecond)[] Times =
-    [
-        ("time_msec", 1e3), ("time_ms", 1e3), ("t_ms", 1e3), ("ms", 1e3), ("msec", 1e3), ("timestamp_ms", 1e3),
-        ("time_s", 1), ("time_sec", 1), ("t_s", 1), ("seconds", 1), ("timestamp", 0), ("time", 0), ("t", 0),
-    ];
-
     private readonly char _separator;
     private readonly bool _hasHeader;
     private readonly string[] _names;
@@ -22,15 +16,16 @@ internal sealed class ShowTable
     private ShowTable(FlightFile file, string first)
     {
         File = file;
-        _separator = ";\t,".FirstOrDefault(first.Contains, ',');
+        _separator = ";\t,|".FirstOrDefault(first.Contains, ',');
         string[] cells = TextTable.CellsOf(first, _separator);
         _hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
         _names = _hasHeader ? [.. cells.Select(TableColumn.Fold)]
             : cells.Length >= PolynomialColumns ? ["duration", "x_0"]
             : cells.Length >= Usual.Length ? Usual
             : Usual[..Math.Min(cells.Length, 4)];
-        Time = Times.Select(time => (Column: Find(time.Name), time.PerSecond))
-            .FirstOrDefault(time => time.Column >= 0, (-1, 0));
+        (int column, double? micros) = Measured("us", "timestamp", "time", "t", "");
+        Time = (column, 1e6 / micros ?? 0);
+        Place = [.. "xyz".Select(axis => Measured("m", $"{axis}", $"p{axis}")).Select(c => (c.Column, c.Size ?? 1))];
     }
 
     public FlightFile File { get; }
@@ -43,8 +38,8 @@ internal sealed class ShowTable
     /// <summary>Whether it is PX4's <c>vehicle_local_position</c> as <c>ulog2csv</c> writes it.</summary>
     public bool IsUlog => _names is ["timestamp", ..] && Find("xy_valid") >= 0;
 
-    /// <summary>The columns of x, y and z; -1 for one that is missing.</summary>
-    public int[] Place => [Find("x", "x_m", "px"), Find("y", "y_m", "py"), Find("z", "z_m", "pz")];
+    /// <summary>The columns of x, y and z with their units in metres; -1 for one that is missing.</summary>
+    public (int Column, double Unit)[] Place { get; }
 
     /// <summary>The rows below the header.</summary>
     public IEnumerable<(int Line, string[] Cells)> Rows =>
@@ -53,7 +48,7 @@ internal sealed class ShowTable
     /// <summary>The table of a file; null if it holds no paths.</summary>
     public static ShowTable? Open(FlightFile file) =>
         LinesOf(file).Select(line => new ShowTable(file, line.Text)).FirstOrDefault() is { } table
-        && (table.IsPolynomial || (table.Time.Column >= 0 && !table.Place.Contains(-1))) ? table : null;
+        && (table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(p => p.Column >= 0))) ? table : null;
 
     /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
     public int Find(params string[] names) =>
@@ -71,6 +66,16 @@ internal sealed class ShowTable
     /// <summary>NumPy writes its header as a comment.</summary>
     private static IEnumerable<(int Number, string Text)> LinesOf(FlightFile file) =>
         file.Lines.Where(line => line.Text[0] != '#');
+
+    /// <summary>The column with one of some names, best with a unit behind it, and the size of that unit.</summary>
+    private (int Column, double? Size) Measured(string unit, params string[] names) => (
+        from name in names
+        from column in _names.Index()
+        where name == "" ? column.Item is "ms" or "msec" or "seconds" : column.Item.Split('_')[0] == name
+        let size = Quantity.SizeOf(column.Item[name.Length..].TrimStart('_'), unit)
+        where size is not null || column.Item == name
+        orderby size is null
+        select (column.Index, size)).FirstOrDefault((-1, null));
 
     private double? NumberIn(string cell) => FlightFile.NumberIn(_separator == ',' ? cell : cell.Replace(',', '.'));
 }

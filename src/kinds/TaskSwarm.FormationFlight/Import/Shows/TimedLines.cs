@@ -11,7 +11,8 @@ internal static class TimedLines
 
     /// <summary>Whether a file holds such lines.</summary>
     public static bool AreIn(FlightFile file) =>
-        !file.IsZip && file.Initial == '{' && file.Json["features"][0]["properties"][TimesKey].Exists;
+        !file.IsZip && file.Initial == '{' && file.Text.Contains(TimesKey, StringComparison.Ordinal)
+        && file.Json["features"][0]["properties"][TimesKey].Exists;
 
     public static IReadOnlyList<TimedPath> Read(FlightFile file, MapSite site)
     {

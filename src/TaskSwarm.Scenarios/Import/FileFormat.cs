@@ -1,0 +1,100 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>A format that users give where another is expected. It is told by the start of a file, since the endings of
+/// downloads and exports are often wrong.</summary>
+/// <param name="Name">What such a file is, as a noun phrase.</param>
+/// <param name="Pattern">A regular expression for its first bytes.</param>
+/// <param name="Remedy">What to do with it.</param>
+/// <param name="Importer">The importer that reads it.</param>
+internal sealed record FileFormat(string Name, string Pattern, string? Remedy = null, string? Importer = null)
+{
+    private const int Glance = 1 << 16;
+    private const string Save = "save the table as .xlsx or CSV";
+    private const string Layer = "save the layer as GeoJSON in WGS 84, with QGIS or ogr2ogr";
+    private const string Zip = @"PK\x03\x04.*";
+    private const string Json = @"\s*[{[].*";
+    private const string Xml = @"\s*(?=<).*<";
+
+    public static readonly FileFormat Excel =
+        new("an Excel workbook", Zip + "xl/work", "save the sheet as CSV, unless a scenario names it as a table");
+
+    private static readonly FileFormat[] Binary =
+    [
+        new("an Excel 97-2003 workbook (.xls), or an Office file with a password", @"\xD0\xCF\x11\xE0", Save),
+        new("an OpenDocument spreadsheet (.ods)", Zip + @"opendocument\.spreadsheet", Save),
+        new("a binary Excel workbook (.xlsb)", Zip + @"xl/workbook\.bin", Save),
+        new("a spreadsheet of Apple Numbers", Zip + @"Index/Document\.iwa", Save),
+        new("a Word document", Zip + @"word/document\.xml", Save),
+        Excel,
+        new("a shapefile", $@"\0\0\x27\x0A|{Zip}\.shp", Layer),
+        new("a dBASE table (.dbf)", @"\x03.[\x01-\x0C][\x01-\x1F]", Save),
+        new("a PDF document", "%PDF-", "export the data from the program that printed it"),
+        new("a Parquet file", @"PAR1\x15", Save),
+        new("an Arrow (Feather) file", @"ARROW1\0", Save),
+        new("a GeoPackage", @"SQLite format 3\0.{52}GP", Layer),
+        new("an SQLite database", @"SQLite format 3\0", "export its table as CSV; --store opens stored runs"),
+        new("a PX4 log (.ulg)", @"ULog\x01", "convert it with ulog2csv"),
+        new("a picture", @"\x89PNG|\xFF\xD8\xFF"),
+        new("a 7z, RAR, xz, bzip2 or zstd archive", @"7z\xBC|Rar!\x1A|\xFD7zXZ|BZh\d1AY|\x28\xB5/\xFD", "unpack it"),
+    ];
+
+    private static readonly FileFormat[] Textual =
+    [
+        new("a GPX file", Xml + @"gpx\b", "convert it to KML, GeoJSON or CSV, for example with gpsbabel"),
+        new("a KML map", Xml + @"kml\b", Importer: "kml"),
+        new("a web page (HTML)", Xml + @"(?i:html|table)\b(?<!<Workbook.*)", Save),
+        new("an SVG picture", Xml + @"svg\b", "name it as the file of a formation of shape picture"),
+        new("an OpenStreetMap file", Xml + @"osm\b", Layer),
+        new("a SUMO network or its routes", Xml + @"(net|routes)\b", "convert it to CityFlow's format"),
+        new("an XML file", @"\s*<\?xml"),
+        new("a Git LFS pointer", "version https://git-lfs", "fetch the file with git lfs pull"),
+        new("a mission for a drone", $@"QGC WPL|{Json}""(geoFence|plannedHomePosition)""", Importer: "qgc"),
+        new("a solution of VROOM", Json + @"""unassigned""\s*:", "import its problem instead"),
+        new("a problem for VROOM", Json + @"""(start_index|location_index|shipments)""\s*:"
+            + @"|(?=\s*\{)(?=.*""(jobs|vehicles)""\s*:).*""(location|start)""\s*:\s*\[", Importer: "vroom"),
+        new("a table of travel times", Json + @"""durations""\s*:", "give it to a run with --matrix"),
+        new("GeoJSON", Json + @"""FeatureCollection""", "give it the ending .geojson"),
+        new("a workflow in WfFormat", Json + @"""workflow""\s*:", Importer: "wfformat"),
+        new("a CityFlow network", Json + @"""(intersections|startIntersection)""\s*:", Importer: "cityflow"),
+        new("the vehicles of a CityFlow network", Json + @"""maxPosAcc""", "give it to import cityflow with --flow"),
+        new("an instance of MRTA-Benchmark", Json + @"""T_e""", Importer: "mrta"),
+        new("a problem for CBBA", Json + @"""nom_velocity""", Importer: "cbba"),
+        new("a job shop", Json + @"""duration_matrix""", Importer: "jobshop"),
+        new("a VRPLIB instance", @"(.*\n)?[ \t]*DIMENSION\s*:", Importer: "vrplib"),
+        new("a Solomon instance", @".*VEHICLE\s+NUMBER\b", Importer: "solomon"),
+        new("an instance of Li and Lim", @"\s*\d+([ \t]+\d+){2}\s+0([ \t]+\d+){8}[ \t\r]*\n\s*1\s", Importer: "li-lim"),
+        new("a Standard Task Graph", @"\s*\d+[ \r]*\n\s*0\s+0\s+0\s", Importer: "stg"),
+        new("rows of numbers, as in a benchmark instance", @"(#[^\n]*\n)*\s*([\d.]+\s+){8}",
+            "convert it with import jobshop, fjsp or gap"),
+        new("a table", @"([^\r\n:#,;\t{[]+[,;\t]){2}[^\n:]*\n", "give it to import, or name it in a scenario"),
+    ];
+
+    /// <summary>The format of a file that is certainly no text; null for any other.</summary>
+    public static FileFormat? OfBinary(ReadOnlySpan<byte> bytes) =>
+        bytes.StartsWith("%PDF"u8) || bytes[..Math.Min(bytes.Length, 1024)].ContainsAnyInRange((byte)0, (byte)8)
+            ? Among(Binary, Encoding.Latin1.GetString(
+                bytes.Length > Glance ? [.. bytes[..Glance], .. bytes[^Glance..]] : bytes))
+            : null;
+
+    /// <summary>The likely format of a text that could not be read; null if it is unknown.</summary>
+    public static FileFormat? Of(string text) => Among(Textual, text[..Math.Min(text.Length, Glance)]);
+
+    /// <summary>The likely format of a regular file; null if it is unknown, or the file cannot be read.</summary>
+    public static FileFormat? OfFile(string path) =>
+        PackedFile.HeadOrNothing(path, Glance) is var head && OfBinary(head) is { } binary
+            ? binary
+            : Of(TextBytes.Decode(head));
+
+    /// <summary>The problem that a file is of this format, and not what is expected.</summary>
+    public Problem InsteadOf(string expected, string path) => new(
+        new SourcePlace(path, 0, 0), "", Name, expected,
+        Importer is null ? Remedy : $"convert it first: import {Importer} {path} --out SCENARIO.yaml");
+
+    private static FileFormat? Among(FileFormat[] formats, string head) => Array.Find(
+        formats, format => Regex.IsMatch(
+            head, $@"\A(?:{format.Pattern})", RegexOptions.Singleline | RegexOptions.CultureInvariant));
+}

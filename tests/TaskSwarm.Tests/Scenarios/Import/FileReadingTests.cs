@@ -1,0 +1,108 @@
+using System.Text;
+using Shouldly;
+using TaskSwarm.FormationFlight.Shapes;
+using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Tests.Scenarios.FormationFlight.Files;
+using Xunit;
+
+namespace TaskSwarm.Tests.Scenarios.Import;
+
+/// <summary>JSON, matrices, and files of another format than is expected.</summary>
+public sealed class FileReadingTests
+{
+    [Theory]
+    [InlineData("{\"a\": [0,\n {\"b\": true}]}", "f:2:8: a[1].b: found 'true'; expected a number from 0 to 9")]
+    [InlineData("{\"a\":\n[0]}", "f:2:1: a[1].b: found nothing; expected a number")]
+    [InlineData("{\"a\": 1,\n\"a\": 2}", "f:2:6: a: found this key a second time; expected each key once in an object")]
+    public void An_error_in_JSON_has_its_line_and_path(string text, string message) =>
+        SomeFile.Refusal(() => JsonInstance.Read("f", text)["a"][1]["b"].Number(0, 9)).ShouldBe(message);
+
+    [Fact]
+    public void Only_half_a_character_is_replaced() =>
+        JsonInstance.Read("f", """["\ud83d \ude9a \ud83d\ude9a \\ud83d"]""")[0].Text
+            .ShouldBe("\uFFFD \uFFFD \U0001F69A \\ud83d");
+
+    [Fact]
+    public void The_lines_of_a_matrix_count_for_what_follows_it()
+    {
+        using var text = new MatrixText(new MemoryStream([.. "{\"matrix\": [\n[0,\n1],\n[1, 0]\n],\n\"a\": 1}"u8]));
+
+        new JsonMatrices(text, "f").Root["a"].Place.Line.ShouldBe(6);
+    }
+
+    [Theory]
+    [InlineData("""
+        {"bbox": [11, 48, 12, 49], "features": [{"type": "Feature", "id": "a", "properties": null,
+         "geometry": {"type": "MultiPoint", "coordinates": [[11.5, 48.1]]}}]}
+        """, "id lon lat/a 11.5 48.1")]
+    [InlineData("""{"vans": [{"plate": "x"}], "orders": [{"id": "a", "kg": 1.250}]}""", "id kg/a 1.2500")]
+    [InlineData("{\"id\": \"a\", \"to\": {\"x\": [1, \"b\"]}}\n\n{\"id\": \"b\"}", "id to.x/a [1, b]/b ")]
+    public void The_records_of_JSON_are_rows(string text, string rows) =>
+        JsonTable.Read("f", Encoding.UTF8.GetBytes(text), [], null, head => head[0].Cells[0] == "id" ? 1 : 0)
+            .Select(row => string.Join(' ', row.Cells)).ShouldBe(rows.Split('/'));
+
+    [Theory]
+    [InlineData("[{\"id\": \"a\", \"lat\": 1, \"lat\": 2}]", "this key a second time")]
+    [InlineData("\u00D0\u00CF\u0011\u00E0\0", "an Excel 97-2003 workbook")]
+    [InlineData("PK\u0003\u0004mimetypeapplication/vnd.oasis.opendocument.spreadsheet", "an OpenDocument spreadsheet")]
+    [InlineData("%PDF-1.7", "a PDF document")]
+    [InlineData("PAR1\u0015\u0004", "a Parquet file")]
+    [InlineData("\0\0'\n", "a shapefile")]
+    [InlineData("<?xml version='1.0'?><gpx/>", "a GPX file")]
+    public void What_is_no_table_is_called_by_its_name(string content, string found)
+    {
+        List<Problem> problems = [];
+
+        TableFile.Open("orders.csv", Encoding.Latin1.GetBytes(content), [], problems).ShouldBeNull();
+
+        problems.ShouldHaveSingleItem().Found.ShouldStartWith(found);
+    }
+
+    [Theory]
+    [InlineData("""{"vehicles": [{"id": 1, "start": [2.3, 48.8]}], "jobs": []}""", "vroom")]
+    [InlineData("NAME : a\nDIMENSION : 2\nNODE_COORD_SECTION\n1 0 0\n", "vrplib")]
+    [InlineData("C1\n\nVEHICLE\nNUMBER CAPACITY\n", "solomon")]
+    [InlineData("2 9 1\n0 5 5 0 0 99 0 0 0\n1 4 4 1 0 99 0 0 2\n", "li-lim")]
+    public void An_instance_in_place_of_a_scenario_names_its_importer(string text, string importer) =>
+        Shipped.Loader.LoadText("f", text, ScenarioOverrides.None).Problems.ShouldHaveSingleItem()
+            .Hint.ShouldBe($"convert it first: import {importer} f --out SCENARIO.yaml");
+
+    [Theory]
+    [InlineData("from,to,duration_mins\na,b,2")]
+    [InlineData("OriginID,DestinationID,DepartureTime,TravelMinutes\na,b,8,2")]
+    [InlineData("from,to,hour,duration (ms)\na,b,8,120000")]
+    [InlineData("min,a,b,\na,0,2,\nb,2,0,")]
+    [InlineData("Travel times in minutes\nO/D,a,b\na,0,2\nb,,0")]
+    [InlineData("""{"durations": [[0, 1], [120, 0]], "distances": [[-0.1, 5], [5, -2.4]]}""")]
+    public void The_way_back_takes_two_minutes(string text)
+    {
+        MatrixFile file = MatrixOf(text);
+
+        (file.Profiles[0].Durations![1][0] * (file.Seconds ?? 1)).ShouldBe(120, 1e-9);
+        file.Matrices.SelectMany(matrix => matrix).SelectMany(row => row).Min().ShouldBe(0);
+    }
+
+    [Fact]
+    public void A_few_pairs_of_many_places_are_refused_before_their_matrix_is_made() =>
+        Should.Throw<InvalidDataException>(
+            () => MatrixOf("from,to,time" + string.Concat(Enumerable.Range(0, 10_000).Select(i => $"\np{i},q{i},5"))))
+            .Message.ShouldStartWith("only 10000 of the 199990000 pairs of 20000 places");
+
+    [Fact]
+    public void One_path_with_too_many_arcs_is_refused() => SomeFile.Refusal(() => SvgPicture.Read(SomeFile.Of(
+        "a.svg", $"<svg><path d='M0 0{string.Concat(Enumerable.Repeat("a9 9 0 1 1 1 0", 50_000))}'/></svg>")))
+        .ShouldContain("at most 2000000 points");
+
+    [Fact]
+    public void The_columns_of_a_show_may_name_their_units() =>
+        SomeFile.Of("a.csv", "time_min,x_mm,y,z (ft)\n2,500,1,10").Show()[0].Points
+            .Where(point => point.Seconds == 120).Select(point => point.Position).ShouldBeAt(0.5, 1, 3.048);
+
+    private static MatrixFile MatrixOf(string content)
+    {
+        using var text = new MatrixText(new MemoryStream(Encoding.UTF8.GetBytes(content)));
+        return text.IsJson ? new JsonMatrices(text, "f").ToFile() : CsvMatrices.Read(text);
+    }
+}
