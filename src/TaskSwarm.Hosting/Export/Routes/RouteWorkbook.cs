@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Xml.Linq;
 using MiniExcelLibs;
 using MiniExcelLibs.Attributes;
 using MiniExcelLibs.OpenXml;
@@ -19,13 +21,29 @@ internal static class RouteWorkbook
         ExportTable<RouteRow> table = RouteTable.Of(sheet.Routes.Dimensions, sheet.Map);
         var configuration = new OpenXmlConfiguration
         {
-            TableStyles = TableStyles.None,
+            // TableStyles.None writes an empty fill, which openpyxl refuses.
+            TableStyles = TableStyles.Default,
             DynamicColumns = [.. table.Columns.Select(c => Format(c, sheet.Clock.HasDates))],
         };
         object CellOf(SimTime time) => sheet.Clock.DateOf(time) as object ?? sheet.Clock.TextOf(time);
+        using var workbook = new MemoryStream();
         MiniExcel.SaveAs(
-            stream, RouteTable.RowsOf(sheet).Select(row => table.CellsOf(row, CellOf)),
+            workbook, RouteTable.RowsOf(sheet).Select(row => table.CellsOf(row, CellOf)),
             sheetName: table.Name, configuration: configuration);
+        AddNormalStyle(workbook);
+        workbook.WriteTo(stream);
+    }
+
+    /// <summary>MiniExcel leaves it out, and pandas warns of that whenever it reads the file.</summary>
+    private static void AddNormalStyle(Stream workbook)
+    {
+        using var zip = new ZipArchive(workbook, ZipArchiveMode.Update, leaveOpen: true);
+        using Stream part = zip.GetEntry("xl/styles.xml")!.Open();
+        var styles = XElement.Load(part);
+        styles.Element(styles.Name.Namespace + "cellXfs")!.AddAfterSelf(XElement.Parse(
+            $"<cellStyles xmlns='{styles.Name.Namespace}'><cellStyle name='Normal' xfId='0'/></cellStyles>"));
+        part.SetLength(0);
+        styles.Save(part);
     }
 
     private static DynamicExcelColumn Format(ExportColumn column, bool hasDates)

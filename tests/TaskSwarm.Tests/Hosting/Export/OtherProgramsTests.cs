@@ -3,6 +3,8 @@ using System.Globalization;
 using Shouldly;
 using TaskSwarm.Hosting.Export;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Tests.Hosting.Export.Routes;
 using Xunit;
 
 namespace TaskSwarm.Tests.Hosting.Export;
@@ -63,6 +65,44 @@ public sealed class OtherProgramsTests(StoredRun store) : IClassFixture<StoredRu
             "there is no node with @duckdb/node-api (NODE_PATH tells where it is)");
 
         await IsReadAsync("node", ["-e", DuckDb], 3, []);
+    }
+
+    [SkippableFact]
+    public void Openpyxl_reads_the_workbook_of_routes()
+    {
+        string? python = Pythons.FirstOrDefault(p => Output(p, ["-c", "import openpyxl"]) is (0, _));
+        Skip.If(python is null, "there is no python3 with openpyxl");
+        const string Script = """
+            import sys, openpyxl
+            names, _, stop, *_ = openpyxl.load_workbook(sys.argv[1]).active.values
+            print(stop[names.index("arrival")].isoformat(), stop[names.index("leg_km")] + 0.5, end="")
+            """;
+
+        Output(python, ["-c", Script, WorkbookOfRoutes()]).ShouldBe((0, "2026-03-02T09:00:00 10.5"));
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public void LibreOffice_saves_the_workbook_of_routes_with_the_same_cells()
+    {
+        static string[] CellsOf(string path) => [.. TableFile.Open(path, [], [])!.Rows.SelectMany(row => row.Cells)];
+        (string ours, string folder) = (WorkbookOfRoutes(), store.NewFolder());
+        string profile = $"-env:UserInstallation={new Uri(Path.Combine(folder, "profile"))}";
+
+        Skip.If(
+            Output("soffice", [profile, "--headless", "--convert-to", "xlsx", "--outdir", folder, ours]) is null,
+            "there is no LibreOffice");
+
+        CellsOf(ours).ShouldContain("2026-03-02 09:00:00");
+        CellsOf(Path.Combine(folder, "routes.xlsx")).ShouldBe(CellsOf(ours));
+    }
+
+    private string WorkbookOfRoutes()
+    {
+        string path = Path.Combine(Directory.CreateDirectory(store.NewFolder()).FullName, "routes.xlsx");
+        using FileStream file = File.Create(path);
+        SomeDay.Write(SomeDay.SheetOf(SomeDay.Scenario, s => s with { Calendar = SomeDay.Monday }), path).CopyTo(file);
+        return path;
     }
 
     private async Task IsReadAsync(string program, string[] script, int formats, string[] options)
