@@ -1,3 +1,4 @@
+using System.Buffers;
 using SkiaSharp;
 
 namespace TaskSwarm.FormationFlight.Shapes;
@@ -7,6 +8,11 @@ namespace TaskSwarm.FormationFlight.Shapes;
 internal static class SvgPath
 {
     private const int StepsOfCurve = 16;
+
+    private static readonly SearchValues<char> Curves = SearchValues.Create("aAcCqQsStT");
+
+    /// <summary>The points of its curves, estimated without parsing.</summary>
+    public static int FewestPoints(string data) => StepsOfCurve * data.AsSpan().CountAny(Curves);
 
     /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid. Stops
     /// when they have more than a number of points.</summary>

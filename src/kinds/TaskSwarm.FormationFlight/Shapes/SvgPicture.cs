@@ -38,9 +38,9 @@ internal sealed partial class SvgPicture
         return picture._strokes;
     }
 
-    private void Count(XElement element, int points, int depth = 0)
+    private void Check(XElement element, int points, int depth = 0)
     {
-        if (depth > Deepest || (_points += points) > MostPoints)
+        if (depth > Deepest || points > MostPoints)
         {
             throw _file.Error(
                 element, "more than the limit, or an element that uses itself",
@@ -50,7 +50,7 @@ internal sealed partial class SvgPicture
 
     private void Draw(XElement element, Affine outer, int depth)
     {
-        Count(element, 1, depth);
+        Check(element, ++_points, depth);
         if (Own(element, "display") == "none" || Own(element, "opacity") == "0")
         {
             return;
@@ -93,10 +93,11 @@ internal sealed partial class SvgPicture
             return;
         }
 
+        Check(shape, SvgPath.FewestPoints(data));
         foreach (Vec3[] stroke in SvgPath.Strokes(data, MostPoints - _points)
             ?? throw _file.Error(shape, InstanceText.Quoted(data), "path data of SVG"))
         {
-            Count(shape, stroke.Length);
+            Check(shape, _points += stroke.Length);
             _strokes.Add(Array.ConvertAll(stroke, transform.Apply));
         }
     }

@@ -1,9 +1,14 @@
+using System.Text.RegularExpressions;
+
 namespace TaskSwarm.Logistics.Travel;
 
 /// <summary>Reads matrices as spreadsheets save them: a square, with or without names around it, or a row for each pair
 /// of places.</summary>
-internal static class CsvMatrices
+internal static partial class CsvMatrices
 {
+    /// <summary>Cells that show how numbers are written.</summary>
+    private const int Sampled = 10_000;
+
     private static readonly string[] Origins = ["from", "origin", "source", "von", "start"];
     private static readonly string[] Destinations = ["to", "destination", "target", "nach", "ziel"];
     private static readonly string[] Times = ["duration", "time", "dauer", "fahrzeit", "zeit"];
@@ -16,7 +21,7 @@ internal static class CsvMatrices
         string title = "";
         for (int line = 1; line <= TextTable.TitleRows; line++)
         {
-            byte[] first = [.. text.Through('\n')];
+            byte[] first = [.. text.Through(text.LineEnd)];
             char separator = "\t;|,".FirstOrDefault(s => Cells(first, s).Length > 1, ',');
             string[] head = Cells(first, separator);
             if (head.Count(cell => cell.Length > 0) > 1)
@@ -38,13 +43,14 @@ internal static class CsvMatrices
         // A matrix begins with the way from the first place to itself.
         bool hasNames = head[0].Length == 0 || head[0].Any(c => c is not ('0' or '.' or ','));
         List<float[]> rows = hasNames ? [] : [[.. head.Select((cell, n) => MatrixText.Number(cell, line, n + 1))]];
-        List<string> names = [];
+        List<string> names = [], sample = [];
         while (Next(text, separator, ref line) is { Length: > 0 } row && rows.Count <= head.Length)
         {
             int skipped = hasNames ? NameLength(row, separator) : 0;
             names.AddRange(hasNames ? Cells(row[..skipped], separator).Take(1) : []);
             rows.Add(MatrixText.Numbers(row[skipped..], (byte)separator, line));
             Mirror(rows, rows.Count - 1);
+            sample.AddRange(separator != ',' && sample.Count < Sampled ? Cells(row[skipped..], separator) : []);
         }
 
         // Spreadsheets save empty columns behind the last.
@@ -52,7 +58,9 @@ internal static class CsvMatrices
             row.Length > rows.Count && !row.AsSpan(rows.Count).ContainsAnyExcept(MatrixText.Empty)
                 ? row[..rows.Count]
                 : row));
-        if (hasNames && !names.SequenceEqual(head[1..(Array.FindLastIndex(head, cell => cell != "") + 1)]))
+        RefuseThousands(sample, SecondsIn(head[0]) ?? MetresIn(head[0]));
+        string[] above = head[1..(Array.FindLastIndex(head, cell => cell != "") + 1)];
+        if (hasNames && !names.SequenceEqual(above, StringComparer.OrdinalIgnoreCase))
         {
             throw new InvalidDataException("other names before the rows than above the columns, or in another order");
         }
@@ -71,6 +79,7 @@ internal static class CsvMatrices
         (int from, int to, int profile) =
             (Find(head, Origins), Find(head, Destinations), Find(head, ["profile", "profil"]));
         (int time, int length) = (Find(head, Times, SecondsIn), Find(head, Lengths, MetresIn));
+        List<(string Time, string Length)> sample = [];
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
         OrderedDictionary<string, List<Pair>> profiles = new(StringComparer.Ordinal);
         int NumberOf(string name) => places.TryAdd(name, places.Count) && places.Count > MatrixText.MostPlaces
@@ -83,10 +92,14 @@ internal static class CsvMatrices
             float Value(int column) => separator == ',' && Cell(column) is [.., ',', _, _, _]
                 ? throw new InvalidDataException(Invariant($"'{Cell(column)}' in row {line}: thousands or decimals"))
                 : MatrixText.Number(Cell(column), line, column + 1);
+            sample.AddRange(separator != ',' && sample.Count < Sampled ? [(Cell(time), Cell(length))] : []);
             profiles.TryAdd(Cell(profile), []);
             profiles[Cell(profile)]
                 .Add(new(line, NumberOf(Cell(from)), NumberOf(Cell(to)), Value(time), Value(length)));
         }
+
+        RefuseThousands(sample.ConvertAll(cells => cells.Time), SecondsIn(head[time]));
+        RefuseThousands(sample.ConvertAll(cells => cells.Length), MetresIn(head.ElementAtOrDefault(length) ?? ""));
 
         // The matrix for a few pairs of many places would take gigabytes.
         long needed = places.Count * (places.Count - 1L) / 2;
@@ -104,6 +117,18 @@ internal static class CsvMatrices
             Seconds = SecondsIn(head[time]),
             Metres = length < 0 ? null : MetresIn(head[length]),
         };
+    }
+
+    /// <summary>Seconds or metres such as <c>1.250</c> beside <c>900</c> are likely thousands, unless another cell
+    /// shows decimals, or thousands without a separator.</summary>
+    private static void RefuseThousands(List<string> cells, double? unit)
+    {
+        if (unit is not > 1 && cells.Find(Thousands().IsMatch) is { } found
+            && cells.Exists(cell => cell.Length == 3 && cell.All(char.IsDigit))
+            && cells.TrueForAll(cell => Thousands().IsMatch(cell) || !Decisive().IsMatch(cell)))
+        {
+            throw new InvalidDataException($"'{found}': thousands or decimals; write no separators of thousands");
+        }
     }
 
     private static float[][] Filled(int count, List<Pair> pairs, Func<Pair, float> value)
@@ -147,7 +172,7 @@ internal static class CsvMatrices
     /// <summary>The next row that has any text; empty at the end.</summary>
     private static ReadOnlySpan<byte> Next(MatrixText text, char separator, scoped ref int line)
     {
-        while (text.Through('\n') is { Length: > 0 } row)
+        while (text.Through(text.LineEnd) is { Length: > 0 } row)
         {
             line++;
             if (row.ContainsAnyExcept([(byte)separator, (byte)' ', (byte)'"', (byte)'\r', (byte)'\n']))
@@ -195,6 +220,12 @@ internal static class CsvMatrices
         Quantity.SizeIn(Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
 
     private static double? MetresIn(string title) => Quantity.SizeIn(Spaced(title), "m");
+
+    [GeneratedRegex(@"\A[1-9]\d{0,2}[.,]\d{3}\z")]
+    private static partial Regex Thousands();
+
+    [GeneratedRegex(@"[.,]|\d{4}")]
+    private static partial Regex Decisive();
 
     private readonly record struct Pair(int Line, int From, int To, float Time, float Length);
 }

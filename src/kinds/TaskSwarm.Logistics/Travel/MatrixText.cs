@@ -33,7 +33,11 @@ internal sealed class MatrixText : IDisposable
         _stream = content;
         _end = _stream.ReadAtLeast(_buffer, _buffer.Length, throwOnEndOfStream: false);
         _start = _buffer.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+        LineEnd = _buffer.AsSpan().Contains((byte)'\n') || !_buffer.AsSpan(..^1).Contains((byte)'\r') ? '\n' : '\r';
     }
+
+    /// <summary>Excel's "CSV (Macintosh)" ends lines with a carriage return alone.</summary>
+    public char LineEnd { get; }
 
     /// <summary>Whether the rest of the text begins like JSON.</summary>
     public bool IsJson => Trim(_buffer.AsSpan(_start.._end)) is [(byte)'{' or (byte)'[', ..];

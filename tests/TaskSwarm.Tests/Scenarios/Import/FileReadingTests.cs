@@ -73,6 +73,7 @@ public sealed class FileReadingTests
     [InlineData("from,to,duration_mins\na,b,2")]
     [InlineData("OriginID,DestinationID,DepartureTime,TravelMinutes\na,b,8,2")]
     [InlineData("from,to,hour,duration (ms)\na,b,8,120000")]
+    [InlineData("s;A;B\ra;0;1.250\rb;120;0.5")]
     [InlineData("min,a,b,\na,0,2,\nb,2,0,")]
     [InlineData("Travel times in minutes\nO/D,a,b\na,0,2\nb,,0")]
     [InlineData("""{"durations": [[0, 1], [120, 0]], "distances": [[-0.1, 5], [5, -2.4]]}""")]
@@ -83,6 +84,17 @@ public sealed class FileReadingTests
         (file.Profiles[0].Durations![1][0] * (file.Seconds ?? 1)).ShouldBe(120, 1e-9);
         file.Matrices.SelectMany(matrix => matrix).SelectMany(row => row).Min().ShouldBe(0);
     }
+
+    [Theory]
+    [InlineData("s;a;b\na;0;1.250\nb;900;0")]
+    [InlineData("from;to;time\na;b;1.250\nb;a;900")]
+    public void Thousands_in_a_matrix_are_not_taken_for_decimals(string text) =>
+        Should.Throw<InvalidDataException>(() => MatrixOf(text)).Message.ShouldStartWith("'1.250': thousands");
+
+    [Fact]
+    public void Thousands_of_milliseconds_are_not_taken_for_decimals() =>
+        SomeFile.Refusal(() => SomeFile.Of("a.csv", "sep=;\nms;x;y;z\n;;;\n4.000;0;0;5").Show())
+            .ShouldEndWith("do not separate thousands");
 
     [Fact]
     public void A_few_pairs_of_many_places_are_refused_before_their_matrix_is_made() =>

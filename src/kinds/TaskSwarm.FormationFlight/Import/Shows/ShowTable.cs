@@ -10,16 +10,18 @@ internal sealed class ShowTable
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
 
     private readonly char _separator;
-    private readonly bool _hasHeader;
+    private readonly int _skipped;
     private readonly string[] _names;
 
-    private ShowTable(FlightFile file, string first)
+    private ShowTable(FlightFile file, string first, int titles)
     {
         File = file;
         _separator = ";\t,|".FirstOrDefault(first.Contains, ',');
         string[] cells = TextTable.CellsOf(first, _separator);
-        _hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
-        _names = _hasHeader ? [.. cells.Select(TableColumn.Fold)]
+        bool hasHeader = cells.Length > 0 && NumberIn(cells[0]) is null;
+        _skipped = hasHeader ? titles + 1 : 0;
+        _names = hasHeader ? [.. cells.Select(TableColumn.Fold)]
+            : titles > 0 ? []
             : cells.Length >= PolynomialColumns ? ["duration", "x_0"]
             : cells.Length >= Usual.Length ? Usual
             : Usual[..Math.Min(cells.Length, 4)];
@@ -43,12 +45,12 @@ internal sealed class ShowTable
 
     /// <summary>The rows below the header.</summary>
     public IEnumerable<(int Line, string[] Cells)> Rows =>
-        LinesOf(File).Skip(_hasHeader ? 1 : 0).Select(line => (line.Number, TextTable.CellsOf(line.Text, _separator)));
+        LinesOf(File).Skip(_skipped).Select(line => (line.Number, TextTable.CellsOf(line.Text, _separator)));
 
     /// <summary>The table of a file; null if it holds no paths.</summary>
     public static ShowTable? Open(FlightFile file) =>
-        LinesOf(file).Select(line => new ShowTable(file, line.Text)).FirstOrDefault() is { } table
-        && (table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(p => p.Column >= 0))) ? table : null;
+        LinesOf(file).Take(TextTable.TitleRows).Select((line, i) => new ShowTable(file, line.Text, i)).FirstOrDefault(
+            table => table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(axis => axis.Column >= 0)));
 
     /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
     public int Find(params string[] names) =>
@@ -57,15 +59,21 @@ internal sealed class ShowTable
     /// <summary>The number in a cell, which must be there and within bounds.</summary>
     public double Number((int Line, string[] Cells) row, int column, double min, double max) =>
         column < row.Cells.Length && NumberIn(row.Cells[column]) is { } number && number >= min && number <= max
+        && !MayBeThousands(row.Cells[column], column)
             ? number
             : throw File.Error(
                 row.Line, _names.ElementAtOrDefault(column) ?? Invariant($"column {column + 1}"),
                 column < row.Cells.Length ? InstanceText.Quoted(row.Cells[column]) : "the end of the line",
-                Invariant($"a number from {min} to {max}"));
+                Invariant($"a number from {min} to {max}"),
+                MayBeThousands(row.Cells.ElementAtOrDefault(column), column) ? "do not separate thousands" : null);
+
+    /// <summary>A time of <c>4.000</c> in a spreadsheet is hardly four milliseconds.</summary>
+    private bool MayBeThousands(string? cell, int column) =>
+        _separator != ',' && Time == (column, 1e3) && cell is [not '0', '.' or ',', _, _, _];
 
     /// <summary>NumPy writes its header as a comment.</summary>
     private static IEnumerable<(int Number, string Text)> LinesOf(FlightFile file) =>
-        file.Lines.Where(line => line.Text[0] != '#');
+        file.Lines.Where(line => line.Text[0] != '#' && line.Text.AsSpan().ContainsAnyExcept(",;|"));
 
     /// <summary>The column with one of some names, best with a unit behind it, and the size of that unit.</summary>
     private (int Column, double? Size) Measured(string unit, params string[] names) => (
