@@ -70,7 +70,7 @@ internal sealed record FileFormat(string Name, string Pattern, string? Remedy = 
         new("a Standard Task Graph", @"\s*\d+[ \r]*\n\s*0\s+0\s+0\s", Importer: "stg"),
         new("rows of numbers, as in a benchmark instance", @"(#[^\n]*\n)*\s*([\d.]+\s+){8}",
             "convert it with import jobshop, fjsp or gap"),
-        new("a table", @"([^\r\n:#,;\t{[]+[,;\t]){2}[^\n:]*\n", "give it to import, or name it in a scenario"),
+        new("a table", @"([^\0-\x1F:#,;{[]+[,;\t]){2}[^\n:]*\n", "give it to import, or name it in a scenario"),
     ];
 
     /// <summary>The format of a file that is certainly no text; null for any other.</summary>
@@ -91,7 +91,7 @@ internal sealed record FileFormat(string Name, string Pattern, string? Remedy = 
 
     /// <summary>The problem that a file is of this format, and not what is expected.</summary>
     public Problem InsteadOf(string expected, string path) => new(
-        new SourcePlace(path, 0, 0), "", Name, expected,
+        new SourcePlace(path, 1, 1), "", Name, expected,
         Importer is null ? Remedy : $"convert it first: import {Importer} {path} --out SCENARIO.yaml");
 
     private static FileFormat? Among(FileFormat[] formats, string head) => Array.Find(

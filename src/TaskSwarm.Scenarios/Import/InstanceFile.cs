@@ -49,7 +49,10 @@ public static class InstanceFile
             }
 
             (found, expected) = ("more", Invariant($"at most {most} bytes of text"));
-            found += FileFormat.OfFile(path) is { } format ? $", in {format.Name}" : "";
+            FileFormat? format = FileFormat.OfFile(path) is { Importer: not null } instance
+                ? instance
+                : FileFormat.OfBinary(PackedFile.HeadOrNothing(path, 1 << 16));
+            found += format is null ? "" : $", in {format.Name}";
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

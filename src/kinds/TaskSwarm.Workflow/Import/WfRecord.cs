@@ -157,5 +157,14 @@ internal sealed class WfRecord
         return numbers;
     }
 
-    private static string[] Texts(JsonPart list) => Array.ConvertAll(list.OptionalList(MaxFiles), item => item.Word());
+    private static string[] Texts(JsonPart list)
+    {
+        string?[] texts = Array.ConvertAll(list.OptionalList(MaxFiles), item => item.Text);
+        if (texts.Contains(null))
+        {
+            list.Refuse("a list of texts", "an item that is no text");
+        }
+
+        return [.. texts.OfType<string>()];
+    }
 }
