@@ -68,6 +68,13 @@ internal static class MapScenario
     private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapRoute[] routes = [.. RoutesOf(file, map)];
+        if (routes.Max(route => route.Waypoints.Count) is > LegSection.MostWaypoints and var count)
+        {
+            throw file.Error(
+                0, "path", FlightFile.Count(count, "waypoint"), Invariant($"at most {LegSection.MostWaypoints}"),
+                $"simplify it; for the places of drones use import {Pads} or import {Offsets}");
+        }
+
         Vec3 first = routes[0].Waypoints[0];
         Vec3 home = map.Home ?? first with { Z = 0 };
         double seconds = SecondsOf(routes, home);
