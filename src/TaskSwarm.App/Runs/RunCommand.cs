@@ -26,8 +26,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         Description = "Scenario file, or a table of orders with --vehicles",
     };
 
-    private readonly Option<string?> _vehicles = Options.Text(
-        "--vehicles", "VEHICLES.csv", "Vehicles for a table of orders: names, shifts and capacities");
+    private readonly TableOptions _tables = new();
 
     private readonly Option<string?> _matrix = Options.Text(
         "--matrix", "FILE", "Travel time matrix: OSRM or VROOM JSON, or CSV");
@@ -87,9 +86,12 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _vehicles, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view, _host.All, _format,
-        _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
-    }.Does(parsed => Make(parsed, Read(parsed) with { Vehicles = parsed.GetValue(_vehicles) }));
+        _file, _tables.Vehicles, _tables.Choices, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view,
+        _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+    }.Does(parsed => Make(parsed, Read(parsed) with
+    {
+        Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
+    }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
     public Command BuildTraining() => new DocumentedCommand(
@@ -156,8 +158,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 /// <param name="Log">The log settings.</param>
 internal sealed record RunOptions(string File, ScenarioOverrides Overrides, HostSettings Host, LogSettings Log)
 {
-    /// <summary>The table of vehicles, if the file is a table of orders.</summary>
-    public string? Vehicles { get; init; }
+    /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
+    public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
     /// <summary>Whether to print one JSON object instead of a summary.</summary>
     public bool Json { get; init; }
@@ -252,7 +254,8 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
 
     private int Make(Task<Logger> logging, Task<RunStore>? opening, HostSettings host)
     {
-        ImportResult read = ScenarioCommands.ReadText(terminal, catalog, options.File, options.Vehicles);
+        ImportResult read = ScenarioCommands.ReadText(
+            terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
         string text = read.Scenario!;
         ScenarioResult loaded = MissingData.Load(
             terminal, () => catalog.Loader.LoadText(options.File, text, options.Overrides));
@@ -274,7 +277,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             loaded = loaded with { Simulation = simulation };
         }
 
-        terminal.Error.WriteLines(loaded.Notes);
+        terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
         RunStore? store = Opened(opening);
         var service = new RunService(logging.GetAwaiter().GetResult());
         RunArchive? archive = store is null ? null : new RunArchive(store, catalog.Loader, service);
@@ -282,7 +285,8 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         {
             File = options.File,
             Keep = options.Keep,
-            Reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed),
+            Reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed)
+                + string.Concat(options.Tables.Words.Select(word => " " + ShellCommand.Quote(word))),
         };
         var request = new RunRequest(spec, HostOptions.For(host, simulation));
         int Execute() => Report(options.Nodes is ClusterRunSettings nodes

@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -70,9 +71,5 @@ internal static class ShellCommand
     public static bool IsPipe(string file) => file.StartsWith("/dev/", StringComparison.Ordinal)
         || file.StartsWith("/proc/self/fd/", StringComparison.Ordinal);
 
-    private static string Quote(string word) =>
-        word.Length > 0
-        && word.All(c => char.IsAsciiLetterOrDigit(c) || "-_./=:,+@%".Contains(c, StringComparison.Ordinal))
-            ? word
-            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    public static string Quote(string word) => word == "" ? "''" : TableChoices.ForShell(word);
 }

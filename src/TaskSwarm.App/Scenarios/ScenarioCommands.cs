@@ -11,24 +11,30 @@ namespace TaskSwarm.App.Scenarios;
 /// <summary>The commands that read and write scenario files, without running a simulation.</summary>
 internal static class ScenarioCommands
 {
+    private const string NoTable = "--column, --sheet and --depot require a table of orders";
+
     /// <summary><c>validate</c>: reports the errors in scenario files.</summary>
     public static Command Validate(Terminal terminal, ScenarioCatalog catalog)
     {
-        Argument<string[]> files = Options.Several("FILE", "Scenario files");
+        Argument<string[]> files = Options.Several("FILE", "Scenario files, or a table of orders with --vehicles");
+        var tables = new TableOptions();
         Option<string[]> set = Options.Set("Override a scenario value before checking (repeatable)");
         return new DocumentedCommand(
             "validate", "Check scenario files without running them",
-            "validate my.yaml") { files, set }.Does(parsed =>
+            "validate my.yaml") { files, set, tables.Vehicles, tables.Choices }.Does(parsed =>
         {
             int code = ExitCode.Done;
-            ScenarioLoader loader = catalog.Loader;
             var overrides = new ScenarioOverrides { Set = parsed.GetValue(set) ?? [] };
             foreach (string file in parsed.GetRequiredValue(files))
             {
-                ScenarioResult loaded = MissingData.Load(terminal, () => loader.LoadFile(file, overrides));
+                ImportResult read = Read(catalog, file, parsed.GetValue(tables.Vehicles), tables.Read(parsed));
+                terminal.Error.WriteLines(read.Notes);
+                ScenarioResult loaded = read.ScenarioAt(file) is { } text
+                    ? MissingData.Load(terminal, () => catalog.Loader.LoadText(file, text, overrides))
+                    : new(null, read.Problems, read.Problems.Count, "", "");
                 if (loaded.Simulation is Simulation simulation)
                 {
-                    terminal.Error.WriteLines(loaded.Notes);
+                    terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
                     terminal.Out.WriteLine(
                         $"{ShippedScenarios.AsTyped(file)}: valid ({simulation.Kind}, "
                         + $"{Readable.Of(simulation.Agents.Count, "agent")}, "
@@ -36,7 +42,7 @@ internal static class ScenarioCommands
                 }
                 else
                 {
-                    terminal.Error.WriteLines(Problems(loaded));
+                    terminal.Error.WriteLines(Problems(loaded, read));
                     code = ExitCode.Usage;
                 }
             }
@@ -74,6 +80,7 @@ internal static class ScenarioCommands
         Option<string?> instance = Options.Text(
             "--instance", "NUMBER|NAME", "Instance to import if the file has several, from 1 (default: list them)");
         Option<bool> force = Options.Force();
+        var tables = new TableOptions();
         SortedDictionary<string, Option<string?>> others = new(StringComparer.Ordinal);
         foreach (SecondFile other in catalog.Importers.Select(i => i.Other).OfType<SecondFile>())
         {
@@ -87,7 +94,7 @@ internal static class ScenarioCommands
             "import jobshop jobshop1.txt --instance ft10 --out ft10.yaml",
             "import cityflow roadnet.json --flow flow.json --out city.yaml")
         {
-            format, file, output, instance, force, others.Values,
+            format, file, output, instance, force, others.Values, tables.Choices,
         }.Does(parsed =>
         {
             string scenario = parsed.GetRequiredValue(output);
@@ -98,12 +105,13 @@ internal static class ScenarioCommands
                     $"a {importer.Name} file contains only one instance; omit --instance");
             }
 
-            ImportResult made = ReadImported(
-                terminal, importer, parsed.GetRequiredValue(file),
-                importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null, scenario);
+            string? other = importer.Other is { } second ? parsed.GetValue(others[second.Option]) : null;
+            ImportResult made = Require(
+                terminal, Read(importer, parsed.GetRequiredValue(file), other, tables.Read(parsed)), scenario);
 
             // Load the generated scenario before writing it, to verify that it can run.
             ScenarioResult loaded = catalog.Loader.LoadText(scenario, made.Scenario!, ScenarioOverrides.None);
+            terminal.Error.WriteLines(loaded.Notes.Where(_ => importer.ReadsTables).Select(made.AtItsRow));
             return loaded.Simulation is null
                 ? throw new UsageException(Problems(loaded, made))
                 : OutputFile.Create(terminal, scenario, made.Scenario!, parsed.GetValue(force));
@@ -114,7 +122,8 @@ internal static class ScenarioCommands
     /// <c>import orders.csv</c>.</summary>
     public static IReadOnlyList<string> WithFormat(IReadOnlyList<string> args, ScenarioCatalog catalog) =>
         args is ["import", var file, ..] && (args.Count == 2 || args[2].StartsWith('-'))
-        && ImporterOf(catalog, file, TableImport.IsTable(file), args.Any(IsVehicles)) is { } importer
+        && ImporterOf(catalog, file, TableImport.IsTable(file) || args.Any(IsVehicles), args.Any(IsVehicles))
+            is { } importer
             ? [args[0], importer.Name, .. args.Skip(1)]
             : args;
 
@@ -131,7 +140,12 @@ internal static class ScenarioCommands
     /// <param name="catalog">The importers.</param>
     /// <param name="file">The scenario or table.</param>
     /// <param name="other">The table that belongs to it, such as one of vehicles.</param>
-    public static ImportResult ReadText(Terminal terminal, ScenarioCatalog catalog, string file, string? other)
+    /// <param name="choices">How to read both.</param>
+    public static ImportResult ReadText(
+        Terminal terminal, ScenarioCatalog catalog, string file, string? other, TableChoices? choices) =>
+        Require(terminal, Read(catalog, file, other, choices), file);
+
+    private static ImportResult Read(ScenarioCatalog catalog, string file, string? other, TableChoices? choices)
     {
         // A scenario can be JSON too, and a table can have any ending.
         bool isTable = Path.GetExtension(PackedFile.InnerName(file)).ToLowerInvariant() switch
@@ -142,7 +156,7 @@ internal static class ScenarioCommands
         };
         if (ImporterOf(catalog, file, isTable, other is not null) is { } importer)
         {
-            return ReadImported(terminal, importer, file, other, file);
+            return Read(importer, file, other, choices);
         }
 
         if (other is not null)
@@ -151,16 +165,18 @@ internal static class ScenarioCommands
         }
 
         var notes = new List<string>();
-        string text = catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable)
-            ?? throw new UsageException(unreadable);
-        terminal.Error.WriteLines(notes);
-        return new ImportResult(text, []);
+        return choices is null
+            ? new(catalog.Loader.TextOf(file, notes, out IReadOnlyList<Problem> errors), errors) { Notes = notes }
+            : throw new UsageException($"{NoTable}; in a scenario, write columns and sheet beside table, and depots");
     }
 
-    private static ImportResult ReadImported(
-        Terminal terminal, IScenarioImporter importer, string file, string? other, string scenario)
+    private static ImportResult Read(IScenarioImporter importer, string file, string? other, TableChoices? choices) =>
+        choices is null
+            ? importer.ImportFile(file, other)
+            : (importer as ITableImporter ?? throw new UsageException(NoTable)).ImportFile(file, other, choices);
+
+    private static ImportResult Require(Terminal terminal, ImportResult imported, string scenario)
     {
-        ImportResult imported = importer.ImportFile(file, other);
         terminal.Error.WriteLines(imported.Notes);
         return imported.ScenarioAt(scenario) is { } text
             ? imported with { Scenario = text }

@@ -60,6 +60,10 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
             new("m3", 1) { InTables = "cbm m^3 cubic_meters cubic_metres" }, new("cm3", 1, 1e6) { InTables = "ml ccm" },
             new("l", 1, 1000) { InTables = "ltr liter liters litre litres dm3" },
             new("ft3", 28_316_846_592, 1e12) { InTables = "cuft cu_ft cft cubic_feet" }),
+        new("a count", "5", true, new Unit("pcs", 1) { InTables = "pc pieces units items stk stuck" }),
+
+        // Currencies are not converted: the costs of a scenario are in one of them.
+        new("an amount of money", "5", true, new Unit("eur", 1) { InTables = "euro usd gbp chf inr" }),
         new("an energy", "50Wh, 1.2kWh or 90kJ", false,
             new("J", 1), new("kJ", 1e3), new("MJ", 1e6), new("Wh", 3600), new("kWh", 3.6e6))
         { Min = "0J" },
@@ -98,7 +102,7 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     /// <summary>How many of <paramref name="unit"/> a folded word of a table stands for: 1000 for <c>tonnes</c> in
     /// <c>kg</c>. Null if it is no unit of the same quantity.</summary>
     public static double? SizeOf(string word, string unit) =>
-        Folded[TableColumn.Fold(unit)].First() is var (quantity, wanted)
+        Folded.Contains(word) && Folded[TableColumn.Fold(unit)].First() is var (quantity, wanted)
         && Folded[word].FirstOrDefault(one => ReferenceEquals(one.Quantity, quantity)).Unit is { } found
             ? found.Size * wanted.Per / (found.Per * wanted.Size)
             : null;

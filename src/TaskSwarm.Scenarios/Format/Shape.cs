@@ -25,8 +25,8 @@ public abstract class Shape
     // Names exclude characters with a meaning in patterns, field paths, quotes or markup. The patterns avoid Unicode
     // classes, which not every JSON Schema validator supports.
     private const string NameStart = @"[^\s\x00-\x2F:-@\[-`{-\xA0]";
-    private const string NameRest = @"[^\t-\r\x00-\x1F\x7F-\x9F\u2028\u2029""'`*?<>|\\{}\[\]]";
-    private const string NameEnd = @"[^\s\x00-\x1F\x7F-\x9F""'`*?<>|\\{}\[\]]";
+    private const string NameRest = @"[^\t-\r\x00-\x1F\x7F-\x9F\u2028\u2029""`*?<>|\\{}\[\]]";
+    private const string NameEnd = @"[^\s\x00-\x1F\x7F-\x9F""`*?<>|\\{}\[\]]";
 
     /// <summary>The valid value, as a noun phrase for "expected ...".</summary>
     internal abstract string Expected { get; }

@@ -12,13 +12,14 @@ internal static class TableSections
 {
     private const string TableKey = "table";
     private const string ColumnsKey = "columns";
+    private const string SheetKey = "sheet";
 
     /// <summary>The same scenario with the rows of its tables.</summary>
     /// <param name="root">The scenario.</param>
     /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
     /// <param name="folder">The folder of the scenario.</param>
     /// <param name="problems">Receives errors in the tables.</param>
-    /// <param name="notes">One sentence for each table with unknown columns.</param>
+    /// <param name="notes">Receives what was understood.</param>
     public static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, string folder, Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>
@@ -31,23 +32,19 @@ internal static class TableSections
             string section = root.Entries.FirstOrDefault(entry => entry.Value == node)?.Key ?? "";
             string path = Path.Combine(folder, table.Text);
             var errors = new List<Problem>();
-            if (TableFile.Open(path, errors, notes) is not { } rows)
+            TableChoices choices = ChosenIn(map);
+            TableLayout[] known =
+                [.. layouts.Where(l => l.Section == section), new(section, [], ToFields) { KeepsOthers = true }];
+            if (choices.Open(path, known[0], errors, notes) is not { } rows)
             {
                 errors.ForEach(problems.Add);
                 return new ListNode(map.Place, []);
             }
 
-            Dictionary<string, string> chosen = ChosenIn(map);
-            string[] names = [.. rows.Names.Concat(chosen.Keys).Select(TableColumn.Fold)];
-            TableLayout layout = layouts.FirstOrDefault(l => l.Section == section && l.Suits(names))
-                ?? new(section, [.. chosen.Keys.Select(FieldColumn)], ToFields) { KeepsOthers = true };
-            string[] keys = [.. layout.Columns.Select(column => column.Key)];
-            foreach (string key in chosen.Keys.Except(keys))
-            {
-                problems.Add(map.Place, $"{section}.{ColumnsKey}", $"\"{key}\"", $"one of {string.Join(", ", keys)}");
-            }
-
-            TableItem[] read = [.. layout.Read(rows, chosen, table.Text, notes)];
+            string[] names = [.. rows.Names.Concat(choices.Columns.Select(c => c.Key)).Select(TableColumn.Fold)];
+            TableLayout layout = known.First(layout => layout.Suits(names));
+            List<TableItem> read = new TableReading(rows, layout, choices).Read(table.Text, notes);
+            errors.AddRange(choices.Unused());
             SourceNode[] items =
                 [.. (errors.Count > 0 ? read : layout.Gather(read, errors)).Select(i => ToNode(i.Record, i.Place))];
             errors.ForEach(problems.Add);
@@ -68,13 +65,17 @@ internal static class TableSections
 
     private static ScalarNode? FileOf(MapNode map) =>
         map.Find(TableKey)?.Value is ScalarNode { Kind: ScalarKind.Text } table
-        && map.Entries.All(entry => entry.Key is TableKey or ColumnsKey)
+        && map.Entries.All(entry => entry.Key is TableKey or ColumnsKey or SheetKey)
             ? table
             : null;
 
-    private static Dictionary<string, string> ChosenIn(MapNode map) =>
-        (map.Find(ColumnsKey)?.Value as MapNode)?.Entries.Where(entry => entry.Value is ScalarNode)
-            .ToDictionary(entry => entry.Key, entry => ((ScalarNode)entry.Value).Text, StringComparer.Ordinal) ?? [];
+    private static TableChoices ChosenIn(MapNode map) => new()
+    {
+        Place = map.Place,
+        Sheets = map.Find(SheetKey)?.Value is ScalarNode sheet ? [("", sheet.Text)] : [],
+        Columns = [.. ((map.Find(ColumnsKey)?.Value as MapNode)?.Entries ?? [])
+            .Select(entry => (entry.Key, (entry.Value as ScalarNode)?.Text ?? entry.Value.Describe()))],
+    };
 
     /// <summary>A column that is named like its field.</summary>
     public static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);

@@ -9,7 +9,10 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>Converts times in table cells to the notation of scenarios; null for other text.</summary>
 public static partial class ClockCell
 {
-    /// <summary><c>08:30</c> for <c>8:30</c>, <c>8.30 Uhr</c> or <c>8:30:00 AM</c>.</summary>
+    /// <summary>Stands for a unit where <c>830</c> and <c>8.30</c> are half past eight.</summary>
+    internal const string AsClock = "clock";
+
+    /// <summary><c>08:30</c> for <c>8:30</c>, <c>830</c>, <c>8.30 Uhr</c> or <c>8:30:00 AM</c>.</summary>
     public static string? Read(string text)
     {
         Match clock = Clock().Match(text);
@@ -26,14 +29,70 @@ public static partial class ClockCell
             : Part(3) > 0 ? Invariant($"{hour:00}:{Part(2):00}:{Part(3):00}") : Invariant($"{hour:00}:{Part(2):00}");
     }
 
-    /// <summary><c>08:00-12:00</c> for <c>8-12</c> or <c>8 am to 12 pm</c>. Not for <c>9-5</c>, which may be a day or a
-    /// night, nor for <c>2-4 pm</c>.</summary>
-    public static string? Period(string text) =>
-        Between().Split(text) is [var begin, var end] && Read(begin) is { } from && Read(end) is { } to
-        && Clock().Match(begin).Groups[4].Success == Clock().Match(end).Groups[4].Success
-        && (string.CompareOrdinal(from, to) <= 0 || string.CompareOrdinal(from, "13") > 0)
+    /// <summary><c>08:00-12:00</c> for <c>8-12</c> or <c>8 am to 12 pm</c>; also <c>9-5pm</c> and <c>before 12</c>. Not
+    /// for <c>9-5</c>, which may be a day or a night.</summary>
+    public static string? Period(string text)
+    {
+        text = After().Replace(Before().Replace(text, "00:00-"), "$1-24:00");
+        if (Between().Split(text) is not [var begin, var end] || Read(begin) is not { } from || Read(end) is not { } to)
+        {
+            return null;
+        }
+
+        static bool IsCertain(string time) => Clock().Match(time).Groups[4].Success || time.Trim() is ['0', ..];
+        if (!IsCertain(begin) && Clock().Match(end).Groups[4].Value is [_] half)
+        {
+            // 2-4 pm begins in the afternoon, 9-5 pm and 10-2 am in the other half of the day.
+            string? same = Read($"{from} {half}m"), other = Read(from + (half is "p" or "P" ? " am" : " pm"));
+            from = string.CompareOrdinal(from, "13") > 0 ? from : string.CompareOrdinal(same, to) < 0 ? same! : other!;
+        }
+
+        return string.CompareOrdinal(from, to) <= 0 || string.CompareOrdinal(from, "13") > 0 || IsCertain(end)
             ? $"{from}-{to}"
             : null;
+    }
+
+    /// <summary>The number of a cell such as <c>480</c>, or both of <c>480-720</c> or <c>(480, 720)</c>.</summary>
+    internal static string[] NumbersIn(string text) =>
+        [.. Numbers().Match(text).Groups["n"].Captures.Select(n => n.Value)];
+
+    /// <summary>What some numbers for times of day count; null if they can be read in two ways.</summary>
+    internal static string? UnitOf(string[] numbers)
+    {
+        double[] all = [.. numbers.Select(number => ColumnReader.Decimal(number) ?? 0).Where(x => x > 0).Distinct()];
+        double[] parts = [.. all.Select(x => Math.Round(x % 1 * 100, 6))];
+        bool hasTwoDigits =
+            numbers.All(n => n.IndexOfAny(['.', ',']) is var mark && (mark < 0 || mark == n.Length - 3));
+        bool areClocks = all.All(x => x % 1 == 0 && x % 100 < 60 && x >= 100);
+        return all.DefaultIfEmpty().Max() switch
+        {
+            <= 1 when parts.Any(part => part > 0) => "d",
+            <= 24 when parts.All(part => part is 0 or 15 or 30 or 45) => AsClock,
+            <= 24 when parts.All(part => part % 25 == 0) => hasTwoDigits && !parts.Contains(75) ? null : "h",
+            <= 24 => hasTwoDigits && parts.All(part => part < 60) ? AsClock : null,
+            <= 2400 when numbers.Any(number => number is ['0', >= '0', _, _]) => AsClock,
+            <= 1440 when !areClocks => "min",
+            <= 2400 when areClocks && all.All(x => x >= 400 && (x % 100 % 15 == 0 || x == 2359))
+                && all.Any(x => x % 15 != 0 || x > 1440) => AsClock,
+            _ => all.All(x => x is > 1e9 and < 4e9) ? "s" : null,
+        };
+    }
+
+    /// <summary>The time of a number that counts from midnight or, if it is that large, from 1970.</summary>
+    internal static string? InUnit(string number, string unit)
+    {
+        double value = ColumnReader.Decimal(number) ?? 0, size = Quantity.SizeOf(unit, "s") ?? 0;
+
+        // 0.3333 of a day is eight o'clock.
+        return (long)(size >= 3600 ? Math.Round(value * size / 60) * 60 : Math.Round(value * size)) switch
+        {
+            _ when unit == AsClock => Read(value % 1 > 0 ? Invariant($"{value:0.00#}") : number.Split('.', ',')[0]),
+            <= 86_400 and var time => Read(Invariant($"{time / 3600}:{time / 60 % 60:00}:{time % 60:00}")),
+            < 100_000_000 and var time => Invariant($"{time}s"),
+            < 4_000_000_000 and var time when size <= 1 => Invariant($"{DateTime.UnixEpoch.AddSeconds(time):u}"),
+            _ => null,
+        };
+    }
 
     /// <summary>A length of time such as <c>5 min</c>, or <c>0:05</c> in hours and minutes.</summary>
     public static string? Duration(string text)
@@ -57,9 +116,21 @@ public static partial class ClockCell
     };
 
     [GeneratedRegex(
-        @"\A\s*([01]?[0-9]|2[0-4])(?:[:.]([0-5][0-9])(?::([0-5][0-9]))?)?\s*(?:([ap])\.?m\.?|uhr|h)?\s*\z",
+        @"\A\s*([01]?[0-9]|2[0-4])(?:[:.h]?([0-5][0-9])(?::([0-5][0-9]))?)?\s*(?:([ap])\.?m\.?|uhr|h)?\s*\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Clock();
+
+    [GeneratedRegex(
+        @"\A(?:(?<n>[0-9]{1,2},[0-9]+)"
+        + @"|[(\[]?(?<n>[0-9]+(?:\.[0-9]+)?)(?: ?[-–,] ?(?<n>[0-9]+(?:\.[0-9]+)?))?[)\]]?)\z")]
+    private static partial Regex Numbers();
+
+    [GeneratedRegex(
+        @"\A(?:before|by|until|till|bis|vor|<)\s*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Before();
+
+    [GeneratedRegex(@"\A(?:after|from|ab|nach|>)(.+)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex After();
 
     [GeneratedRegex("[-–—]| to | bis ")]
     private static partial Regex Between();

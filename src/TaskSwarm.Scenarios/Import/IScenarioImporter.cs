@@ -80,7 +80,18 @@ public sealed record ImportResult(string? Scenario, IReadOnlyList<Problem> Probl
     /// <summary>Relocates a problem of the generated scenario, which the user has not seen, to the table row that
     /// caused it.</summary>
     public Problem AtItsRow(Problem problem) =>
-        Rows.TryGetValue(problem.Path.Split('.')[0], out SourcePlace row) ? problem with { Place = row } : problem;
+        Rows.TryGetValue(problem.Path, out SourcePlace row) || Rows.TryGetValue(problem.Path.Split('.')[0], out row)
+            ? (Choices?.WithRemedy(problem) ?? problem) with { Place = row }
+            : problem;
+
+    /// <summary>The same for a note such as <c>day.yaml:9:3: requests[3]: warning: ...</c>.</summary>
+    internal string AtItsRow(string note) =>
+        note.Split(": ", 4) is [_, var path, "warning", var text] && Rows.TryGetValue(path, out SourcePlace row)
+            ? $"{row}: {path}: warning: {text}"
+            : note;
+
+    /// <summary>How the tables were read.</summary>
+    internal TableChoices? Choices { get; init; }
 
     /// <summary>The full paths of files that the scenario may refer to.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];

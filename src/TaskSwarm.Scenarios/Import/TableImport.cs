@@ -9,7 +9,9 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>Makes the text of a scenario from users' tables.</summary>
 public static partial class TableImport
 {
-    private static readonly string[] Endings = [".csv", ".tsv", ".xlsx", ".json", ".jsonl", ".ndjson", ".geojson"];
+    private static readonly string[] Endings =
+        [".csv", ".tsv", ".xlsx", ".xlsm", ".json", ".jsonl", ".ndjson", ".geojson"];
+
     private static readonly JsonSerializerOptions Readable = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -33,7 +35,7 @@ public static partial class TableImport
     public static IReadOnlyList<JsonObject> Read(
         string path, byte[] bytes, TableLayout layout, ICollection<Problem> problems, ICollection<string> notes,
         IDictionary<string, SourcePlace> rows) =>
-        Read(path, errors => TableFile.Open(path, bytes, layout.Unnamed, errors), layout, problems, notes, rows);
+        Read(path, errors => TableFile.Open(path, bytes, layout.Unnamed, errors, notes), layout, problems, notes, rows);
 
     private static List<JsonObject> Read(
         string path, Func<List<Problem>, TextTable?> open, TableLayout layout, ICollection<Problem> problems,
@@ -47,7 +49,7 @@ public static partial class TableImport
         if (open(errors) is { } table)
         {
             foreach ((SourcePlace place, JsonObject record) in
-                layout.Read(table, new Dictionary<string, string>(), Path.GetFileName(path), notes))
+                new TableReading(table, layout, null).Read(Path.GetFileName(path), notes))
             {
                 rows[FormattableString.Invariant($"{layout.Section}[{records.Count}]")] = place;
                 records.Add(record);

@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -31,74 +30,28 @@ public sealed record TableLayout(
     internal Func<IReadOnlyList<TableItem>, ICollection<Problem>, IEnumerable<TableItem>> Gather { get; init; } =
         (items, _) => items;
 
-    /// <summary>The items that a table describes, each with the location of its row.</summary>
-    /// <param name="table">The table.</param>
-    /// <param name="chosen">Column names by key that the scenario sets instead of the known ones.</param>
-    /// <param name="file">The file's name, for the note.</param>
-    /// <param name="notes">Receives a note on unknown columns, after the last item.</param>
-    internal IEnumerable<TableItem> Read(
-        TextTable table, IReadOnlyDictionary<string, string> chosen, string file, ICollection<string> notes)
-    {
-        (int Place, TableColumn Column, string Unit)[] found = [.. Find(table, chosen)];
-        var keys = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (TableRow row in table.Rows)
-        {
-            var values = new JsonObject();
-            foreach ((int place, TableColumn column, string unit) in found)
-            {
-                if (row.Cells[place].Length > 0)
-                {
-                    values[column.Key] = column.Read(row, place, unit);
-                    if (column.IsKey && !keys.TryAdd(row.Cells[place], row.Line))
-                    {
-                        row.Refuse(place, Invariant($"a name of its own; row {keys[row.Cells[place]]} has the same"));
-                    }
-                }
-                else if (column.IsRequired)
-                {
-                    row.Refuse(place, "a value in every row");
-                }
-            }
+    /// <summary>Words that may stand before a name without changing its meaning: <c>customer</c>.</summary>
+    internal IReadOnlyList<string> Fillers { get; init; } = [];
 
-            yield return new(table.PlaceOf(row.Line), ToRecord(values));
-        }
+    /// <summary>The ways to give the place of a row, each by the keys of its columns. The first complete one is read.
+    /// </summary>
+    internal IReadOnlyList<string[]> Places { get; init; } = [];
 
-        string[] unused = [.. table.Names.Where((_, place) => !Array.Exists(found, known => known.Place == place))];
-        if (unused.Length > 0)
-        {
-            notes.Add($"{file}: left out the columns {string.Join(", ", unused)}");
-        }
-    }
+    /// <summary>What a row is called, with its number, if it has no <c>name</c>: <c>order</c>.</summary>
+    internal string? Numbered { get; init; }
 
-    /// <summary>If several columns match, the one whose name comes first among the known names is used:
-    /// <c>order_id</c> before <c>name</c>.</summary>
-    private IEnumerable<(int Place, TableColumn Column, string Unit)> Find(
-        TextTable table, IReadOnlyDictionary<string, string> chosen)
-    {
-        var free = table.Names.Select(
-            (name, place) => (Place: place, Whole: TableColumn.Fold(name), Parts: TableColumn.Split(name))).ToList();
-        foreach (TableColumn column in Columns.OrderBy(column => !chosen.ContainsKey(column.Key)))
-        {
-            string[] names = chosen.TryGetValue(column.Key, out string? own) ? [TableColumn.Fold(own)] : column.Names;
-            int at = names.Select(name => free.FindIndex(
-                c => TableColumn.IsSame(c.Whole, name) || TableColumn.IsSame(c.Parts.Name, name)))
-                .FirstOrDefault(index => index >= 0, -1);
-            if (at >= 0)
-            {
-                yield return (free[at].Place, column, free[at].Parts.Unit);
-                free.RemoveAt(at);
-            }
-            else if (column.IsRequired || own is not null)
-            {
-                table.RefuseWithout(own ?? names[0]);
-            }
-        }
+    /// <summary>Reports values of a row that do not go together.</summary>
+    internal Action<TableReading, TableRow, JsonObject>? Check { get; init; }
 
-        foreach (int place in free.Select(other => other.Place).Where(_ => KeepsOthers))
-        {
-            yield return (place, TableSections.FieldColumn(table.Names[place]), "");
-        }
-    }
+    /// <summary>Whether a user may mean this table by a word, or by none.</summary>
+    internal bool IsCalled(string word) => word == "" || word == Section || word == Numbered + "s";
+
+    /// <summary>The column that a user means by its key or one of its names, which may follow the table's.</summary>
+    internal TableColumn? ColumnOf(string key) => key.Split('.', 2) is [var table, var rest] && IsCalled(table)
+        ? ColumnOf(rest)
+        : key == "" ? null : Columns.FirstOrDefault(column => column.Key == key)
+            ?? Columns.FirstOrDefault(column => new ColumnTitle(key, "", "").Match(column, []) is not null)
+            ?? (KeepsOthers ? TableSections.FieldColumn(key) : null);
 }
 
 /// <summary>An item of a list, and the row that it comes from.</summary>
@@ -108,11 +61,10 @@ internal readonly record struct TableItem(SourcePlace Place, JsonObject Record);
 /// <param name="Key">What it is called for <c>columns</c> in a scenario.</param>
 /// <param name="Form">How its cells are read.</param>
 /// <param name="Names">The names by which it is found: in lower case, with <c>_</c> between words, without units.
-/// </param>
+/// An earlier entry wins; names within one entry, separated by spaces, are equal. A name that ends in <c>*</c> counts
+/// only with a unit that fits, one that ends in <c>?</c> only if nothing better is there and its cells fit.</param>
 public sealed partial record TableColumn(string Key, CellForm Form, params string[] Names)
 {
-    private const double MostNumber = 1e12;
-
     /// <summary>Whether every row needs a value.</summary>
     public bool IsRequired { get; init; }
 
@@ -122,6 +74,44 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// <summary>For a column with a notation of its own: the value of a cell, or null if it has none, and what would be
     /// right, as a noun phrase.</summary>
     public (Func<string, JsonNode?> Read, string Expected)? Notation { get; init; }
+
+    /// <summary>What a word that its notation does not know is taken for, with a note; null to refuse it.</summary>
+    internal string? Otherwise { get; init; }
+
+    /// <summary>The note for a table in which a row has no value for it.</summary>
+    internal string? IfMissing { get; init; }
+
+    /// <summary>The unit of its values; several if the kind has not said what they measure.</summary>
+    internal string[] Units { get; init; } = Form switch
+    {
+        CellForm.Number => ["pcs", "kg", "km", "km/h", "eur"],
+        CellForm.Time or CellForm.Clock => ["min"],
+        CellForm.Metres => ["m"],
+        CellForm.Degrees => ["deg"],
+        _ => [],
+    };
+
+    /// <summary>The unit of bare numbers with a given median, or null to ask; by default that of its values.</summary>
+    internal Func<double, string?>? BareUnit { get; init; }
+
+    /// <summary>What a cell must be like for a vague name to count.</summary>
+    internal Func<string, bool>? Resembles { get; init; }
+
+    /// <summary>Whether its cells are times of day or periods.</summary>
+    internal bool HasClocks { get; init; } = Form == CellForm.Clock;
+
+    /// <summary>Whether its notation reads places.</summary>
+    internal bool HasPlaces { get; init; }
+
+    /// <summary>The unit to print after a value that does not show it.</summary>
+    internal string ShownUnit =>
+        Form is CellForm.Number or CellForm.Metres && Units is [not ("pcs" or "eur") and var unit] ? unit : "";
+
+    /// <summary>Its names without underscores.</summary>
+    internal ILookup<string, (int Rank, char Mark)> Known() => Names
+        .SelectMany((equal, rank) => equal.Split(' ').Where(name => name != "").Select(name => (name, rank))).ToLookup(
+            one => one.name.TrimEnd('*', '?').Replace("_", "", StringComparison.Ordinal),
+            one => (one.rank, one.name[^1]));
 
     /// <summary>A name in lower case without accents, with <c>_</c> for everything else.</summary>
     public static string Fold(string name) => Others().Replace(
@@ -133,68 +123,12 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     internal static bool IsSame(string name, string other) =>
         name.Replace("_", "", StringComparison.Ordinal) == other.Replace("_", "", StringComparison.Ordinal);
 
-    /// <summary>A folded name and the unit behind it: <c>weight_kg</c>, <c>Standzeit (min)</c>.</summary>
-    internal static (string Name, string Unit) Split(string name)
-    {
-        string folded = Fold(name);
-        Match unit = Units().Match(folded);
-        return unit.Success ? (folded[..unit.Index], unit.Groups[1].Value) : (folded, "");
-    }
-
-    internal JsonNode? Read(TableRow row, int place, string unit) => Form switch
-    {
-        _ when Notation is { } own => own.Read(row.Cells[place]) ?? Refused(row, place, own.Expected),
-        CellForm.Date => row.Date(place)?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-        CellForm.Clock => ClockCell.Read(row.Cells[place]) ?? (row.Cells[place].Length < "1.1.2026".Length
-            ? Refused(row, place, "a time such as 08:30")
-            : row.Date(place)?.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)),
-        CellForm.Number when WithUnit().Match(row.Cells[place]) is { Success: true } mass
-            && row.Table.Habits.Number(mass.Groups[1].Value, isWhole: false) is { } value =>
-                value * SizeOf(mass.Groups[2].Value.ToLowerInvariant()),
-        CellForm.Number => row.Number(place, MostNumber) * SizeOf(unit),
-        CellForm.Degrees => row.Coordinate(place, 180, "degrees, such as 48.15"),
-        CellForm.Metres => row.Coordinate(place, 1e6, "metres within 1000 km, such as -12.5"),
-        CellForm.Any when row.Cells[place] is not ['0', >= '0' and <= '9', ..]
-            && row.Table.Habits.Number(row.Cells[place], isWhole: false) is { } number => number,
-        CellForm.Any when bool.TryParse(row.Cells[place], out bool truth) => truth,
-        CellForm.Time when row.Table.Habits.Number(row.Cells[place], isWhole: false) is not null =>
-            ImportText.Number(row.Number(place, MostNumber)) + unit switch
-            {
-                "s" or "sec" or "seconds" => "s",
-                "h" => "h",
-                _ => "min",
-            },
-        CellForm.Time => ClockCell.Duration(row.Cells[place]) ?? Refused(row, place, "a time such as 5min or 0:05"),
-        CellForm.Words => new JsonArray([.. row.Cells[place].ToLowerInvariant().Split(
-            [',', ';', '|', '[', ']', '"'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]),
-        _ => row.Cells[place],
-    };
-
-    private static JsonNode? Refused(TableRow row, int place, string expected)
-    {
-        row.Refuse(place, expected);
-        return null;
-    }
-
-    /// <summary>The size of a unit in kg, km or km/h.</summary>
-    private static double SizeOf(string unit) => unit switch
-    {
-        "g" => 0.001,
-        "t" => 1000,
-        "lb" or "lbs" => 0.45359237,
-        "mi" or "miles" or "mph" => 1.609344,
-        _ => 1,
-    };
-
-    [GeneratedRegex(
-        @"\A[€$£]?\s?([\d.,]+)\s?(kg|g|t|lbs?|km|km/h|mi|mph|€|eur|(?<=[€$£].*))\z", RegexOptions.IgnoreCase)]
-    private static partial Regex WithUnit();
+    /// <summary>The size of a folded unit in that of its values; null if it does not fit.</summary>
+    internal double? SizeOf(string word) => Units.Select(unit => word == unit ? 1 : Quantity.SizeOf(word, unit))
+        .FirstOrDefault(size => Form == CellForm.Degrees ? size == 1 : size is not null);
 
     [GeneratedRegex(@"[^\p{L}\p{N}]+")]
     private static partial Regex Others();
-
-    [GeneratedRegex(@"_(kg|g|t|lbs?|min|mins|minutes|s|sec|seconds|h|km|mi|miles|mph|kmh|km_h|eur|usd|gbp|chf)$")]
-    private static partial Regex Units();
 }
 
 /// <summary>How the cells of a column are read.</summary>

@@ -1,6 +1,4 @@
 using System.Globalization;
-using CsvHelper;
-using CsvHelper.Configuration;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -16,7 +14,6 @@ public sealed class TextTable
     /// <summary>The header is among this many first rows.</summary>
     internal const int TitleRows = 20;
 
-    private static readonly string[] Separators = [",", ";", "\t", "|"];
     private static readonly WritingHabits NoHabits = new(null, null);
     private static readonly WritingHabits DecimalComma = new(true, null);
 
@@ -46,6 +43,11 @@ public sealed class TextTable
     public IEnumerable<TableRow> Rows =>
         Records().TakeWhile(_ => _problems.Count < InstanceLimits.MaxErrors).Where(FitsNames).Select(ToRow);
 
+    /// <summary>What separates the cells; null unless it is a text.</summary>
+    internal string? Separator { get; private set; }
+
+    internal bool HasProblems => _problems.Count > 0;
+
     /// <summary>How numbers and dates are written.</summary>
     internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
 
@@ -74,9 +76,9 @@ public sealed class TextTable
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(problems);
-        foreach (string separator in Separators)
+        foreach (string separator in CsvText.Separators)
         {
-            foreach ((int row, string[] found) in Parse(text, separator).Take(TitleRows).Select((r, i) => (i, r.Cells)))
+            foreach ((int row, (_, string[] found)) in CsvText.Rows(text, separator).Take(TitleRows).Index())
             {
                 foreach (string[] names in headers)
                 {
@@ -86,7 +88,7 @@ public sealed class TextTable
                     if (!places.Contains(-1))
                     {
                         return new TextTable(
-                            file, () => Parse(text, separator), row + 1, places, names, problems);
+                            file, () => CsvText.Rows(text, separator), row + 1, places, names, problems);
                     }
                 }
             }
@@ -109,17 +111,20 @@ public sealed class TextTable
     /// text that begins with numbers has the columns <paramref name="unnamed"/>, if there are any.</summary>
     internal static TextTable? OpenAny(string file, string text, List<Problem> problems, IReadOnlyList<string> unnamed)
     {
-        string separator = Separators.MaxBy(s => Parse(text, s).Take(TitleRows).Sum(r => r.Cells.Count(HasText) - 1))!;
+        string separator = CsvText.SeparatorOf(text);
         if (unnamed.Count == 0 || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
         {
-            return OpenAny(file, () => Parse(text, separator), problems);
+            TextTable? table = OpenAny(file, () => CsvText.Rows(text, separator), problems);
+            table?.Separator = separator;
+            return table;
         }
 
         // In a list of numbers with another separator, commas are decimal commas.
-        separator = Separators.Skip(1).FirstOrDefault(s => text.Contains(s, StringComparison.Ordinal), separator);
-        int width = Parse(text, separator).Take(TitleRows).Max(row => row.Cells.Count(HasText));
+        separator = CsvText.Separators.Skip(1)
+            .FirstOrDefault(s => text.Contains(s, StringComparison.Ordinal), separator);
+        int width = CsvText.Rows(text, separator).Take(TitleRows).Max(row => row.Cells.Count(HasText));
         string[] names = [.. Enumerable.Range(0, width).Select(i => unnamed.ElementAtOrDefault(i) ?? $"no. {i + 1}")];
-        return OpenAny(file, () => Parse(text, separator).Prepend(new RawRow(0, names)), problems);
+        return OpenAny(file, () => CsvText.Rows(text, separator).Prepend(new RawRow(0, names)), problems);
     }
 
     /// <summary>A table with all columns of some rows, which each call of <paramref name="rows"/> reads anew.</summary>
@@ -150,7 +155,7 @@ public sealed class TextTable
     {
         ArgumentNullException.ThrowIfNull(line);
         return line.Contains('"', StringComparison.Ordinal)
-            ? Parse(line, $"{separator}").FirstOrDefault().Cells ?? []
+            ? CsvText.Rows(line, $"{separator}").FirstOrDefault().Cells ?? []
             : line.Split(separator, StringSplitOptions.TrimEntries);
     }
 
@@ -182,10 +187,9 @@ public sealed class TextTable
     internal void Refuse(int line, int column, string found, string expected) => _problems.Add(
         new Problem(PlaceOf(line), _names[column], InstanceText.Quoted(found), expected));
 
-    /// <summary>Reports that a column is missing.</summary>
-    internal void RefuseWithout(string column) => _problems.Add(new Problem(
-        PlaceOf(_titles), column, "no such column", "a column of this or a like name",
-        $"the columns are {string.Join(", ", _names)}"));
+    /// <summary>Reports an error in a line, or else in the header.</summary>
+    internal void Refuse(int? line, string column, string found, string expected, string? hint) => _problems.Add(
+        new Problem(PlaceOf(line ?? _rows().ElementAt(_titles - 1).Line), column, found, expected, hint));
 
     /// <summary>Whether all numbers of a column could be dates of 2009 to 2036 as spreadsheets count them, in days and
     /// with more decimals than seconds would have.</summary>
@@ -220,31 +224,6 @@ public sealed class TextTable
 
         return width <= _width;
     }
-
-    private static IEnumerable<RawRow> Parse(string text, string separator) =>
-        Parse(() => new StringReader(text), separator);
-
-    private static IEnumerable<RawRow> Parse(Func<TextReader> text, string separator)
-    {
-        using TextReader reader = text();
-        using var parser = new CsvParser(reader, new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = separator,
-            BadDataFound = null,
-            TrimOptions = TrimOptions.Trim | TrimOptions.InsideQuotes,
-        });
-        for (int before = 0; parser.Read(); before = parser.RawRow)
-        {
-            // A quotation mark that is never closed takes in all rows that follow.
-            if (parser.RawRow - before > 1 && parser.RawRecord.Count('"') % 2 == 1)
-            {
-                yield return new RawRow(before + 1, ["\""]);
-                yield break;
-            }
-
-            yield return new RawRow(parser.RawRow, parser.Record!);
-        }
-    }
 }
 
 /// <summary>A row of a file, before the columns are known.</summary>
@@ -267,22 +246,6 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     /// <summary>The whole number in a cell, from 0 to a maximum; otherwise reports an error and returns 0.</summary>
     public int Whole(int column, int max) =>
         (int)Read(column, max, isWhole: true, Invariant($"a whole number from 0 to {max}"));
-
-    /// <summary>The coordinate in a cell, of either sign up to a maximum; otherwise reports an error and returns 0.
-    /// </summary>
-    internal double Coordinate(int column, double max, string expected)
-    {
-        // Coordinates are written without thousands, so a comma and a point mean the same.
-        string text = Cells[column].TrimEnd('°').Replace(',', '.').Replace('−', '-');
-        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
-            && Math.Abs(value) <= max)
-        {
-            return value;
-        }
-
-        Refuse(column, expected);
-        return 0;
-    }
 
     /// <summary>The instant in a cell: a date with time, or a number as <see cref="ClockCell.Counted"/> reads it;
     /// otherwise reports an error and returns zero.</summary>
@@ -308,7 +271,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
     }
 
     /// <summary>The date in a cell; otherwise reports an error and returns null.</summary>
-    internal DateTimeOffset? Date(int column, string expected = "a date such as 2026-03-02")
+    private DateTimeOffset? Date(int column, string expected)
     {
         if (Table.DateIn(Cells[column]) is DateTimeOffset at)
         {
@@ -332,7 +295,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
             return value;
         }
 
-        Refuse(column, WritingHabits.IsNumberInTwoWays(Cells[column])
+        Refuse(column, WritingHabits.IsNumberInTwoWays(Cells[column]) && Cells[column][^4] == ','
             ? $"{expected}, without a separator of thousands that could be a decimal comma"
             : expected);
         return 0;

@@ -40,7 +40,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
         return habits;
     }
 
-    /// <summary>Whether a comma may separate thousands or decimals: <c>1,374</c>.</summary>
+    /// <summary>Whether a mark may separate thousands or decimals: <c>1,374</c>, <c>1.200</c>.</summary>
     public static bool IsNumberInTwoWays(string text) => Thousand().IsMatch(text);
 
     /// <summary>Whether a text is a date whose first two numbers may be day or month.</summary>
@@ -51,12 +51,12 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     /// <param name="isWhole">Whether only whole numbers make sense: then <c>1,374</c> can only be 1374.</param>
     public double? Number(string text, bool isWhole)
     {
-        if (HasDecimalComma is null && !isWhole && IsNumberInTwoWays(text))
+        if (HasDecimalComma is null && !isWhole && IsNumberInTwoWays(text) && text[^4] == ',')
         {
             return null;
         }
 
-        text = GroupedBySpaces().IsMatch(text) ? text.Replace(" ", "", StringComparison.Ordinal) : text;
+        text = GroupedBySpaces().IsMatch(text) ? string.Concat(text.Split(' ', '\'', '’')) : text;
         (char thousands, char decimals) = HasDecimalComma == true ? ('.', ',') : (',', '.');
         string plain = text.Contains(thousands, StringComparison.Ordinal) && Grouped(thousands).IsMatch(text)
             ? text.Replace($"{thousands}", "", StringComparison.Ordinal)
@@ -94,7 +94,8 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
            select date + year + time,
     ];
 
-    private static bool? DecimalCommaIn(string cell) =>
+    /// <summary>Whether a number has a decimal comma; null if it does not show it.</summary>
+    public static bool? DecimalCommaIn(string cell) =>
         DecimalComma().IsMatch(cell) ? true
         : DecimalPoint().IsMatch(cell) ? false
         : null;
@@ -106,17 +107,17 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
         : null;
 
     /// <summary>A comma before other than three digits, or after a point: <c>32,7</c>, <c>1.374,50</c>.</summary>
-    [GeneratedRegex(@"^-?(\d+,(\d{1,2}|\d{4,})|0,\d+|\d{1,3}(\.\d{3})+,\d+)$")]
+    [GeneratedRegex(@"^-?(\d+,(\d{1,2}|\d{4,})|(0|\d{4,}|\d{1,3}([. ]\d{3})+),\d+)$")]
     private static partial Regex DecimalComma();
 
     /// <summary>A point that separates no thousands: <c>32.7</c>, <c>1,374.5</c>.</summary>
     [GeneratedRegex(@"^-?(\d+\.(\d{1,2}|\d{4,})|0\.\d+|\d{1,3}(,\d{3})+\.\d+)$")]
     private static partial Regex DecimalPoint();
 
-    [GeneratedRegex(@"^-?[1-9]\d{0,2},\d{3}$")]
+    [GeneratedRegex(@"^-?[1-9]\d{0,2}[.,]\d{3}$")]
     private static partial Regex Thousand();
 
-    [GeneratedRegex(@"^-?\d{1,3}( \d{3})+([.,]\d+)?$")]
+    [GeneratedRegex(@"^-?\d{1,3}([ '’]\d{3})+([.,]\d+)?$")]
     private static partial Regex GroupedBySpaces();
 
     [GeneratedRegex(@"^-?\d{1,3}(\.\d{3})+(,\d+)?$")]

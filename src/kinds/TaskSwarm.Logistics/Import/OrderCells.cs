@@ -12,16 +12,22 @@ internal static partial class OrderCells
 
     /// <summary>The name of a depot, or a place such as <c>48.11, 11.49</c>.</summary>
     public static (Func<string, JsonNode?>, string) Depot { get; } = (
-        text => Degrees().Match(text) is { Success: true } place
-            ? new JsonObject { ["lat"] = Number(place.Groups[1]), ["lon"] = Number(place.Groups[2]) }
-            : text.Any(char.IsLetter) || text.All(char.IsDigit) ? text : null,
+        text => (JsonNode?)PlaceCell.Read(text)
+            ?? (text.All(char.IsDigit) || (text.Any(char.IsLetter) && ClockCell.Read(text) is null) ? text : null),
         "the name of a depot, or a place such as 48.15, 11.55; times belong in shift_start and shift_end");
 
-    /// <summary>A name without the number sign of shops. A row of sums would pass for a very large vehicle.</summary>
-    public static JsonNode? Name(string text) =>
-        text.ToLowerInvariant().TrimEnd(':') is "total" or "totals" or "sum" or "summe" or "gesamt" or "grand total"
-            ? null
-            : text.TrimStart('#');
+    /// <summary>What a row of orders is: <c>delivery</c>, <c>pickup</c> or <c>depot</c>.</summary>
+    public static JsonNode? Type(string text) => string.Concat(TableColumn.Fold(text).Split('_').Except(
+        ["order", "customer", "client", "goods", "parcel", "shipment", "only", "kunde"])) switch
+    {
+        "return" or "returns" or "returned" or "pickup" or "pickups" or "pick" or "collect" or "collection" or "retour"
+            or "retoure" or "retouren" or "abholung" or "abholen" or "abholauftrag" or "ruckholung" or "rucknahme"
+            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" => "pickup",
+        "" or "delivery" or "deliver" or "drop" or "dropoff" or "lieferung" or "zustellung" or "auslieferung" =>
+            "delivery",
+        "depot" => "depot",
+        _ => null,
+    };
 
     /// <summary>Numbers are refused: some shops count up, others down.</summary>
     public static JsonNode? Priority(string text) => TableColumn.Fold(text) switch
@@ -29,19 +35,21 @@ internal static partial class OrderCells
         "low" or "niedrig" => "low",
         "normal" or "standard" or "medium" or "mittel" or "" => "normal",
         "high" or "hoch" => "high",
-        "express" or "urgent" or "eilig" or "dringend" => "express",
+        "express" or "urgent" or "critical" or "eilig" or "dringend" => "express",
         _ => null,
     };
 
     public static JsonNode? Periods(string text) =>
-        All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(part));
+        TableColumn.Fold(text) is "all_day" or "any" or "anytime" or "any_time" or "24h" or "24_7" or "ganztags"
+            or "ganztagig" ? []
+        : All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(part));
 
     /// <summary><c>12:00-13:00 30min</c> begins within that hour; <c>12:00-12:30</c> is the break itself.</summary>
     public static JsonNode? Breaks(string text) => All(text, part =>
     {
         if (ClockCell.Period(part)?.Split('-') is [var from, var to])
         {
-            return Break($"{from}-{from}", Invariant($"{(Clock(to) - Clock(from)).TotalMinutes}min"));
+            return Break($"{from}-{from}", Invariant($"{((Clock(to) - Clock(from)).TotalMinutes + 1440) % 1440}min"));
         }
 
         Match both = WithLength().Match(part);
@@ -56,12 +64,27 @@ internal static partial class OrderCells
             return null;
         }
 
-        // A last day without a time lasts to its end.
-        to = to?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+        if (from is [.., 's'] || to is [.., 's'])
+        {
+            return [new JsonArray(from ?? "0s", to ?? "3650d")];
+        }
+
+        // A last day without a time lasts to its end, but an evening ends at midnight.
+        if (DateOf(to) is { TimeOfDay.Ticks: 0 } last && to!.EndsWith(" 00:00:00", StringComparison.Ordinal)
+            && (last - DateOf(from))?.TotalDays is not (> 0 and < 1))
+        {
+            to = to[..DateLength] + " 23:59:59";
+        }
+
         return new JsonArray(from?.Length > DateLength || to?.Length > DateLength
             ? new JsonArray(from ?? "0s", to?.Length > DateLength ? to : $"{from![..DateLength]} {to ?? "23:59:59"}")
             : (JsonNode)$"{from ?? "00:00"}-{to ?? "24:00"}");
     }
+
+    /// <summary>The date and time as they are written, whatever their zone; null for a time without a date.</summary>
+    public static DateTime? DateOf(string? time) => time is [_, _, _, _, '-', ..]
+        ? DateTimeOffset.Parse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal).DateTime
+        : null;
 
     /// <summary>A period of the day on a date, if there is one.</summary>
     public static JsonNode OnDate(JsonNode period, string? date)
@@ -78,7 +101,7 @@ internal static partial class OrderCells
 
     private static JsonArray? All(string text, Func<string, JsonNode?> read)
     {
-        JsonNode?[] items = text is "-" or "–" ? [] : [.. Separator().Split(text.Trim('[', ']')).Select(read)];
+        JsonNode?[] items = [.. Separator().Split(text.Trim('[', ']')).Select(read)];
         return items.Contains(null) ? null : new JsonArray(items);
     }
 
@@ -87,12 +110,6 @@ internal static partial class OrderCells
 
     private static TimeSpan Clock(string text) => TimeSpan.FromHours(
         int.Parse(text[..2], CultureInfo.InvariantCulture), int.Parse(text[3..5], CultureInfo.InvariantCulture));
-
-    private static double Number(Group text) =>
-        double.Parse(text.Value.Replace(',', '.'), CultureInfo.InvariantCulture);
-
-    [GeneratedRegex(@"\A\(?(-?[0-9]{1,2}[.,][0-9]+)\s*[,;/ ]\s*(-?[0-9]{1,3}[.,][0-9]+)\)?\z")]
-    private static partial Regex Degrees();
 
     /// <summary>What stands before another period.</summary>
     [GeneratedRegex(@"\s*(?:[/,;|&\n]|and|und)\s*(?=[^-–,/]+(?:[-–]| to | bis ))")]

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using static TaskSwarm.Scenarios.Import.UsualColumns;
 
 namespace TaskSwarm.Logistics.Import;
 
@@ -15,7 +16,10 @@ internal static class OrderTables
     private const string To = "to";
     private const string Window = "window";
 
-    private static readonly string[] Returns = ["return", "pick", "collect", "retour", "abhol", "ruck"];
+    // What these measure is told by their unit.
+    private const string Amounts = "demand* demanda* quantity* qty* menge* load* amount* size* capacity*";
+    private const string Capacities =
+        "max* capacity* cap* max_capacity* load* max_load* load_capacity* kapazitat* capacidad* capacite*";
 
     private static readonly TableColumn[] Addresses =
     [
@@ -25,105 +29,165 @@ internal static class OrderTables
         new("city", CellForm.Text, "city", "town", "ort", "stadt"),
     ];
 
-    private static readonly TableColumn[] Loads =
-    [
-        new("kg", CellForm.Number, "kg", "weight", "mass", "gewicht", "max", "max_kg", "max_weight", "payload",
-            "nutzlast", "capacity_kg", "zuladung", "load_kg"),
-        new("parcels", CellForm.Number, "parcels", "packages", "boxes", "pieces", "pakete", "colli", "packstucke",
-            "anzahl", "max_parcels", "max_packages", "max_boxes", "max_pakete"),
-        new("m3", CellForm.Number, "m3", "volume", "volumen", "max_m3", "max_volume"),
-        new("pallets", CellForm.Number, "pallets", "paletten", "max_pallets", "max_paletten"),
-        new("units", CellForm.Number, "demand", "quantity", "menge", "capacity", "kapazitat"),
-    ];
+    /// <summary>The keys of loads and capacities.</summary>
+    public static string[] Loads { get; } = ["kg", "parcels", "m3", "pallets", "units"];
 
     /// <summary>A table of orders: a delivery each, or a return if its column <c>type</c> says so.</summary>
     public static TableLayout Orders { get; } = new(
         "requests",
         [
             Name("order_id", "order_no", "order_number", "order", "auftrag", "auftragsnummer", "auftrag_nr",
-                "auftrags_nr", "bestellnummer", "lieferschein", "id", "reference", "nr", "name"),
-            .. Place("", "", "delivery_", "dropoff_", "to_", "location_").Select(c => c with { IsRequired = true }),
-            .. Place("pickup.", "pickup_", "from_", "abhol_"),
-            .. Loads,
-            Periods(Window, "opening_hours", "window", "time_window", "delivery_window", "slot", "offnungszeiten",
-                "oeffnungszeiten", "zeitfenster", "lieferfenster"),
-            Periods("pickup.window", "pickup_window", "abholfenster"),
-            new(From, CellForm.Clock, "window_start", "window_from", "time_window_start", "tw_start", "earliest",
-                "ready", "ready_time", "open", "opens", "fruhestens", "from", "von"),
-            new(To, CellForm.Clock, "window_end", "window_to", "time_window_end", "tw_end", "latest", "due", "deadline",
-                "due_time", "due_date", "close", "closes", "until", "spatestens", "to", "bis"),
-            new("date", CellForm.Date, "delivery_date", "lieferdatum", "liefertag", "date", "datum"),
-            new("service", CellForm.Time, "service_time", "stop_time", "standzeit", "servicezeit", "service",
-                "duration", "dauer"),
-            new("setup", CellForm.Time, "setup", "setup_time", "parking", "rustzeit"),
-            new("type", CellForm.Text, "order_type", "auftragsart", "type", "kind", "art", "typ"),
-            new("priority", CellForm.Text, "priority", "prioritat", "prio")
+                "auftrags_nr", "bestellnummer", "lieferschein", "id", "reference", "nr", "name",
+                "order_code? order_ref? work_order? job? task? visit? ticket? stop? node? no? cust_no? customer_no?"),
+            .. Place("", "delivery_", "dropoff_", "", "to_", "location_", "drop_", "destination_", "dest_")
+                .Select(column => column with { IsRequired = true }),
+            .. Place("pickup.", "pickup_", "from_", "abhol_", "origin_"),
+            Number("kg", "kg", "* weight wt mass gewicht peso poids payload total_weight gross_weight gross_wt "
+                + "net_weight net_wt bruttogewicht nettogewicht gesamtgewicht gross* net* brutto* netto*", Amounts),
+            Number("parcels", "pcs", "parcels packages boxes pakete colli packstucke parcel_count package_count",
+                "pieces", "anzahl", "cartons?"),
+            Number("m3", "m3", "* volume volumen vol", Amounts),
+            Number("pallets", "pcs", "pallets paletten pallet_count"),
+            Number("units", "pcs", "demand demands demanda demande", "quantity qty menge", "capacity kapazitat",
+                "units? load? size?"),
+            Periods(Window, "window time_window time_windows delivery_window slot zeitfenster lieferfenster "
+                + "opening_hours offnungszeiten oeffnungszeiten time_slot? tw?"),
+            Periods("pickup.window", "pickup_window abholfenster"),
+            new(From, CellForm.Clock, Ends("start from open begin early von"), "earliest earliest_time", "ready",
+                "ready_time", "open opens open_time opening_time", "fruhestens", "from? von? start_time? start?"),
+            new(To, CellForm.Clock, Ends("end to close until late bis"), "latest latest_time", "due", "deadline",
+                "due_time", "due_date", "close closes close_time closing_time", "until", "spatestens",
+                "to? bis? end_time? end?"),
+            new("date", CellForm.Date, "delivery_date lieferdatum liefertag", "date datum"),
+            Time("service", "service_time service_duration stop_time stop_duration unload_time unloading_time "
+                + "dwell_time standzeit servicezeit service*", "service?", "duration? dauer?"),
+            Time("setup", "setup setup_time rustzeit", "parking?"),
+            new("type", CellForm.Text, "order_type auftragsart", "type", "kind", "art", "typ")
+            {
+                Notation = (OrderCells.Type, "pickup"),
+                Otherwise = "deliveries",
+            },
+            new("priority", CellForm.Text, "priority prioritat prio")
             {
                 Notation = (OrderCells.Priority, "low, normal, high or express"),
             },
-            new("requires", CellForm.Words, "requires", "skills", "equipment", "ausstattung", "anforderung"),
+            new("requires", CellForm.Words, "requires", "skills skill", "equipment", "ausstattung", "anforderung"),
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
             .. Addresses,
         ],
-        ToRequest);
+        ToRequest)
+    {
+        Fillers = ("order customer cust client delivery shipment package parcel cargo load stop job task node site "
+            + "point location position geo gps coordinates address total required num number of auftrag ladung")
+            .Split(' '),
+        Places = Places,
+        Numbered = "order",
+        Check = Check,
+    };
 
     /// <summary>A table of vehicles.</summary>
     public static TableLayout Vehicles { get; } = new(
         "vehicles",
         [
-            Name("vehicle", "vehicle_id", "plate", "registration", "kennzeichen", "fahrzeug", "name", "id"),
-            new("depot", CellForm.Text, "depot", "start_depot", "standort", "start") { Notation = OrderCells.Depot },
-            new("end", CellForm.Text, "end_depot", "end", "ende") { Notation = OrderCells.Depot },
-            .. Place("", "start_", "depot_", ""),
-            .. Place("end.", "end_"),
-            Periods("shift", "shift", "working_hours", "hours", "schicht", "arbeitszeit"),
-            new(From, CellForm.Clock, "shift_start", "start_time", "schichtbeginn", "from", "von"),
-            new(To, CellForm.Clock, "shift_end", "end_time", "schichtende", "to", "bis"),
-            new("breaks", CellForm.Text, "break", "breaks", "pause", "pausen")
+            Name("vehicle", "vehicle_id", "plate", "registration", "kennzeichen", "fahrzeug", "name", "id",
+                "vehicle_no? vehicle_number? license_plate? truck? van? technician? engineer? employee? techniker? "
+                + "monteur? driver? fahrer?"),
+            Depot("depot", "depot", "start_depot", "standort", "start? depot_name? depot_id? start_location?"),
+            Depot("end", "end_depot", "end? ende? end_location?"),
+            .. Place("", "start_", "depot_", "home_", "base_", "start_location_", "", "current_"),
+            .. Place("end.", "end_")[..2],
+            Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
+                + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours",
+                "working_hours? hours? arbeitszeit?"),
+            Hours("maxDriving", "max_driving max_driving_time max_drive_time max_travel_time max_lenkzeit"),
+            Periods("shift", "shift", "schicht", "working_hours? arbeitszeit?", "hours? time_window?"),
+            new(From, CellForm.Clock, "shift_start shift_from shift_start_time schichtbeginn", "start_time",
+                "available_from work_start " + Ends("start from"), "from? von? start? beginn?"),
+            new(To, CellForm.Clock, "shift_end shift_to shift_end_time schichtende", "end_time",
+                "available_to available_until work_end " + Ends("end to"), "to? bis? end? ende?"),
+            new("breaks", CellForm.Text, "break breaks pause pausen")
             {
                 Notation = (OrderCells.Breaks, "when it may begin and how long it lasts, such as 12:00-13:00 30min"),
             },
-            new("maxStops", CellForm.Number, "max_stops", "max_stopps"),
-            new("maxDuty", CellForm.Time, "max_duty", "max_arbeitszeit"),
-            new("range", CellForm.Number, "range", "reichweite", "max_km"),
-            new("chargeTime", CellForm.Time, "charge_time", "charging_time"),
-            new("turnaround", CellForm.Time, "turnaround", "reload", "reload_time"),
-            new("count", CellForm.Number, "count", "quantity", "anzahl"),
-            .. Loads,
-            new("skills", CellForm.Words, "skills", "equipment", "ausstattung"),
+            Number("maxStops", "pcs", "max_stops max_stopps"),
+            Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
+            new("chargeTime", CellForm.Time, "charge_time charging_time") { BareUnit = x => x > 12 ? "min" : null },
+            Time("turnaround", "turnaround reload reload_time"),
+            Number("count", "pcs", "count", "quantity", "anzahl", "num_vehicles number_of_vehicles"),
+            Number("kg", "kg", $"payload max_payload nutzlast zuladung {Limits("weight")} {Capacities}",
+                "* max? weight? mass? gewicht?"),
+            Number("parcels", "pcs", Limits("parcels parcel packages boxes pakete"),
+                "parcels packages boxes pakete colli packstucke", "pieces"),
+            Number("m3", "m3", $"{Limits("volume vol")} {Capacities}", "volume volumen ladevolumen m3 cbm"),
+            Number("pallets", "pcs", Limits("pallets pallet paletten"), "pallets paletten"),
+            Number("units", "pcs", Capacities.Replace("*", "?", StringComparison.Ordinal) + " capacity kapazitat",
+                "demand menge"),
+            new("skills", CellForm.Words, "skills skill", "equipment", "ausstattung"),
             new("profile", CellForm.Text, "profile", "profil"),
-            new("speed", CellForm.Number, "speed", "geschwindigkeit"),
-            new("costPerKm", CellForm.Number, "eur_per_km", "cost_per_km", "per_km", "kosten_pro_km"),
-            new("costPerHour", CellForm.Number, "eur_per_hour", "cost_per_hour", "per_hour", "wage", "stundenlohn"),
-            new("fixedCost", CellForm.Number, "fixed_cost", "fixkosten"),
+            Number("speed", "km/h", "speed geschwindigkeit"),
+            Number("costPerKm", "eur", "eur_per_km cost_per_km per_km kosten_pro_km eur_km cost_km"),
+            Number("costPerHour", "eur", "eur_per_hour cost_per_hour per_hour eur_h hourly_rate", "wage stundenlohn"),
+            Number("fixedCost", "eur", "fixed_cost fixkosten"),
         ],
-        ToVehicle);
+        ToVehicle)
+    {
+        Fillers = "vehicle truck van fahrzeug technician avg average cargo location".Split(' '),
+        Places = Places,
+        Numbered = "vehicle",
+        Check = Check,
+    };
 
     /// <summary>The note for imports without speeds and streets.</summary>
     public static string AssumptionAt(string speed) => Invariant(
         $"vehicles drive {speed} on streets {UsualDetour} times as long as the straight line, where no file says more");
 
-    private static TableColumn Name(params string[] names) => new("name", CellForm.Text, names)
+    private static TableColumn Number(string key, string unit, params string[] names) =>
+        new(key, CellForm.Number, names) { Units = [unit] };
+
+    /// <summary>Minutes, unless most are so few or so many that hours or seconds are as likely.</summary>
+    private static TableColumn Time(string key, params string[] names) =>
+        new(key, CellForm.Time, names) { BareUnit = median => median is 0 or (>= 1 and < 300) ? "min" : null };
+
+    private static TableColumn Hours(string key, params string[] names) => new(key, CellForm.Time, names)
     {
-        IsRequired = true,
-        IsKey = true,
-        Notation = (OrderCells.Name, "a name; a row of sums has to be deleted"),
+        BareUnit = median => median is >= 1 and <= 24 ? "h" : median is > 60 and <= 1440 ? "min" : null,
+    };
+
+    private static TableColumn Depot(string key, params string[] names) => new(key, CellForm.Text, names)
+    {
+        Notation = OrderCells.Depot,
+        HasPlaces = true,
     };
 
     private static TableColumn Periods(string key, params string[] names) => new(key, CellForm.Text, names)
     {
         Notation = (OrderCells.Periods, "times such as 08:30-12:00, or 08:30-12:00 / 14:00-18:00"),
+        HasClocks = true,
+        Units = ["min"],
     };
 
-    private static TableColumn[] Place(string key, params string[] prefixes)
+    private static string Ends(string words) => string.Join(' ', words.Split(' ').Select(end =>
+        $"window_{end} time_window_{end} tw_{end} time_{end}? zeitfenster_{end} {end}_time_window {end}_window"));
+
+    private static string Limits(string loads) => string.Join(' ', loads.Split(' ').Select(
+        load => $"max_{load} {load}_capacity capacity_{load} {load}_limit"));
+
+    private static void Check(TableReading table, TableRow row, JsonObject values)
     {
-        TableColumn Axis(params string[] names) => new(
-            key + names[0], CellForm.Degrees, [.. prefixes.SelectMany(_ => names, string.Concat)]);
-        return
-        [
-            Axis("lat", "latitude", "breitengrad", "breite"),
-            Axis("lon", "lng", "long", "longitude", "langengrad", "laengengrad", "lange"),
-        ];
+        if ((double?)values["lat"] is < -90 or > 90 && (table["lat"], table["lon"]) is ({ } lat, { } lon))
+        {
+            lat.Refuse(row, "a latitude within 90 degrees",
+                $"if they are swapped, say {table.Option("lat", lon.Title)} {table.Option("lon", lat.Title)}");
+        }
+
+        // From 9 to 5 is as doubtful in two cells as in one.
+        if ((string?)values[From] is [_, _, ':', ..] from && (string?)values[To] is [_, _, ':', ..] to
+            && string.CompareOrdinal(to, from) < 0 && table[To]!.TextIn(row) is var end
+            && ClockCell.Read(end) == to && ClockCell.Period($"{from}-{end}") is null)
+        {
+            table[To]!.Refuse(
+                row, $"a time after {from}, with am or pm, or {to} for the next day", table[To]!.LeaveOut);
+        }
     }
 
     private static JsonObject ToRequest(JsonObject row)
@@ -146,8 +210,7 @@ internal static class OrderTables
         }
 
         Move(row, request, "depot");
-        string type = TableColumn.Fold((string?)row["type"] ?? "");
-        request[Array.Exists(Returns, type.Contains) ? "pickup" : "delivery"] = site;
+        request[(string?)row["type"] == "pickup" ? "pickup" : "delivery"] = site;
         return request;
     }
 
@@ -155,8 +218,8 @@ internal static class OrderTables
     {
         var site = new JsonObject { ["at"] = PlaceIn(row, key) };
         string? date = (string?)row["date"];
-        JsonNode[] windows = [.. ((JsonArray?)periods ?? (date is null ? [] : new("00:00-24:00")))
-            .Select(period => OrderCells.OnDate(period!, date))];
+        JsonArray open = periods is JsonArray { Count: > 0 } some ? some : date is null ? [] : new("00:00-24:00");
+        JsonNode[] windows = [.. open.Select(period => OrderCells.OnDate(period!, date))];
         if (windows.Length > 0)
         {
             site[windows.Length > 1 ? "windows" : Window] = windows is [var only] ? only : new JsonArray(windows);
@@ -169,8 +232,7 @@ internal static class OrderTables
     {
         var vehicle = new JsonObject();
         Move(row, vehicle, "name", "count");
-        JsonObject? start = PlaceIn(row, "");
-        vehicle["depot"] = (JsonNode?)start ?? row["depot"]?.DeepClone() ?? "depot";
+        vehicle["depot"] = PlaceIn(row, "") ?? row["depot"]?.DeepClone() ?? "depot";
         if ((PlaceIn(row, "end.") ?? row["end"]?.DeepClone()) is { } end && !JsonNode.DeepEquals(end, row["depot"]))
         {
             vehicle["end"] = end;
@@ -190,20 +252,16 @@ internal static class OrderTables
         }
 
         Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
-        Move(row, vehicle, "costPerKm", "costPerHour", "fixedCost");
+        Move(row, vehicle, "maxDriving", "costPerKm", "costPerHour", "fixedCost");
         return vehicle;
     }
 
     private static JsonArray? Between(JsonObject row) => OrderCells.Between((string?)row[From], (string?)row[To]);
 
-    private static JsonObject? PlaceIn(JsonObject row, string key) => (row[key + "lat"] ?? row[key + "lon"]) is null
-        ? null
-        : new JsonObject { ["lat"] = row[key + "lat"]?.DeepClone(), ["lon"] = row[key + "lon"]?.DeepClone() };
-
     private static void AddLoad(JsonObject row, JsonObject record, string field)
     {
         var load = new JsonObject();
-        Move(row, load, Array.ConvertAll(Loads, column => column.Key));
+        Move(row, load, Loads);
         if (load.Count > 0)
         {
             record[field] = load;

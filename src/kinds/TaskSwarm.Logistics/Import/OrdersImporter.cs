@@ -1,10 +1,9 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Makes a scenario of a table of orders and one of vehicles.</summary>
-internal sealed class OrdersImporter : IScenarioImporter
+internal sealed class OrdersImporter : ITableImporter
 {
     /// <summary>The largest capacity that a scenario can have.</summary>
     private const double Unlimited = 1_000_000_000;
@@ -20,43 +19,80 @@ internal sealed class OrdersImporter : IScenarioImporter
 
     public ImportResult Import(string text, string file) => throw new NotSupportedException("Tables are read by path.");
 
-    public ImportResult ImportFile(string path, string? other)
+    public ImportResult ImportFile(string path, string? other) => ImportFile(path, other, new TableChoices());
+
+    public ImportResult ImportFile(string path, string? other, TableChoices choices)
     {
-        var problems = new List<Problem>();
-        var notes = new List<string>();
-        var rows = new Dictionary<string, SourcePlace>(StringComparer.Ordinal);
-        IReadOnlyList<JsonObject> orders = TableImport.Read(path, OrderTables.Orders, problems, notes, rows);
-        if (other is null)
+        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
+        var result = new ImportResult(null, problems) { Notes = notes, Rows = rows, Choices = choices };
+        List<TableItem> orders = Read(path, OrderTables.Orders);
+        List<TableItem> vehicles =
+            other is not null || TableFile.IsWorkbook(path) ? Read(other ?? path, OrderTables.Vehicles) : [];
+        if (other is null && choices.Tables.Count < 2)
         {
             problems.Add(new Problem(
                 new SourcePlace(path, 0, 0), "", "orders without vehicles", "a table of vehicles: --vehicles FILE"));
-            return new ImportResult(null, problems);
         }
 
-        IReadOnlyList<JsonObject> vehicles = TableImport.Read(other, OrderTables.Vehicles, problems, notes, rows);
-        if (problems.Count == 0 && (orders.Count == 0 || vehicles.Count == 0))
+        problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused());
+        var scenario = new FleetScenario();
+        if (problems.Count == 0)
         {
-            (string file, string item) = orders.Count == 0 ? (path, "order") : (other, "vehicle");
-            problems.Add(new Problem(new SourcePlace(file, 0, 0), "", $"no {item}s", $"a row for each {item}"));
+            new TableDepots(scenario, choices, problems, notes, rows).Add(orders, vehicles);
+            Add(orders, OrderTables.Orders, scenario.Requests);
+            Add(vehicles, OrderTables.Vehicles, scenario.Vehicles);
+            problems.AddRange(LoadsWithoutCapacity(scenario, choices.Tables[0], choices.Tables[1], orders));
         }
 
-        return problems.Count > 0
-            ? new ImportResult(null, problems)
-            : new ImportResult(Write(path, other, orders, vehicles, notes), [])
-            {
-                Notes = notes,
-                Rows = rows,
-            };
+        return problems.Count > 0 ? result : result with { Scenario = Write(path, other ?? path, scenario, notes) };
+
+        // Rows stay as they are until the depots are known.
+        List<TableItem> Read(string file, TableLayout layout)
+        {
+            List<Problem> own = [];
+            List<TableItem> items = choices.Open(file, layout, own, notes) is { } table
+                ? new TableReading(table, layout with { ToRecord = row => row }, choices)
+                    .Read(Path.GetFileName(file), notes)
+                : [];
+            problems.AddRange(own is [] && items is [] && (other is not null || layout == OrderTables.Orders)
+                ? [new(new SourcePlace(file, 0, 0), "", $"no {layout.Numbered}s", $"a row for each {layout.Numbered}")]
+                : own.Except(problems).ToList());
+            return items;
+        }
+
+        void Add(List<TableItem> items, TableLayout layout, List<JsonObject> records) => items.ForEach(item =>
+        {
+            rows[Invariant($"{layout.Section}[{records.Count}]")] = item.Place;
+            records.Add(layout.ToRecord(item.Record));
+        });
     }
 
-    private static string Write(
-        string path, string other, IReadOnlyList<JsonObject> orders, IReadOnlyList<JsonObject> vehicles,
-        List<string> notes)
+    /// <summary>Such a load would ride without a limit, though it is often the same as a capacity of another name.
+    /// </summary>
+    private static IEnumerable<Problem> LoadsWithoutCapacity(
+        FleetScenario scenario, TableReading orders, TableReading vehicles, List<TableItem> rows)
     {
-        var scenario = new FleetScenario();
-        scenario.Requests.AddRange(orders);
-        scenario.Vehicles.AddRange(vehicles);
-        AddDepots(scenario, notes);
+        string[] limited = Array.FindAll(OrderTables.Loads, load => vehicles[load]?.Cells.Any() == true);
+        List<string> spare = [.. limited.Where(load => orders[load] is null)];
+        foreach (string load in OrderTables.Loads.Where(load => limited.Length > 0 && vehicles[load] is null))
+        {
+            if (scenario.Requests.FindIndex(request => (double?)request["load"]?[load] > 0) is >= 0 and var first)
+            {
+                string? same = load == "units" && spare is [var other, ..] ? orders.Option(other, orders[load]!.Title)
+                    : spare.Remove("units") ? vehicles.Option(load, vehicles["units"]!.Title)
+                    : null;
+                yield return new Problem(
+                    rows[first].Place, orders[load]!.Title, $"a load in {load}, for which no vehicle has a capacity",
+                    $"one in {string.Join(" or ", limited)}", same is null
+                        ? $"{orders[load]!.LeaveOut}, or {vehicles.Option(load, "COLUMN")} names its capacity"
+                        : $"{same} matches them, or {orders[load]!.LeaveOut}");
+            }
+        }
+    }
+
+    private static string Write(string path, string other, FleetScenario scenario, List<string> notes)
+    {
+        List<JsonObject> vehicles = scenario.Vehicles;
         AddCapacities(scenario, notes);
         AddDates(scenario);
         foreach ((string cost, int usual) in new[] { ("costPerKm", 1), ("costPerHour", 0) })
@@ -71,29 +107,15 @@ internal sealed class OrdersImporter : IScenarioImporter
         return scenario.ToYaml(path, other);
     }
 
-    /// <summary>Adds the depots that vehicles name. One without a place lies in the middle of the orders; a vehicle
-    /// that starts at a place of its own gets a depot there. Named ones come first, since the loads lie
-    /// there.</summary>
-    private static void AddDepots(FleetScenario scenario, List<string> notes)
-    {
-        foreach (JsonObject vehicle in scenario.Vehicles.OrderBy(v => v["depot"] is JsonObject).ToArray())
-        {
-            if (vehicle["depot"] is JsonObject place)
-            {
-                vehicle["depot"] = scenario.DepotAt(
-                    place, scenario.Depots.Count == 0 ? "depot" : $"start of {(string?)vehicle["name"]}");
-            }
-            else if ((string)vehicle["depot"]! is var name && !scenario.Depots.ContainsKey(name))
-            {
-                notes.Add($"{name} has no place in the tables: it is put in the middle of the orders, "
-                    + TableImport.ToYaml(scenario.Depots[name] = MiddleOf(scenario.Requests)));
-            }
-        }
-    }
-
     /// <summary>An empty cell means no limit, whereas a scenario takes a missing capacity for none.</summary>
     private static void AddCapacities(FleetScenario scenario, List<string> notes)
     {
+        if (scenario.Requests.TrueForAll(r => r["load"] is null)
+            && scenario.Vehicles.Exists(v => v["capacity"] is not null))
+        {
+            notes.Add("no order has a load, so capacities limit nothing; --column weight=COLUMN names one");
+        }
+
         foreach (string load in scenario.Requests.SelectMany(r => r["load"]?.AsObject() ?? []).Select(l => l.Key)
             .Distinct())
         {
@@ -101,7 +123,8 @@ internal sealed class OrdersImporter : IScenarioImporter
             Array.ForEach(open, vehicle => vehicle["capacity"]?.AsObject().Add(load, Unlimited));
             if (open.Length > 0)
             {
-                notes.Add(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}"));
+                notes.Add(Invariant($"{open.Length} of {scenario.Vehicles.Count} vehicles have no limit for {load}")
+                    + (open.Length < scenario.Vehicles.Count ? "" : $"; --column vehicles.{load}=COLUMN names one"));
             }
         }
     }
@@ -109,17 +132,21 @@ internal sealed class OrdersImporter : IScenarioImporter
     /// <summary>Lets the vehicles work from the first date of the orders to the last.</summary>
     private static void AddDates(FleetScenario scenario)
     {
-        static DateTime? DateOf(JsonNode? time) => time?.ToString() is [_, _, _, _, '-', ..] text
-            ? DateTime.Parse(text, CultureInfo.InvariantCulture)
-            : null;
-        DateTime[] dates =
+        (string? From, string? To)[] windows =
         [
             .. from request in scenario.Requests
                let site = request["delivery"] ?? request["pickup"]!
                let window = (site["window"] ?? site["windows"]?[0]) as JsonArray
-               from time in new[] { DateOf(window?[0]), DateOf(window?[1])?.AddTicks(-1) }.OfType<DateTime>()
-               select time.Date,
+               select ((string?)window?[0], (string?)window?[1]),
         ];
+        DateTime[] dates = [.. windows
+            .SelectMany(w => new[] { OrderCells.DateOf(w.From), OrderCells.DateOf(w.To)?.AddTicks(-1) })
+            .OfType<DateTime>().Select(time => time.Date)];
+        if (windows.Max(w => w.To is [.., 's'] ? TimeText.Parse(w.To)?.Micros : null) is { } last)
+        {
+            scenario.Head["duration"] = Invariant($"{(last / TimeSpan.MicrosecondsPerHour) + 12}h");
+        }
+
         if (dates.Length > 0)
         {
             int days = (dates.Max() - dates.Min()).Days + 1;
@@ -127,12 +154,5 @@ internal sealed class OrdersImporter : IScenarioImporter
             scenario.Head["start"] = Invariant($"{dates.Min():yyyy-MM-dd}");
             scenario.Head["days"] = days;
         }
-    }
-
-    private static JsonObject MiddleOf(List<JsonObject> orders)
-    {
-        double Middle(string axis) => Math.Round(orders.Average(
-            order => (double?)(order["delivery"] ?? order["pickup"])?["at"]?[axis] ?? 0), 4);
-        return new JsonObject { ["lat"] = Middle("lat"), ["lon"] = Middle("lon") };
     }
 }

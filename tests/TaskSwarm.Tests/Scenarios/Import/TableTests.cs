@@ -107,7 +107,7 @@ public sealed class TableTests : IDisposable
         ScenarioResult loaded = Load("own.csv, columns: { name: who }");
 
         RequestsOf(loaded).ShouldBe(Order);
-        loaded.Notes.ShouldBe(["own.csv: left out the columns remark"]);
+        loaded.Notes.ShouldContain("own.csv: left out the columns remark");
     }
 
     [Theory]

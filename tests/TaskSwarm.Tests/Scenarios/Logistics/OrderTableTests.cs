@@ -18,9 +18,30 @@ public sealed class OrderTableTests : DispatcherTest
     [InlineData("date;window", "13/03/26;22:00-02:00", "[\"2026-03-13 22:00\", \"2026-03-14 02:00\"]")]
     [InlineData("pickup_lat;pickup_lon", "48,200;11,600", "pickup: { at: { lat: 48.2, lon: 11.6 } }")]
     [InlineData("kg", "1\u00A0200", "kg: 1200")]
+    [InlineData("kg", "1'200", "kg: 1200")]
+    [InlineData("quantity_kg", "250", "{ kg: 250 }")]
+    [InlineData("quantity", "1,5 t", "{ kg: 1500 }")]
+    [InlineData("weight;weight_unit", "500;g", "{ kg: 0.5 }")]
+    [InlineData("weight;Gewicht in kg", "1;2", "{ kg: 2 }")]
+    [InlineData("type", "truck", "a, delivery:")]
+    [InlineData("type", "Customer return", "a, pickup:")]
+    [InlineData("service (hrs)", "2", "service: 2h")]
+    [InlineData("service", "1h 30min", "service: \"1h30min\"")]
+    [InlineData("window", "9-5pm", "window: 09:00-17:00")]
+    [InlineData("window", "2-4 pm", "window: 14:00-16:00")]
+    [InlineData("window", "11:00-01:00", "window: 11:00-01:00")]
+    [InlineData("window", "after 14:00", "window: 14:00-24:00")]
+    [InlineData("window", "(480, 720)", "window: 08:00-12:00")]
+    [InlineData("opening_hours", "8.30-12", "window: 08:30-12:00")]
+    [InlineData("from;to", "830;2400", "window: 08:30-24:00")]
+    [InlineData("from;to", "0.25;0.50", "window: 06:00-12:00")]
+    [InlineData("ready_min;due_min", "60;3000", "duration: 62h")]
+    [InlineData("from;to", "2026-03-02 20:00;2026-03-03 00:00", "\"2026-03-03 00:00:00\"")]
+    [InlineData("pickup", "11°30'E 48°06'36\"N", "pickup: { at: { lat: 48.11, lon: 11.5 } }")]
+    [InlineData("pickup", "POINT (11.6 48.2)", "pickup: { at: { lat: 48.2, lon: 11.6 } }")]
     public void A_cell_of_an_order_is_read(string columns, string cells, string written)
     {
-        Import((columns, cells), ("max_parcels", "9")).ShouldBe(ExitCode.Done, Said);
+        Import((columns, cells), ("max_kg", "2000")).ShouldBe(ExitCode.Done, Said);
 
         File.ReadAllText(PathOf("day.yaml")).ShouldContain(written);
     }
@@ -32,6 +53,13 @@ public sealed class OrderTableTests : DispatcherTest
     [InlineData("range_km;charge_time_h", "200;4", "chargeTime: 4h")]
     [InlineData("start_lat;start_lon", "48.3;11.3", "depot: { lat: 48.3, lon: 11.3 }")]
     [InlineData("max_kg;max_parcels", ";9", "{ parcels: 9, kg: 1000000000 }")]
+    [InlineData("max_kmh;max_kg", "80;1200", "{ kg: 1200 }")]
+    [InlineData("Start;Länge;Breite", "48,15 11,55;5,93;2,02", "depot: { lat: 48.15, lon: 11.55 }")]
+    [InlineData("start;end", "7:30;16:00", "shift: 07:30-16:00")]
+    [InlineData("max_duty", "9", "maxDuty: 9h")]
+    [InlineData("max_duty", "540", "maxDuty: 540min")]
+    [InlineData("break", "23:45-00:15", "{ window: 23:45-23:45, duration: 30min }")]
+    [InlineData("depot;depot_lat;depot_lon", "North;48.2;11.5", "North: { lat: 48.2, lon: 11.5 }")]
     public void A_cell_of_a_vehicle_is_read(string columns, string cells, string written)
     {
         Import(("kg", "1"), (columns, cells)).ShouldBe(ExitCode.Done, Said);
@@ -45,8 +73,10 @@ public sealed class OrderTableTests : DispatcherTest
     [InlineData("kg", "2;5", "12:00-12:30", "orders.csv:2:1: row: found 5 cells")]
     [InlineData("kg", "1;a;48;11\n2", "12:00-12:30", "row 2 has the same")]
     [InlineData("kg", "1", "at noon", "vehicles.csv:2:1: break: found 'at noon'")]
-    [InlineData("kg", "1", "12:00-12:30\nTotal;", "a row of sums")]
     [InlineData("depot", "mars", "12:00-12:30", "orders.csv:2:1: requests[0].depot: found \"mars\"")]
+    [InlineData("weight", "5 mi", "", "found '5 mi'; expected a mass")]
+    [InlineData("from;to", "9;5", "", "expected a time after 09:00")]
+    [InlineData("latest", "08:00:00Z", "", "expected a time such as 08:30")]
     public void A_doubtful_cell_is_refused(string columns, string cells, string rest, string message)
     {
         Import((columns, cells), ("break", rest)).ShouldBe(ExitCode.Usage);

@@ -1,0 +1,280 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Reads the cells of one column. What a cell leaves open is decided by the user, the title or the other
+/// cells, in this order; failing that, it is a question.</summary>
+/// <param name="table">Its table.</param>
+/// <param name="place">Its place there.</param>
+/// <param name="column">Its meaning.</param>
+/// <param name="how">What the user has said: a unit, one of <see cref="Forms"/>, or <c>word=meaning</c>.</param>
+internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
+{
+    private const double MostNumber = 1e12;
+
+    /// <summary>Few enough for the errors of all columns to be listed.</summary>
+    private const int MostErrors = 3;
+
+    private static readonly string[] Forms =
+        ["decimal-comma", "decimal-point", "day-first", "month-first", "lon-lat", "lat-lon", ClockCell.AsClock, "skip"];
+
+    private int _errors;
+    private double? _median;
+    private string? _expected;
+    private string[] _answers = [];
+
+    public int Place => place;
+
+    public TableColumn Column => column;
+
+    public string Title => table.Table.Names[place].ReplaceLineEndings(" ");
+
+    /// <summary>The cells that have a value.</summary>
+    public IEnumerable<string> Cells => table.Rows.Select(TextIn).Where(text => text != "");
+
+    public string LeaveOut => $"{table.Option(column.Key, "")} leaves the column out";
+
+    /// <summary>The unit that the user or the title gives; null if neither does.</summary>
+    public string? StatedUnit => how.Select(ColumnTitle.Fold).Append(table.Titles[place].Unit)
+        .FirstOrDefault(word => column.SizeOf(word) is not null || (word == ClockCell.AsClock && column.HasClocks));
+
+    /// <summary>Whether it has times of day in no certain unit: opening hours may be written as on a clock.</summary>
+    public bool HasOpenClocks =>
+        column.HasClocks && (StatedUnit is not { } unit || (how is [] && column.SizeOf(unit) == 60));
+
+    /// <summary>The unit of bare numbers; empty if they have none or it is open.</summary>
+    public string Unit => field ??= (HasOpenClocks
+        ? table.ClockUnit
+        : StatedUnit ?? (column.BareUnit is { } usual ? usual(Median) : column.Units.FirstOrDefault())) ?? "";
+
+    /// <summary>Whether its first cells are what the meaning needs.</summary>
+    public bool IsPlausible => column.IsKey
+        ? Cells.Distinct().Count() == Cells.Count()
+        : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
+            || Value(cell) is not null || _answers.Length > 0);
+
+    private double Median => _median ??=
+        Cells.Select(Decimal).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
+            ? all[(all.Length - 1) / 2]
+            : 0;
+
+    private WritingHabits Habits => field ??= new(
+        Either(0) ?? (column.Form == CellForm.Any ? table.Table.Habits.HasDecimalComma : HasDecimalComma()),
+        Either(2) ?? (Cells.Any(WritingHabits.IsDateInAnyOrder) ? table.Table.Habits.HasDayFirst : null));
+
+    /// <summary>The number in a cell and its folded unit, which may be empty.</summary>
+    public static (string Number, string Unit) Split(string cell) =>
+        !(cell is [>= '0' and <= '9', ..] && !cell.Any(c => c is > '9' or '$'))
+        && WithUnit().Match(cell) is { Success: true } both
+            ? (both.Groups[2].Value, ColumnTitle.Fold(both.Groups[1].Value + both.Groups[3].Value))
+            : (cell, "");
+
+    /// <summary>A number that is written without thousands, so that a comma and a point mean the same.</summary>
+    public static double? Decimal(string text) => double.TryParse(
+        text.Replace(',', '.').Replace('−', '-'), NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
+        && double.IsFinite(value) ? value : null;
+
+    /// <summary>Reports what the user has said of it, or its title says, if that does not fit its meaning.</summary>
+    public void CheckChoice()
+    {
+        string unit = table.Titles[place].Unit;
+        if (Array.Find(how, word => !Forms.Contains(word) && !word.Contains('=', StringComparison.Ordinal)
+            && column.SizeOf(ColumnTitle.Fold(word)) is null) is { } unknown)
+        {
+            table.Ask(
+                Title, $"\"{unknown}\"", $"a unit of {column.Key}, WORD=MEANING, {string.Join(", ", Forms)}", null);
+        }
+        else if (StatedUnit is null && unit.Length > 1 && column.Units is [not ("pcs" or "eur") and var own])
+        {
+            table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name, $"say {With(own)}");
+        }
+    }
+
+    /// <summary>Forgets what it has concluded from rows that have been skipped since.</summary>
+    public ColumnReader Anew() => new(table, place, column, how);
+
+    /// <summary>Whether the user wants a row to be skipped, because it has no value here.</summary>
+    public bool Skips(TableRow row) => how.Contains("skip") && Peek(row) is null;
+
+    /// <summary>The value in a row; null if there is none or it cannot be read.</summary>
+    public JsonNode? Peek(TableRow row) => TextIn(row) is { Length: > 0 } text ? Value(text) : null;
+
+    /// <summary>The same, but reports what is wrong.</summary>
+    public JsonNode? Read(TableRow row)
+    {
+        (_expected, _answers) = (null, []);
+        JsonNode? value = Peek(row);
+        if (value is null && _answers.Length > 0)
+        {
+            Refuse(row, _expected!, "say " + string.Join(" or ", _answers));
+            _errors = MostErrors;
+        }
+        else if (value is null && column.Otherwise is null && (_expected is not null || column.IsRequired))
+        {
+            Refuse(row, _expected ?? "a value in every row", column.IsRequired
+                ? $"{With("skip")} skips such rows"
+                : $"{LeaveOut}, or {With(row.Cells[place] + "=VALUE")} translates it");
+        }
+
+        return value;
+    }
+
+    public void Refuse(TableRow row, string expected, string remedy)
+    {
+        if (_errors++ < MostErrors)
+        {
+            table.Ask(Title, InstanceText.Quoted(row.Cells[place]), expected, _errors == 1 ? remedy : null, row.Line);
+        }
+    }
+
+    /// <summary>The option that says one more thing about it.</summary>
+    public string With(string word) => table.Option(column.Key, string.Join(':', [table.NameOf(place), .. how, word]));
+
+    /// <summary>A cell without the apostrophe that marks text in spreadsheets, and as the user translates it.</summary>
+    public string TextIn(TableRow row)
+    {
+        string cell = row.Cells[place];
+        if (Array.Find(how, word => word.StartsWith(cell + "=", StringComparison.OrdinalIgnoreCase)) is { } said)
+        {
+            return said[(cell.Length + 1)..];
+        }
+
+        bool isText = column.IsKey || column is { Form: CellForm.Text or CellForm.Any, Notation: null };
+        return !isText && Nothing().IsMatch(cell) ? "" : cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
+    }
+
+    private bool? Either(int form) => how.Contains(Forms[form]) ? true : how.Contains(Forms[form + 1]) ? false : null;
+
+    /// <summary>What the mark in <c>1.200</c> or <c>1,200</c> means; null if nothing shows it.</summary>
+    private bool? HasDecimalComma()
+    {
+        string[] numbers = [.. Cells.Select(cell => Split(cell).Number)];
+        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
+        bool?[] shown = [.. numbers.Select(WritingHabits.DecimalCommaIn).Where(comma => comma is not null).Distinct()];
+        if (open.Length == 0 || shown.Length > 0)
+        {
+            return shown is [var only] ? only : null;
+        }
+
+        // Who pads 1.2 to 1.200 pads 950 as well. Coordinates keep their points in any language.
+        bool isComma = open[0][^4] == ',', isPadded = open.Any(number => number[^1] == '0');
+        bool? others = table.Table.Habits.HasDecimalComma ?? (isComma || isPadded ? null : false);
+        return (others == false && table.Table.Separator is null or ";")
+            || (others == isComma && isPadded && numbers.Any(number => number != "0" && number.All(char.IsAsciiDigit)))
+                ? null
+                : others;
+    }
+
+    private JsonNode? Value(string text) => column.Form switch
+    {
+        _ when column.HasClocks && ClockCell.NumbersIn(text) is [_, ..] numbers => Clocks(text, numbers),
+        _ when column.Notation is { } own => column.HasPlaces ? Pair(text) : own.Read(text) ?? Not(own.Expected),
+        CellForm.Date => Date(text, "yyyy-MM-dd", "a date such as 2026-03-02"),
+        CellForm.Clock => ClockCell.Read(text)
+            ?? Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) ? "zzz" : ""), "a time such as 08:30"),
+        CellForm.Degrees => PlaceCell.Degrees(text) ?? Not("degrees, such as 48.15"),
+        CellForm.Time when Split(text) is var (_, unit) && (unit == "" ? text.Contains(':', StringComparison.Ordinal)
+            || text.Any(char.IsLetter) : column.SizeOf(unit) is null) =>
+            ClockCell.Duration(text) ?? Not("a time such as 5min or 0:05"),
+        CellForm.Number or CellForm.Metres or CellForm.Time => Amount(text),
+        CellForm.Any when text is not ['0', >= '0' and <= '9', ..] && Habits.Number(text, isWhole: false) is { } x => x,
+        CellForm.Any when bool.TryParse(text, out bool truth) => truth,
+        CellForm.Words => new JsonArray([.. text.ToLowerInvariant().Split([',', ';', '|', '[', ']', '"'])
+            .Select(word => word.Trim().Trim('\'')).Where(word => word != "")]),
+        _ => text,
+    };
+
+    private JsonNode? Amount(string text)
+    {
+        (string digits, string unit) = Split(text);
+        bool isPlace = column.Form == CellForm.Metres;
+        bool? comma = WritingHabits.DecimalCommaIn(digits) ?? Habits.HasDecimalComma;
+        if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
+        {
+            string[] forms = digits[^4] == '.' ? Forms[..2] : [Forms[1], Forms[0]];
+            _answers = [$"{With(forms[0])} for thousands", $"{With(forms[1])} for decimals"];
+            return Not("a number that can be read in one way only");
+        }
+
+        comma ??= digits.Count('.') > 1;
+        double? number = isPlace ? Decimal(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
+        if (number is not { } value || !(Math.Abs(value) <= MostNumber) || (value < 0 && !isPlace))
+        {
+            return Not(isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MostNumber}"));
+        }
+
+        if ((unit = unit == "" ? Unit : unit) == "")
+        {
+            return AskUnit(isPlace ? ["km", "m"] : ["h", "min", "s"], isPlace ? 1000 : 60);
+        }
+
+        return (column.Form, column.SizeOf(unit)) switch
+        {
+            (_, null) => Not($"{Quantity.Of(TableColumn.Fold(column.Units[0]))!.Name}, such as 5 {column.Units[0]}"),
+            (CellForm.Time, 1) when value * 60 % 1 == 0 => ImportText.Number(value) + "min",
+            (CellForm.Time, 60) when value * 60 % 1 == 0 => ImportText.Number(value) + "h",
+            (CellForm.Time, double size) => ImportText.Number(Math.Round(value * size * 60, 6)) + "s",
+            (CellForm.Metres, double size) when Math.Abs(value * size) > 1e6 && column.BareUnit is null =>
+                Not("metres within 1000 km, such as -12.5"),
+            (_, double size) => value * size,
+        };
+    }
+
+    private JsonNode? Clocks(string text, string[] numbers)
+    {
+        if (Unit == "")
+        {
+            return AskUnit([ClockCell.AsClock, "min", "h", "s"], 2400);
+        }
+
+        string?[] times = [.. numbers.Select(number => ClockCell.InUnit(number, Unit))];
+        return (column.Notation, times) switch
+        {
+            ({ } own, _) => own.Read(Unit == ClockCell.AsClock ? string.Join('-', numbers) : string.Join('-', times))
+                ?? Not(own.Expected),
+            (_, [{ } time]) => time,
+            _ => Not("a time such as 08:30"),
+        };
+    }
+
+    /// <summary>Lists of JSON have the longitude first as often as the latitude.</summary>
+    private JsonNode? Pair(string text) => (column.Notation!.Value.Read(text), Either(4)) switch
+    {
+        (JsonObject at, true) => PlaceCell.At((double)at["lon"]!, (double)at["lat"]!),
+        (JsonObject, null) when text[0] == '[' => Not("to know which is the latitude", Forms[4..6]),
+        (var value, _) => value ?? Not(column.Notation.Value.Expected),
+    };
+
+    // The parser would take today for a date that is left out.
+    private JsonNode? Date(string text, string format, string expected) =>
+        HasYear().IsMatch(text) && Habits.Date(text) is { } at ? at.ToString(format, CultureInfo.InvariantCulture)
+        : WritingHabits.IsDateInAnyOrder(text) && Habits.HasDayFirst is null
+            ? Not("a date whose day and month cannot be confused, such as 2024-05-10", Forms[2..4])
+            : Not(expected);
+
+    /// <summary>Offers the likeliest unit first: the last if the numbers are large.</summary>
+    private JsonNode? AskUnit(string[] units, double large) =>
+        Not("a unit for these numbers", Median > large ? [.. units.Reverse()] : units);
+
+    private JsonNode? Not(string expected, params string[] answers)
+    {
+        (_expected, _answers) = (expected, answers is [] ? _answers : Array.ConvertAll(answers, With));
+        return null;
+    }
+
+    [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}][\p{L}/ ]*[3³.]?)?\z")]
+    private static partial Regex WithUnit();
+
+    [GeneratedRegex(@"\A(?:[-–—]+|n/?a|nan|null|none)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Nothing();
+
+    [GeneratedRegex(@":[0-9.]+ ?(?:Z|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)\z")]
+    private static partial Regex Zone();
+
+    [GeneratedRegex(@"\A[^:]*(?:[0-9]{4}|[0-9][-./ ]\w+[-./ ][0-9]{2})")]
+    private static partial Regex HasYear();
+}

@@ -1,0 +1,71 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>How closely a title matches a known name, best first.</summary>
+internal enum Likeness
+{
+    Whole,
+
+    /// <summary>Beside <see cref="TableLayout.Fillers"/>.</summary>
+    Among,
+
+    /// <summary>A name that also has other meanings.</summary>
+    Vague,
+}
+
+/// <summary>The title of a column, as words and a unit.</summary>
+internal sealed partial class ColumnTitle
+{
+    private readonly string[] _words;
+    private readonly int _unitAt;
+    private readonly string _cellUnit;
+
+    /// <param name="text">The title: <c>Gewicht in kg</c>, <c>maxWeightKg</c>.</param>
+    /// <param name="below">The unit in a row of units, if there is one.</param>
+    /// <param name="cell">The first value, which may have a unit.</param>
+    public ColumnTitle(string text, string below, string cell)
+    {
+        _words = Fold(Humps().Replace(ScalarNode.Shorten(text), " ")).Split('_');
+        _words = Array.ConvertAll(_words, word => word is "maximum" or "maximale" or "maximales" ? "max" : word);
+        _unitAt = Enumerable.Range(0, _words.Length).TakeLast(2)
+            .FirstOrDefault(at => Quantity.Of(string.Join('_', _words[at..])) is not null, _words.Length);
+        Unit = _unitAt < _words.Length ? string.Join('_', _words[_unitAt..]) : Fold(below);
+        _unitAt -= _unitAt < _words.Length && _words[.._unitAt] is [.., "in"] ? 1 : 0;
+        _cellUnit = ColumnReader.Split(cell).Unit;
+    }
+
+    /// <summary>Folded; empty if there is none.</summary>
+    public string Unit { get; }
+
+    /// <summary>Folds a text, keeping signs of currencies as a unit.</summary>
+    public static string Fold(string text) => text == "" ? "" : TableColumn.Fold(Currency().Replace(text, " eur "));
+
+    /// <summary>How well it names a column, lower being better; null if it does not.</summary>
+    public (Likeness Likeness, int Rank)? Match(
+        TableColumn column, IReadOnlyList<string> fillers, ILookup<string, (int Rank, char Mark)>? names = null)
+    {
+        names ??= column.Known();
+        bool fits = column.SizeOf(Unit == "" ? _cellUnit : Unit) is not null;
+
+        // A single letter is too little for a name: L is a length more often than litres.
+        int end = fits && (_unitAt > 0 || Unit.Length > 1) ? _unitAt : _words.Length;
+
+        // The date of an order is not that of its delivery.
+        int before = column.Form == CellForm.Date ? 0 : _words.Take(end).TakeWhile(fillers.Contains).Count();
+        return (
+            from first in Enumerable.Range(0, before + 1)
+            from name in new[] { string.Concat(_words[first..]), string.Concat(_words[first..end]) }
+            from known in names[name]
+            where known.Mark switch { '*' => fits, '?' => first == 0, _ => true }
+            select ((Likeness, int)?)(known.Mark == '?' ? Likeness.Vague : first > 0 ? Likeness.Among : Likeness.Whole,
+                (2 * known.Rank) + (fits ? 0 : 1))).Min();
+    }
+
+    [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})")]
+    private static partial Regex Humps();
+
+    [GeneratedRegex(@"\p{Sc}")]
+    private static partial Regex Currency();
+}

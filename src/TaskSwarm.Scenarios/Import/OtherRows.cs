@@ -1,0 +1,96 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>
+internal static partial class OtherRows
+{
+    /// <summary>Removes a row of units below the header, and joins a column of units to the numbers before it.
+    /// </summary>
+    public static TableRow? TakeUnits(TextTable table, List<TableRow> rows)
+    {
+        static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;
+        static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
+        for (int at = 1; at < table.Names.Count; at++)
+        {
+            bool hasUnits = UnitTitle().IsMatch(TableColumn.Fold(table.Names[at]));
+            foreach (string[] cells in rows.TakeWhile(_ => hasUnits).Select(row => (string[])row.Cells))
+            {
+                cells[at - 1] += IsNumber(cells[at - 1]) && IsUnit(cells[at]) ? " " + cells[at] : "";
+            }
+        }
+
+        if (rows is not [var first, var next, ..] || first.Cells.Any(IsNumber)
+            || !first.Cells.Zip(next.Cells).Any(pair => IsUnit(pair.First) && IsNumber(pair.Second)))
+        {
+            return null;
+        }
+
+        rows.RemoveAt(0);
+        return first;
+    }
+
+    /// <summary>Removes all others, and says what they are.</summary>
+    public static List<(int Line, string What)> Take(TableReading table, List<ColumnReader> readers)
+    {
+        List<TableRow> rows = table.Rows;
+        List<ColumnReader> places = readers.FindAll(
+            r => r.Column.HasPlaces || r.Column.Form is CellForm.Degrees or CellForm.Metres);
+        bool hasPlaces = places.Exists(place => place.Cells.Any());
+        List<(int Line, string What)> taken = [];
+        List<TableRow> kept = [];
+        foreach (TableRow row in rows)
+        {
+            // Where the columns are a kind's fields, a task may well be called sum.
+            string? what = row.Cells.SequenceEqual(table.Table.Names) ? "the header again"
+                : readers.Find(reader => reader.Skips(row)) is { } lacking ? $"no {lacking.Column.Key}"
+                : table.Layout.KeepsOthers && !hasPlaces ? null
+                : KindOf(row, [.. row.Cells.Where(cell => cell != "")], places.Exists(p => p.Peek(row) is not null));
+            taken.AddRange(what is null ? [] : [(row.Line, what)]);
+            kept.AddRange(what is null ? [row] : []);
+        }
+
+        rows.Clear();
+        rows.AddRange(kept);
+        return taken;
+
+        string? KindOf(TableRow row, string[] cells, bool isPlaced)
+        {
+            Match total = Total().Match(cells.FirstOrDefault(""));
+            bool isNamed = cells.Any(cell => char.IsLetter(cell[0])) || table["name"]?.TextIn(row) is not (null or "");
+            if (total.Success
+                ? (!isPlaced && (hasPlaces || total.Length == cells[0].Length)) || IsSum(row)
+                : !isPlaced && !isNamed && (hasPlaces || table["name"] is not null) && IsSum(row))
+            {
+                return "a total";
+            }
+
+            // A name alone can be a vehicle, or an order that lacks its place.
+            bool isApart = kept is [.., var last] && row.Line > last.Line + 1 && cells is [{ Length: > 1 } text, ..]
+                && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
+            return !isPlaced && (cells is [] || Footer().IsMatch(cells[0]) || (readers.Count > 1
+                && cells.Distinct().Count() == 1 && (isApart || cells[0].Count(' ') > 3))) ? "a footer" : null;
+        }
+
+        // Among the last rows only, or the time would grow with the square of their number.
+        bool IsSum(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row) && readers.Exists(reader =>
+            reader.Column.Form == CellForm.Number && (double?)(reader.Peek(row) as JsonValue) is > 0 and var sum
+            && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 1e-6 * sum);
+    }
+
+    [GeneratedRegex(@"(?:unit|uom|einheit)\z")]
+    private static partial Regex UnitTitle();
+
+    [GeneratedRegex(
+        @"\b(?:(?:grand |sub-?|fleet )?totals?|sum|average|(?:zwischen|gesamt|end)?summe|(?:ins)?gesamt(?:ergebnis)?)\b"
+        + @"\s?(?::.*|\(.*)?", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Total();
+
+    [GeneratedRegex(
+        @"\A(?:[*©]|# |--|(?:exported|generated|printed|created|(?:last )?updated|end of|confidential|erstellt"
+        + @"|gedruckt|exportiert|(?:page|seite) \d+|\(?\d+ (?:rows?|records|orders|vehicles|zeilen|fahrzeuge))\b"
+        + "|(?:source|notes?|stand|quelle|hinweis):)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Footer();
+}

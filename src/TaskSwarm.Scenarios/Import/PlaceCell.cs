@@ -1,0 +1,52 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>Reads degrees in table cells; null for other text.</summary>
+internal static partial class PlaceCell
+{
+    /// <summary><c>48.15</c>, <c>48,15 N</c>, <c>N 48° 9.0'</c> or <c>48°09'00"N</c>.</summary>
+    public static double? Degrees(string text)
+    {
+        double? value = ColumnReader.Decimal(text);
+        if (value is null && Angle().Match(text) is { Success: true } angle)
+        {
+            double Part(string name) => ColumnReader.Decimal(angle.Groups[name].Value) ?? 0;
+            value = Part("m") >= 60 || Part("s") > 60 ? null
+                : (text.AsSpan().ContainsAny("SW-−") ? -1 : 1) * (Part("d") + (Part("m") / 60) + (Part("s") / 3600));
+        }
+
+        return value is >= -180 and <= 180 ? value : null;
+    }
+
+    /// <summary>Latitude and longitude, unless letters or <c>POINT(11.55 48.15)</c> give the other order.</summary>
+    public static JsonObject? Read(string text)
+    {
+        bool isPoint = text.StartsWith("POINT", StringComparison.OrdinalIgnoreCase);
+        string pair = text.Length > 80 ? "" : text[(isPoint ? 5 : 0)..].Trim(' ', '(', ')', '[', ']');
+
+        // Whole numbers would make a place of 48,15.
+        return (
+            from cut in Gap().Matches(pair)
+            let halves = new[] { pair[..cut.Index], pair[(cut.Index + cut.Length)..] }
+            where halves.All(half => Degrees(half) is not null)
+                && (cut.Length > 1 || pair.Contains('.', StringComparison.Ordinal) || halves.All(h => h.Length > 3))
+            let north = isPoint || halves[0].AsSpan().ContainsAny("EOW") ? 1 : 0
+            orderby halves.Count(half => half.AsSpan().ContainsAny("NSEOW")) descending
+            select At(Degrees(halves[north])!.Value, Degrees(halves[1 - north])!.Value)).FirstOrDefault();
+    }
+
+    public static JsonObject At(double lat, double lon) => new() { ["lat"] = lat, ["lon"] = lon };
+
+    [GeneratedRegex("""
+        \A(?:(?<side>[NSEOW])\s?|[-−+])?(?<d>[0-9]+(?:[.,][0-9]+)?)
+        (?:\s?[°º]\s?(?:(?<m>[0-9]+(?:[.,][0-9]+)?)\s?['′’]\s?
+        (?:(?<s>[0-9]+(?:[.,][0-9]+)?)\s?(?:["″”]|'')?)?)?)?
+        (?(side)|\s?[NSEOW]?)\z
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Angle();
+
+    [GeneratedRegex(@"\s*[,;/ ]\s*")]
+    private static partial Regex Gap();
+}

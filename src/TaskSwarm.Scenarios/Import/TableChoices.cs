@@ -1,0 +1,85 @@
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import;
+
+/// <summary>What a user says about the tables of one import, or about one table of a scenario.</summary>
+internal sealed class TableChoices
+{
+    /// <summary>Meanings such as <c>weight</c> or <c>vehicles.kg</c>, with their columns and how to read them:
+    /// <c>Gross Wt:lb</c>. A table removes those that it takes.</summary>
+    public List<(string Key, string Value)> Columns { get; init; } = [];
+
+    /// <summary>Sheets by the section of their table; no key means the first workbook.</summary>
+    public List<(string Key, string Value)> Sheets { get; init; } = [];
+
+    /// <summary>Places by the name of their depot, which may be empty.</summary>
+    public List<(string Key, string Value)> Depots { get; init; } = [];
+
+    /// <summary>Where a scenario says it; null for the command line.</summary>
+    public SourcePlace? Place { get; init; }
+
+    /// <summary>The tables that have been read.</summary>
+    public List<TableReading> Tables { get; } = [];
+
+    /// <summary>A choice of a column as the user would write it.</summary>
+    public string Option(TableReading table, string key, string value) => Place is not null
+        ? $"columns: {{ {key}: {TableImport.ToYaml(value)} }}"
+        : $"--column {(table == Tables.FirstOrDefault() ? "" : table.Layout.Section + ".")}{key}="
+            + ForShell(value.ReplaceLineEndings(" "));
+
+    /// <summary>A word as a shell needs it.</summary>
+    public static string ForShell(string text) =>
+        text.All(c => char.IsAsciiLetterOrDigit(c) || "-_./=:,+@%".Contains(c, StringComparison.Ordinal))
+            ? text
+            : $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    /// <summary>Opens a table, in a workbook the chosen sheet or else the one that fits a layout best.</summary>
+    public TextTable? Open(string path, TableLayout layout, List<Problem> problems, List<string> notes)
+    {
+        bool IsMine((string Key, string) sheet) => TableFile.IsWorkbook(path) && layout.IsCalled(sheet.Key);
+        string? sheet = Sheets.FindLast(IsMine).Value;
+        Sheets.RemoveAll(IsMine);
+        var said = new List<string>();
+
+        // Orders have places and loads too, so their sheet could pass for that of the vehicles.
+        bool IsTaken(TextTable head) => sheet is null && TableFile.IsWorkbook(path) && Tables.Exists(
+            other => other.Table.PlaceOf(0).File == path && other.Table.Names.SequenceEqual(head.Names));
+        int Fit(TextTable head) =>
+            IsTaken(head) ? 0 : new TableReading(head, layout, new() { Columns = [.. Columns] }).Fit;
+        TextTable? table = TableFile.Open(path, problems, said, sheet, Fit);
+        if (table is not null && IsTaken(table))
+        {
+            return null;
+        }
+
+        string option = Place is not null ? "sheet: " : Tables.Count > 0 ? $"--sheet {layout.Section}=" : "--sheet ";
+        notes.AddRange(said.Select(note => note.Replace("--sheet ", option, StringComparison.Ordinal)));
+        return table;
+    }
+
+    /// <summary>The choices that no table has taken.</summary>
+    public IEnumerable<Problem> Unused() => Columns.Select(choice =>
+        Tables.FindAll(table => table.Layout.ColumnOf(choice.Key) is not null) is [_, ..] known
+            ? Unknown("column", choice.Value, known.SelectMany(table => table.Table.Names))
+            : Unknown("column", choice.Key, Tables.SelectMany(table => table.Layout.Columns, (_, c) => c.Key)))
+        .Concat(Sheets.Select(sheet => new Problem(
+            Place ?? new("--sheet", 0, 0), "", $"the sheet \"{sheet.Value}\" of no workbook", "no sheet")));
+
+    private Problem Unknown(string option, string found, IEnumerable<string> known) => new(
+        Place ?? new("--" + option, 0, 0), Place is null ? "" : $"{Tables[0].Layout.Section}.{option}s", $"\"{found}\"",
+        $"one of {string.Join(", ", known.Distinct())}");
+
+    /// <summary>Adds to a problem of the scenario, such as <c>vehicles[0].speed</c>, how to leave out its column.
+    /// </summary>
+    public Problem WithRemedy(Problem problem) =>
+        problem.Path.Split('.', '[') is var path && Tables.Find(table => table.Layout.Section == path[0]) is { } table
+        && path.FirstOrDefault(key => table[key] is not null) is { } key
+            ? problem with { Hint = $"{problem.Hint}; {table[key]!.LeaveOut}".TrimStart(';', ' ') }
+            : problem;
+}
+
+/// <summary>An importer whose tables the user can explain.</summary>
+internal interface ITableImporter : IScenarioImporter
+{
+    ImportResult ImportFile(string path, string? other, TableChoices choices);
+}

@@ -1,0 +1,131 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace TaskSwarm.Logistics.Import;
+
+/// <summary>Finds the depots of two tables. A place comes from <c>--depot</c>, from a vehicle or from a row among the
+/// orders; failing all, it is the middle of the orders.</summary>
+internal sealed partial class TableDepots(
+    FleetScenario scenario, TableChoices choices, List<Problem> problems, List<string> notes,
+    Dictionary<string, SourcePlace> rows)
+{
+    private const string Depot = "depot";
+
+    /// <summary>Places by the names of their depots; the empty name stands for all others.</summary>
+    private readonly Dictionary<string, JsonNode> _places = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Adds the depots to the scenario, and leaves each vehicle with the name of one. Those of vehicles
+    /// without a place of their own come first, since the loads lie there.</summary>
+    public void Add(List<TableItem> orders, List<TableItem> vehicles)
+    {
+        choices.Depots.ForEach(AddChosen);
+        HashSet<string> chosen = new(_places.Keys, _places.Comparer);
+        bool areAllPlaced = vehicles.TrueForAll(vehicle => StartOf(vehicle) is not null);
+        foreach (TableItem vehicle in vehicles.Where(v => NameOf(v) is not null && StartOf(v) is not null))
+        {
+            _places.TryAdd(NameOf(vehicle)!, StartOf(vehicle)!);
+        }
+
+        TakeRows(orders, areAllPlaced);
+        foreach (TableItem vehicle in vehicles.OrderBy(vehicle => StartOf(vehicle) is not null))
+        {
+            (string? name, JsonNode? start) = (NameOf(vehicle), StartOf(vehicle));
+            if (JsonNode.DeepEquals(vehicle.Record["end"], vehicle.Record[Depot] ?? start))
+            {
+                vehicle.Record.Remove("end");
+            }
+
+            // Where no vehicle lacks a place, --depot can only mean to replace theirs.
+            bool isMoved = areAllPlaced && chosen.Contains("") && !chosen.Contains(name!);
+            bool isAtDepot = start is null
+                || (name is not null && (chosen.Contains(name) || JsonNode.DeepEquals(_places[name], start)));
+            name = isMoved || isAtDepot
+                ? Named(name ?? Depot, orders, isMoved ? "" : null)
+                : scenario.DepotAt(start!, scenario.Depots.Count == 0 ? Depot : $"start of {vehicle.Record["name"]}");
+            Array.ForEach([.. UsualColumns.Places.SelectMany(keys => keys)], key => vehicle.Record.Remove(key));
+            vehicle.Record[Depot] = name;
+            rows.TryAdd($"depots.{name}", start is null && chosen.Count > 0 ? new("--depot", 0, 0) : vehicle.Place);
+        }
+
+        foreach (JsonValue name in orders.Select(order => order.Record[Depot])
+            .Concat(vehicles.Select(vehicle => vehicle.Record["end"])).OfType<JsonValue>()
+            .Where(name => _places.ContainsKey((string)name!)))
+        {
+            name.ReplaceWith(Named((string)name!, orders));
+        }
+
+        problems.AddRange(choices.Depots
+            .Where(d => d.Key != "" && !scenario.Depots.Any(known => IsSame(known.Key, d.Key)))
+            .Select(d => Refusal(d.Key, $"one of {string.Join(", ", scenario.Depots.Select(known => known.Key))}")));
+    }
+
+    private static bool IsSame(string name, string other) => name.Equals(other, StringComparison.OrdinalIgnoreCase);
+
+    private static Problem Refusal(string found, string expected) =>
+        new(new("--depot", 0, 0), "", $"\"{found}\"", expected);
+
+    private static string? NameOf(TableItem vehicle) => (string?)(vehicle.Record[Depot] as JsonValue);
+
+    private static JsonNode? StartOf(TableItem row) =>
+        UsualColumns.PlaceIn(row.Record, "") ?? row.Record[Depot] as JsonObject;
+
+    /// <summary>Beside orders with x and y, it is written like those.</summary>
+    private void AddChosen((string Name, string Text) depot)
+    {
+        ColumnReader? x = choices.Tables[0]["x"];
+        JsonNode? place = x is not null
+            && depot.Text.Split(',').Select(ColumnReader.Decimal).ToArray() is [{ } east, { } north]
+            ? new JsonArray(east * x.Column.SizeOf(x.Unit), north * x.Column.SizeOf(x.Unit))
+            : PlaceCell.Read(depot.Text) ?? PlaceCell.Read(depot.Text.Replace(",", ", ", StringComparison.Ordinal));
+        problems.AddRange(place is null ? [Refusal(depot.Text, "a place such as 48.15,11.55")] : []);
+        _places[depot.Name] = place ?? new JsonObject();
+    }
+
+    /// <summary>Takes out rows that call themselves a depot and, as benchmarks have it, a first row that alone has no
+    /// demand.</summary>
+    private void TakeRows(List<TableItem> orders, bool areAllPlaced)
+    {
+        static bool IsLoaded(TableItem row) => OrderTables.Loads.Any(load => (double?)row.Record[load] > 0);
+        TableItem? first = orders is [var top, _, _, ..] && orders.Skip(1).All(IsLoaded)
+            && (top.Record["units"] is not null || (!areAllPlaced && (string?)top.Record["name"] == "0")) ? top : null;
+        HashSet<TableItem> depots = [.. orders.Where(row => (string?)row.Record["type"] == Depot || (!IsLoaded(row)
+            && (row == first || DepotName().IsMatch($"{row.Record["name"]}\n{row.Record["customer"]}"))))];
+        foreach (TableItem row in orders.Where(depots.Contains))
+        {
+            _places.TryAdd((string)row.Record["name"]!, StartOf(row)!);
+            _places.TryAdd("", StartOf(row)!);
+            notes.Add(Invariant(
+                $"{Path.GetFileName(row.Place.File)}: row {row.Place.Line} is the place of a depot, not an order"));
+        }
+
+        orders.RemoveAll(depots.Contains);
+    }
+
+    /// <summary>The name of a depot as it was first written; adds it if it is new.</summary>
+    private string Named(string name, List<TableItem> orders, string? placeOf = null)
+    {
+        if (scenario.Depots.FirstOrDefault(depot => IsSame(depot.Key, name)).Key is { } known)
+        {
+            return known;
+        }
+
+        if ((_places.GetValueOrDefault(placeOf ?? name) ?? _places.GetValueOrDefault("")) is not { } place)
+        {
+            JsonNode[] all = [.. orders.Select(order => StartOf(order)!)
+                .Where(at => at is JsonArray || ((double)at[0]!, (double)at[1]!) != (0, 0))];
+            double Middle(int axis) => Math.Round(all.Average(at => (double?)at[axis]) ?? 0, 4);
+            place = all is [JsonArray, ..] ? new JsonArray(Middle(0), Middle(1)) : PlaceCell.At(Middle(0), Middle(1));
+            notes.Add($"{name} has no place in the tables: it is put in the middle of the orders, "
+                + $"{TableImport.ToYaml(place)}; --depot {TableChoices.ForShell(name == Depot ? "" : name + "=")}"
+                + $"{(place is JsonArray ? "X,Y" : "LAT,LON")} gives it one");
+        }
+
+        scenario.Depots[name] = (_places[name] = place).DeepClone();
+        return name;
+    }
+
+    [GeneratedRegex(
+        @"^(?:main |central )?d[eé]p[oôó](?:t|sito)[-_ ]?\d*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Multiline)]
+    private static partial Regex DepotName();
+}

@@ -1,0 +1,167 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using MiniExcelLibs;
+using Shouldly;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using Xunit;
+using static System.FormattableString;
+
+namespace TaskSwarm.Tests.Scenarios.Logistics;
+
+/// <summary>Random days, written in random habits.</summary>
+public sealed partial class TableHabitTests : DispatcherTest
+{
+    private const int Days = 300;
+
+    private Random _random = new(0);
+    private bool _hasDecimalComma;
+
+    [Fact]
+    public void A_day_comes_back_the_same_or_as_a_question()
+    {
+        IScenarioImporter importer = Shipped.Catalog.Importers.Single(i => i.ReadsTables);
+        int asked = 0;
+        for (int seed = 0; seed < Days; seed++)
+        {
+            _random = new Random(seed);
+            _hasDecimalComma = Any(true, false);
+            Item[] orders = Items(2, 9), vans = Items(1, 4);
+            string[][] first = Table(
+            [
+                Names(orders, "A", "order_id", "Order No.", "Auftrag", "ID", "CustomerID"), .. Places(orders),
+                Masses(orders, "weight", "Gewicht", "Gross Wt", "quantity", "order weight"), Services(orders),
+                .. Periods(orders, "Time window", Any(("tw_start", "tw_end"), ("von", "bis"), ("Ready", "Due"))),
+                [Any("order_date", "distance_km", "Breite", "price"), "", .. orders.Select(_ => "12")],
+            ]);
+            string[][] second = Table(
+            [
+                Names(vans, "V", "vehicle", "Kennzeichen", "Truck ID"),
+                [Any("start", "Depot", "location"), "", .. vans.Select(_ => "48.15, 11.55")],
+                Masses(vans, "max", "Nutzlast", "capacity", "Maximum weight"),
+                .. Periods(vans, "Shift", Any(("shift_start", "shift_end"), ("Start time", "End time"))),
+                [Any("max_kmh", "Länge", "empty weight", "fuel_capacity"), "", .. vans.Select(_ => "80")],
+            ]);
+            string book = PathOf("day.xlsx");
+            bool isWorkbook = _random.Next(5) == 0;
+            if (isWorkbook)
+            {
+                SaveWorkbook(book, Shuffled(("a", first), ("b", second), ("Notes", [["Read me"], ["later"]])));
+            }
+
+            ImportResult read = isWorkbook
+                ? importer.ImportFile(book)
+                : importer.ImportFile(Save("o.csv", Text(first)), Save("v.csv", Text(second)));
+
+            string shown = $"seed {seed}\n{Text(first)}\n{Text(second)}\n{string.Join('\n', read.Problems)}";
+            read.Problems.ShouldAllBe(p => $"{p.Hint}".StartsWith("say --column", StringComparison.Ordinal), shown);
+            asked += read.Scenario is null ? 1 : 0;
+            if (read.Scenario?.Split("depots:\n") is [_, var lists])
+            {
+                Seconds().Replace(lists, time => Invariant($"{TimeText.Parse(time.Value)!.Value.Micros / 60e6}min"))
+                    .ShouldBe(Scenario(orders, vans), shown);
+            }
+        }
+
+        asked.ShouldBeInRange(1, Days / 3);
+    }
+
+    internal static void SaveWorkbook(string path, params (string Name, string[][] Rows)[] sheets) => MiniExcel.SaveAs(
+        path,
+        sheets.ToDictionary(sheet => sheet.Name, sheet => (object)sheet.Rows.Select(row => Enumerable.Range(0, 12)
+            .ToDictionary(i => $"c{i}", i => (object?)row.ElementAtOrDefault(i))).ToList()),
+        printHeader: false, overwriteFile: true);
+
+    private static string Scenario(Item[] orders, Item[] vans) => string.Concat(
+    [
+        "  depot: { lat: 48.15, lon: 11.55 }\nvehicles:\n",
+        .. vans.Select((v, i) => Invariant($"  - {{ name: V{i}, depot: depot, speed: 40km/h, detour: 1.3, ")
+            + Invariant($"capacity: {{ kg: {v.Kg} }}, shift: {v.From:HH:mm}-{v.To:HH:mm} }}\n")),
+        "requests:\n",
+        .. orders.Select((o, i) => Invariant($"  - {{ name: A{i}, load: {{ kg: {o.Kg} }}, delivery: {{ at: ")
+            + Invariant($"{{ lat: {o.Lat:0.###}, lon: {o.Lon:0.###} }}, window: {o.From:HH:mm}-{o.To:HH:mm}, ")
+            + Invariant($"service: {o.Minutes}min }} }}\n")),
+    ]);
+
+    private T Any<T>(params T[] some) => some[_random.Next(some.Length)];
+
+    private T[] Shuffled<T>(params T[] some) => [.. some.OrderBy(_ => _random.Next())];
+
+    private Item[] Items(int min, int below) => [.. Enumerable.Range(0, _random.Next(min, below)).Select(_ => new Item(
+        48 + (_random.Next(1, 300) / 1000.0), 11 + (_random.Next(1, 900) / 1000.0),
+        Any(_random.Next(1, 3000), _random.Next(1, 30) * 100, _random.Next(1, 80) / 8.0), 3 * _random.Next(2, 10),
+        new TimeOnly(_random.Next(5, 12), Any(0, 0, 15, 30)), new TimeOnly(_random.Next(12, 22), Any(0, 0, 30, 45))))];
+
+    private string Number(double value, string format = "0.######") =>
+        string.Concat(value.ToString(format, CultureInfo.InvariantCulture).Select(
+            c => !_hasDecimalComma ? c : c == '.' ? ',' : c == ',' ? '.' : c));
+
+    // A column is its title, its cell in the row of units, and its values.
+    private string[] Names(Item[] items, string letter, params string[] titles) =>
+        [Any(titles), "", .. items.Select((_, i) => $"{letter}{i}")];
+
+    private string[] WithUnit(string title, string unit, IEnumerable<string> cells) => Any<string[]>(
+        [Any($"{title}_{unit}", $"{title} ({unit})", $"{title} in {unit}"), "", .. cells], [title, unit, .. cells],
+        [title, "", .. cells.Select(cell => $"{cell} {unit}")]);
+
+    private string[] Masses(Item[] items, params string[] titles)
+    {
+        (string unit, double size) = Any(("kg", 1), ("KG", 1), ("t", 1000), ("g", 0.001));
+        string format = Any("0.######", "#,0.######");
+        return WithUnit(Any(titles), unit, items.Select(item => Number(item.Kg / size, format)));
+    }
+
+    private string[] Services(Item[] items)
+    {
+        (string unit, double count) = Any(("min", 1), ("Minuten", 1), ("sec", 60), ("hrs", 1 / 60.0));
+        string[] cells = [.. items.Select(item => Number(item.Minutes * count))];
+        string title = Any("service", "Standzeit", "ServiceTime");
+        return _random.Next(8) == 0 ? [title, "", .. cells] : WithUnit(title, unit, cells);
+    }
+
+    private string[][] Places(Item[] items)
+    {
+        Func<double, char, string> write = Any<Func<double, char, string>>(
+            (x, _) => Number(x), (x, _) => Invariant($"{x:0.00000}"), (x, side) => $"{side} {Number(x)}",
+            (x, side) => $"{(int)x}°{Number(x % 1 * 60)}'{side}");
+        (string lat, string lon) = Any(("lat", "lng"), ("Breitengrad", "Längengrad"), ("GPS Lat", "GPS Long"));
+        return Any<string[][]>(
+            [[lat, "", .. items.Select(i => write(i.Lat, 'N'))], [lon, "", .. items.Select(i => write(i.Lon, 'E'))]],
+            [["Coordinates", "", .. items.Select(i => $"{write(i.Lat, 'N')}, {write(i.Lon, 'E')}")]]);
+    }
+
+    private string[][] Periods(Item[] items, string both, (string From, string To) titles)
+    {
+        string format = Any("HH:mm", "H:mm:ss", "h:mm tt", "HHmm", "Hmm", "H.mm");
+        string Clock(TimeOnly time) => time.ToString(format, CultureInfo.InvariantCulture);
+        int minutes = Any(0, 0, 1, 60, 1440);
+        string Cell(TimeOnly time) => minutes == 0 ? Clock(time) : Number(time.ToTimeSpan().TotalMinutes / minutes);
+        return Any<string[][]>(
+            [[titles.From, "", .. items.Select(i => Cell(i.From))], [titles.To, "", .. items.Select(i => Cell(i.To))]],
+            [[both, "", .. items.Select(i => Clock(i.From) + Any("-", " – ", " to ") + Clock(i.To))]]);
+    }
+
+    private string[][] Table(string[][] columns)
+    {
+        columns = Shuffled(columns);
+        return
+        [
+            .. Any<string[][]>([], [["Tours of Monday"], []], [["Branch", "Munich"]]),
+            .. columns[0].Select((_, row) => Array.ConvertAll(columns, column => column[row])),
+            .. Any<string[][]>([], [[Any("Total", "Summe:", "Grand total")]]),
+            .. Any<string[][]>([], [[], [Any("Exported on 2026-03-01", "Page 1 of 1", "Müller GmbH")]]),
+        ];
+    }
+
+    private string Text(string[][] rows)
+    {
+        char separator = Any(',', ';', '\t');
+        return string.Join(Any("\n", "\r\n"), rows.Select(row => string.Join(
+            separator, row.Select(cell => cell.Contains(separator, StringComparison.Ordinal) ? $"\"{cell}\"" : cell))));
+    }
+
+    [GeneratedRegex(@"(?<=service: )[\d.]+[sh]")]
+    private static partial Regex Seconds();
+
+    private sealed record Item(double Lat, double Lon, double Kg, int Minutes, TimeOnly From, TimeOnly To);
+}

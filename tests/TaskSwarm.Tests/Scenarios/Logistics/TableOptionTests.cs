@@ -1,0 +1,135 @@
+using System.Text.RegularExpressions;
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Scenarios.Logistics;
+
+/// <summary>What is said about a table, and how the user answers.</summary>
+public sealed partial class TableOptionTests : DispatcherTest
+{
+    private const string Order = "lat;lon;kg\n48.1;11.5;5";
+    private const string Van = "vehicle;max_kg\nvan;2000";
+
+    private string Day => File.ReadAllText(PathOf("day.yaml"));
+
+    [Theory]
+    [InlineData("lat;lon;Gross Wt;Net Wt\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
+    [InlineData("lat;lon;kg;kg\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
+    [InlineData("lat;lon;demand\n48.1;11.5;6", Van, "{ kg: 6 }")]
+    [InlineData("lat;lon;kg;pallets\n48.1;11.5;6;1", Van, "load: { kg: 6 }")]
+    [InlineData("lat;lon;service\n48.1;11.5;600", Van, "service: 600s")]
+    [InlineData("lat;lon;from;to\n48.1;11.5;900;1200", Van, "09:00-12:00")]
+    [InlineData("lat;lon;date\n48.1;11.5;02/03/2026", Van, "2026-03-02")]
+    [InlineData("lat;lon;priority\n48.1;11.5;3", Van, "order-1, delivery")]
+    [InlineData("id;lat;lon\na;48.1;11.5\na;48.2;11.5", Van, "order-2")]
+    [InlineData("id;lat;lon\na;;\nO'Brien;48.2;11.5", Van, "requests:\n  - { name: \"O'Brien\"")]
+    [InlineData("name;lat;lon\nShop [2];48.1;11.5", Van, "address: \"Shop [2]\"")]
+    [InlineData("Enlem;Boylam\n39.911;32.862", Van, "at: { lat: 39.911, lon: 32.862 }")]
+    [InlineData("lat;lon\n105.8;21.1", Van, "at: { lat: 21.1, lon: 105.8 }")]
+    [InlineData("x;y\n11.512;48.123", Van, "at: { lat: 48.123, lon: 11.512 }")]
+    [InlineData("id;location\na;[11.5, 48.1]", Van, "at: { lat: 48.1, lon: 11.5 }")]
+    [InlineData("CUST NO.;XCOORD.;YCOORD.;DEMAND\n1;4;5;0\n2;1;1;3\n3;2;2;4", "capacity\n9", "depot: [4000, 5000]")]
+    [InlineData(Order, "vehicle;Nutzlast (kg)\na;1.200\nb;950", "{ kg: 1200 }")]
+    [InlineData(Order, "vehicle;capacity\nvan;70", "{ kg: 70 }")]
+    [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
+    public void The_first_option_of_a_question_answers_it(string orders, string vehicles, string written)
+    {
+        Import(orders, vehicles).ShouldBe(ExitCode.Usage);
+        string[] options =
+        [
+            .. from line in Said.Split('\n')
+               where line.Contains("; expected", StringComparison.Ordinal)
+               from value in Offered().Match(line).Groups[1].Captures
+               from word in new[] { "--column", value.Value.Replace("'", "", StringComparison.Ordinal) }
+               select word,
+        ];
+
+        Import(orders, vehicles, options).ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain(written);
+    }
+
+    [Theory]
+    [InlineData("--column", "weight=Own: a:t", "{ kg: 1000 }")]
+    [InlineData("--column", "priority=Own: a:1=high", "priority: high")]
+    [InlineData("--column", "range=Own", "\"70km\"")]
+    [InlineData("--depot", "-33.9,18.4", "North: { lat: -33.9, lon: 18.4 }")]
+    [InlineData("--depot", "north=48,11", "North: { lat: 48, lon: 11 }")]
+    public void The_user_has_the_last_word(string option, string value, string written)
+    {
+        Import("lat;lon;kg;Own: a\n48.1;11.5;5;1", "depot;lat;lon;Own\nNorth;48.2;11.6;70", option, value)
+            .ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain(written);
+    }
+
+    [Theory]
+    [InlineData("--column", "colour=kg", "found \"colour\"; expected one of name, lat")]
+    [InlineData("--column", "weight=Wt", "found \"Wt\"; expected one of lat, lon, kg, vehicle, max_kg")]
+    [InlineData("--column", "weight=kg:mi", "found \"mi\"; expected a unit of kg")]
+    [InlineData("--column", "service=kg", "found the unit kg; expected a time")]
+    [InlineData("--sheet", "Monday", "of no workbook")]
+    [InlineData("--depot", "Munich", "expected a place")]
+    [InlineData("--depot", "South=48,11", "expected one of depot")]
+    public void An_option_that_fits_nothing_is_refused(string option, string value, string message)
+    {
+        Import(Order, Van, option, value).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain(message);
+    }
+
+    [Fact]
+    public void What_was_understood_and_what_was_not_is_said()
+    {
+        Do("validate", Save("orders.csv", """
+            id,lat,lon,weight,type,remark
+            ,,,g,,
+            a,48.1,11.5,500,return,
+            Total Garage,48.2,11.5,700,truck,ring
+            Total,,,1200,,
+            Exported on Monday
+            """), "--vehicles", Save("vehicles.csv", Van));
+
+        Said.ShouldStartWith("""
+            orders.csv: 2 rows of requests
+              id      name: a
+              lat     lat (deg): 48.1
+              lon     lon (deg): 11.5
+              weight  kg (g): 0.5 kg
+              type    type: pickup (1 without)
+            orders.csv: left out the columns remark
+            orders.csv: skipped row 2: units
+            orders.csv: skipped row 5: a total
+            orders.csv: skipped row 6: a footer
+            orders.csv: type: unknown words are taken for deliveries: 'truck'; --column type=type:truck=pickup says
+            """);
+    }
+
+    [Fact]
+    public void A_scenario_is_asked_and_answers_in_its_own_notation()
+    {
+        TableHabitTests.SaveWorkbook(
+            PathOf("week.xlsx"), ("Mon", [["lat", "lon"], ["48.1", "11.5"]]),
+            ("Tue", [["lat", "lon", "service"], ["48.1", "11.5", "600"]]));
+        int Validate(string choice) => Try("validate", Save("day.yaml", Head + $$"""
+            depots: { hub: { lat: 48.15, lon: 11.55 } }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h }]
+            requests: { table: week.xlsx, {{choice}} }
+            """));
+
+        Validate("sheet: Tue").ShouldBe(ExitCode.Usage);
+        Said.ShouldContain("say columns: { service: \"service:s\" }");
+        Validate("sheet: Tue, columns: { service: \"service:s\" }").ShouldBe(ExitCode.Done, Said);
+        Validate("sheet: Mon").ShouldBe(ExitCode.Done, Said);
+    }
+
+    private int Import(string orders, string vehicles, params string[] options) => Try(
+    [
+        "import", Save("orders.csv", orders), "--vehicles", Save("vehicles.csv", vehicles), .. options,
+        "--out", PathOf("day.yaml"),
+    ]);
+
+    [GeneratedRegex(@"(?:--column ([\w.]+=(?:'[^']*'|[^\s;]*)) ?)+")]
+    private static partial Regex Offered();
+}
