@@ -122,8 +122,10 @@ internal static class ScenarioCommands
     /// <c>import orders.csv</c>.</summary>
     public static IReadOnlyList<string> WithFormat(IReadOnlyList<string> args, ScenarioCatalog catalog) =>
         args is ["import", var file, ..] && (args.Count == 2 || args[2].StartsWith('-'))
-        && ImporterOf(catalog, file, TableImport.IsTable(file) || args.Any(IsVehicles), args.Any(IsVehicles))
-            is { } importer
+        && args.Any(IsVehicles) is var hasOther && FileFormat.OfFile(file) is var format
+        && (ImporterOf(catalog, file, isTable: hasOther, hasOther)
+            ?? catalog.Importers.FirstOrDefault(i => i.Name == format?.Importer)
+            ?? ImporterOf(catalog, file, TableImport.IsTable(file) || format is not null, hasOther)) is { } importer
             ? [args[0], importer.Name, .. args.Skip(1)]
             : args;
 
@@ -170,10 +172,16 @@ internal static class ScenarioCommands
             : throw new UsageException($"{NoTable}; in a scenario, write columns and sheet beside table, and depots");
     }
 
-    private static ImportResult Read(IScenarioImporter importer, string file, string? other, TableChoices? choices) =>
-        choices is null
+    private static ImportResult Read(IScenarioImporter importer, string file, string? other, TableChoices? choices)
+    {
+        ImportResult read = choices is null
             ? importer.ImportFile(file, other)
             : (importer as ITableImporter ?? throw new UsageException(NoTable)).ImportFile(file, other, choices);
+        return read.Scenario is null && other is null && !importer.Recognises(file)
+            && FileFormat.OfFile(file) is { Importer: { } right } format && right != importer.Name
+                ? read with { Problems = [format.InsteadOf(importer.Description, file), .. read.Problems] }
+                : read;
+    }
 
     private static ImportResult Require(Terminal terminal, ImportResult imported, string scenario)
     {

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
@@ -47,7 +48,7 @@ internal static partial class OtherRows
             string? what = row.Cells.SequenceEqual(table.Table.Names) ? "the header again"
                 : readers.Find(reader => reader.Skips(row)) is { } lacking ? $"no {lacking.Column.Key}"
                 : table.Layout.KeepsOthers && !hasPlaces ? null
-                : KindOf(row, [.. row.Cells.Where(cell => cell != "")], places.Exists(p => p.Peek(row) is not null));
+                : KindOf(row, [.. row.Cells.Where(cell => cell != "")]);
             taken.AddRange(what is null ? [] : [(row.Line, what)]);
             kept.AddRange(what is null ? [row] : []);
         }
@@ -56,8 +57,11 @@ internal static partial class OtherRows
         rows.AddRange(kept);
         return taken;
 
-        string? KindOf(TableRow row, string[] cells, bool isPlaced)
+        string? KindOf(TableRow row, string[] cells)
         {
+            // Any first word passes for the name of a depot.
+            bool isPlaced = places.Exists(place => place.Peek(row) is { } value
+                && (value.GetValueKind() != JsonValueKind.String || row.Cells[place.Place] != cells.FirstOrDefault()));
             Match total = Total().Match(cells.FirstOrDefault(""));
             bool isNamed = cells.Any(cell => char.IsLetter(cell[0])) || table["name"]?.TextIn(row) is not (null or "");
             if (total.Success
@@ -68,7 +72,8 @@ internal static partial class OtherRows
             }
 
             // A name alone can be a vehicle, or an order that lacks its place.
-            bool isApart = kept is [.., var last] && row.Line > last.Line + 1 && cells is [{ Length: > 1 } text, ..]
+            bool isApart = kept is [.., var last] && cells is [{ Length: > 1 } text, ..]
+                && (row.Line > last.Line + 1 || (hasPlaces && text.Contains(' ', StringComparison.Ordinal)))
                 && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
             return !isPlaced && (cells is [] || Footer().IsMatch(cells[0]) || (readers.Count > 1
                 && cells.Distinct().Count() == 1 && (isApart || cells[0].Count(' ') > 3))) ? "a footer" : null;

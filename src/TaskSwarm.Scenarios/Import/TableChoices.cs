@@ -36,7 +36,8 @@ internal sealed class TableChoices
     /// <summary>Opens a table, in a workbook the chosen sheet or else the one that fits a layout best.</summary>
     public TextTable? Open(string path, TableLayout layout, List<Problem> problems, List<string> notes)
     {
-        bool IsMine((string Key, string) sheet) => TableFile.IsWorkbook(path) && layout.IsCalled(sheet.Key);
+        bool hasSheets = TableFile.IsWorkbook(path) || PackedFile.InnerName(path).EndsWithIgnoringCase(".json");
+        bool IsMine((string Key, string) sheet) => hasSheets && layout.IsCalled(sheet.Key);
         string? sheet = Sheets.FindLast(IsMine).Value;
         Sheets.RemoveAll(IsMine);
         var said = new List<string>();
