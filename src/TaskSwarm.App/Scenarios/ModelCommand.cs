@@ -8,6 +8,7 @@ using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;
 
@@ -19,9 +20,9 @@ internal sealed class ModelCommand(Terminal terminal)
     private readonly Argument<string> _file = new("FILE") { Description = "ONNX file" };
 
     private readonly Option<string?> _data = Options.Of<string?>(
-        "--data", "NAME|FILE.npz", $"Data set (default: {DataSets.Subset})",
-        text => DataSets.Names.Contains(text) || IsArchive(text) ? text : null,
-        string.Join(" or ", DataSets.Names) + ", or a NumPy file (.npz)");
+        "--data", "NAME|FILE", $"Data set (default: {DataSets.Subset})",
+        text => DataSets.Names.Contains(text) || IsFile(text) ? text : null,
+        string.Join(" or ", DataSets.Names) + ", or a NumPy file (.npz) or table (.csv)");
 
     private readonly Option<IReadOnlyList<int>?> _hidden = Options.WholeNumbers(
         "--hidden", 0, 100_000, "Sizes of the hidden layers, such as 200,200; 0 for none (default: 64)");
@@ -175,17 +176,22 @@ internal sealed class ModelCommand(Terminal terminal)
 
     private void Write(FormattableString line) => terminal.Out.WriteLine(line.ToString(CultureInfo.InvariantCulture));
 
-    private static bool IsArchive(string text) => text.EndsWith(".npz", StringComparison.OrdinalIgnoreCase);
+    private static bool IsFile(string text) =>
+        text.EndsWith(".npz", StringComparison.OrdinalIgnoreCase) || TableImport.IsTable(text);
 
     private DataSet Open(string name)
     {
         try
         {
-            return IsArchive(name) ? NumpyArchive.Read(NumpyArchive.ReadFile(name)) : DataSets.Open(name);
+            List<Problem> problems = [];
+            return !IsFile(name) ? DataSets.Open(name)
+                : !TableImport.IsTable(name) ? NumpyArchive.Read(NumpyArchive.ReadFile(name))
+                : new LabelledTable(name, problems, terminal.Error.WriteLine)
+                    .Read(NumpyArchive.ReadFile(name), null, scales: false) ?? throw new UsageException(problems);
         }
         catch (InvalidDataException error)
         {
-            string remedy = IsArchive(name) ? "" : $". Get it with: {CommandLine.Program} data get {name}";
+            string remedy = IsFile(name) ? "" : $". Get it with: {CommandLine.Program} data get {name}";
             return MissingData.TryFetch(terminal, name)
                 ? DataSets.Open(name)
                 : throw new UsageException($"{name}: {error.Message}{remedy}");

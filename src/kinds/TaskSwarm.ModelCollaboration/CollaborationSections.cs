@@ -49,9 +49,10 @@ internal abstract record ProtocolSection
 internal sealed record DataSection(
     [DataSet] Located<string> Source,
     [Field(
-        "your own data instead: a NumPy file (.npz) with x_train, y_train, x_test and y_test, relative to "
-        + "the scenario")]
+        "your own data instead, relative to the scenario: a table with a row for each example, or a NumPy file (.npz) "
+        + "with x_train, y_train, x_test and y_test")]
     Located<string>? File,
+    [Field("the column of a table that has the classes (default: label or the like, or else the last)")] string? Label,
     [Field(
         "identical: shuffled and dealt out; by-class: sorted by class and cut into shards, of which each member gets a "
         + "few; whole: every member gets all images of the classes that it learns", Default = "identical")]

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.ModelCollaboration;
 
@@ -63,8 +64,8 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         Located<string> source = _data.File ?? _data.Source;
         try
         {
-            return _data.File is null
-                ? DataSets.Open(source.Value)
+            return _data.File is null ? DataSets.Open(source.Value)
+                : TableImport.IsTable(source.Value) ? OpenTable(source.Value)
                 : NumpyArchive.Read(scenario.ReadBytes(source.Value, NumpyArchive.ReadFile));
         }
         catch (InvalidDataException error)
@@ -76,9 +77,19 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
                     $"or {DataSets.Subset}, which is built in") with
                 { MissingDataSet = source.Value }
                 : source.Problem(
-                    found, "a file that numpy.savez_compressed has written, with x_train, y_train, x_test and y_test"));
+                    found, "a file that numpy.savez_compressed has written, with x_train, y_train, x_test and y_test",
+                    "or a table, such as a .csv"));
             return null;
         }
+    }
+
+    private DataSet? OpenTable(string file)
+    {
+        List<Problem> problems = [];
+        DataSet? data = new LabelledTable(file, problems, scenario.Note).Read(
+            scenario.ReadBytes(file, NumpyArchive.ReadFile), _data.Label, _sections.Members.All(m => m.Onnx is null));
+        problems.ForEach(scenario.Problem);
+        return data;
     }
 
     private bool CanShare(LabelledImages images)

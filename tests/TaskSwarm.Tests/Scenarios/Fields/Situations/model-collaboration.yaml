@@ -29,6 +29,11 @@ situations:
     collaboration: { protocol: federated-averaging, rounds: 6, share: 100%, aggregation: { krum: 1 },
                      compression: { top: 50% }, deadline: 1s, serverSpeed: 0.001 }
   - <<: *plain
+    name: table
+    x-for: data.label
+    x-try: { data.label: side }
+    data: { file: labelled.csv }
+  - <<: *plain
     name: edges
     collaboration: { protocol: federated-averaging, rounds: 4, share: 100%, edges: { count: 2, deadline: 2s } }
   - &crash

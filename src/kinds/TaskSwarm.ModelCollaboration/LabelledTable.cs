@@ -1,0 +1,173 @@
+using TaskSwarm.Learning.Data;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using static System.FormattableString;
+
+namespace TaskSwarm.ModelCollaboration;
+
+/// <summary>Reads a table with a row for each example and a column for its class.</summary>
+/// <param name="file">The file's name.</param>
+/// <param name="problems">Receives its errors.</param>
+/// <param name="note">Receives what was understood.</param>
+internal sealed class LabelledTable(string file, List<Problem> problems, Action<string> note)
+{
+    private const int MostClasses = 256;
+    private const int MostCategories = 50;
+    private const int MostNumbers = 32_000_000;
+
+    /// <summary>Every fifth example of a class is for tests, whatever the seed: runs are judged by the same ones.
+    /// </summary>
+    private const int TestEvery = 5;
+
+    private static readonly string[] Labels = ["label", "target", "class", "klasse", "species", "diagnosis", "outcome"];
+
+    /// <summary>The examples; null if problems were reported.</summary>
+    /// <param name="bytes">The file.</param>
+    /// <param name="chosen">The column of the classes; null for one with a usual name, or else the last.</param>
+    /// <param name="scales">Whether to standardise numbers; models from files expect them as they are.</param>
+    public DataSet? Read(byte[] bytes, string? chosen, bool scales)
+    {
+        // pandas numbers columns without a name; any other row of numbers is an example.
+        if (TableFile.Open(file, bytes, bytes.StartsWith("0,1,2,"u8) ? [] : ["no. 1"], problems) is not { } table)
+        {
+            return null;
+        }
+
+        Column[] columns = [.. table.Names.Select((name, place) => new Column(name, place))];
+        int rows = 0;
+        foreach (TableRow row in table.Rows)
+        {
+            Array.ForEach(columns, column => column.Add(row));
+            rows++;
+        }
+
+        Column[] named =
+            [.. columns.Where(c => chosen is null ? Labels.Contains(c.Key) : c.Key == TableColumn.Fold(chosen))];
+        if ((named is [] && chosen is null ? columns[^1..] : named) is not [{ AreClasses: true } label])
+        {
+            IEnumerable<string> fit = columns.Where(c => c.AreClasses).Take(5).Select(c => $"\"{c.Name}\"");
+            return Refuse(
+                named.Length > 1 ? $"both {named[0].Name} and {named[1].Name}"
+                    : $"no classes in a column \"{chosen ?? named.LastOrDefault(columns[^1]).Name}\"",
+                $"one column of 2 to {MostClasses} classes: call it label, or run with --set data.label="
+                    + string.Join(" or ", fit.DefaultIfEmpty("NAME")));
+        }
+
+        Column[] inputs = [.. columns.Where(c => c != label && c.Width > 0)];
+        note($"{file}: label {label.Name}: {string.Join(", ", label.Values.Select((name, i) => $"{i} = {name}"))}");
+        foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(c =>
+            c.Width == 0 ? "left out" : !c.IsNumeric ? "categories"
+            : (scales ? "standardised numbers" : "numbers") + (c.Count < rows ? ", with the mean in gaps" : "")))
+        {
+            note($"{file}: {alike.Key}: {string.Join(", ", alike.Take(12).Select(c => c.Name))}"
+                + (alike.Count() > 12 ? Invariant($" and {alike.Count() - 12} more") : ""));
+        }
+
+        long size = (long)rows * inputs.Sum(c => c.Width);
+        return size is 0 or > MostNumbers ? Refuse(Invariant($"{size} numbers to learn from"), $"1 to {MostNumbers}")
+            : problems.Count > 0 ? null
+            : Split(table, label, inputs, scales);
+    }
+
+    private DataSet? Split(TextTable table, Column label, Column[] inputs, bool scales)
+    {
+        (List<float> Numbers, List<byte> Classes) training = ([], []), testing = ([], []);
+        int[] seen = new int[MostClasses];
+        foreach (TableRow row in table.Rows)
+        {
+            int own = label.IndexIn(row);
+            (List<float> numbers, List<byte> classes) = ++seen[own] % TestEvery == 2 ? testing : training;
+            classes.Add((byte)own);
+            Array.ForEach(inputs, input => input.Write(row, numbers, scales));
+        }
+
+        note(Invariant($"{file}: {training.Classes.Count} rows to learn from, {testing.Classes.Count} for tests"));
+        return problems.Count > 0 ? null : new DataSet(
+            new(training.Numbers.ToArray(), [.. training.Classes]),
+            new(testing.Numbers.ToArray(), [.. testing.Classes]));
+    }
+
+    private DataSet? Refuse(string found, string expected)
+    {
+        problems.Add(new Problem(new SourcePlace(file, 0, 0), "", found, expected));
+        return null;
+    }
+
+    /// <summary>What a first pass over the rows tells about a column.</summary>
+    private sealed class Column(string name, int place)
+    {
+        private readonly Dictionary<string, double?> _values = new(StringComparer.Ordinal);
+        private (int Count, double Mean, double Squares) _numbers;
+
+        public string Name => name;
+
+        public string Key { get; } = TableColumn.Fold(name);
+
+        /// <summary>The number of cells with a value.</summary>
+        public int Count { get; private set; }
+
+        /// <summary>In the order of scikit-learn, so that its models mean the same classes.</summary>
+        public string[] Values =>
+            field ??= [.. _values.Keys.OrderBy(v => _values[v]).ThenBy(v => v, StringComparer.Ordinal)];
+
+        /// <summary>A few words among numbers are slips, which are refused.</summary>
+        public bool IsNumeric => _numbers.Count > 0.8 * Count;
+
+        public bool AreClasses => _values.Count is > 1 and <= MostClasses && 2 * _values.Count <= Count
+            && _values.Values.All(number => double.IsInteger(number ?? 0));
+
+        /// <summary>Its number of inputs. An id has none: in a sorted table it would give the class away.</summary>
+        public int Width => Key.Split('_') is [.., "id"] or ["index" or "no" or "nr" or "row"] or ["unnamed", _]
+            || name.EndsWith("Id", StringComparison.Ordinal) ? 0
+            : IsNumeric ? 1
+            : _values.Count <= Math.Min(MostCategories, Count / 2) ? _values.Count : 0;
+
+        public void Add(TableRow row)
+        {
+            if (IsGap(row))
+            {
+                return;
+            }
+
+            Count++;
+            double? number = NumberIn(row);
+            if (_values.Count <= MostClasses)
+            {
+                _values[row.Cells[place]] = number;
+            }
+
+            if (number is { } value)
+            {
+                double mean = _numbers.Mean + ((value - _numbers.Mean) / (_numbers.Count + 1));
+                _numbers = (_numbers.Count + 1, mean, _numbers.Squares + ((value - _numbers.Mean) * (value - mean)));
+            }
+        }
+
+        public int IndexIn(TableRow row) =>
+            IsGap(row) ? Refuse(row, "a class in every row") : Array.IndexOf(Values, row.Cells[place]);
+
+        public void Write(TableRow row, List<float> to, bool scales)
+        {
+            if (!IsNumeric)
+            {
+                to.AddRange(Values.Select(value => value == row.Cells[place] ? 1f : 0f));
+                return;
+            }
+
+            double number = IsGap(row) ? _numbers.Mean : NumberIn(row) ?? Refuse(row, "a number, as in other rows");
+            double deviation = _numbers.Squares > 0 ? Math.Sqrt(_numbers.Squares / _numbers.Count) : 1;
+            to.Add((float)(scales ? (number - _numbers.Mean) / deviation : number));
+        }
+
+        private bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null";
+
+        private double? NumberIn(TableRow row) =>
+            row.Table.NumberIn(row.Cells[place], isWhole: false) is { } n && float.IsFinite((float)n) ? n : null;
+
+        private int Refuse(TableRow row, string expected)
+        {
+            row.Refuse(place, expected);
+            return 0;
+        }
+    }
+}

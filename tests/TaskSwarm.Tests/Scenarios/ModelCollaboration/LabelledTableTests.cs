@@ -1,0 +1,48 @@
+using System.Text;
+using Shouldly;
+using TaskSwarm.Learning.Data;
+using TaskSwarm.ModelCollaboration;
+using TaskSwarm.Scenarios.Format;
+using Xunit;
+
+namespace TaskSwarm.Tests.Scenarios.ModelCollaboration;
+
+public sealed class LabelledTableTests
+{
+    private readonly List<Problem> _problems = [];
+
+    /// <summary>The second row of each class is for tests, so the first and third remain.</summary>
+    [Theory]
+    [InlineData("id,label,x\n1,dog,10\n2,dog,10\n3,cat,30\n4,cat,30", true, new[] { -1f, 1 })]
+    [InlineData("x;kind\n1,5;10\n2;10\n-3,5;9\n4;9", false, new[] { 1.5f, -3.5f })]
+    [InlineData("1.5,dog\n2,dog\n3,cat\n4,cat", false, new[] { 1.5f, 3 })]
+    [InlineData("x,fur,class\nNA,red,b\n2,red,b\n3,grey,a\n7,grey,a", false, new[] { 4f, 0, 1, 3, 1, 0 })]
+    public void Rows_become_examples_with_their_classes_in_order(string text, bool scales, float[] inputs)
+    {
+        DataSet data = Read(text, null, scales).ShouldNotBeNull(string.Join('\n', _problems));
+        float[] read = new float[2 * data.Training.Inputs];
+        byte[] classes = new byte[2];
+
+        data.Training.CopyTo([0, 1], read, classes);
+
+        read.ShouldBe(inputs);
+        classes.ShouldBe([1, 0]);
+        data.Testing.Count.ShouldBe(2);
+    }
+
+    [Theory]
+    [InlineData("sort,x\na,1.5\na,2.5\nb,3\nb,4", null, "--set data.label=\"sort\"")]
+    [InlineData("x,label\n1,a\n2,a\n3,b\n4,b", "sort", "no classes in a column \"sort\"")]
+    [InlineData("class,label\n1,a\n2,a\n1,b\n2,b", null, "both class and label")]
+    [InlineData("x,label\n1,a\n2,\n2,a\n3,b\n4,b", null, "t.csv:3:1: label")]
+    [InlineData("x,label\n1,a\n2,a\n3o,b\n4,b\n5,b\n6,b", null, "t.csv:4:1: x")]
+    public void What_is_unclear_is_named(string text, string? label, string said)
+    {
+        Read(text, label, scales: true).ShouldBeNull();
+
+        _problems.ShouldHaveSingleItem().ToString().ShouldContain(said);
+    }
+
+    private DataSet? Read(string text, string? label, bool scales) =>
+        new LabelledTable("t.csv", _problems, _ => { }).Read(Encoding.UTF8.GetBytes(text), label, scales);
+}
