@@ -9,7 +9,8 @@ namespace TaskSwarm.Scenarios.Format;
 /// is annotated with its simulated time. Fields for times read the annotation; other fields still read the
 /// text. Without a <c>start</c>, the day begins at midnight.
 /// </summary>
-internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDate)
+internal sealed partial class ClockTimes(
+    Lazy<RunCalendar> calendar, bool hasDate, Func<string, DateTime?> dateOf, List<Located<string?>> warnings)
 {
     /// <summary>The field with the date and time at which the day of a scenario begins.</summary>
     public const string StartKey = "start";
@@ -35,6 +36,8 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
     private static readonly string[] Lengths =
         ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "chargeTime", "hold", "for"];
 
+    private long Midnight => SinceStart(OneDay).Micros;
+
     /// <summary>The scenario with its clock times annotated.</summary>
     /// <param name="root">The scenario.</param>
     /// <param name="planning">Finds how long before the day the run begins if the scenario does not say; called only
@@ -46,9 +49,15 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
         MapNode root, Func<SimDuration> planning, Problems problems, out RunCalendar? calendar, out SimTime? midnight)
     {
         calendar = null;
-        DateTime? start = Parse(root, StartKey, StartOf, "a date with time, such as 2026-03-02T06:00", problems);
         TimeZoneInfo? zone =
             Parse(root, ZoneKey, ZoneOf, "a time zone of the IANA list, such as Europe/Berlin", problems);
+        TimeSpan? offset = null;
+        DateTime? LocalOf(string text) => DateOf(text) ?? (InstantOf(text) is { Year: >= 1900 and <= 9000 } instant
+            ? instant.ToOffset(zone?.GetUtcOffset(instant) ?? (offset ??= instant.Offset)).DateTime
+            : null);
+        DateTime? start = Parse(
+            root, StartKey, text => InRange(LocalOf(text)), "a date with time, such as 2026-03-02T06:00", problems);
+        List<Located<string?>> warnings = [];
         var day = new Lazy<RunCalendar>(() => new RunCalendar(start ?? AnyDay, zone));
         var run = new Lazy<RunCalendar>(() =>
         {
@@ -63,11 +72,18 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
         var read = new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
         {
             StartKey or ZoneKey => entry,
-            FaultsKey => new ClockTimes(run, start is not null).Read(entry),
-            _ => new ClockTimes(day, start is not null).Read(entry),
+            FaultsKey => new ClockTimes(run, start is not null, LocalOf, warnings).Read(entry),
+            _ => new ClockTimes(day, start is not null, LocalOf, warnings).Read(entry),
         })]);
         midnight = start is null && day.IsValueCreated ? SimTime.Zero + run.Value.Until(day.Value.Start) : null;
-        return read;
+        if (offset == TimeSpan.Zero)
+        {
+            warnings.Insert(0, new("times with Z are taken for local times; to convert them, use "
+                + "--set timeZone=Europe/Berlin or the like", root.Place with { Line = 0 }, ZoneKey));
+        }
+
+        problems.Warn(warnings);
+        return new ClockTimes(day, start is not null, LocalOf, warnings).IntoNights(read);
     }
 
     /// <summary>The value of a top-level field; null if it is left out, or invalid and reported.</summary>
@@ -84,7 +100,9 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
     }
 
     /// <summary>A date, with or without a time, at which a run can take place; null for other text.</summary>
-    public static DateTime? StartOf(string text) => DateOf(text) is { Year: >= 1900 and <= 9000 } start ? start : null;
+    public static DateTime? StartOf(string text) => InRange(DateOf(text));
+
+    private static DateTime? InRange(DateTime? date) => date is { Year: >= 1900 and <= 9000 } ? date : null;
 
     private static TimeZoneInfo? ZoneOf(string id) =>
         TimeZoneInfo.TryFindSystemTimeZoneById(id, out TimeZoneInfo? zone) ? zone : null;
@@ -95,19 +113,73 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
             ? SimDuration.FromSeconds(length.TotalSeconds)
             : null;
 
-    private MapEntry Read(MapEntry entry) => entry with
+    private MapEntry Read(MapEntry entry)
     {
-        Value = LengthIn(entry) is { } length ? ((ScalarNode)entry.Value).WithTime(length) : Read(entry.Value),
-    };
+        SourceNode value =
+            LengthIn(entry) is { } length ? ((ScalarNode)entry.Value).WithTime(length) : Read(entry.Value);
+
+        // An export of open orders has some that were released or due before the scenario starts.
+        if (entry.Key is "release" or "due" && value is ScalarNode { Time.Micros: < 0 } past)
+        {
+            value = past.WithTime(SimDuration.Zero);
+            string? warning = entry.Key == "due" ? $"{past.Text} is before start, from which its delay counts" : null;
+            warnings.Add(new(warning, past.Place, entry.Key));
+        }
+
+        return value == entry.Value ? entry : entry with { Value = value };
+    }
+
+    /// <summary>With a shift of 22:00-06:00, a window or break at 02:00 is in the next morning.</summary>
+    private MapNode IntoNights(MapNode root)
+    {
+        static (long From, long To) ShiftOf(SourceNode vehicle) =>
+            EndsOf((vehicle as MapNode)?.Find("shift")?.Value) is [ScalarNode from, ScalarNode to]
+                ? (from.AsTime()?.Micros ?? 0, to.AsTime()?.Micros ?? 0)
+                : (0, long.MaxValue);
+        SourceNode? WithBreaks(SourceNode vehicle) => vehicle is MapNode ? Into([ShiftOf(vehicle)], vehicle) : null;
+        (long From, long To)[] all =
+            [.. (root.Find("vehicles")?.Value as ListNode)?.Items.Select(ShiftOf).Distinct() ?? []];
+        bool hasNight = calendar.IsValueCreated && all.Any(s => s.To < long.MaxValue && s.To > Midnight);
+        return !hasNight ? root : new MapNode(root.Place, [.. root.Entries.Select(entry => entry.Key switch
+        {
+            "requests" or "traffic" => entry with { Value = Into(all, entry.Value) },
+            "vehicles" => entry with { Value = entry.Value.Rewrite(WithBreaks) },
+            _ => entry,
+        })]);
+    }
+
+    /// <summary>Moves the periods that meet a shift only on the next day, and keeps lists of them in order.</summary>
+    private SourceNode Into((long From, long To)[] shifts, SourceNode tree) => tree.Rewrite(node =>
+    {
+        if (EndsOf(node) is [ScalarNode { Time: { } begin } from, ScalarNode { Time: { } end } to]
+            && ClockOf(from.Text) is { } first && ClockOf(to.Text) is { } last)
+        {
+            SimDuration next = SinceStart(first + OneDay);
+            ListNode moved = Window(node.Place, from, first + OneDay, to, last + OneDay);
+            return shifts.Any(s => begin.Micros <= s.To && (s.From < end.Micros || s.From == begin.Micros))
+                || !shifts.Any(s => next.Micros < s.To && s.From < Midnight) ? node
+                : (SourceNode?)(node as ScalarNode)?.WithPeriod(moved) ?? moved;
+        }
+
+        return node is ListNode list && list.Items.All(item => EndsOf(item) is [ScalarNode { Time: not null }, _])
+            ? new ListNode(list.Place, [.. list.Items.Select(item => Into(shifts, item))
+                .OrderBy(item => ((ScalarNode)EndsOf(item)![0]).Time)])
+            : null;
+    });
+
+    private static IReadOnlyList<SourceNode>? EndsOf(SourceNode? period) =>
+        (period as ListNode ?? (period as ScalarNode)?.Period)?.Items;
 
     private SourceNode Read(SourceNode node) => node.Rewrite(value => value switch
     {
-        MapNode map when map.Entries.Any(entry => LengthIn(entry) is not null) =>
+        MapNode map when map.Entries.Any(entry => entry.Key is "release" or "due" || LengthIn(entry) is not null) =>
             new MapNode(map.Place, [.. map.Entries.Select(Read)]),
         ScalarNode scalar => ReadScalar(scalar),
         ListNode { Items: [ScalarNode from, ScalarNode to] } list
             when ClockOf(from.Text) is { } first && ClockOf(to.Text) is { } last =>
                 Window(list.Place, from, first, to, last),
+        ListNode { Items: [ScalarNode from, ScalarNode to] } when ReadScalar(from).Time < SimDuration.Zero =>
+            new ListNode(value.Place, [from.WithTime(SimDuration.Zero), ReadScalar(to)]),
         _ => null,
     });
 
@@ -124,9 +196,13 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
             return scalar.WithTime(time < SimDuration.Zero ? SinceStart(clock + OneDay) : time);
         }
 
-        if (hasDate && DateOf(scalar.Text) is { } date)
+        if (hasDate && dateOf(scalar.Text) is { } date)
         {
-            return scalar.WithTime(calendar.Value.Until(date));
+            // In the hour that clocks repeat, only the offset tells which of the two instants is meant.
+            TimeSpan repeated = calendar.Value.Zone is { } zone && InstantOf(scalar.Text) is { } instant
+                ? zone.GetUtcOffset(instant) - zone.GetUtcOffset(date)
+                : TimeSpan.Zero;
+            return scalar.WithTime(calendar.Value.Until(date) - SimDuration.FromSeconds(repeated.TotalSeconds));
         }
 
         if (Range().Match(scalar.Text) is { Success: true } range
@@ -165,6 +241,12 @@ internal sealed partial class ClockTimes(Lazy<RunCalendar> calendar, bool hasDat
 
     private static DateTime? DateOf(string text) => text.Length >= "1.1.2026".Length && DateTime.TryParseExact(
         text, DateFormats, CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime date) ? date : null;
+
+    private static DateTimeOffset? InstantOf(string text) => Instant().IsMatch(text)
+        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out DateTimeOffset instant) ? instant : null;
+
+    [GeneratedRegex(@"\A\d{4}-\d\d-\d\d[T ][\d:.]{4,18} ?(?:Z|[+-]\d\d(?::?\d\d)?)\z")]
+    private static partial Regex Instant();
 
     [GeneratedRegex(@"\A([01]?[0-9]|2[0-4]):([0-5][0-9])(?::([0-5][0-9]))?\z")]
     private static partial Regex Clock();

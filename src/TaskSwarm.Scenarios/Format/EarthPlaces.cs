@@ -14,6 +14,7 @@ internal static class EarthPlaces
     /// <summary>The field with the place that has the coordinates (0, 0).</summary>
     public const string OriginKey = "origin";
 
+    private const double Edge = 20_000_000;
     private const string BackgroundKey = "background";
 
     private static readonly string[] Latitude = ["lat", "latitude"];
@@ -24,16 +25,18 @@ internal static class EarthPlaces
     public static MapNode ToMetres(MapNode root, Problems problems, out MapProjection? projection)
     {
         projection = null;
-        var places = new List<GeoPoint>();
+        var places = new List<Located<GeoPoint>>();
         foreach (MapEntry entry in root.Entries.Where(entry => entry.Key != OriginKey))
         {
             // The corners of the background image must not move the origin, and with it every distance.
             Collect(entry.Value, NodePath.Root.Field(entry.Key), entry.Key == BackgroundKey ? [] : places, problems);
         }
 
+        HashSet<GeoPoint> remote = [.. StrayPlaces.Find(places, problems)];
+        GeoPoint[] usual = [.. places.Select(place => place.Value).Except(remote)];
         GeoPoint? origin = root.Find(OriginKey)?.Value is { } written
             ? PointOf(written) ?? Refuse(written, NodePath.Root.Field(OriginKey), problems)
-            : places.Count > 0 ? MiddleOf(places) : null;
+            : usual.Length > 0 ? MiddleOf(usual) : null;
         if (origin is not { } zero)
         {
             return root;
@@ -43,7 +46,7 @@ internal static class EarthPlaces
         projection = map;
         IEnumerable<MapEntry> entries = root.Entries.Select(entry => entry.Key == OriginKey
             ? entry
-            : entry with { Value = entry.Value.Rewrite(node => Convert(node, map)) });
+            : entry with { Value = entry.Value.Rewrite(node => Convert(node, map, remote)) });
         return WithOrigin(new MapNode(root.Place, [.. entries]), map);
     }
 
@@ -63,14 +66,14 @@ internal static class EarthPlaces
     public static MapNode WithOrigin(MapNode root, MapProjection map) =>
         root.Find(OriginKey) is null ? new MapNode(root.Place, [.. root.Entries, EntryOf(map, root.Place)]) : root;
 
-    private static void Collect(SourceNode node, NodePath path, List<GeoPoint> places, Problems problems)
+    private static void Collect(SourceNode node, NodePath path, List<Located<GeoPoint>> places, Problems problems)
     {
         switch (node)
         {
             case MapNode map when IsPlace(map):
                 if ((PointOf(map) ?? Refuse(map, path, problems)) is { } place)
                 {
-                    places.Add(place);
+                    places.Add(new(place, map.Place, path.ToString()));
                 }
 
                 break;
@@ -91,14 +94,16 @@ internal static class EarthPlaces
         }
     }
 
-    private static ListNode? Convert(SourceNode node, MapProjection projection)
+    private static ListNode? Convert(SourceNode node, MapProjection projection, HashSet<GeoPoint> remote)
     {
         if (node is not MapNode map || !IsPlace(map) || PointOf(map) is not { } place)
         {
             return null;
         }
 
+        // A quarter of the globe away the plane ends. One such row has its warning, and must not refuse the others.
         Vec3 at = projection.ToPlane(place);
+        at = at.Length <= Edge || !remote.Contains(place) ? at : new Vec3(Edge / 2, 0, 0);
         SourceNode[] metres = [Metres(map.Place, at.X), Metres(map.Place, at.Y)];
         return new ListNode(map.Place, Value(map, Altitude) is { } height ? [.. metres, height] : metres);
     }
@@ -124,11 +129,13 @@ internal static class EarthPlaces
     {
         problems.Add(
             node.Place, path.ToString(), node.ToJson()?.ToJsonString() ?? "nothing",
-            "a place in degrees, such as { lat: 48.15, lon: 11.55 }, between 85 degrees south and north");
+            "a place in degrees, such as { lat: 48.15, lon: 11.55 }, between 85 degrees south and north",
+            node is MapNode map && Value(map, Latitude) is ScalarNode { Kind: ScalarKind.Number } latitude
+                && Math.Abs(latitude.Number) is > 85 and <= 180 ? "are latitude and longitude swapped?" : null);
         return null;
     }
 
-    private static GeoPoint MiddleOf(List<GeoPoint> places) => new(
+    private static GeoPoint MiddleOf(GeoPoint[] places) => new(
         Math.Round((places.Min(p => p.Latitude) + places.Max(p => p.Latitude)) / 2, 2),
         Math.Round((places.Min(p => p.Longitude) + places.Max(p => p.Longitude)) / 2, 2));
 

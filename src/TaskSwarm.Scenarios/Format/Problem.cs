@@ -33,6 +33,10 @@ public sealed class Problems
     /// <summary>Maximum number of doubts that are kept.</summary>
     private const int MostDoubts = 5;
 
+    /// <summary>Maximum number of warnings of one check.</summary>
+    private const int MostWarnings = 10;
+
+    private readonly List<string> _warnings = [];
     private readonly List<Problem> _kept = [];
     private readonly List<(SourcePlace Place, string Sentence, SourcePlace Part)> _doubts = [];
 
@@ -49,8 +53,14 @@ public sealed class Problems
     public IReadOnlyList<Problem> InOrder() =>
         [.. _kept.OrderBy(p => p.Place.Line).ThenBy(p => p.Place.Column).Select(WithDoubt)];
 
-    /// <summary>The doubts, as notes with their places.</summary>
-    internal IEnumerable<string> Doubts => _doubts.Select(doubt => $"{doubt.Place}: {doubt.Sentence}");
+    /// <summary>The doubts and warnings, as notes with their places.</summary>
+    internal IEnumerable<string> Doubts => _doubts.Select(d => $"{d.Place}: {d.Sentence}").Concat(_warnings);
+
+    /// <summary>Warns of the items whose sentence is not null. By an item's path, an import finds its row.</summary>
+    internal void Warn(IEnumerable<Located<string?>> items) => _warnings.AddRange(
+        items.Where(item => item.Value is not null).Take(MostWarnings + 1).Select((item, i) =>
+            $"{item.Place}: {(item.Path.Split(']') is [var list, _, ..] ? list + "]" : item.Path)}: warning: "
+            + (i < MostWarnings ? item.Value : $"{item.Value} (further rows are not listed)")));
 
     /// <summary>Warns of text that is valid but probably a typo. The warning becomes the hint of any problem at the
     /// same value, or at a part of it.</summary>

@@ -184,6 +184,10 @@ public abstract partial class ScenarioReading
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
     public void Note(string sentence) => _context.Setting.Notes.Add(sentence);
 
+    /// <summary>Warns of the items that have a fault, which is a clause that follows their name.</summary>
+    internal void Warn(IEnumerable<(Located<string> Name, string? Fault)> items) => _problems.Warn(items.Select(
+        i => new Located<string?>(i.Fault is null ? null : $"{i.Name.Value} {i.Fault}", i.Name.Place, i.Name.Path)));
+
     /// <summary>Reports a problem that a stored run may have: a file is missing which it only refers to, or an older
     /// version accepted what this one refuses. The run can still be read with the simulation that the kind builds, but
     /// not simulated.</summary>

@@ -124,6 +124,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             return null;
         }
 
+        UnfitRequests.Warn(scenario, found.Fleet);
         FitHeartbeat(scenario, found);
         AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
             ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
