@@ -62,7 +62,10 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
         var plans = new AssignmentPlans(scenario);
         return plans.Make() is { } plan
             ? CrewAgents.Simulate(scenario, plan, (log, _) => new AssignmentLog(
-                log, plans.Written, scenario.Sections.Sense == Sense.Max, scenario.Sections.BestKnown))
+                log, plans.Written, scenario.Sections.Sense == Sense.Max, scenario.Sections.BestKnown)
+            {
+                NewRoutes = () => new VisitReader(new CrewLog(plan, scenario.Name), scenario.Sections.Tasks),
+            })
             : null;
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -11,9 +12,14 @@ namespace TaskSwarm.Assignments;
 /// the plan in the format of the public checkers for generalised assignment or coalitions.
 /// </summary>
 internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfit, double? best)
-    : IRunReader, IPlanSource, IPlotSource, IActivitySource
+    : IRunReader, IPlanSource, IPlotSource, IActivitySource, IRouteSource
 {
     private readonly CrewPlan _plan = log.Plan;
+
+    [Transient]
+    public required Func<IRouteReader> NewRoutes { get; init; }
+
+    public IRouteReader NewRouteReader() => NewRoutes();
 
     public void OnEvent(in EventRecord record) => log.OnEvent(record);
 

@@ -55,6 +55,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
             Objective = scenario.Allocation.Objective ?? DefaultObjective(),
         };
+        WarnOfUnfitTasks(whole);
         CrewPlan plan = CrewPlan.Of(scenario, whole)
             .Without(scenario, ("tasks", scenario.Sections.Cancelled), ("agents", scenario.Sections.Retired));
         return plan with
@@ -68,6 +69,17 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             IsProfit = scenario.Sections.Sense == Sense.Max,
             SkillNames = _skills.Names,
         };
+    }
+
+    private void WarnOfUnfitTasks(AllocationProblem whole)
+    {
+        ulong[] alone = [.. whole.Agents.Select(agent => agent.Skills).Distinct()];
+        ulong[] together = [alone.Aggregate((some, others) => some | others)];
+        scenario.Warn(_tasks.Zip(whole.Tasks, (own, task) => (
+            own.Name,
+            (own.Team ? together : alone).Any(skills => (task.Skills & ~skills) == 0)
+                ? null
+                : $"fits no agent: none has the skill {string.Join(" and ", own.Skills.Value)}")));
     }
 
     private AllocationAgent AgentOf(AgentDeclaration agent, int index) => new(new AgentId(index + 1), agent.Name.Value)

@@ -60,7 +60,8 @@ internal sealed record TaskDeclaration(
     [Field("value if it starts at its release", Min = 0, Max = 1e9, Default = 1)] double Value,
     [Field(
         "decay rate: the value is multiplied by exp(-decay) per second of delay", Min = 0, Max = 1000, Default = 0)]
-    double Decay);
+    double Decay,
+    [Field("customer and address, for route sheets")] string? Address);
 
 /// <summary>Whether the values under <c>cost</c> are costs or profits.</summary>
 internal enum Sense

@@ -134,8 +134,8 @@ public sealed class RouteSheetTests
     [Fact]
     public void A_run_without_vehicles_that_serve_orders_is_refused()
     {
-        var run = LiveHistory.Of(TextRuns.Load(Shipped.Kind("assignment").Template));
+        var run = LiveHistory.Of(TextRuns.Load(Shipped.Kind("workflow").Template));
 
-        Should.Throw<RunArchiveException>(() => RouteSheet.Of(run)).Message.ShouldContain("is of kind assignment");
+        Should.Throw<RunArchiveException>(() => RouteSheet.Of(run)).Message.ShouldContain("is of kind workflow");
     }
 }

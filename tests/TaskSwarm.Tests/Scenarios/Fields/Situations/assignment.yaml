@@ -1,4 +1,5 @@
 measure: [bestKnown, "agents[].home"]
+describe: ["tasks[].address"]
 situations:
   - &base
     taskswarm: 1
