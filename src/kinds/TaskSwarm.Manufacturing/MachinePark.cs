@@ -9,6 +9,14 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
 {
     private const int MostBreakdowns = 10_000;
 
+    /// <summary>Routings name the work, and lists of machines the tool.</summary>
+    private static readonly string[][] Trades =
+    [
+        ["lathe", "turn", "turning", "drehen"], ["mill", "milling", "frasen"], ["saw", "sawing", "sagen"],
+        ["grind", "grinder", "grinding", "schleifen"], ["drill", "drilling", "bohren"], ["weld", "welder", "welding"],
+        ["qa", "qc", "quality", "inspect", "inspection", "prufen"], ["paint", "painting"], ["assembly", "assemble"],
+    ];
+
     private readonly SortedDictionary<string, int[]> _found = new(StringComparer.Ordinal);
 
     public string[] Names => field ??= [.. Declared.Machines.SelectMany(g => g.Names)];
@@ -16,6 +24,11 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     public double[] Speeds => [.. Declared.Machines.SelectMany(g => Enumerable.Repeat(g.Speed, g.Count))];
 
     private ManufacturingSections Declared => scenario.Sections;
+
+    private ILookup<string, int> Spellings => field ??= Declared.Machines
+        .SelectMany(g => g.Names, (g, name) => new[] { name, g.Name.Value, name.TrimEnd([.. "0123456789"]) })
+        .SelectMany((names, machine) => names.Select(TableColumn.Fold).Distinct().Select(key => (key, machine)))
+        .ToLookup(pair => pair.key, pair => pair.machine);
 
     /// <summary>Whether the number and the names of the machines are valid; reports them otherwise.</summary>
     public bool Check() => scenario.Require(
@@ -35,10 +48,32 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
     {
         foreach (Located<string> pattern in patterns.Where(p => !_found.ContainsKey(p.Value)))
         {
-            _found.Add(pattern.Value, [.. scenario.Find([pattern], Names)]);
+            _found.Add(pattern.Value, WorkCentre(pattern.Value) ?? [.. scenario.Find([pattern], Names)]);
         }
 
         return patterns.SelectMany(p => _found[p.Value]).Distinct();
+    }
+
+    /// <summary>The machines that a name of no machine stands for: those of that name or group in another spelling,
+    /// or with numbers behind it, or else those of its trade. Null if there are none.</summary>
+    private int[]? WorkCentre(string name)
+    {
+        if (name.AsSpan().ContainsAny('*', '?') || Names.Contains(name))
+        {
+            return null;
+        }
+
+        string key = TableColumn.Fold(name);
+        int[] found = [.. Spellings[key]];
+        if (found.Length == 0
+            && Array.Find(Trades, trade => trade.Contains(key))?.Where(Spellings.Contains).ToArray() is [var word])
+        {
+            found = [.. Spellings[word]];
+            scenario.Note(
+                $"no machine is called {name}: its work goes to {string.Join(", ", found.Select(m => Names[m]))}");
+        }
+
+        return found.Length > 0 ? found : null;
     }
 
     /// <summary>A plan whose workers are these machines. No other code sets these rules.</summary>
