@@ -27,6 +27,9 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
         [new GapImporter(), new MrtaImporter(), new CbbaImporter()];
 
     /// <inheritdoc/>
+    public IReadOnlyList<TableLayout> Tables => TechnicianTables.All;
+
+    /// <inheritdoc/>
     public string Template => """
         # Three robots share out five jobs. Try: taskswarm run FILE --strategy mip --plot robots.png
         taskswarm: 1

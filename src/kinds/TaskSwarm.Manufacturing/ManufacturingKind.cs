@@ -45,6 +45,9 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
         [new JobShopImporter(isFlexible: false), new JobShopImporter(isFlexible: true)];
 
     /// <inheritdoc/>
+    public IReadOnlyList<TableLayout> Tables => [OperationTable.Layout];
+
+    /// <inheritdoc/>
     public string Template => """
         # Five jobs on four machines. Try: taskswarm run FILE --strategy mip --plot shop.png
         taskswarm: 1

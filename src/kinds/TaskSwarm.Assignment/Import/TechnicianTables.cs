@@ -1,0 +1,104 @@
+using System.Text.Json.Nodes;
+
+namespace TaskSwarm.Assignments.Import;
+
+/// <summary>Technicians and their jobs as a field service lists them.</summary>
+internal static class TechnicianTables
+{
+    /// <summary>On the straight line; about 40 km/h on streets.</summary>
+    private const string UsualSpeed = "30km/h";
+
+    private static readonly TableColumn Skills = new(
+        "skills", CellForm.Words, "skills skill skills_required skill_required requires",
+        "qualifications qualification qualifikation qualifikationen trade trades gewerk");
+
+    public static IReadOnlyList<TableLayout> All { get; } =
+    [
+        Of("agents", "technician", "budget maxTasks",
+        [
+            UsualColumns.Name("name", "technician tech engineer employee agent techniker monteur", "id"),
+            .. UsualColumns.Place("", "start_", "", "base_", "home_"), .. UsualColumns.Place("home.", "end_", "home_"),
+            new("speed", CellForm.Number, "speed geschwindigkeit")
+            {
+                Units = ["km/h"],
+                IfMissing = $"technicians without a speed travel at {UsualSpeed} in a straight line",
+            },
+        ]),
+        Of("tasks", "job", "cost need only team after known latestStart value decay",
+        [
+            UsualColumns.Name("job task visit ticket order work_order auftrag", "id no number nr", "name"),
+            .. UsualColumns.Place("", ""),
+            new("duration", CellForm.Time, "duration dauer service_time service* time*", "minutes min hours")
+            {
+                IfMissing = "jobs without a duration take 1s",
+            },
+            new("release", CellForm.Clock, "release earliest earliest_start window_start window_from", "from von"),
+            new("due", CellForm.Clock, "due due_by due_date due_time latest window_end window_to", "until to bis"),
+            new("deadline", CellForm.Clock, "deadline"),
+            new("window", CellForm.Text, "window time_window slot appointment? zeitfenster")
+            {
+                Notation = (text => ClockCell.Period(text), "times such as 08:30-12:00"),
+            },
+            new("date", CellForm.Date, "date datum"),
+            new("priority", CellForm.Text, "priority prio") { Notation = (PriorityOf, "low, normal, high or urgent") },
+            new("address", CellForm.Text, "address adresse street", "customer kunde"),
+        ]),
+        new("agents", [], WithListedSkills) { KeepsOthers = true },
+        new("tasks", [], WithListedSkills) { KeepsOthers = true },
+    ];
+
+    private static TableLayout Of(string section, string noun, string fields, TableColumn[] columns) => new(
+        section,
+        [.. columns, Skills, .. fields.Split(' ').Select(f => new TableColumn(f, CellForm.Any, TableColumn.Fold(f)))],
+        row => ToRecord(row, isAgent: section == "agents"))
+    {
+        // The fields at.lat and home.lat belong to a table whose columns are all fields.
+        Suits = names => !names.Any(name => name is "at" or ['a', 't', '_', ..]) && names.Any(name =>
+            !(name.StartsWith("home", StringComparison.Ordinal) && names.Contains("name") && names.Contains("speed"))
+            && columns.Any(c => c.Key is "lat" or "at" or "x"
+                && new ColumnTitle(name, "", "").Match(c, Fillers) != null)),
+        Fillers = Fillers,
+        Places = UsualColumns.Places,
+        Numbered = noun,
+    };
+
+    private static string[] Fillers =>
+        ["technician", "tech", "job", "task", "ticket", "order", "site", "customer", "required", "estimated", "est"];
+
+    private static JsonNode? PriorityOf(string text) => TableColumn.Fold(text) switch
+    {
+        "low" => -1,
+        "normal" or "medium" => 0,
+        "high" => 1,
+        "urgent" or "emergency" => 2,
+        _ => ColumnReader.Decimal(text),
+    };
+
+    private static JsonObject ToRecord(JsonObject row, bool isAgent)
+    {
+        string[]? window = ((string?)row["window"])?.Split('-');
+        string? date = (string?)row["date"];
+        string? Dated(string? time, string otherwise) => date is null || time?.Length > date.Length ? time
+            : $"{date} {(time is null or "24:00" ? otherwise : time)}";
+
+        (row["at"], row["home"]) = (UsualColumns.PlaceIn(row, ""), UsualColumns.PlaceIn(row, "home."));
+        row["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : isAgent ? UsualSpeed : null;
+        row["release"] = Dated((string?)row["release"] ?? window?[0], "00:00");
+        row["due"] = Dated((string?)row["due"] ?? window?[^1], "23:59:59")
+            ?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+        row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;
+        row.Where(pair => pair.Value is null || pair.Key.Contains('.', StringComparison.Ordinal)
+            || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "date").ToList().ForEach(p => row.Remove(p.Key));
+        return TableSections.ToFields(row);
+    }
+
+    private static JsonObject WithListedSkills(JsonObject row)
+    {
+        if (row["skills"]?.ToString() is [not '[', ..] words)
+        {
+            row["skills"] = new JsonArray([.. words.Split([',', ';', '|'], StringSplitOptions.TrimEntries)]);
+        }
+
+        return TableSections.ToFields(row);
+    }
+}
