@@ -42,7 +42,8 @@ internal static class StrayPlaces
             p == default && Away(p) > Near ? "0, 0 is what geocoders give for an unknown address; correct the place"
             : IsSwapped(p)
                 ? $"latitude and longitude seem swapped{(isEither ? ", here or in " + centre.Path : "")}: "
-                    + Invariant($"{Text(p)} is {Away(p):N0} km from {Text(centre.Value)}")
+                    + Invariant($"{Text(p)} is {Away(p):N0} km from {Text(centre.Value)}; exchange the ")
+                    + (isEither ? "columns, as in --column lat=lon --column lon=lat" : "numbers")
             : known.Length > 2 && Away(p) > reach && Around(p) <= (Away(p) > Remote ? 1 + (known.Length / 10) : 1)
                 ? Invariant($"{Text(p)} is far from the other places, {Away(p):N0} km from their middle; check it")
             : null;

@@ -15,7 +15,7 @@ public sealed class CrewTableTests : DispatcherTest
     [InlineData("Job No.,Operation,Machine,Setup Hrs,Run Hrs\nA,cut,SAW,0.25,0.25\nA,face,lathe 1|lathe 2,0,1")]
     [InlineData("Auftrag;Vorgang;Arbeitsplatz;Menge;Stückzeit (min)\nA;0010;Sägen;20;1,5\nA;0020;Drehen;20;3")]
     [InlineData("WO,Seq,Resource,Duration,Release\nA,1,SAW,0:30,2026-02-20\nA,2,LATHE-1,1h,\nA,2,LATHE-2,1h,")]
-    [InlineData("name;operations\nA;[{ on: SAW, takes: 30min }, { on: LATHE, takes: 1h }]")]
+    [InlineData("name,operations\nA,\"[{ on: SAW, takes: 30min }, { on: LATHE, takes: 1h }]\"")]
     public void Rows_of_operations_run_as_the_job_that_they_describe(string table) =>
         TextRuns.Run(Shop($"{{ table: '{Save("erp.csv", table)}' }}")).Digest.ShouldBe(TextRuns.Run(
             Shop("[{ name: A, operations: [{ on: SAW, takes: 30min }, { on: LATHE-*, takes: 1h }] }]")).Digest);
