@@ -34,7 +34,7 @@ internal sealed partial class ClockTimes(
 
     /// <summary>Fields in which <c>0:30</c> is half an hour, whenever the day begins.</summary>
     private static readonly string[] Lengths =
-        ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "chargeTime", "hold", "for"];
+        ["duration", "service", "setup", "turnaround", "repair", "maxDuty", "maxDriving", "chargeTime", "hold", "for"];
 
     private long Midnight => SinceStart(OneDay).Micros;
 
