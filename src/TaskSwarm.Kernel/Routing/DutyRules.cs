@@ -22,30 +22,41 @@ public sealed record DutyRules
     /// <summary>The driver's breaks, at most 64, in order; null if there are none.</summary>
     public IReadOnlyList<DriverBreak>? Breaks { get; init; }
 
+    /// <summary>Whether a request's pickup in the depot counts against <see cref="MaxStops"/>, too.</summary>
+    internal bool CountsTasks { get; init; }
+
+    /// <summary>Longest driving time in a shift, microseconds.</summary>
+    internal long? MaxDrivingMicros { get; init; }
+
+    /// <summary>Whether breaks before and after the tours need time of their own within the shift.</summary>
+    internal bool TakesAllBreaks { get; init; }
+
     /// <summary>Whether the vehicle leaves its depot as late as it can without being back later.</summary>
     public bool LeavesLate => CostPerSecond > 0 || MaxDutyMicros < Unlimited || Breaks is not null;
 
     /// <summary>Whether the rules are the same, breaks included.</summary>
     public bool Equals(DutyRules? other) => other is not null
         && (CostPerSecond, MaxStops, MaxDutyMicros) == (other.CostPerSecond, other.MaxStops, other.MaxDutyMicros)
+        && CountsTasks == other.CountsTasks && TakesAllBreaks == other.TakesAllBreaks
+        && MaxDrivingMicros == other.MaxDrivingMicros
         && CostPerDrivingSecond == other.CostPerDrivingSecond && (Breaks ?? []).SequenceEqual(other.Breaks ?? []);
 
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)(CostPerSecond ^ MaxDutyMicros) ^ MaxStops);
 
     /// <summary>The breaks that a driver has had on leaving the depot, one bit each: those on tour, and those for
-    /// which there was time in the depot. Before the first tour none is needed once its window has opened.</summary>
+    /// which there was time in the depot.</summary>
     /// <param name="log">The shift so far; null before the first tour.</param>
     /// <param name="now">The departure, microseconds.</param>
     public ulong RestedBy(DutyLog? log, long now)
     {
-        ulong rested = log?.Rested ?? 0;
+        (ulong rested, long free) = (log?.Rested ?? 0, log?.Back ?? 0);
         for (int b = 0; b < (Breaks?.Count ?? 0); b++)
         {
-            DriverBreak rest = Breaks![b];
-            long from = Math.Max(rest.Window.Ready, log?.Back ?? 0);
-            bool isRested = from <= rest.Window.Due && now >= from + (log is null ? 0 : rest.DurationMicros);
-            rested |= isRested || (log is null && now > rest.Window.Due) ? 1UL << b : 0;
+            if ((rested >> b & 1) == 0 && Breaks![b].EndFrom(free) is var end && end <= now)
+            {
+                (rested, free) = (rested | (1UL << b), TakesAllBreaks ? end : free);
+            }
         }
 
         return rested;
@@ -64,7 +75,12 @@ public sealed record DutyRules
 /// <summary>A break of a driver on tour.</summary>
 /// <param name="Window">When it may begin.</param>
 /// <param name="DurationMicros">How long it lasts, microseconds.</param>
-public readonly record struct DriverBreak(TimeWindow Window, long DurationMicros);
+public readonly record struct DriverBreak(TimeWindow Window, long DurationMicros)
+{
+    /// <summary>Its earliest end if the driver is free from a time on; never if its window is over then.</summary>
+    internal long EndFrom(long free) =>
+        Math.Max(free, Window.Ready) is var begin && begin <= Window.Due ? begin + DurationMicros : long.MaxValue;
+}
 
 /// <summary>What a vehicle has done in its shift.</summary>
 /// <param name="Since">When it first left its depot, microseconds.</param>
@@ -77,4 +93,7 @@ public sealed record DutyLog(long Since, long Left, int Stops)
 
     /// <summary>The breaks that its driver has had, one bit each.</summary>
     public ulong Rested { get; init; }
+
+    /// <summary>Its driving time, the current leg included, microseconds.</summary>
+    internal long Driving { get; init; }
 }

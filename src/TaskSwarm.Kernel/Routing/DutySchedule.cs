@@ -10,6 +10,9 @@ internal sealed class DutySchedule
     private int _count;
     private Itinerary? _byHour;
 
+    /// <summary>From when a driver in the depot is free for a break, or to leave.</summary>
+    private long _free;
+
     /// <summary>When the vehicle leaves its start.</summary>
     public long LeaveTime { get; private set; }
 
@@ -65,6 +68,7 @@ internal sealed class DutySchedule
     /// <returns>Whether all windows, the shift and the longest duty are respected.</returns>
     public bool Compute(VehicleSpec vehicle, in RouteStart start, bool isTrial = false)
     {
+        _free = start.InDepot ? start.Duty?.Back ?? 0 : 0;
         bool isInTime = DriveAtOnce(start);
         if (isTrial && !(isInTime && EndTime <= vehicle.Shift.Due))
         {
@@ -74,16 +78,13 @@ internal sealed class DutySchedule
         (LeaveTime, Worked, Duty) = (start.Time, 0, 0);
         if (vehicle.Duty is { LeavesLate: true } rules && (_count > 1 || !start.InDepot))
         {
-            for (int b = 0; b < (rules.Breaks?.Count ?? 0); b++)
-            {
-                isInTime = NeedsBreak(b, rules.Breaks![b], start) ? PlaceBreak(b, rules.Breaks[b], start) : isInTime;
-            }
-
+            isInTime &= rules.Breaks is null || PlaceBreaks(rules, start, vehicle.Shift.Due);
             Delay(start);
             isInTime &= Duty <= rules.MaxDutyMicros;
         }
 
-        return isInTime && EndTime <= vehicle.Shift.Due;
+        return isInTime && EndTime <= vehicle.Shift.Due
+            && !(Driving + (start.Duty?.Driving ?? 0) > vehicle.Duty?.MaxDrivingMicros);
     }
 
     /// <summary>Finds the latest start of service at each stop with which the last tour ends in time.</summary>
@@ -112,7 +113,7 @@ internal sealed class DutySchedule
     {
         bool isInTime = true;
         Driving = 0;
-        long time = start.Time;
+        long time = Math.Max(start.Time, _free);
         for (int k = 0; k < _count; k++)
         {
             ref Visit visit = ref _visits[k];
@@ -120,7 +121,7 @@ internal sealed class DutySchedule
             {
                 // In the depot the break may have begun before now.
                 bool isAtHome = k == 0 && start.InDepot;
-                visit.RestBegin = Math.Max(isAtHome ? start.Duty?.Back ?? 0 : time, visit.RestWindow.Ready);
+                visit.RestBegin = Math.Max(isAtHome ? _free : time, visit.RestWindow.Ready);
                 isInTime &= visit.RestBegin <= visit.RestWindow.Due;
                 time = Math.Max(time, visit.RestBegin + visit.Rest);
             }
@@ -136,20 +137,54 @@ internal sealed class DutySchedule
         return isInTime;
     }
 
-    /// <summary>Whether a break has to be on tour: not if the driver leaves after its window has opened, or is back
-    /// before it closes.</summary>
-    private bool NeedsBreak(int number, DriverBreak rest, in RouteStart start) => EndTime > rest.Window.Due
-        && (start.Duty is { } log
-            ? (log.Rested & (1UL << number)) == 0
-            : DepartureFor(0, _visits[0].Begin) < rest.Window.Ready);
-
-    /// <summary>Places a break before the leg with which the last tour ends earliest.</summary>
+    /// <summary>Places each break for which there is time neither before nor after the tours before the leg with which
+    /// the last tour ends earliest.</summary>
     /// <returns>Whether all windows are respected.</returns>
-    private bool PlaceBreak(int number, DriverBreak rest, in RouteStart start)
+    private bool PlaceBreaks(DutyRules rules, in RouteStart start, long shiftEnd)
     {
-        int best = FindPlace(number, rest, start);
-        Put(best, number, rest, start);
-        return DriveAtOnce(start);
+        (bool isInTime, int first, ulong rested) = (true, 0, start.Duty?.Rested ?? 0);
+        for (int b = 0; b < rules.Breaks!.Count; b++)
+        {
+            DriverBreak rest = rules.Breaks[b];
+            if ((rested >> b & 1) == 1 || (rules.TakesAllBreaks
+                ? EndOfBreaks(rules.Breaks, b, rested) <= shiftEnd
+                : EndTime <= rest.Window.Due
+                    || (start.Duty is null && rest.EndFrom(0) <= DepartureFor(0, _visits[0].Begin))))
+            {
+                continue;
+            }
+
+            int best = FindPlace(b, rest, start, first);
+            isInTime &= best >= first && _visits[best].Rest == 0;
+
+            // In the depot any number of breaks can follow each other, but in order, as RestedBy counts them.
+            bool isInOrder = rules.TakesAllBreaks && start.InDepot;
+            if (isInOrder && best == 0 && rest.EndFrom(_free) <= shiftEnd)
+            {
+                _free = rest.EndFrom(_free);
+            }
+            else
+            {
+                Put(best, b, rest, start);
+                first = isInOrder ? 1 : 0;
+            }
+
+            isInTime &= DriveAtOnce(start);
+        }
+
+        return isInTime;
+    }
+
+    /// <summary>When the breaks from one on are over, if they follow the last tour.</summary>
+    private long EndOfBreaks(IReadOnlyList<DriverBreak> breaks, int first, ulong rested)
+    {
+        long time = EndTime;
+        for (int b = first; b < breaks.Count; b++)
+        {
+            time = (rested >> b & 1) == 1 ? time : breaks[b].EndFrom(time);
+        }
+
+        return time;
     }
 
     private bool HasSingleWindows
@@ -172,7 +207,7 @@ internal sealed class DutySchedule
     /// end follows from the begin of service at any stop: it is the later of that begin and all that comes after, and
     /// of the end that later windows allow. With several, or travel times by the hour, the rest of the route is
     /// driven.</summary>
-    private int FindPlace(int number, DriverBreak rest, in RouteStart start)
+    private int FindPlace(int number, DriverBreak rest, in RouteStart start, int first)
     {
         FindLatest(long.MaxValue / 2);
         FindEnds();
@@ -182,7 +217,7 @@ internal sealed class DutySchedule
         for (int k = 0; k < _count; k++)
         {
             ref Visit visit = ref _visits[k];
-            if (visit.Rest == 0)
+            if (visit.Rest == 0 && k >= first)
             {
                 Put(k, number, rest, start);
                 long begin = BeginAfterBreak(k, time, start);
@@ -265,7 +300,7 @@ internal sealed class DutySchedule
     private long BeginAfterBreak(int index, long time, in RouteStart start)
     {
         ref readonly Visit visit = ref _visits[index];
-        long begun = Math.Max(index == 0 && start.InDepot ? start.Duty?.Back ?? 0 : time, visit.RestWindow.Ready);
+        long begun = Math.Max(index == 0 && start.InDepot ? _free : time, visit.RestWindow.Ready);
         return begun > visit.RestWindow.Due
             ? long.MaxValue / 2
             : visit.Site.BeginAt(ArrivalAt(index, Math.Max(time, begun + visit.Rest)));
@@ -364,6 +399,9 @@ internal readonly record struct DutyTimes(long LeaveTime, long Worked, long Duty
     /// <summary>The stops of the whole shift that count against <see cref="DutyRules.MaxStops"/>.</summary>
     public int Stops { get; private init; }
 
+    /// <summary>The driving time of the whole shift, microseconds.</summary>
+    public long Driving { get; private init; }
+
     /// <summary>The times of a route with a computed schedule, of which <paramref name="busy"/> microseconds are
     /// driving and service.</summary>
     public static DutyTimes Of(Route route, DutySchedule schedule, long busy)
@@ -371,14 +409,14 @@ internal readonly record struct DutyTimes(long LeaveTime, long Worked, long Duty
         int stops = route.Start.Duty?.Stops ?? 0;
         foreach (ref readonly Stop stop in route.StopSpan)
         {
-            bool isLoading = stop.Kind == StopKind.Pickup && stop.Place == route.Vehicle.Depot;
-            stops += isLoading || stop.Kind == StopKind.Reload ? 0 : 1;
+            stops += route.Vehicle.Counts(stop) ? 1 : 0;
         }
 
         return new DutyTimes(schedule.LeaveTime, schedule.Worked, schedule.Duty, schedule.NextBreak)
         {
             Waited = Math.Max(0, schedule.Worked - busy),
             Stops = stops,
+            Driving = schedule.Driving + (route.Start.Duty?.Driving ?? 0),
         };
     }
 

@@ -19,7 +19,8 @@ public readonly record struct Insertion(long Cost, int PickupBefore, int Deliver
 /// <summary>The search for the cheapest position of one request.</summary>
 internal struct InsertionSearch(TransportRequest request, long room)
 {
-    public readonly LoadVector Load = request.Load;
+    /// <summary>What is aboard on the way to the delivery.</summary>
+    public readonly LoadVector Load = request.IsCollected ? LoadVector.Zero : request.Load;
     public readonly long Ready = request.Delivery.Window.Ready;
     public readonly long Due = request.Delivery.Window.Due;
     public readonly long Service = request.Delivery.ServiceMicros;
@@ -27,6 +28,9 @@ internal struct InsertionSearch(TransportRequest request, long room)
     public ServiceSite? Pickup;
     public bool IsDetailed;
     public long Cost = long.MaxValue;
+
+    /// <summary>The first index in the tour from which there is room for what stays aboard.</summary>
+    public int FirstDelivery;
     public long Room = room;
     public long Extra = long.MaxValue;
     public int PickupBefore = -1;

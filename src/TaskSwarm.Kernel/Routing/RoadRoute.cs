@@ -143,14 +143,7 @@ internal sealed class RoadRoute(Route route)
         TransportRequest request = search.Request;
         _positions.Clear();
         Hop pickup = default, delivery = Located(request.Delivery);
-        if (request.IsCollected)
-        {
-            for (int i = last; i >= first && search.Load.FitsIn(room[i]); i--)
-            {
-                Estimate(search, _hops[i], default, i, delivery, i);
-            }
-        }
-        else if (request.Pickup is null && route.LeavesDepotBefore(first))
+        if (route.HasOneStop(request, first))
         {
             for (int i = first; i <= last && search.Load.FitsIn(room[i]); i++)
             {
@@ -196,14 +189,16 @@ internal sealed class RoadRoute(Route route)
     /// <summary>Notes a position of the delivery with what it adds to the cost, unless it cannot be feasible.</summary>
     private void Estimate(in InsertionSearch search, in Hop from, Detour detour, int pickup, in Hop site, int index)
     {
-        if (from.Leave > search.Due || search.Ready > _hops[index + 1].Latest + _hops[index + 1].Stay)
+        if (index < search.FirstDelivery || from.Leave > search.Due
+            || search.Ready > _hops[index + 1].Latest + _hops[index + 1].Stay)
         {
             return;
         }
 
         Hop there = Drive(from, site.Site, site.At), next = DriveOn(there, index + 1);
         detour = detour.With(there, default).With(next, _hops[index + 1]);
-        if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0))
+        if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0)
+            && detour.Driving <= route.DrivingLeft)
         {
             long busy = detour.Driving + detour.Stay;
             long worked = Math.Min(busy, Math.Max(0, busy - route.Waited));

@@ -213,7 +213,7 @@ public sealed partial class Route
 
     /// <summary>Whether the vehicle may serve the stops of one more request in its shift.</summary>
     private bool HasStopsLeftFor(TransportRequest request) => Vehicle.Duty is null
-        || _duty.AllowsStops(Vehicle, request.Pickup is { } pickup && pickup.Place != Vehicle.Depot ? 2 : 1);
+        || _duty.AllowsStops(Vehicle, request.Pickup is not null && Vehicle.Counts(PickupOf(request)) ? 2 : 1);
 
     /// <summary>Searches each tour, within its own room and range.</summary>
     private void InsertInTours(ref InsertionSearch search)
@@ -238,17 +238,20 @@ public sealed partial class Route
     private void InsertInTour(ref InsertionSearch search, int first, int last)
     {
         TransportRequest request = search.Request;
+        LoadVector kept = request.Kept;
+        search.FirstDelivery = kept == LoadVector.Zero ? first : last + 1;
+        while (search.FirstDelivery > first && kept.FitsIn(_room[search.FirstDelivery - 1]))
+        {
+            search.FirstDelivery--;
+        }
+
         if (Vehicle.Roads is not null)
         {
             _onRoads!.Insert(ref search, _room, first, last);
         }
-        else if (request.IsCollected)
+        else if (HasOneStop(request, first))
         {
-            InsertCollection(ref search, request.Delivery, first, last);
-        }
-        else if (request.Pickup is null && LeavesDepotBefore(first))
-        {
-            InsertDropOff(ref search, request.Delivery, first, last);
+            InsertStop(ref search, request.Delivery, first, last);
         }
         else if (request.Pickup is not null || Vehicle.TurnaroundMicros == 0)
         {
@@ -256,36 +259,21 @@ public sealed partial class Route
         }
     }
 
-    /// <summary>Tries a load from the depot before each stop: it is aboard from the start, so it must fit beside all
-    /// earlier loads of the tour too.</summary>
-    private void InsertDropOff(ref InsertionSearch search, ServiceSite delivery, int first, int last)
+    /// <summary>Whether a request needs no pickup in the tour that begins at an index.</summary>
+    internal bool HasOneStop(TransportRequest request, int first) =>
+        request.IsCollected || (request.Pickup is null && LeavesDepotBefore(first));
+
+    /// <summary>Tries the only stop of a request before each stop. A load from the depot is aboard from the start, so
+    /// it must fit beside all earlier loads of the tour too.</summary>
+    private void InsertStop(ref InsertionSearch search, ServiceSite delivery, int first, int last)
     {
-        if (!search.Load.FitsIn(_room[first]))
+        if (!search.Load.FitsIn(_room[first]) || search.FirstDelivery > last)
         {
             return;
         }
 
         ReadOnlySpan<long> ways = WaysTo(delivery, ref _toDelivery);
         for (int i = first; i <= last && search.Load.FitsIn(_room[i]); i++)
-        {
-            ref RouteLeg here = ref _legs[i], next = ref _legs[i + 1];
-            long before = ways[here.At], after = ways[next.At];
-            Deliver(ref search, i, i, before + after - next.Length, here.Leave, before, after);
-        }
-    }
-
-    /// <summary>Tries a load for the depot before each stop: it is aboard until the tour ends, so it must fit beside
-    /// all later loads of the tour too.</summary>
-    private void InsertCollection(ref InsertionSearch search, ServiceSite site, int first, int last)
-    {
-        int from = last + 1;
-        while (from > first && search.Load.FitsIn(_room[from - 1]))
-        {
-            from--;
-        }
-
-        ReadOnlySpan<long> ways = from > last ? [] : WaysTo(site, ref _toDelivery);
-        for (int i = from; i <= last; i++)
         {
             ref RouteLeg here = ref _legs[i], next = ref _legs[i + 1];
             long before = ways[here.At], after = ways[next.At];
@@ -372,7 +360,7 @@ public sealed partial class Route
     private void Deliver(
         ref InsertionSearch search, int pickup, int delivery, long extra, long leave, long before, long after)
     {
-        if (extra >= search.Extra || extra > search.Room)
+        if (extra >= search.Extra || extra > search.Room || delivery < search.FirstDelivery)
         {
             return;
         }

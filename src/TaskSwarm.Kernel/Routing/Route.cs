@@ -113,10 +113,13 @@ public sealed partial class Route : IRestorable
     /// <summary>Working time that is neither driving nor service, microseconds.</summary>
     internal long Waited => _duty.Waited;
 
+    /// <summary>How much longer the vehicle may drive, microseconds.</summary>
+    internal long DrivingLeft => Vehicle.Duty?.MaxDrivingMicros - _duty.Driving ?? DutyRules.Unlimited;
+
     /// <summary>Whether times are computed stop by stop.</summary>
     private bool IsDetailed => _hasWindows || Vehicle.Duty is not null || Vehicle.Roads is not null;
 
-    private bool IsOverDuty => Vehicle.Duty is { } rules && _duty.Duty > rules.MaxDutyMicros;
+    private bool IsOverDuty => Vehicle.Duty is { } rules && (_duty.Duty > rules.MaxDutyMicros || DrivingLeft < 0);
 
     /// <summary>The start state of a vehicle in its depot, at the given time or at the start of its shift if that is
     /// later.</summary>
@@ -222,7 +225,11 @@ public sealed partial class Route : IRestorable
         Retime(Vehicle with
         {
             Shift = shift with { Due = Math.Max(shift.Due, ReturnTime) },
-            Duty = IsOverDuty ? Vehicle.Duty! with { MaxDutyMicros = _duty.Duty } : Vehicle.Duty,
+            Duty = !IsOverDuty ? Vehicle.Duty : Vehicle.Duty! with
+            {
+                MaxDutyMicros = Math.Max(Vehicle.Duty.MaxDutyMicros, _duty.Duty),
+                MaxDrivingMicros = Vehicle.Duty.MaxDrivingMicros - Math.Min(0, DrivingLeft),
+            },
         });
     }
 
@@ -364,9 +371,7 @@ public sealed partial class Route : IRestorable
                 (load, driven) = (Tours.LoadFor(stops[k..]), -Length);
             }
 
-            load = stop.Kind is StopKind.Pickup or StopKind.Collection
-                ? load + stop.Request.Load
-                : load - stop.Request.Load;
+            load += stop.Change;
             _room[k] = capacity - load;
             isFeasible &= begin <= site.Window.Due;
             fits &= load.IsNonNegative && _room[k].IsNonNegative;

@@ -1,6 +1,8 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
@@ -81,6 +83,13 @@ public sealed record VehicleSpec(
     /// <summary>Whether its last tour ends at its last stop instead of <see cref="LastPlace"/>.</summary>
     public bool IsOpenEnded { get; init; }
 
+    /// <summary>Whether it appears at its first stop. Its <see cref="Depot"/> is then a place from which the roads have
+    /// no length, and to which none leads.</summary>
+    internal bool HasOpenStart { get; init; }
+
+    /// <summary>A turnaround as long as the shift stands for one tour only.</summary>
+    internal bool HasOneTour => Shift.Ready + TurnaroundMicros >= Shift.Due;
+
     /// <summary>A range that never restricts a tour.</summary>
     public const long Unlimited = long.MaxValue / 8;
 
@@ -130,6 +139,11 @@ public sealed record VehicleSpec(
     /// <summary>Whether it has all skills that a request requires.</summary>
     public bool IsSkilledFor(TransportRequest request) => (request.Requires & ~Skills) == 0;
 
+    /// <summary>Whether a stop counts against <see cref="DutyRules.MaxStops"/>.</summary>
+    internal bool Counts(in Stop stop) => stop.Kind == StopKind.Pickup
+        ? stop.Place != Depot || (Duty is { CountsTasks: true } && stop.Request.Pickup is not null)
+        : stop.Kind is not (StopKind.Reload or StopKind.Charge);
+
     /// <summary>True if <paramref name="other"/> would make the same bids while both are in the depot.</summary>
     public bool IsTwinOf(VehicleSpec other) => this with { Name = other.Name } == other;
 }
@@ -157,6 +171,19 @@ public sealed record VehicleState(
             || (Stops[first].Kind == StopKind.DropOff
                 && (Start.InDepot || Stops.Take(first).Any(static s => s.Kind == StopKind.Reload))));
     }
+}
+
+/// <summary>A message that no stored window holds, since it is neither a negotiation message nor a part of one. So the
+/// routes and requests in it can get new fields, and older runs still continue under their id.</summary>
+internal interface IUnrecordedMessage : IMessage;
+
+/// <summary>What a solution in VROOM's format repeats of its problem.</summary>
+internal interface IRoutingFacts
+{
+    /// <summary>Knows the row of each place in the matrix, if there is one.</summary>
+    ITravelModel? Roads { get; }
+
+    TransportRequest? RequestOf(TaskId task);
 }
 
 /// <summary>The plan of a router.</summary>

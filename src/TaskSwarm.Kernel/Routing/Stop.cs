@@ -18,7 +18,11 @@ public readonly record struct Stop(TransportRequest Request, StopKind Kind, Serv
     public long ServiceMicros => Site.ServiceMicros;
 
     /// <summary>Change of the load by the service: negative for a delivery.</summary>
-    public LoadVector Change => Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : -Request.Load;
+    public LoadVector Change =>
+        Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : Request.TakenBack - Request.Load;
+
+    /// <summary>What is taken aboard for the end of the tour.</summary>
+    internal LoadVector Collected => Kind == StopKind.Pickup ? LoadVector.Zero : Request.Kept;
 }
 
 /// <summary>The kind of service at a stop.</summary>

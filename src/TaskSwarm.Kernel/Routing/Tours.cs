@@ -33,7 +33,7 @@ internal static class Tours
                 return load;
             }
 
-            load = stops[k].Kind == StopKind.Collection ? load + stops[k].Request.Load : load;
+            load += stops[k].Collected;
         }
 
         return load + atStart;

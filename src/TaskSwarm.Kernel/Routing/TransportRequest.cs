@@ -27,6 +27,12 @@ public sealed record TransportRequest(
     /// <summary>The skills that its vehicle must have, one bit each.</summary>
     public ulong Requires { get; init; }
 
+    /// <summary>What is taken aboard in exchange at the delivery, and stays until the end of the tour.</summary>
+    internal LoadVector TakenBack { get; init; }
+
+    /// <summary>What stays aboard after its last stop.</summary>
+    internal LoadVector Kept => IsCollected ? Load : TakenBack;
+
     /// <summary>Whether a load is taken to the end of the tour.</summary>
     public bool IsReturn => IsCollected && Load != LoadVector.Zero;
 }

@@ -26,7 +26,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         IEnumerable<KeyValuePair<string, double>> capacities =
             sections.Vehicles!.SelectMany(g => g.Capacity?.Value ?? []);
         IEnumerable<KeyValuePair<string, double>> loads = sections.Vehicles!.Any(g => g.Capacity is null)
-            ? sections.Requests!.SelectMany(r => r.Load?.Value ?? [])
+            ? sections.Requests!.SelectMany(r => (r.Load?.Value ?? []).Concat(r.TakeBack?.Value ?? []))
             : [];
         return [.. capacities.Concat(loads).Select(c => c.Key).Distinct(StringComparer.Ordinal)];
     }
@@ -74,7 +74,10 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     {
         Located<VehiclePlace>? wanted = group.IsOpenEnded ? null : group.End;
         Vec3? end = wanted is null ? null : PlaceOf(wanted.Value);
-        if (PlaceOf(group.Depot) is not { } depot || (wanted is not null && end is null))
+
+        // A millimetre above its end there is no other place.
+        Vec3? start = group.HasOpenStart ? end + new Vec3(0, 0, 1e-3) : PlaceOf(group.Depot);
+        if (start is not { } depot || (wanted is not null && end is null))
         {
             return [];
         }
@@ -128,7 +131,8 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
             declared.Release is { } release ? _days.Start + release.Micros : 0)
         {
             IsCollected = isOneStop,
-            Priority = (int)declared.Priority,
+            Priority = declared.Priority.Level,
+            TakenBack = declared.TakeBack is { } back ? LoadOf(back) : LoadVector.Zero,
             Requires = _skills.Of(declared.Requires),
         };
     }

@@ -51,6 +51,13 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
             return null;
         }
 
+        if (instance.Weights is not null)
+        {
+            scenario.Problem(
+                nameof(LogisticsSections.Instance), $"\"{path}\" with a matrix", "the sections of import vrplib");
+            return null;
+        }
+
         foreach (string note in result.Notes)
         {
             scenario.Note($"{path}: {note}");

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;
@@ -87,7 +88,11 @@ internal sealed record RequestDeclaration(
     [Name("skills that its vehicle must all have", OrSingle = true, MaxItems = 100)]
     IReadOnlyList<Located<string>>? Requires,
     [Field("priority; less important requests give way if not all fit", Default = "normal")]
-    RequestPriority Priority) : ICheckedSection
+    RequestPriority Priority,
+    [Field(
+        "load that is taken aboard at the delivery, until the tour ends", Min = 0, Max = 1_000_000_000, MinItems = 1,
+        MaxItems = LoadVector.MaxDimensions)]
+    Located<Amounts>? TakeBack) : ICheckedSection
 {
     /// <summary>Whether nothing is moved: a vehicle only visits the place.</summary>
     public bool IsVisit => Load is null && (Pickup is null || Delivery is null) && Depot is null;
@@ -99,6 +104,11 @@ internal sealed record RequestDeclaration(
             problems.Add(nameof(Delivery), "neither a pickup nor a delivery", "a delivery, a pickup or both");
         }
 
+        if (TakeBack is not null && (Delivery is null || Load is null))
+        {
+            problems.Add(nameof(TakeBack), "no load that is delivered", "a pickup and a load, if nothing is brought");
+        }
+
         if (Pickup is not null && Delivery is not null && Depot is { } depot)
         {
             problems.Add(nameof(Depot), $"\"{depot.Value}\" beside a pickup", "one place where it lies");
@@ -106,13 +116,23 @@ internal sealed record RequestDeclaration(
     }
 }
 
-/// <summary>How important a request is.</summary>
-internal enum RequestPriority
+/// <summary>How important a request is: a word for -1 to 2, or a number up to 100.</summary>
+internal sealed record RequestPriority(int Level) : IShaped<RequestPriority>
 {
-    Low = -1,
-    Normal = 0,
-    High = 1,
-    Express = 2,
+    public static Shape<RequestPriority> Shaped { get; } = new WordOrNumber().Select(n => new RequestPriority((int)n));
+
+    private sealed class WordOrNumber : Shape<long>
+    {
+        private readonly Shape<long> _word = Choice<long>(("low", -1), ("normal", 0), ("high", 1), ("express", 2));
+        private readonly Shape<long> _number = WholeNumber(0, 100);
+
+        internal override string Expected => $"{_word.Expected}, or {_number.Expected}";
+
+        internal override JsonObject Schema() => new() { ["anyOf"] = new JsonArray(_word.Schema(), _number.Schema()) };
+
+        internal override bool TryRead(SourceNode node, NodePath path, Problems problems, out long value) =>
+            (node is ScalarNode { Kind: ScalarKind.Number } ? _number : _word).TryRead(node, path, problems, out value);
+    }
 }
 
 /// <summary>A place of a request.</summary>
@@ -121,7 +141,7 @@ internal sealed record SiteDeclaration(
     [Field("location: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
     [Field("time window for the start of service, as times of day")] DayWindow? Window,
     [Field("service time", Max = "3650d", Default = "0s")] SimDuration Service,
-    [Field("number in the plan that is written with --plan", Min = 1, Max = 10_000_000)] int? Node,
+    [Field("number in the plan that is written with --plan", Min = 0, Max = 10_000_000)] int? Node,
     [Field("several time windows, instead of window; service may start in any", MinItems = 1, MaxItems = 100)]
     IReadOnlyList<DayWindow>? Windows,
     [Field("time to park and get in, once for consecutive stops at one place", Max = "1d", Default = "0s")]

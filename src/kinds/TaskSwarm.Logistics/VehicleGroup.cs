@@ -7,7 +7,7 @@ namespace TaskSwarm.Logistics;
 internal sealed record VehicleGroup(
     [Name("name of the vehicle; with a count, the prefix of numbered names")] Located<string> Name,
     [Field("number of vehicles", Min = 1, Max = 100_000, Default = 1)] int Count,
-    [Field("start location, and the default end: the name of a depot, or a place")]
+    [Field("start location, and the default end: the name of a depot, a place, or first-stop if it has an end")]
     Located<VehiclePlace> Depot,
     [Field(
         "speed on a free road; with a matrix, only for estimates and 40km/h by default", Min = "0.01m/s",
@@ -35,14 +35,19 @@ internal sealed record VehicleGroup(
     int? MaxStops,
     [Field("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
     SimDuration? MaxDuty,
-    [Field("breaks of their drivers", MinItems = 1, MaxItems = 10)] IReadOnlyList<BreakDeclaration>? Breaks,
+    [Field("breaks of their drivers", MinItems = 1, MaxItems = 64)] IReadOnlyList<BreakDeclaration>? Breaks,
     [Name("travel time profile, such as truck or bike")] Located<string>? Profile,
     [Field("factor on the speeds of the matrix", Min = 0.01, Max = 10, Default = 1)] double SpeedFactor,
     [Field("cost per hour of driving, in addition to wages", Min = 0, Max = 1_000_000, Default = 0)]
     double CostPerDrivingHour,
     [Field("time to charge the whole range, in their depot or at chargers", Above = "0s", Max = "10d")]
     SimDuration? ChargeTime,
-    [Field("id of the first vehicle in plans for VROOM", Min = 0)] long? Id)
+    [Field("id of the first vehicle in plans for VROOM", Min = 0)] long? Id,
+    [Field("description in plans for VROOM")] string? Description,
+    [Field("instead of maxStops: pickups at its own depot count, too", Min = 0, Max = 1_000_000)] int? MaxTasks,
+    [Field("maximum driving time per vehicle and shift", Max = "3650d")] SimDuration? MaxDriving,
+    [Field("whether all breaks take time in the shift, also those before and after the tours", Default = false)]
+    bool AllBreaks)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
@@ -51,13 +56,20 @@ internal sealed record VehicleGroup(
     private const double UsualSpeed = 40 / 3.6;
 
     /// <summary>Whether they have a rule that counts only with an <see cref="ITravelModel"/>.</summary>
-    public bool NeedsTravelModel => ChargeTime is not null || CostPerDrivingHour > 0 || IsOpenEnded;
+    public bool NeedsTravelModel => ChargeTime is not null || CostPerDrivingHour > 0 || IsOpenEnded || HasOpenStart;
+
+    public bool HasOpenStart => Depot.Value.Depot == VehiclePlace.FirstStop && End is not null && !IsOpenEnded;
 
     public bool IsOpenEnded => End?.Value.Depot == VehiclePlace.LastStop;
 
     public void Check(SectionProblems problems)
     {
         Shift?.Check(problems, nameof(Shift));
+        if (MaxTasks is not null && MaxStops is not null)
+        {
+            problems.Add(nameof(MaxTasks), "a second limit beside maxStops", "one of both");
+        }
+
         if (ChargeTime is not null && Range is null)
         {
             problems.Add(nameof(Range), "a chargeTime without a range", "how far a full battery lasts");
@@ -85,21 +97,29 @@ internal sealed record VehicleGroup(
         {
             End = IsOpenEnded ? depot : end == depot ? null : end,
             IsOpenEnded = IsOpenEnded,
+            HasOpenStart = HasOpenStart,
             Duty = DutyOn(days, day),
             TimeFactor = 1 / SpeedFactor,
             ChargeMicros = ChargeTime?.Micros ?? 0,
         };
 
+    private DayWindow InShift(DayWindow rest) =>
+        AllBreaks && Shift?.From > rest.From ? rest with { From = Shift.From } : rest;
+
     private static long PerSecond(double perHour) => (long)Math.Round(perHour * CostScale * 1_000_000 / 3600);
 
     /// <summary>The rules for their working time on a day; null if the scenario has none.</summary>
     private DutyRules? DutyOn(WorkingDays days, int day) =>
-        (CostPerHour, CostPerDrivingHour, MaxStops, MaxDuty, Breaks) is (0, 0, null, null, null) ? null : new DutyRules
+        (CostPerHour, CostPerDrivingHour, MaxStops ?? MaxTasks, MaxDuty ?? MaxDriving, Breaks)
+        is (0, 0, null, null, null) ? null : new DutyRules
         {
-            Breaks = Breaks?.Select(b => new DriverBreak(days.On(day, b.Window), b.Duration.Micros)).ToArray(),
+            Breaks = Breaks?.Select(b => new DriverBreak(days.On(day, InShift(b.Window)), b.Duration.Micros)).ToArray(),
+            TakesAllBreaks = AllBreaks,
+            CountsTasks = MaxTasks is not null,
+            MaxDrivingMicros = MaxDriving?.Micros,
             CostPerSecond = PerSecond(CostPerHour),
             CostPerDrivingSecond = PerSecond(CostPerDrivingHour),
-            MaxStops = MaxStops ?? int.MaxValue,
+            MaxStops = MaxStops ?? MaxTasks ?? int.MaxValue,
             MaxDutyMicros = MaxDuty?.Micros ?? DutyRules.Unlimited,
         };
 }
@@ -108,8 +128,9 @@ internal sealed record VehicleGroup(
 [Section("a break")]
 internal sealed record BreakDeclaration(
     [Field("time window for the start of the break, as times of day")] DayWindow Window,
-    [Field("duration of the break", Above = "0s", Max = "1d")] SimDuration Duration,
-    [Field("id in plans for VROOM", Min = 0)] long? Id) : ICheckedSection
+    [Field("duration of the break", Above = "0s", Max = "3650d")] SimDuration Duration,
+    [Field("id in plans for VROOM", Min = 0)] long? Id,
+    [Field("description on route sheets")] string? Description) : ICheckedSection
 {
     public void Check(SectionProblems problems) => Window.Check(problems, nameof(Window));
 }
@@ -119,6 +140,9 @@ internal sealed record VehiclePlace(string? Depot, Vec3 At) : IShaped<VehiclePla
 {
     /// <summary>Stands for the name of a depot where a tour ends at its last stop.</summary>
     public const string LastStop = "last-stop";
+
+    /// <summary>Stands for the name of a depot where a tour begins at its first stop.</summary>
+    public const string FirstStop = "first-stop";
 
     public static Shape<VehiclePlace> Shaped { get; } = Shape.Form(
         scalar: Shape.Name().Select(name => new VehiclePlace(name, default)),

@@ -47,6 +47,7 @@ public sealed class FleetAuditTests
         { "name: van", "name: van, maxDuty: 100min", "shifts: van is on duty 10 min longer than its maxDuty" },
         { "name: van", "name: van, breaks: [{ window: [2h, 130min], duration: 45min }]", "breaks: van has not begun its break of 45 min in its window" },
         { "name: van", "name: van, breaks: [{ window: [0h, 0h], duration: 1h }]", "breaks: van has not begun its break of 60 min in its window" },
+        { "name: van", "name: van, maxDriving: 50min", "shifts: van drives 10 min longer than its maxDriving" },
         { "name: van", "name: van, range: 50km", "range: van drives 10 km beyond its range" },
         { "60km/h", "30km/h", "travel: van takes 30 min for a drive of 60 min" },
         { "name: van", "name: van, detour: 1.5", "travel: van counts 30 km for 45 km" },

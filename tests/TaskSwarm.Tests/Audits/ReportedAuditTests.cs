@@ -1,6 +1,14 @@
-using System.Text.Json.Nodes;
 using Shouldly;
+using System.Reflection;
+using System.Text.Json.Nodes;
 using TaskSwarm.App;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Logistics;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.Scenarios.Logistics;
 using Xunit;
 
@@ -69,13 +77,23 @@ public sealed class ReportedAuditTests : DispatcherTest
             .ShouldBe("van works 110 min beyond its shift, after a slow drive");
     }
 
-    /// <summary>The planner takes no break if the van leaves after its window has opened.</summary>
+    [Fact]
+    public void A_break_is_not_dodged_by_leaving_after_its_window_has_opened()
+    {
+        Strict(
+            "breaks: [{ window: 11:30-12:30, duration: 45min }]",
+            "[{ name: b, delivery: { at: [10km, 0km], window: 12:00-14:00, service: 3h } }]").ShouldBe(ExitCode.Done);
+
+        Sheet("what departure").ShouldBe(["start 11:30", "break 12:15", "visit 15:25", "end"]);
+    }
+
     [Fact]
     public void A_finding_leads_the_stored_summary_and_the_sheets()
     {
-        const string finding = "van has not begun its break of 45 min in its window (at 12:30)";
-        Strict("shift: 11:50-20:00, breaks: [{ window: 11:30-12:30, duration: 45min }]", $"[{Far}]")
-            .ShouldBe(ExitCode.Failed);
+        const string finding = "van leaves 60 min before its shift (at 11:50)";
+        Call(
+            Shipped.With([new AuditedForLaterShifts()]), "run", DayOf("shift: 11:50-20:00", $"[{Far}]"), "--strict",
+            "--store", "sqlite:" + PathOf("runs.db")).ShouldBe(ExitCode.Failed);
 
         Do("runs", "show", "last");
         _out.ToString().ReplaceLineEndings("\n").ShouldContain($"day: 1 audit finding\n  {finding}");
@@ -113,9 +131,35 @@ public sealed class ReportedAuditTests : DispatcherTest
 
     private JsonNode Told(string field) => JsonNode.Parse(_out.ToString())![field]!;
 
-    private int Strict(string van, string requests) => Try("run", Save("day.yaml", Head + $$"""
+    private int Strict(string van, string requests) =>
+        Try("run", DayOf(van, requests), "--host", "sequential", "--strict", "--format", "json");
+
+    private string DayOf(string van, string requests) => Save("day.yaml", Head + $$"""
         depots: { hub: [0km, 0km] }
         vehicles: [{ name: van, depot: hub, speed: 60km/h, {{van}} }]
         requests: {{requests}}
-        """), "--host", "sequential", "--strict", "--format", "json");
+        """);
+
+    /// <summary>A right plan has no findings, so this audit expects the van an hour later.</summary>
+    private sealed class AuditedForLaterShifts : IScenarioKind<LogisticsSections>
+    {
+        private readonly LogisticsKind _kind = new();
+
+        public string Name => _kind.Name;
+
+        public string Description => _kind.Description;
+
+        public string Template => _kind.Template;
+
+        public Assembly DefiningAssembly => typeof(LogisticsKind).Assembly;
+
+        public Simulation? Build(ScenarioReading<LogisticsSections> scenario)
+        {
+            Simulation day = ((IScenarioKind)_kind).Build(scenario)!;
+            FleetPlan plan = ((FleetFacts)day.Facts!).Plan;
+            VehicleSpec van = plan.Fleet[0];
+            van = van with { Shift = van.Shift with { Ready = van.Shift.Ready + (60 * SomeLogistics.Minute) } };
+            return day with { CreateAudits = () => [new FleetAudit(plan with { Fleet = [van] }, [])] };
+        }
+    }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -16,15 +17,38 @@ internal static class RouteSolution
     /// <summary>Writes a route for each tour.</summary>
     public static void Write(RouteSheet sheet, Stream stream)
     {
-        IReadOnlyList<DrivenTour> tours = sheet.Routes.Tours;
+        DrivenTour[] tours = [.. sheet.Routes.Tours.Select(AsVroomDrives)];
         object[] unassigned = [.. Unassigned(sheet)];
-        object summary = Object([("routes", tours.Count), ("unassigned", unassigned.Length), .. Totals(sheet, tours)]);
+        object summary =
+            Object([("routes", tours.Length), ("unassigned", unassigned.Length), .. Totals(sheet, tours)]);
         IEnumerable<object> routes = tours.Select(tour => Object(
         [
-            ("vehicle", tour.Number), ("description", tour.Vehicle), .. Totals(sheet, [tour]),
-            ("steps", Steps(sheet, tour)),
+            ("vehicle", tour.Number), ("description", tour.Stops[0].Label.Address ?? tour.Vehicle),
+            .. Totals(sheet, [tour]), ("steps", Steps(sheet, tour)),
         ]));
         JsonSerializer.Serialize(stream, new { code = 0, summary, unassigned, routes }, PlainJson.Indented);
+    }
+
+    /// <summary>Our vehicles wait for a window before they set out, those of VROOM when they have arrived. These also
+    /// end with what they have collected.</summary>
+    private static DrivenTour AsVroomDrives(DrivenTour tour)
+    {
+        RouteStop[] stops = [.. tour.Stops];
+        for (int k = 1; k < stops.Length; k++)
+        {
+            (RouteStop before, RouteStop stop) = (stops[k - 1], stops[k]);
+            if (stop.Kind == RouteStopKind.End)
+            {
+                stops[k] = stop with { Aboard = before.Aboard };
+            }
+            else if (before.Left is { } left)
+            {
+                stops[k - 1] = before with { Left = before.Served };
+                stops[k] = stop with { Arrived = before.Served + (stop.Arrived - left) };
+            }
+        }
+
+        return tour with { Stops = stops };
     }
 
     /// <summary>The stops that nobody served. An order with a pickup has two.</summary>
@@ -73,15 +97,18 @@ internal static class RouteSolution
     [
         ("type", type),
         ("id", label.Id ?? order?.Task.Number),
-        ("description", order?.Name),
+        ("description", (label.Id is null ? null : label.Address) ?? order?.Name),
         ("location", sheet.Map is null ? null : RouteMap.PositionOf(sheet.Map, place)),
+        ("location_index", FactsOf(sheet)?.Roads?.Locate(place).Node is >= 0 and var row ? row : null),
     ];
 
     private static Field[] Totals(RouteSheet sheet, IReadOnlyList<DrivenTour> tours)
     {
         RouteStop[] stops = [.. tours.SelectMany(t => t.Stops)];
-        IEnumerable<double> Loads(RouteStopKind kind) => Amounts(
-            sheet.Routes.Dimensions.Select((_, d) => stops.Where(s => s.Kind == kind).Sum(s => s.Order!.Load[d])));
+        TransportRequest? RequestOf(RouteOrder? order) => order is null ? null : FactsOf(sheet)?.RequestOf(order.Task);
+        double Sum(RouteStopKind kind, Func<RouteOrder, double> of) =>
+            stops.Where(s => s.Kind == kind).Sum(s => of(s.Order!));
+        IEnumerable<double> Loads(Func<int, double> of) => Amounts(sheet.Routes.Dimensions.Select((_, d) => of(d)));
         return
         [
             ("cost", Whole(tours.Sum(t => t.Cost))),
@@ -90,12 +117,15 @@ internal static class RouteSolution
             ("duration", Whole(stops.Sum(s => s.Driving.Seconds))),
             ("waiting_time", stops.Sum(s => WaitingOf(sheet.Clock, s))),
             ("distance", Whole(stops.Sum(s => s.Metres))),
-            ("priority", 0),
-            ("delivery", Loads(RouteStopKind.Delivery)),
-            ("pickup", Loads(RouteStopKind.Pickup)),
+            ("priority", stops.Sum(s => Math.Max(0, RequestOf(s.Order)?.Priority ?? 0))),
+            ("delivery", Loads(d => Sum(RouteStopKind.Delivery, o => o.Load[d]))),
+            ("pickup", Loads(d => Sum(RouteStopKind.Pickup, o => o.Load[d])
+                + Sum(RouteStopKind.Delivery, o => RequestOf(o)?.TakenBack[d] / (double)LoadVector.Scale ?? 0))),
             ("violations", Violations(stops)),
         ];
     }
+
+    private static IRoutingFacts? FactsOf(RouteSheet sheet) => sheet.Simulation.Facts as IRoutingFacts;
 
     /// <summary>A JSON object of the fields that have a value.</summary>
     private static Dictionary<string, object?> Object(Field[] fields) =>

@@ -8,6 +8,9 @@ internal sealed class Cargo(ContractNetParticipant participant)
     /// <summary>The total load on the current leg.</summary>
     public LoadVector Carried { get; set; }
 
+    /// <summary>What it got in exchange at the deliveries of this tour; their requests are done.</summary>
+    public LoadVector TakenBack { get; set; }
+
     public IEnumerable<int> Awarded => participant.Held.Select(held => held.Task.Id.Number);
 
     public bool IsAwarded(int request) => participant.Find(new TaskId(request)) is not null;

@@ -51,7 +51,7 @@ internal sealed partial class Driver
         EndLeg(context);
         BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
         long time = IsReturning
-            ? _odometer.Arrival + (Route.Start.InDepot ? _spec.TurnaroundAfter(UsedOnArrival) : 0)
+            ? _odometer.Arrival + (Route.Start.InDepot || _spec.HasOneTour ? _spec.TurnaroundAfter(UsedOnArrival) : 0)
             : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
         bidder.StartFrom(Route.Start with { Time = time });
     }

@@ -411,6 +411,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         if (!RouteSteps.TakesLoadAt(stop))
         {
             cargo.Deliver(context, asked.Id);
+            cargo.TakenBack += asked.TakenBack;
         }
 
         cargo.Carried = Route.Start.Load;
@@ -440,7 +441,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     }
 
     private void StartAtHome() => bidder.StartFrom(Steps.AtHome(
-        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged));
+        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
+        _odometer.Arrival - _odometer.Leg.DepartMicros));
 
     private void ArriveHome(AgentContext context)
     {
@@ -452,7 +454,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
         EndLeg(context);
         context.Emit(new TourEnded(_odometer.Driven));
-        (_mode, _isAtEnd) = (Mode.Idle, !Route.Start.InDepot);
+        (_mode, _isAtEnd, cargo.TakenBack) = (Mode.Idle, !Route.Start.InDepot, LoadVector.Zero);
         foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
         {
             cargo.Deliver(context, id);

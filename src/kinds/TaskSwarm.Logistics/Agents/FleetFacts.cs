@@ -2,9 +2,11 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Facts for explanations: which vehicle could serve a request with an otherwise empty route, and how
 /// vehicles spend their time.</summary>
-internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
+internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
 {
     public FleetPlan Plan => plan;
+
+    public ITravelModel? Roads => plan.Fleet[0].Roads;
 
     public IReadOnlyList<AgentId> Workers { get; } = plan.Vehicles;
 
@@ -55,7 +57,7 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts
         return [new(TimeUse.Travel, leg.Departed, free), new(TimeUse.Traffic, free, arrived)];
     }
 
-    private TransportRequest? RequestOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number);
+    public TransportRequest? RequestOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number);
 
     private VehicleSpec? VehicleOf(AgentId agent) => plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(agent));
 }

@@ -23,8 +23,8 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         RouteStart start = driver.Halt(context, lastFix);
 
         LoadVector collected = cargo.Aboard.Select(id => plan.Requests[id]).Where(r => r.IsReturn)
-            .Aggregate(LoadVector.Zero, (sum, r) => sum + r.Load);
-        cargo.Carried = open.Aggregate(collected, (load, stop) => load - stop.Change);
+            .Aggregate(cargo.TakenBack, (sum, r) => sum + r.Load);
+        cargo.Carried = open.Aggregate(collected, (load, stop) => load - stop.Change + stop.Request.TakenBack);
         start = wasInDepot
             ? Route.StartInDepot(spec, Math.Max(start.Time, Route.Start.Time))
             : start with { Load = cargo.Carried, Collected = collected };

@@ -51,9 +51,9 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     public RouteStart AfterServing(Stop stop, RoadLeg leg, long arrival) => new(
         stop.Place, EndOfService(stop, arrival), NextLoad + stop.Change, Start.Driven + leg.Millimetres, InDepot: false)
     {
-        Collected = Start.Collected + CollectedAt(stop),
+        Collected = Start.Collected + stop.Collected,
         Charged = Start.Charged + (route.NextCharge?.Gain ?? 0),
-        Duty = DutyWith(stop, leg.DepartMicros),
+        Duty = DutyWith(stop, leg.DepartMicros, arrival),
     };
 
     /// <summary>The start if the vehicle reaches its current stop but does not serve it.</summary>
@@ -61,22 +61,25 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     {
         Time = arrival,
         Load = Start.Load - stop.Change,
-        Collected = Start.Collected - CollectedAt(stop),
+        Collected = Start.Collected - stop.Collected,
         Duty = DutyWithout(stop),
     };
 
     /// <summary>The start at <see cref="Home"/>, after a tour of a length in millimetres. From an end outside its depot
     /// the vehicle goes on as on tour, if it gets another request.</summary>
-    public RouteStart AtHome(Vec3 home, long arrival, long length, long charged)
+    public RouteStart AtHome(Vec3 home, long arrival, long length, long charged, long driving)
     {
+        long ready = arrival + (EndsInDepot || spec.HasOneTour ? spec.TurnaroundAfter(length - charged) : 0);
         RouteStart next = EndsInDepot
-            ? new(home, arrival + spec.TurnaroundAfter(length - charged), LoadVector.Zero, 0, InDepot: true)
-            : new(home, arrival, LoadVector.Zero, length, InDepot: false) { Charged = charged };
-        return next with { Duty = Start.Duty is { } log ? log with { Back = arrival } : null };
+            ? new(home, ready, LoadVector.Zero, 0, InDepot: true)
+            : new(home, ready, LoadVector.Zero, length, InDepot: false) { Charged = charged };
+        return Start.Duty is { } log
+            ? next with { Duty = log with { Back = arrival, Driving = log.Driving + driving } }
+            : next;
     }
 
     /// <summary>The duty log without the stop that the vehicle was to serve next, if there is one.</summary>
-    public DutyLog? DutyWithout(Stop? missed) => Start.Duty is { } log && missed is { } stop && IsCounted(stop)
+    public DutyLog? DutyWithout(Stop? missed) => Start.Duty is { } log && missed is { } stop && spec.Counts(stop)
         ? log with { Stops = log.Stops - 1 }
         : Start.Duty;
 
@@ -84,23 +87,18 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
 
     public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;
 
-    private static LoadVector CollectedAt(Stop stop) =>
-        stop.Kind == StopKind.Collection ? stop.Request.Load : LoadVector.Zero;
-
     private Stop WithSetup(Stop stop) => stop.Site.SetupMicros == 0
         ? stop
         : stop with { Site = stop.Site with { ServiceMicros = stop.Site.StayAfter(Start.Place), SetupMicros = 0 } };
 
-    private DutyLog? DutyWith(Stop stop, long departure) => spec.Duty is null ? null : new DutyLog(
+    private DutyLog? DutyWith(Stop stop, long departure, long arrival) => spec.Duty is null ? null : new DutyLog(
         Start.Duty?.Since ?? departure,
         Start.InDepot ? departure : Start.Duty?.Left ?? departure,
-        (Start.Duty?.Stops ?? 0) + (IsCounted(stop) ? 1 : 0))
+        (Start.Duty?.Stops ?? 0) + (spec.Counts(stop) ? 1 : 0))
     {
+        Driving = (Start.Duty?.Driving ?? 0) + arrival - departure,
         Rested = Start.InDepot ? spec.Duty.RestedBy(Start.Duty, departure) : Start.Duty?.Rested ?? 0,
     };
-
-    /// <summary>Whether a stop counts against <see cref="DutyRules.MaxStops"/>.</summary>
-    private bool IsCounted(Stop stop) => stop.Kind != StopKind.Charge && !IsLoading(stop);
 
     private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
 }

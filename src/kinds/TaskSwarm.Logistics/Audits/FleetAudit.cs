@@ -118,7 +118,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             + (driving / 1e6 * (van.Duty?.CostPerDrivingSecond ?? 0));
         Work(van, day, leg.From, leg.Departed, now);
         _millimetres += leg.Millimetres;
-        (day.Place, day.Used) = (leg.To, day.Used + leg.Millimetres);
+        (day.Place, day.Used, day.Driving) = (leg.To, day.Used + leg.Millimetres, day.Driving + driving);
         if (day.Used - van.RangeMillimetres is var beyond and > SlackMillimetres)
         {
             Find(Range, van.Name, Invariant($"drives {beyond / 1e6:0.###} km beyond its range"), record.Time);
@@ -186,9 +186,16 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             yield return Overrun(Shifts, $"is on duty {Span(beyond)} longer than its maxDuty", day.Busy);
         }
 
+        if (day.Busy >= _changed && day.Driving - van.Duty?.MaxDrivingMicros is long driven and > Slack)
+        {
+            yield return Overrun(Shifts, $"drives {Span(driven)} longer than its maxDriving", day.Busy);
+        }
+
+        (long From, long Until) evening =
+            (day.Busy, van.Duty is { TakesAllBreaks: true } ? van.Shift.Due : long.MaxValue);
         foreach (((long opens, long closes), long length) in van.Duty?.Breaks ?? [])
         {
-            if (day.Busy > closes + Slack && !day.Rests.Exists(
+            if (!day.Rests.Append(evening).Any(
                 rest => rest.From <= closes + Slack && Math.Max(rest.From, opens) + length - Slack <= rest.Until))
             {
                 yield return Overrun(Breaks, $"has not begun its break of {Span(length)} in its window", closes);
@@ -212,6 +219,8 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
         /// <summary>Its last breakdown.</summary>
         public long BrokeDown { get; set; }
+
+        public long Driving { get; set; }
 
         public bool IsLost { get; set; }
 

@@ -39,6 +39,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
                 break;
             case TourEnded:
                 HoldOf(van).Loads.ToList().ForEach(request => Unload(request, van));
+                HoldOf(van).Picked = LoadVector.Zero;
                 break;
             case AgentCrashed when van >= 0:
                 HoldOf(van).BrokeDown = record.Time;
@@ -96,7 +97,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             Find(Skills, order.Name, $"is served by {van.Name}, which lacks {skills}", stop.Began);
         }
 
-        if (!(isPickup && stop.At == van.Depot) && hold.Stops++ == van.Duty?.MaxStops)
+        bool isTask = van.Duty is { CountsTasks: true } && order.Pickup is not null;
+        if ((isTask || !(isPickup && stop.At == van.Depot)) && hold.Stops++ == van.Duty?.MaxStops)
         {
             Find(Capacities, van.Name, Invariant($"makes more than its {van.Duty.MaxStops} stops"), stop.Began);
         }
@@ -147,9 +149,14 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             Unload(order.Id, _carriers.GetValueOrDefault(order.Id, index));
             hold.Loads.Add(order.Id);
             _carriers[order.Id] = index;
-            LoadVector now = hold.Picked += order.Load;
+            hold.Picked += order.Load;
+        }
+
+        if (stop.Kind is StopKind.Pickup or StopKind.Collection || order.TakenBack != LoadVector.Zero)
+        {
+            LoadVector now = hold.Picked += stop.Kind == StopKind.Pickup ? LoadVector.Zero : order.TakenBack;
             hold.Most = LoadVector.Of(
-                [.. Enumerable.Range(0, LoadVector.MaxDimensions).Select(d => Math.Max(now[d], before[d]))]);
+                [.. Enumerable.Range(0, LoadVector.MaxDimensions).Select(d => Math.Max(now[d], hold.Most[d]))]);
         }
 
         if (before.FitsIn(van.Capacity) && !hold.Most.FitsIn(van.Capacity))
@@ -174,7 +181,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         /// <summary>The loads aboard that it has picked up.</summary>
         public List<int> Loads { get; } = [];
 
-        /// <summary>Their sum.</summary>
+        /// <summary>Their sum, and what it has taken back at deliveries.</summary>
         public LoadVector Picked { get; set; }
 
         /// <summary>The most that is known to have been aboard, in each dimension.</summary>

@@ -68,11 +68,12 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
             With((van, steps) => van.Duty is null ? van : van with { Duty = ease(van.Duty, steps) });
         static string Minutes(long count) => FleetAudit.Span(count * Minute);
 
+        string stops = plan.Fleet.Any(van => van.Duty is { CountsTasks: true }) ? "maxTasks" : "maxStops";
         return
         [
             new(
-                "maxStops", 2, WithDuty((d, n) => d with { MaxStops = int.CreateSaturating(d.MaxStops + n) }),
-                (van, n) => Invariant($"with maxStops {van.Duty!.MaxStops + n} for {van.Name}")),
+                stops, 2, WithDuty((d, n) => d with { MaxStops = int.CreateSaturating(d.MaxStops + n) }),
+                (van, n) => Invariant($"with {stops} {van.Duty!.MaxStops + n} for {van.Name}")),
             new(
                 "its window", MinutesOfDay, (route, n) => !plan.ServesLate && Fits(route, Later(order, n * Minute)),
                 (_, n) => $"with a window that ends {Minutes(n)} later"),
@@ -84,6 +85,10 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
                 "maxDuty", MinutesOfDay,
                 WithDuty((d, n) => d with { MaxDutyMicros = Raise(d.MaxDutyMicros, n * Minute) }),
                 (van, n) => $"with {Minutes(n)} more maxDuty for {van.Name}"),
+            new(
+                "maxDriving", MinutesOfDay,
+                WithDuty((d, n) => d with { MaxDrivingMicros = d.MaxDrivingMicros + (n * Minute) }),
+                (van, n) => $"with {Minutes(n)} more maxDriving for {van.Name}"),
             new(
                 "the end of the shift", MinutesOfDay, With((van, n) => Longer(van, n * Minute)),
                 (van, n) => $"with a shift of {van.Name} that ends {Minutes(n)} later"),
@@ -114,7 +119,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
     private string? MoreCapacity(TransportRequest order, Route[] routes)
     {
         string? remedy = null;
-        long[] more = [order.Load.A, order.Load.B, order.Load.C, order.Load.D];
+        LoadVector most = order.Load + order.TakenBack;
+        long[] more = [most.A, most.B, most.C, most.D];
         foreach (Route route in routes)
         {
             VehicleSpec van = route.Vehicle;
@@ -151,11 +157,10 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
     /// <summary>Times and lengths have the same number for "no limit".</summary>
     private static long Raise(long limit, long by) => Math.Min(TimeWindow.Latest, limit + by);
 
-    /// <summary>A turnaround as long as the shift stands for one tour only, also in a longer shift.</summary>
     private static VehicleSpec Longer(VehicleSpec van, long micros) => van with
     {
         Shift = van.Shift with { Due = Raise(van.Shift.Due, micros) },
-        TurnaroundMicros = van.TurnaroundMicros + (van.Shift.Ready + van.TurnaroundMicros < van.Shift.Due ? 0 : micros),
+        TurnaroundMicros = van.TurnaroundMicros + (van.HasOneTour ? micros : 0),
     };
 
     private static TransportRequest Later(TransportRequest order, long micros)

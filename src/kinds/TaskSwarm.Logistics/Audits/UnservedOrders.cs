@@ -26,6 +26,9 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
             case StopServed stop:
                 _tours[van][^1].Stops.Add((stop.Request, stop.Kind, stop.At, (record.Time - stop.Began).Micros));
                 break;
+            case LegDriven leg:
+                _tours[van][^1].Driving += (record.Time - leg.Departed).Micros;
+                break;
             case TourEnded:
                 _tours[van][^1].Back = record.Time.Micros;
                 break;
@@ -94,6 +97,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
 
             int served = (start.Duty?.Stops ?? 0) + tour.Stops.Count;
             var duty = new DutyLog(start.Duty?.Since ?? tour.Left, tour.Left, served) { Back = tour.Back };
+            duty = duty with { Driving = (start.Duty?.Driving ?? 0) + tour.Driving };
             start = start with { Time = Math.Max(start.Time, tour.Back + van.TurnaroundMicros), Duty = duty };
         }
 
@@ -120,6 +124,8 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
         public long Left { get; init; }
 
         public long Back { get; set; }
+
+        public long Driving { get; set; }
 
         public List<(int Request, StopKind Kind, Vec3 At, long Took)> Stops { get; } = [];
     }

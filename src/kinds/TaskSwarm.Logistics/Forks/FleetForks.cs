@@ -101,7 +101,11 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
 
     /// <summary>The shift so far, of which a vehicle without rules for its working time keeps no record.</summary>
     private DutyLog? DutyOf(int vehicle) => LogOf(vehicle) is { Tours: [var first, ..] } log
-        ? new DutyLog(first.Began.Micros, log.Tours[^1].Began.Micros, log.Served) { Back = log.BusyUntil.Micros }
+        ? new DutyLog(first.Began.Micros, log.Tours[^1].Began.Micros, log.Served)
+        {
+            Back = log.BusyUntil.Micros,
+            Driving = log.Use.Driving,
+        }
         : null;
 
     private bool HasBegun(int request) => fork.Find(request)?.State >= TaskState.Started;
@@ -134,6 +138,7 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         (TransportRequest old, TransportRequest now) = (before.Requests[id], after.Requests[id]);
         bool isRemoved = after.Cancelled.Contains(id);
         bool isOtherLoad = (old.Load, old.IsCollected, old.Priority) != (now.Load, now.IsCollected, now.Priority)
+            || old.TakenBack != now.TakenBack
             || isRemoved != before.Cancelled.Contains(id) || !AreSame(OriginOf(before, id), OriginOf(after, id))
             || !SkillsOf(before, id).SequenceEqual(SkillsOf(after, id));
         if (!old.IsCollected && fork.Find(id) is { IsFinal: false } && Carriers[id].FirstOrDefault() is { } carrier

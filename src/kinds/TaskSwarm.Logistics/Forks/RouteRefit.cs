@@ -34,8 +34,10 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         Stop[] stops = [.. Ahead.Where(IsAboard)];
         bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
         Vec3? charger = driver.Goal is { Kind: StopKind.Charge } charge ? charge.Place : null;
-        return !aboard.Aggregate(LoadVector.Zero, (sum, request) => sum + request.Load).FitsIn(spec.Capacity)
-                ? "less capacity than it has aboard"
+        LoadVector load = aboard.Aggregate(cargo.TakenBack, (sum, request) => sum + request.Load);
+        return !load.FitsIn(spec.Capacity) ? "less capacity than it has aboard"
+            : old.Capacity != spec.Capacity && !stops.All(stop => (load += stop.Change).FitsIn(spec.Capacity))
+                ? "less capacity than it needs for what it takes back"
             : Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy
                 ? $"without a skill for {needy.Name}, which it has aboard"
             : spec.Duty?.MaxStops != old.Duty?.MaxStops && duty?.Stops + stops.Length > spec.Duty?.MaxStops

@@ -40,20 +40,34 @@ internal sealed record InstanceReadResult(RoutingInstance? Instance, IReadOnlyLi
         : new InstanceReadResult(null, lines.Errors);
 }
 
-/// <summary>A routing instance as in its file: unit-free, identical vehicles, nodes by number with the depot
-/// first.</summary>
+/// <summary>A routing instance as in its file: unit-free, nodes by number with the depot first.</summary>
 internal sealed record RoutingInstance(
     string Name, RoutingFamily Family, int Vehicles, double Capacity, IReadOnlyList<RoutingNode> Nodes)
 {
     public RoutingNode Depot => Nodes[0];
 
+    /// <summary>Each vehicle, in variants that minimise cost; null if all are alike and their number counts.</summary>
+    public IReadOnlyList<VehicleKind>? Fleet { get; init; }
+
+    /// <summary>Whether vehicles may come back for more loads.</summary>
+    public bool Reloads { get; init; }
+
+    /// <summary>Distances and travel times between the nodes; null if they follow from coordinates.</summary>
+    public float[][]? Weights { get; init; }
+
+    /// <summary>Time between two tours: a vehicle of a mixed fleet has none for a second.</summary>
+    public double Turnaround => Fleet is null || Reloads ? 0 : Depot.Due;
+
     /// <summary>The requests, in the order of the pickups or customers that name them. Without a pickup the load is in
-    /// the depot.</summary>
+    /// the depot. With reloading it is fetched there from its release on, so that plans know it beforehand.</summary>
     public IEnumerable<(RoutingNode Named, RoutingNode? Pickup, RoutingNode Delivery)> Requests =>
         Family == RoutingFamily.DeliveryOnly
-            ? Nodes.Skip(1).Select(n => (n, (RoutingNode?)null, n))
+            ? Nodes.Skip(1).Select(n => (n, Reloads ? Depot with { Ready = n.Release, Service = 0 } : null, n))
             : Nodes.Where(n => n.DeliveryPartner != 0).Select(n => (n, (RoutingNode?)n, Nodes[n.DeliveryPartner]));
 }
+
+/// <summary>A vehicle of an instance: what it carries, and what its use and a unit of length cost.</summary>
+internal sealed record VehicleKind(double Capacity, double FixedCost, double Rate);
 
 /// <summary>The two families of public routing instances.</summary>
 internal enum RoutingFamily
@@ -78,7 +92,8 @@ internal sealed record RoutingNode(
     double Due,
     double Service,
     int PickupPartner = 0,
-    int DeliveryPartner = 0);
+    int DeliveryPartner = 0,
+    double Release = 0);
 
 /// <summary>
 /// The columns common to both families of routing instances: number, x, y, demand, ready, due, service.

@@ -21,6 +21,7 @@ internal sealed class RoutingImporter(
             return new ImportResult(Write(instance, file), [])
             {
                 Notes = [.. result.Notes.Select(note => $"{file}: {note}")],
+                Files = instance.Weights is null ? [] : [Path.GetFullPath(file)],
             };
         }
 
@@ -36,6 +37,12 @@ internal sealed class RoutingImporter(
         RoutingNode depot = instance.Depot;
         int end = PlanningMinutes + (int)Math.Ceiling(depot.Due) + 60;
         int rounds = 4000 + (20 * instance.Requests.Count());
+        string[] places = instance.Weights is { } weights
+            ? [.. VroomPlaces.Draw(weights, Math.Min(1000, 800e3 / weights.Max(row => row.Max())))
+                .Select(TableImport.ToYaml)]
+            : [.. instance.Nodes.Select(Place)];
+        string travel = instance.Weights is null ? ""
+            : $"travel:\n  matrix: {TableImport.ToYaml(Path.GetFullPath(file))}\n  places: {ImportText.List(places)}\n";
         return Invariant($$"""
             # Imported from {{Path.GetFileName(file)}} ({{name}}: {{description}}).
             # 1 unit of length is 1 km, 1 unit of time is 1 min, all vehicles drive 60 km/h.
@@ -50,25 +57,32 @@ internal sealed class RoutingImporter(
             network: { latency: 1ms }
             allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 10min }
             reauction: { rounds: {{rounds}}, dayRounds: 40, clusterSize: 10, swaps: true }
-
+            {{travel}}
             depots:
-              depot: {{Place(depot)}}
+              depot: {{places[0]}}
             vehicles:
-              - { name: truck, count: {{instance.Vehicles}}, depot: depot, speed: 60km/h, costPerKm: 1, fixedCost: 1000,
-                  capacity: { load: {{ImportText.Number(instance.Capacity)}} }, shift: {{Window(depot)}} }
+            {{string.Join('\n', Vehicles(instance))}}
             requests:
 
-            """).ReplaceLineEndings("\n") + string.Concat(instance.Requests.Select(Request));
+            """).ReplaceLineEndings("\n") + string.Concat(instance.Requests.Select(r => Request(r, places)));
     }
 
-    private static string Request((RoutingNode Named, RoutingNode? Pickup, RoutingNode Delivery) request) =>
+    private static IEnumerable<string> Vehicles(RoutingInstance instance) =>
+        InstanceConversion.KindsOf(instance, 1000).CountBy(kind => kind).Select((group, g) => Invariant($$"""
+              - { name: truck{{(g == 0 ? "" : g + 1)}}, count: {{group.Value}}, depot: depot, speed: 60km/h,
+                  costPerKm: {{group.Key.Rate}}, fixedCost: {{group.Key.FixedCost}},
+                  capacity: { load: {{ImportText.Number(group.Key.Capacity)}} }, shift: {{Window(instance.Depot)}}
+            """) + (instance.Turnaround > 0 ? $", turnaround: {Time(instance.Turnaround, up: true)} }}" : " }"));
+
+    private static string Request(
+        (RoutingNode Named, RoutingNode? Pickup, RoutingNode Delivery) request, string[] at) =>
         Invariant($"  - {{ name: request-{request.Named.Number}, ")
         + $"load: {{ load: {ImportText.Number(request.Named.Demand)} }},\n"
-        + (request.Pickup is { } pickup ? $"      pickup: {Site(pickup)},\n" : "")
-        + $"      delivery: {Site(request.Delivery)} }}\n";
+        + (request.Pickup is { } pickup ? $"      pickup: {Site(pickup, at[pickup.Number])},\n" : "")
+        + $"      delivery: {Site(request.Delivery, at[request.Delivery.Number])} }}\n";
 
-    private static string Site(RoutingNode node) => Invariant(
-        $"{{ at: {Place(node)}, window: {Window(node)}, service: {Time(node.Service, true)}, node: {node.Number} }}");
+    private static string Site(RoutingNode node, string place) => Invariant(
+        $"{{ at: {place}, window: {Window(node)}, service: {Time(node.Service, true)}, node: {node.Number} }}");
 
     private static string Window(RoutingNode node) => $"[{Time(node.Ready, up: true)}, {Time(node.Due, up: false)}]";
 
@@ -99,22 +113,28 @@ internal static class InstanceConversion
     /// <summary>A unit of length costs 1, the default cost of a kilometre in scenarios.</summary>
     private const long CostPerMillimetre = 1000;
 
-    /// <summary>The vehicles of an instance, all identical, and numbered even if there is only one. Time 0 of the
+    /// <summary>The vehicles of an instance, numbered even if there is only one. Time 0 of the
     /// instance is the end of planning, and the fixed cost is in units of length.</summary>
     public static IReadOnlyList<VehicleSpec> Fleet(
         RoutingInstance instance, long planningMicros, double fixedCostUnits) =>
     [
-        .. NumberedNames.Of("truck", Math.Max(2, instance.Vehicles)).Select(name => new VehicleSpec(
-            name,
-            PlaceOf(instance.Depot),
-            new LoadVector(Thousandths(instance.Capacity)),
-            PaceNanos,
-            DetourPermille: 1000,
-            VehicleSpec.Unlimited,
-            WindowOf(instance.Depot, planningMicros),
-            CostPerMillimetre: CostPerMillimetre,
-            FixedCost: (long)(fixedCostUnits * MetresPerUnit * 1000) * CostPerMillimetre)).Take(instance.Vehicles),
+        .. NumberedNames.Of("truck", Math.Max(2, instance.Vehicles)).Zip(
+            KindsOf(instance, fixedCostUnits), (name, kind) => new VehicleSpec(
+                name,
+                PlaceOf(instance.Depot),
+                new LoadVector(Thousandths(kind.Capacity)),
+                PaceNanos,
+                DetourPermille: 1000,
+                VehicleSpec.Unlimited,
+                WindowOf(instance.Depot, planningMicros),
+                CostPerMillimetre: (long)Math.Round(kind.Rate * CostPerMillimetre),
+                FixedCost: (long)(kind.FixedCost * MetresPerUnit * 1000) * CostPerMillimetre,
+                Micros(instance.Turnaround, up: true))),
     ];
+
+    /// <summary>Each vehicle, with a fixed cost for instances that have none of their own.</summary>
+    public static IEnumerable<VehicleKind> KindsOf(RoutingInstance instance, double fixedCost) =>
+        instance.Fleet ?? Enumerable.Repeat(new VehicleKind(instance.Capacity, fixedCost, 1), instance.Vehicles);
 
     /// <summary>The requests of an instance, by the number of their pickup or customer.</summary>
     public static IReadOnlyList<TransportRequest> Requests(RoutingInstance instance, long planningMicros) =>

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 
 namespace TaskSwarm.Logistics.Import;
 
@@ -20,7 +19,7 @@ internal sealed class VroomImporter : IScenarioImporter
         OrProblem(path, () => MatrixText.Read(path, content => Convert(content, path)));
 
     private static ImportResult Convert(MatrixText content, string file) =>
-        new VroomProblem(new JsonMatrices(content), file).ToScenario();
+        new VroomProblem(new JsonMatrices(content, file), file).ToScenario();
 
     private static ImportResult OrProblem(string file, Func<ImportResult> import)
     {
@@ -28,16 +27,19 @@ internal sealed class VroomImporter : IScenarioImporter
         {
             return import();
         }
+        catch (InputException e)
+        {
+            return new ImportResult(null, e.Problems);
+        }
         catch (Exception e) when (
-            e is JsonException or InvalidOperationException or FormatException or ArgumentException or IOException
-            or InvalidDataException or UnauthorizedAccessException or NotSupportedException)
+            e is InvalidOperationException or ArgumentException or IOException or InvalidDataException
+            or UnauthorizedAccessException or NotSupportedException)
         {
             string found = e switch
             {
                 InvalidDataException => e.Message,
                 FileNotFoundException or DirectoryNotFoundException => "no such file",
-                IOException or UnauthorizedAccessException or NotSupportedException => "something that cannot be read",
-                _ => "no problem for VROOM",
+                _ => "something that cannot be read",
             };
             return new ImportResult(null, [new Problem(
                 new SourcePlace(file, 0, 0), "", found, "a JSON object with vehicles, and with jobs or shipments")]);

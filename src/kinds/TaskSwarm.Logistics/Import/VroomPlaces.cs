@@ -15,7 +15,7 @@ internal sealed class VroomPlaces
 
     /// <param name="items">Its vehicles and tasks.</param>
     /// <param name="matrix">Its travel times; null if it has none.</param>
-    public VroomPlaces(IEnumerable<JsonObject> items, float[][]? matrix)
+    public VroomPlaces(IEnumerable<JsonPart> items, float[][]? matrix)
     {
         if (matrix is null)
         {
@@ -24,8 +24,9 @@ internal sealed class VroomPlaces
 
         ILookup<int, GeoPoint?> used = (from item in items
                                         from field in Fields
-                                        where item[field + "_index"] is not null
-                                        select (Row: (int)item[field + "_index"]!, At: PointOf(item[field])))
+                                        where item[field + "_index"].Exists
+                                        let row = item[field + "_index"].Whole(0, matrix.Length - 1)
+                                        select (Row: row, At: PointOf(item[field])))
                         .ToLookup(u => u.Row, u => u.At);
         IsDrawn = used.Count == 0 || used.Any(row => row.All(at => at is null));
         HashSet<GeoPoint> taken = [];
@@ -35,7 +36,9 @@ internal sealed class VroomPlaces
             return taken.Add(at) ? at : at with { Latitude = at.Latitude + (Apart * row) };
         }
 
-        Rows = IsDrawn ? Draw(matrix) : [.. Enumerable.Range(0, matrix.Length).Select(row => ToJson(Own(row)))];
+        Rows = IsDrawn
+            ? Draw(matrix, DrawnSpeed)
+            : [.. Enumerable.Range(0, matrix.Length).Select(row => ToJson(Own(row)))];
     }
 
     /// <summary>The place of each row, all different; null without a matrix.</summary>
@@ -44,26 +47,25 @@ internal sealed class VroomPlaces
     /// <summary>Whether coordinates are missing, so that the places follow from the travel times.</summary>
     public bool IsDrawn { get; }
 
-    /// <summary>The place in a field of a vehicle or task; null if it has none.</summary>
-    public JsonNode? Of(JsonObject item, string field) => Rows is not null
-        ? Rows.ElementAtOrDefault((int?)item[field + "_index"] ?? -1)?.DeepClone()
-        : PointOf(item[field]) is { } at ? ToJson(at) : null;
+    /// <summary>The place in a field of a vehicle or task.</summary>
+    public JsonNode Of(JsonPart item, string field) => Rows is null
+        ? ToJson(PointOf(item[field]) ?? throw item[field].Error("[longitude, latitude], as there is no matrix"))
+        : Rows[item[field + "_index"].Whole(0, Rows.Length - 1)].DeepClone();
 
-    private static GeoPoint? PointOf(JsonNode? node) =>
-        node is JsonArray and [{ } lon, { } lat] ? new GeoPoint((double)lat, (double)lon) : null;
+    private static GeoPoint? PointOf(JsonPart place) => place.Exists ? GeoJson.PointOf(place) : null;
 
     private static JsonObject ToJson(GeoPoint at) => new() { ["lat"] = at.Latitude, ["lon"] = at.Longitude };
 
     /// <summary>Places whose distances resemble the travel times: each axis runs between two rows that are far apart
     /// (FastMap; Faloutsos and Lin 1995). Re-auctions find neighbours by them, and pictures show them.</summary>
-    private static JsonNode[] Draw(float[][] matrix)
+    public static JsonNode[] Draw(float[][] matrix, double metresPerUnit)
     {
         IEnumerable<int> rows = Enumerable.Range(0, matrix.Length);
         double[] Axis(double[]? before)
         {
             double Squared(int a, int b)
             {
-                double way = double.MinNumber((matrix[a][b] + matrix[b][a]) / 2, 86400) * DrawnSpeed;
+                double way = double.MinNumber((matrix[a][b] + matrix[b][a]) / 2 * metresPerUnit, 864_000);
                 double shown = before is null ? 0 : before[a] - before[b];
                 return Math.Max(0, (way * way) - (shown * shown));
             }

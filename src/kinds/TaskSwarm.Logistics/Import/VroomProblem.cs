@@ -1,12 +1,12 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>
-/// A problem for VROOM with its rules in the words of a scenario: one tour a vehicle, no late service, goods wherever a
-/// vehicle starts, and a cost of 1 for a second of driving.
+/// A problem for VROOM with its rules in the words of a scenario: one tour a vehicle, every break, no late service,
+/// goods wherever a vehicle starts, and a cost of 1 for a second of driving.
 /// </summary>
-/// <remarks>Throws <see cref="InvalidOperationException"/> where a value has another type.</remarks>
 internal sealed class VroomProblem
 {
     /// <summary>Seconds since 1970; smaller times count from the begin of the day.</summary>
@@ -17,43 +17,48 @@ internal sealed class VroomProblem
     /// <summary>Between towns, on average.</summary>
     private const string RoadSpeed = "60km/h";
 
-    /// <summary>Fields that change the answer of VROOM, and have no counterpart here.</summary>
-    private static readonly string[] Unknown =
-        ["steps", "max_travel_time", "setup_per_type", "service_per_type", "per_task_hour", "max_load"];
+    private const double MostSeconds = 3650 * Day;
+    private const int MostItems = 100_000;
 
-    private readonly JsonObject _root;
+    // The keys that are read. A note names all others.
+    private const string SiteKeys = "id description location location_index setup service time_windows";
+    private const string JobKeys = SiteKeys + " amount delivery pickup skills priority";
+    private const string VehicleKeys = "id profile description start start_index end end_index capacity costs skills "
+        + "time_window breaks speed_factor max_tasks max_travel_time max_distance";
+
+    private readonly JsonPart _root;
     private readonly string _file;
     private readonly VroomPlaces _places;
     private readonly FleetScenario _scenario = new();
-    private readonly List<Problem> _problems = [];
-    private readonly List<string> _notes = [];
+    private readonly OrderedDictionary<string, string> _notes = [];
+    private readonly HashSet<(string Kind, long Id)> _ids = [];
     private readonly double _zero;
     private readonly double _horizon;
 
     public VroomProblem(JsonMatrices json, string file)
     {
-        (_root, _file) = (json.Rest?.AsObject() ?? [], file);
-        _places = new VroomPlaces(Parts, json.HasAny ? json.ToFile().Matrices.First() : null);
-        double[] opens = [.. Parts.SelectMany(Windows).Select(window => (double?)window[0] ?? 0).DefaultIfEmpty()];
+        (_root, _file) = (json.Root, file);
+        JsonPart[] parts =
+        [
+            .. Items("vehicles"), .. Items("jobs"),
+            .. Items("shipments").SelectMany(s => new[] { s["pickup"], s["delivery"] }),
+        ];
+        _places = new VroomPlaces(parts, json.HasAny ? json.ToFile().Matrices.First() : null);
+        double[] opens = [.. parts.SelectMany(p => p["time_windows"].Items.Append(p["time_window"]))
+            .Select(window => window[0].Exists ? window[0].Number(0, uint.MaxValue) : 0).DefaultIfEmpty()];
         _zero = Math.Floor(opens.Where(time => time >= Timestamps).DefaultIfEmpty().Min() / Day) * Day;
         _horizon = (Math.Ceiling((opens.Max() - _zero) / Day) + 14) * Day;
     }
 
-    private IEnumerable<JsonObject> Parts =>
-    [
-        .. Items(_root, "vehicles"), .. Items(_root, "jobs"),
-        .. Items(_root, "shipments").SelectMany(s => new[] { s["pickup"], s["delivery"] }).OfType<JsonObject>(),
-    ];
-
+    /// <exception cref="InputException">A value is wrong.</exception>
     public ImportResult ToScenario()
     {
         _scenario.Head["duration"] = Seconds(_horizon + Day);
         _scenario.Head["lateService"] = false;
         string? start = _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}");
         Set(_scenario.Head, "start", start);
-        _scenario.Vehicles.AddRange(Items(_root, "vehicles").Select(VehicleOf));
-        _scenario.Requests.AddRange(
-            [.. Items(_root, "jobs").SelectMany(JobOf), .. Items(_root, "shipments").Select(ShipmentOf)]);
+        _scenario.Vehicles.AddRange(Items("vehicles").Select(VehicleOf));
+        _scenario.Requests.AddRange([.. Items("jobs").Select(JobOf), .. Items("shipments").Select(ShipmentOf)]);
         if (_scenario.Vehicles.Count == 0 || _scenario.Requests.Count == 0)
         {
             throw new InvalidDataException(
@@ -66,132 +71,147 @@ internal sealed class VroomProblem
             _scenario.Head["travel"] = new JsonObject { ["matrix"] = path, ["places"] = new JsonArray(rows) };
         }
 
-        NoteAssumptions();
-        return _problems.Count > 0
-            ? new ImportResult(null, [.. _problems.Take(InstanceLimits.MaxErrors)])
-            : new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Distinct()], Files = [path] };
+        NoteOtherKeys(_root, "vehicles jobs shipments matrices matrix");
+        _root["matrices"].Members.ToList().ForEach(profile => NoteOtherKeys(profile.Value, "durations distances"));
+        string[] map = _places.IsDrawn ? ["the problem has no coordinates: its map is drawn from the travel times"]
+            : _places.Rows is null ? [OrderTables.AssumptionAt(RoadSpeed)] : [];
+        return new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Values, .. map], Files = [path] };
     }
 
-    private void NoteAssumptions()
-    {
-        JsonObject[] all =
-            [.. Parts.SelectMany(p => Items(p, "breaks").Append(p).Append(p["costs"]?.AsObject() ?? []))];
-        _notes.AddRange(Unknown.Where(key => all.Any(p => p[key] is not null)).Select(key => $"left out {key}"));
-        if (_root["matrices"]?.AsObject().Any(profile => profile.Value?["costs"] is not null) == true)
-        {
-            _notes.Add("left out the matrix of costs: plans minimise the travel time");
-        }
+    private JsonPart[] Items(string list) => _root[list].OptionalList(MostItems);
 
-        if (_places.Rows is null || _places.IsDrawn)
+    /// <summary>Notes something once, with the first value that it concerns.</summary>
+    private void Note(bool isDue, JsonPart at, string text)
+    {
+        if (isDue && !_notes.ContainsKey(text) && _notes.Count < InstanceLimits.MaxErrors)
         {
-            _notes.Add(_places.IsDrawn
-                ? "the problem has no coordinates: its map is drawn from the travel times"
-                : OrderTables.AssumptionAt(RoadSpeed));
+            _notes[text] = Invariant($"{text} (first in line {at.Place.Line}: {at.Path})");
         }
     }
 
-    private JsonObject VehicleOf(JsonObject vehicle)
+    private void NoteOtherKeys(JsonPart item, string keys)
     {
-        var made = new JsonObject { ["name"] = "vehicle-" + vehicle["id"], ["speed"] = RoadSpeed };
-        JsonNode start = PlaceOf(vehicle, "start");
-        JsonNode end =
-            (vehicle["end"] ?? vehicle["end_index"]) is null ? VehiclePlace.LastStop : PlaceOf(vehicle, "end");
-        Set(made, "id", vehicle["id"]);
-        Set(made, "depot", _scenario.DepotAt(start, Invariant($"depot-{_scenario.Depots.Count + 1}")));
+        string[] known = item.IsObject || !item.Exists ? keys.Split(' ') : throw item.Error("an object");
+        foreach ((string key, JsonPart value) in item.Members.Where(member => !known.Contains(member.Key)))
+        {
+            Note(value.Exists, value, $"left out {InstanceText.Quoted(key)}");
+        }
+    }
+
+    private JsonObject VehicleOf(JsonPart vehicle)
+    {
+        (long id, JsonPart costs, JsonPart profile) = (IdOf(vehicle, "vehicle"), vehicle["costs"], vehicle["profile"]);
+        NoteOtherKeys(vehicle, VehicleKeys);
+        NoteOtherKeys(costs, "fixed per_hour per_km");
+        bool hasProfile = profile.Exists && _root["matrices"].Exists;
+        Note(!hasProfile && profile.Exists && profile.Text != "car", profile, "left out a profile that has no matrix");
+        bool Has(string place) => vehicle[place].Exists || vehicle[place + "_index"].Exists;
+        JsonNode? start = Has("start") || !Has("end") ? _places.Of(vehicle, "start") : null;
+        JsonNode end = Has("end") ? _places.Of(vehicle, "end") : VehiclePlace.LastStop;
+        string depot = _scenario.DepotAt(start ?? end, Invariant($"depot-{_scenario.Depots.Count + 1}"));
+        (double, double) shift = vehicle["time_window"].Exists ? EndsOf(vehicle["time_window"]) : (0, _horizon);
+        JsonNode[] breaks = [.. vehicle["breaks"].OptionalList(64).Select(rest => BreakOf(rest, id, shift))
+            .OrderBy(rest => rest.Due).Select(rest => rest.Made)];
+        var made = new JsonObject { ["name"] = Invariant($"vehicle-{id}"), ["speed"] = RoadSpeed, ["id"] = id };
+        Set(made, "description", DescriptionOf(vehicle));
+        Set(made, "depot", start is null ? VehiclePlace.FirstStop : depot);
         Set(made, "end", JsonNode.DeepEquals(start, end) ? null : end);
         Set(made, "detour", OrderTables.UsualDetour);
-        Set(made, "profile", _root["matrices"] is null ? null : vehicle["profile"]);
-        Set(made, "speedFactor", vehicle["speed_factor"]);
+        Set(made, "profile", hasProfile ? profile.Word() : null);
+        Set(made, "speedFactor", Number(vehicle["speed_factor"], 10, least: 0.01));
         Set(made, "capacity", Amounts(vehicle["capacity"]));
-        Set(made, "shift", Window(Windows(vehicle).FirstOrDefault()));
+        Set(made, "shift", Window(shift));
         Set(made, "turnaround", Seconds(_horizon)); // No second tour fits into its shift.
         Set(made, "skills", Skills(vehicle));
-        Set(made, "maxStops", vehicle["max_tasks"]);
-        Set(made, "range", vehicle["max_distance"] is { } metres ? metres + "m" : null);
-        Set(made, "fixedCost", vehicle["costs"]?["fixed"]);
-        Set(made, "costPerDrivingHour", vehicle["costs"]?["per_hour"] ?? 3600);
-        Set(made, "costPerKm", Math.Max(0.001, (double?)vehicle["costs"]?["per_km"] ?? 0));
-        Set(made, "breaks", new JsonArray([.. Items(vehicle, "breaks").Select(BreakOf)]));
+        Set(made, "maxTasks", Number(vehicle["max_tasks"]) is < 1e6 and var tasks ? tasks : null);
+        Set(made, "maxDriving", Number(vehicle["max_travel_time"]) is < MostSeconds and var s ? Seconds(s) : null);
+        Set(made, "range", Number(vehicle["max_distance"]) is < 1e12 and var metres
+            ? ImportText.Number(Math.Max(0.001, metres)) + "m"
+            : null);
+        Set(made, "fixedCost", Number(costs["fixed"], 1e6));
+        Set(made, "costPerDrivingHour", Number(costs["per_hour"], 1e6) ?? 3600);
+        Set(made, "costPerKm", Math.Max(0.001, Number(costs["per_km"], 1e6) ?? 0));
+        Set(made, "breaks", new JsonArray(breaks));
+        Set(made, "allBreaks", breaks.Length > 0 ? true : null);
         return made;
     }
 
-    private JsonObject BreakOf(JsonObject rest)
+    private (double Due, JsonObject Made) BreakOf(JsonPart rest, long vehicle, (double From, double To) shift)
     {
-        if (Windows(rest).Count() > 1)
+        NoteOtherKeys(rest, "id time_windows service description");
+        double length = Number(rest["service"], MostSeconds) ?? 0;
+        (double From, double To)[] windows = [.. WindowsOf(rest).DefaultIfEmpty((From: 0, To: _horizon))
+            .Where(w => w.To >= shift.From && Math.Max(w.From, shift.From) + length <= shift.To)];
+        Note(windows.Length > 1, rest, "breaks with several windows are taken in the first");
+        var made = new JsonObject
         {
-            _notes.Add("breaks with several windows are taken in the first");
-        }
-
-        var made = new JsonObject { ["window"] = Window(Windows(rest).FirstOrDefault()) };
-        Set(made, "duration", Seconds(Math.Max(0.001, (double?)rest["service"] ?? 0)));
-        Set(made, "id", rest["id"]);
-        return made;
+            ["window"] = Window(windows is [] ? throw rest.Error("a break within the time_window") : windows[0]),
+            ["duration"] = Seconds(Math.Max(0.001, length)),
+        };
+        Set(made, "id", rest["id"].Exists ? IdOf(rest, Invariant($"break of vehicle {vehicle}")) : null);
+        Set(made, "description", DescriptionOf(rest));
+        return (windows[0].To, made);
     }
 
     /// <summary>A job delivers what lies in the depot, fetches what goes there, or does both.</summary>
-    private IEnumerable<JsonObject> JobOf(JsonObject job)
+    private JsonObject JobOf(JsonPart job)
     {
-        static JsonNode? Some(JsonNode? amounts) =>
-            amounts?.AsArray().Any(a => (double?)a > 0) == true ? amounts : null;
-        JsonNode? brought = Some(job["delivery"] ?? job["amount"]), fetched = Some(job["pickup"]);
-        JsonObject made = RequestOf("job-" + job["id"], job, brought ?? fetched);
+        JsonObject? Some(JsonPart amounts) =>
+            Amounts(amounts) is var load && load.Any(amount => (double?)amount.Value > 0) ? load : null;
+        JsonObject? brought = Some(job["delivery"].Or(job["amount"])), fetched = Some(job["pickup"]);
+        JsonObject site = SiteOf(job, "job", JobKeys), made = RequestOf("job-" + site["id"], job, brought ?? fetched);
         Set(made, "depot", brought is null ? null : "any");
-        made[brought is null && fetched is not null ? "pickup" : "delivery"] = SiteOf(job);
-        yield return made;
-        if (brought is not null && fetched is not null)
-        {
-            _notes.Add("a job with a delivery and a pickup becomes two requests, which may be served apart");
-            JsonObject back = RequestOf($"job-{job["id"]}-return", job, fetched), site = SiteOf(job);
-            site.Remove("service");
-            back["pickup"] = site;
-            yield return back;
-        }
-    }
-
-    private JsonObject ShipmentOf(JsonObject shipment)
-    {
-        (JsonObject pickup, JsonObject delivery) =
-            (shipment["pickup"] as JsonObject ?? [], shipment["delivery"] as JsonObject ?? []);
-        JsonObject made = RequestOf($"shipment-{pickup["id"]}-{delivery["id"]}", shipment, shipment["amount"]);
-        (made["pickup"], made["delivery"]) = (SiteOf(pickup), SiteOf(delivery));
+        Set(made, "takeBack", brought is null ? null : fetched);
+        made[brought is null && fetched is not null ? "pickup" : "delivery"] = site;
         return made;
     }
 
-    private static JsonObject RequestOf(string name, JsonObject task, JsonNode? load)
+    private JsonObject ShipmentOf(JsonPart shipment)
+    {
+        NoteOtherKeys(shipment, "pickup delivery amount skills priority");
+        JsonObject from = SiteOf(shipment["pickup"], "pickup"), to = SiteOf(shipment["delivery"], "delivery");
+        JsonObject made = RequestOf($"shipment-{from["id"]}-{to["id"]}", shipment, Amounts(shipment["amount"]));
+        (made["pickup"], made["delivery"]) = (from, to);
+        return made;
+    }
+
+    private JsonObject RequestOf(string name, JsonPart task, JsonObject? load)
     {
         var made = new JsonObject { ["name"] = name };
-        Set(made, "load", Amounts(load));
-
-        // VROOM knows a hundred levels above the usual one.
-        Set(made, "priority", (double?)task["priority"] switch { > 50 => "express", > 0 => "high", _ => null });
+        Set(made, "load", load);
+        Set(made, "priority", Number(task["priority"], 100) > 0 ? task["priority"].Whole(0, 100) : null);
         Set(made, "requires", Skills(task));
         return made;
     }
 
-    private JsonObject SiteOf(JsonObject task)
+    private JsonObject SiteOf(JsonPart task, string kind, string keys = SiteKeys)
     {
-        var site = new JsonObject { ["at"] = PlaceOf(task, "location") };
-        JsonNode[] windows = [.. Windows(task).OrderBy(window => (double?)window[0]).Select(Window)];
+        NoteOtherKeys(task, keys);
+        var site = new JsonObject { ["at"] = _places.Of(task, "location") };
+        JsonNode[] windows = [.. WindowsOf(task).Select(Window)];
         Set(site, windows is [_] ? "window" : "windows", windows is [var only] ? only : new JsonArray(windows));
-        Set(site, "setup", (double?)task["setup"] is > 0 and var setup ? Seconds(setup) : null);
-        Set(site, "service", Seconds((double?)task["service"] ?? 0));
-        Set(site, "address", (string?)task["description"] is { Length: > 0 } text ? text : null);
-        Set(site, "id", task["id"]);
+        Set(site, "setup", Number(task["setup"], Day) is > 0 and var setup ? Seconds(setup) : null);
+        Set(site, "service", Seconds(Number(task["service"], MostSeconds) ?? 0));
+        Set(site, "address", DescriptionOf(task));
+        Set(site, "id", IdOf(task, kind));
         return site;
     }
 
-    private JsonNode PlaceOf(JsonObject item, string field)
-    {
-        JsonNode? place = _places.Of(item, field);
-        if (place is null)
-        {
-            _problems.Add(new Problem(
-                new SourcePlace(_file, 0, 0), $"{field} of {item["id"]}", "no place",
-                _places.Rows is null ? "[longitude, latitude]" : $"a row of the matrix in {field}_index"));
-        }
+    /// <summary>Ids can have more digits than a floating-point number.</summary>
+    private long IdOf(JsonPart item, string kind) =>
+        Number(item["id"]) is not null && long.TryParse(
+            item["id"].Word(), NumberStyles.Float, CultureInfo.InvariantCulture, out long id) && _ids.Add((kind, id))
+            ? id
+            : throw item["id"].Error($"a whole number that no other {kind} has");
 
-        return place ?? "nowhere";
+    private double? Number(JsonPart value, double most = ulong.MaxValue, double least = 0)
+    {
+        Note(value.Text is not null, value, "numbers in quotes are read as numbers, which VROOM would refuse");
+        return value.Exists ? value.Number(least, most) : null;
     }
+
+    private static string? DescriptionOf(JsonPart item) =>
+        item["description"].Exists && item["description"].Word() is { Length: > 0 } text ? text : null;
 
     /// <summary>Sets a field unless its value is missing or empty.</summary>
     private static void Set(JsonObject made, string field, JsonNode? value)
@@ -202,23 +222,37 @@ internal sealed class VroomProblem
         }
     }
 
-    private static JsonObject Amounts(JsonNode? amounts) => new((amounts?.AsArray() ?? []).Select(
-        (amount, i) => KeyValuePair.Create(Invariant($"amount-{i + 1}"), amount?.DeepClone())));
+    private JsonObject Amounts(JsonPart amounts) => new(amounts.OptionalList(LoadVector.MaxDimensions).Select(
+        (a, i) => KeyValuePair.Create<string, JsonNode?>(Invariant($"amount-{i + 1}"), Number(a, 1e9) ?? 0)));
 
-    private static JsonArray Skills(JsonObject item) =>
-        new([.. (item["skills"]?.AsArray() ?? []).Select(skill => JsonValue.Create("skill-" + skill))]);
+    private static JsonArray Skills(JsonPart item) =>
+        new([.. item["skills"].OptionalList(1000).Select(skill => JsonValue.Create("skill-" + skill.Word()))]);
 
-    private static IEnumerable<JsonObject> Items(JsonObject map, string list) =>
-        map[list]?.AsArray().OfType<JsonObject>() ?? [];
-
-    private static IEnumerable<JsonArray> Windows(JsonObject item) =>
-        (item["time_windows"]?.AsArray() ?? []).Append(item["time_window"]).OfType<JsonArray>();
-
-    private JsonNode Window(JsonArray? ends)
+    /// <summary>The windows in order; those that touch are one.</summary>
+    private List<(double From, double To)> WindowsOf(JsonPart item)
     {
-        double from = Math.Max(0, (double?)ends?[0] - _zero ?? 0);
-        double to = Math.Min(_horizon, (double?)ends?[1] - _zero ?? _horizon);
-        return from % 60 == 0 && to % 60 == 0 && from <= to && to <= Day
+        List<(double From, double To)> windows = [.. item["time_windows"].OptionalList(100).Select(EndsOf).Order()];
+        for (int w = 1; w < windows.Count; w++)
+        {
+            if (windows[w].From <= windows[w - 1].To)
+            {
+                windows[w - 1] = (windows[w - 1].From, Math.Max(windows[w - 1].To, windows[w].To));
+                windows.RemoveAt(w--);
+            }
+        }
+
+        return windows;
+    }
+
+    private (double From, double To) EndsOf(JsonPart window) =>
+        window.Numbers(2, 0, ulong.MaxValue) is [var from, var to] && to >= Math.Max(from, _zero)
+            ? (Math.Max(0, from - _zero), Math.Min(_horizon, to - _zero))
+            : throw window.Error(_zero > 0 ? "two timestamps in order" : "an end that is not before the start");
+
+    private static JsonNode Window((double From, double To) ends)
+    {
+        (double from, double to) = ends;
+        return from % 60 == 0 && to % 60 == 0 && to <= Day
             ? $"{Clock(from)}-{Clock(to)}"
             : new JsonArray(Seconds(from), Seconds(to));
     }

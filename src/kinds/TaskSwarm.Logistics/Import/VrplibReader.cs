@@ -1,126 +1,184 @@
-using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>
-/// Reads capacitated instances in the format of CVRPLIB, a form of TSPLIB: <c>KEY : value</c> lines, then the sections
-/// for coordinates, demands, time windows, service times and the depot. Instances with a matrix of their own are
-/// refused; the rules of other variants are left out, with a note.
+/// Reads instances in the format of CVRPLIB and PyVRP, a form of TSPLIB: <c>KEY : value</c> lines, and sections of
+/// numbers. A note names each key and section that was not asked for.
 /// </summary>
-internal static partial class VrplibReader
+internal sealed partial class VrplibReader
 {
+    public const string Coordinates = "NODE_COORD_SECTION";
+
     /// <summary>No route needs more minutes: a thousand customers a vehicle, each a thousand units away.</summary>
     private const double LongEnough = 1_000_000;
 
-    /// <summary>The name of the section that every instance has.</summary>
-    public const string Coordinates = "NODE_COORD_SECTION";
+    private const double Most = InstanceLimits.MaxNumber;
 
-    private const string Demands = "DEMAND_SECTION";
-    private const string Windows = "TIME_WINDOW_SECTION";
-    private const string Services = "SERVICE_TIME_SECTION";
-    private const string Depots = "DEPOT_SECTION";
+    /// <summary>A stored run holds a matrix of so many rows itself.</summary>
+    private const int MostRows = 2001;
 
-    /// <summary>Keys and sections that are read, or that set no rule.</summary>
-    private static readonly ImmutableArray<string> Known =
+    private readonly InstanceText _lines;
+    private readonly OrderedDictionary<string, Part> _parts = [];
+
+    /// <summary>The parts that were read, or that set no rule.</summary>
+    private readonly HashSet<string> _known =
     [
-        Coordinates, Demands, Windows, Services, Depots, "NAME", "COMMENT", "TYPE", "DIMENSION", "CAPACITY", "VEHICLES",
-        "DISTANCE", "SERVICE_TIME", "EDGE_WEIGHT_TYPE", "EDGE_WEIGHT_FORMAT", "NODE_COORD_TYPE", "DISPLAY_DATA_TYPE",
-        "DISPLAY_DATA_SECTION", "BEST_KNOWN", "SCALE",
+        Coordinates, "COMMENT", "EDGE_WEIGHT_FORMAT", "NODE_COORD_TYPE", "DISPLAY_DATA_TYPE", "DISPLAY_DATA_SECTION",
+        "BEST_KNOWN", "SCALE", "EOF",
     ];
 
-    /// <summary>Reads an instance from the text of its file. Reports all errors at once.</summary>
+    private readonly List<string> _leftOut = [];
+
+    private VrplibReader(InstanceText lines)
+    {
+        _lines = lines;
+        Part? part = null;
+        foreach (InstanceToken[] row in lines.Rows)
+        {
+            if (!char.IsLetter(row[0].Text[0]))
+            {
+                part?.Rows.Add(row);
+                continue;
+            }
+
+            string key = row[0].Text.Split(':')[0].ToUpperInvariant();
+            string value = string.Join(' ', row.Select(word => word.Text))[key.Length..].Trim(':', ' ');
+            part = new Part(row[0] with { Text = value });
+            LeaveOutIf(!_parts.TryAdd(key, part) && key != "COMMENT", "a second " + InstanceText.Quoted(key));
+        }
+    }
+
+    /// <summary>Reads an instance from the text of its file.</summary>
     public static InstanceReadResult Read(string text, string file)
     {
-        var lines = InstanceText.SplitAll(file, text);
-        Dictionary<string, string> head = HeadOf(lines);
-
-        // These differ in how they round, which scenarios do not.
-        if (head.GetValueOrDefault("EDGE_WEIGHT_TYPE") is { } distances
-            and not ("EUC_2D" or "EXACT_2D" or "FLOOR_2D" or "CEIL_2D"))
+        var reader = new VrplibReader(InstanceText.SplitAll(file, text));
+        RoutingInstance? instance = reader.Instance();
+        string ignored = string.Join(", ", reader._parts.Keys.Except(reader._known).Select(InstanceText.Quoted)
+            .Concat(reader._leftOut).Take(InstanceLimits.MaxErrors));
+        return new InstanceReadResult(reader._lines.Errors.Count > 0 ? null : instance, reader._lines.Errors)
         {
-            lines.AddForFile("EDGE_WEIGHT_TYPE", InstanceText.Quoted(distances), "EUC_2D: distances of coordinates");
-            return new InstanceReadResult(null, lines.Errors);
-        }
-
-        if (!head.ContainsKey("CAPACITY"))
-        {
-            string type = head.TryGetValue("TYPE", out string? stated) ? $" in TYPE {InstanceText.Quoted(stated)}" : "";
-            lines.AddForFile("CAPACITY", "none" + type, "one capacity for all vehicles, as in TYPE CVRP");
-            return new InstanceReadResult(null, lines.Errors);
-        }
-
-        double capacity = NumberOf(lines, head, "CAPACITY");
-        RoutingNode[] nodes = NodesOf(lines, head);
-        List<InstanceToken[]> depots = Section(lines, Depots, 1);
-        if (depots is [[{ Text: not "1" } depot], ..])
-        {
-            lines.Reject(depot, "depot", "node 1 as the only depot");
-        }
-
-        if (lines.Errors.Count > 0)
-        {
-            return new InstanceReadResult(null, lines.Errors);
-        }
-
-        string name = head.GetValueOrDefault("NAME", InstanceFile.NameOf(file));
-        int? vehicles = VehiclesIn("trucks:" + head.GetValueOrDefault("VEHICLES")) ?? VehiclesIn(name)
-            ?? VehiclesIn(head.GetValueOrDefault("COMMENT", ""));
-        var instance = new RoutingInstance(
-            name, RoutingFamily.DeliveryOnly, vehicles ?? EnoughVehicles(nodes, capacity), capacity, nodes);
-        string[] ignored = [.. LeftOut(lines, head, depots.Count)];
-        return new InstanceReadResult(instance, [])
-        {
-            Notes = ignored.Length == 0
-                ? []
-                : [$"left out {string.Join(", ", ignored)}, so results do not compare with published ones"],
+            Notes = ignored == "" ? [] : [$"left out {ignored}, so results do not compare with published ones"],
         };
     }
 
-    private static RoutingNode[] NodesOf(InstanceText lines, Dictionary<string, string> head)
+    /// <summary>The weights in a file as minutes and kilometres; null if it is of another format.</summary>
+    /// <exception cref="InvalidDataException">The instance is damaged, or has none.</exception>
+    public static MatrixFile? MatrixIn(string path) =>
+        new FileInfo(path).Length == 0
+        || InstanceReader.FormatOf(Encoding.UTF8.GetString(PackedFile.Head(path, 4096))) != "vrplib" ? null
+        : Read(InstanceFile.ReadText(path, [], out _, ScenarioLimits.FileBytes) ?? "", path).Instance?.Weights is { } w
+            ? new MatrixFile([new TravelMatrix("", w, w)]) { Seconds = 60, Metres = 1000 }
+            : throw new InvalidDataException("an instance without a whole EDGE_WEIGHT_SECTION");
+
+    private RoutingInstance? Instance()
     {
-        int count = (int)NumberOf(lines, head, "DIMENSION");
-        if (count > InstanceLimits.MaxNodes)
+        // The others differ in how they round, which scenarios do not.
+        string distances = TextOf("EDGE_WEIGHT_TYPE") ?? "EUC_2D", type = TextOf("TYPE") ?? "CVRP";
+        if (distances is not ("EXPLICIT" or "EUC_2D" or "EXACT_2D" or "FLOOR_2D" or "CEIL_2D"))
         {
-            lines.AddForFile("DIMENSION", Invariant($"{count}"), Invariant($"at most {InstanceLimits.MaxNodes} nodes"));
-            return [];
+            _lines.AddForFile("EDGE_WEIGHT_TYPE", InstanceText.Quoted(distances), "EUC_2D or EXPLICIT");
+        }
+        else if (!_parts.ContainsKey("CAPACITY") && !_parts.ContainsKey("CAPACITY_SECTION"))
+        {
+            _lines.AddForFile("CAPACITY", $"none in TYPE {InstanceText.Quoted(type)}", "that of the vehicles");
         }
 
-        List<InstanceToken[]> places = Numbered(lines, Coordinates, 3), demands = Numbered(lines, Demands, 2);
-        List<InstanceToken[]> windows = Numbered(lines, Windows, 3), services = Numbered(lines, Services, 2);
-        if (demands.Count == 0 && lines.Rows.Any(row => TitleOf(row) == Depots))
+        int count = _lines.Whole(
+            Find("DIMENSION")?.Value ?? new("", 0, 0), "DIMENSION", 2,
+            distances == "EXPLICIT" ? MostRows : InstanceLimits.MaxNodes) ?? 0;
+        if (_lines.Errors.Count > 0)
         {
-            lines.AddForFile(Demands, "none", "a demand for each node, as in TYPE CVRP");
-        }
-        else if (places.Count != count || demands.Count != count)
-        {
-            lines.AddForEnd(
-                "nodes", Invariant($"{places.Count} coordinates and {demands.Count} demands"),
-                Invariant($"{count} of each, as DIMENSION says; is the file truncated?"));
+            return null;
         }
 
-        foreach ((string section, int rows) in new[] { (Windows, windows.Count), (Services, services.Count) })
+        float[][]? weights = distances == "EXPLICIT" ? Weights(count) : null;
+        bool reloads = Find("VEHICLES_RELOAD_DEPOT_SECTION") is not null;
+        RoutingNode[] nodes = Nodes(count, weights is null, reloads);
+        InstanceToken[] depots = [.. Words("DEPOT_SECTION").Where(word => word.Text != "-1")];
+        if (depots is [{ Text: not "1" } depot, ..])
         {
-            if (rows > 0 && rows != count)
-            {
-                lines.AddForEnd(section, Invariant($"{rows} nodes"), Invariant($"{count}, as DIMENSION says"));
-            }
+            _lines.Reject(depot, "depot", "node 1 as the only depot");
         }
+
+        LeaveOutIf(depots.Length > 1, "all depots but the first (they become customers)");
+        LeaveOutIf(!KnownType().IsMatch(type), $"the rules of TYPE {InstanceText.Quoted(type)}");
+        return WithFleet(nodes, reloads) with { Weights = weights, Reloads = reloads };
+    }
+
+    private RoutingInstance WithFleet(RoutingNode[] nodes, bool reloads)
+    {
+        string name = TextOf("NAME") ?? InstanceFile.NameOf(_lines.File);
+        double capacity = NumberOf("CAPACITY", 1) ?? 1;
+        int count = VehiclesIn("trucks:" + TextOf("VEHICLES")) ?? VehiclesIn($"-k{Rows("CAPACITY_SECTION").Length}")
+            ?? VehiclesIn(name) ?? VehiclesIn(TextOf("COMMENT") ?? "") ?? EnoughVehicles(nodes, capacity);
+        double[][]? Each(string key, double most) => Table(key + "_SECTION", count, 0, most, key)
+            ?? (key != "CAPACITY" && NumberOf(key, 0) is { } n ? [.. Enumerable.Repeat<double[]>([n], count)] : null);
+        double[][]? sizes = Each("CAPACITY", Most), fees = Each("VEHICLES_FIXED_COST", 1e6);
+        double[][]? rates = Each("VEHICLES_UNIT_DISTANCE_COST", 1e6);
+        LeaveOutIf(
+            reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(row => row is [_, { Text: "1" }]) != count,
+            "which vehicles reload where (all do, in the depot)");
+        return new RoutingInstance(name, RoutingFamily.DeliveryOnly, count, capacity, nodes)
+        {
+            Fleet = (sizes ?? fees ?? rates) is null && !reloads ? null : [.. Enumerable.Range(0, count).Select(
+                v => new VehicleKind(sizes?[v][0] ?? capacity, fees?[v][0] ?? 0, Math.Max(0.001, rates?[v][0] ?? 1)))],
+        };
+    }
+
+    private RoutingNode[] Nodes(int count, bool hasPlaces, bool reloads)
+    {
+        _parts.TryAdd(Coordinates, new Part(default));
+        _parts.TryAdd("DEMAND_SECTION", new Part(default));
+        double[][]? places = hasPlaces ? Table(Coordinates, count, -Most, Most, "x", "y") : null;
+        double[][]? demands = Table("DEMAND_SECTION", count, -Most, Most, "demand");
+        double[][]? windows = Table("TIME_WINDOW_SECTION", count, 0, Most, "ready time", "due time");
+        double[][]? services = Table("SERVICE_TIME_SECTION", count, 0, Most, "service time");
+        double[][]? releases = reloads ? Table("RELEASE_TIME_SECTION", count, 0, Most, "release time") : null;
 
         // DISTANCE limits a route's length together with its service times, which is its duration here.
-        double limit = OptionalNumber(head, "DISTANCE") is > 0 and var longest ? longest : LongEnough;
-        double service = OptionalNumber(head, "SERVICE_TIME");
-        double Time(InstanceToken word, string field) => lines.Number(word, field, 0, InstanceLimits.MaxNumber) ?? 0;
-        return lines.Errors.Count > 0 ? [] :
-        [
-            .. places.TakeWhile(_ => !lines.IsHopeless).Select((place, i) => new RoutingNode(
-                i, ValueOf(lines, place[1], "x"), ValueOf(lines, place[2], "y"),
-                ValueOf(lines, demands[i][1], "demand"),
-                windows.Count > 0 ? Time(windows[i][1], "ready time") : 0,
-                windows.Count > 0 ? Time(windows[i][2], "due time") : Math.Min(limit, LongEnough),
-                services.Count > 0 ? Time(services[i][1], "service time") : i > 0 ? service : 0)),
-        ];
+        double limit = windows is null && NumberOf("DISTANCE", 0) is > 0 and < LongEnough and var d ? d : LongEnough;
+        double service = NumberOf("SERVICE_TIME", 0) ?? 0;
+        return [.. Enumerable.Range(0, count).Select(i => new RoutingNode(
+            i, places?[i][0] ?? 0, places?[i][1] ?? 0, demands?[i][0] ?? 0, windows?[i][0] ?? 0,
+            windows?[i][1] ?? limit, services?[i][0] ?? (i > 0 ? service : 0), Release: releases?[i][0] ?? 0))];
+    }
+
+    /// <summary>The matrix, whose lines may break anywhere. The columns of one triangle are the rows of the
+    /// other.</summary>
+    private float[][] Weights(int count)
+    {
+        const string section = "EDGE_WEIGHT_SECTION";
+        string format = TextOf("EDGE_WEIGHT_FORMAT") ?? "FULL_MATRIX";
+        Func<int, int, bool>? isListed = format switch
+        {
+            "FULL_MATRIX" => (_, _) => true,
+            "LOWER_ROW" or "UPPER_COL" => (i, j) => j < i,
+            "UPPER_ROW" or "LOWER_COL" => (i, j) => j > i,
+            "LOWER_DIAG_ROW" or "UPPER_DIAG_COL" => (i, j) => j <= i,
+            "UPPER_DIAG_ROW" or "LOWER_DIAG_COL" => (i, j) => j >= i,
+            _ => null,
+        };
+        IEnumerable<int> nodes = Enumerable.Range(0, count);
+        IEnumerable<(int, int)> cells = from i in nodes from j in nodes where isListed!(i, j) select (i, j);
+        float[][] weights = [.. nodes.Select(_ => new float[count])];
+        if (isListed is null || Words(section).Count() != cells.Count())
+        {
+            _lines.AddForFile(
+                section, Invariant($"{Words(section).Count()} weights as {InstanceText.Quoted(format)}"),
+                isListed is null ? "FULL_MATRIX, LOWER_ROW or the like" : Invariant($"{cells.Count()}"));
+            return weights;
+        }
+
+        foreach (((int i, int j), InstanceToken word) in cells.Zip(Words(section)).TakeWhile(_ => !_lines.IsHopeless))
+        {
+            weights[i][j] = i == j ? 0 : (float)(_lines.Number(word, "weight", 0, LongEnough) ?? 0);
+            weights[j][i] = isListed(j, i) ? weights[j][i] : weights[i][j];
+        }
+
+        return weights;
     }
 
     /// <summary>A fifth more than the loads need; where time limits the routes, one for every four customers, as in
@@ -128,89 +186,45 @@ internal static partial class VrplibReader
     private static int EnoughVehicles(RoutingNode[] nodes, double capacity)
     {
         int customers = nodes.Length - 1;
-        int forLoads = (int)Math.Ceiling(nodes.Sum(n => n.Demand) / capacity * 1.2) + 1;
+        int forLoads = (int)Math.Clamp(Math.Ceiling(nodes.Sum(n => n.Demand) / capacity * 1.2), 0, customers) + 1;
         return Math.Min(customers, nodes[0].Due < LongEnough ? Math.Max(forLoads, (customers + 3) / 4) : forLoads);
     }
 
-    private static IEnumerable<string> LeftOut(InstanceText lines, Dictionary<string, string> head, int depots)
+    /// <summary>The values of a section, by the numbers of their nodes or vehicles; null if it is missing or
+    /// incomplete.</summary>
+    private double[][]? Table(string section, int count, double min, double max, params string[] columns)
     {
-        IEnumerable<string> names = head.Keys.Order(StringComparer.Ordinal)
-            .Concat(lines.Rows.Select(TitleOf).Where(title => title.EndsWith("_SECTION", StringComparison.Ordinal)));
-        IEnumerable<string> unknown = names.Except(Known).Take(InstanceLimits.MaxErrors).Select(InstanceText.Quoted);
-        if (OptionalNumber(head, "DISTANCE") > 0 && lines.Rows.Any(row => TitleOf(row) == Windows))
+        InstanceToken[][] rows = [.. Rows(section).Where(row => row.Length > columns.Length)
+            .OrderBy(row => int.TryParse(row[0].Text, CultureInfo.InvariantCulture, out int number) ? number : 0)];
+        int found = rows.Length == count ? rows.DistinctBy(row => row[0].Text).Count() : rows.Length;
+        if (found != count && Find(section) is { } part)
         {
-            unknown = unknown.Append("'DISTANCE'");
+            _lines.Add(
+                part.Value, section, Invariant($"{found} numbered rows with {string.Join(" and ", columns)}"),
+                Invariant($"{count}; is the file truncated?"));
         }
 
-        return depots > 1 ? unknown.Append("all depots but the first (they become customers)") : unknown;
+        LeaveOutIf(rows.Any(row => row.Length > columns.Length + 1), $"further columns of '{section}'");
+        return found != count ? null : [.. rows.Select(row => columns.Select(
+            (name, c) => _lines.IsHopeless ? 0 : _lines.Number(row[c + 1], name, min, max) ?? 0).ToArray())];
     }
 
-    private static string TitleOf(InstanceToken[] row) => row[0].Text.TrimEnd(':');
+    private void LeaveOutIf(bool isLeftOut, string what) => _leftOut.AddRange(isLeftOut ? [what] : []);
 
-    private static Dictionary<string, string> HeadOf(InstanceText lines)
+    private Part? Find(string key)
     {
-        var head = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (InstanceToken[] row in lines.Rows.TakeWhile(row => TitleOf(row) != Coordinates))
-        {
-            string line = string.Join(' ', row.Select(word => word.Text));
-            int colon = line.IndexOf(':', StringComparison.Ordinal);
-            if (colon > 0)
-            {
-                head.TryAdd(line[..colon].Trim(), line[(colon + 1)..].Trim());
-            }
-        }
-
-        return head;
+        _known.Add(key);
+        return _parts.GetValueOrDefault(key);
     }
 
-    /// <summary>The number of a key; 0 if it has none.</summary>
-    private static double OptionalNumber(Dictionary<string, string> head, string key) =>
-        double.TryParse(head.GetValueOrDefault(key), NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
-        && value is > 0 and <= InstanceLimits.MaxNumber ? value : 0;
+    private string? TextOf(string key) => Find(key)?.Value.Text;
 
-    private static double NumberOf(InstanceText lines, Dictionary<string, string> head, string key)
-    {
-        if (OptionalNumber(head, key) is >= 1 and var value)
-        {
-            return value;
-        }
+    private double? NumberOf(string key, double min) =>
+        Find(key) is { } part ? _lines.Number(part.Value, key, min, 1e18) : null;
 
-        lines.AddForFile(key, InstanceText.Quoted(head.GetValueOrDefault(key, "")), "a number of at least 1");
-        return 1;
-    }
+    private InstanceToken[][] Rows(string section) => [.. Find(section)?.Rows ?? []];
 
-    private static double ValueOf(InstanceText lines, in InstanceToken word, string field) =>
-        lines.Number(word, field, -InstanceLimits.MaxNumber, InstanceLimits.MaxNumber) ?? 0;
-
-    /// <summary>The rows of a section by the numbers of their nodes.</summary>
-    private static List<InstanceToken[]> Numbered(InstanceText lines, string name, int words) =>
-    [
-        .. Section(lines, name, words)
-            .OrderBy(row => int.TryParse(row[0].Text, CultureInfo.InvariantCulture, out int number) ? number : 0),
-    ];
-
-    /// <summary>The rows of a section; those with too few words are reported.</summary>
-    private static List<InstanceToken[]> Section(InstanceText lines, string name, int words)
-    {
-        var rows = new List<InstanceToken[]>();
-        foreach (InstanceToken[] row in lines.Rows.SkipWhile(row => TitleOf(row) != name).Skip(1))
-        {
-            if (char.IsLetter(row[0].Text[0]) || row[0].Text == "-1")
-            {
-                break;
-            }
-
-            if (row.Length < words)
-            {
-                lines.Add(row[0], name, Invariant($"{row.Length} words"), Invariant($"{words} words"));
-                break;
-            }
-
-            rows.Add(row);
-        }
-
-        return rows;
-    }
+    private IEnumerable<InstanceToken> Words(string section) => Rows(section).SelectMany(row => row);
 
     /// <summary>The number of vehicles in a name such as <c>A-n32-k5</c>, or in a comment that says it.</summary>
     private static int? VehiclesIn(string text) =>
@@ -222,4 +236,13 @@ internal static partial class VrplibReader
 
     [GeneratedRegex(@"(?:-k|trucks: ?)(\d{1,5})", RegexOptions.IgnoreCase)]
     private static partial Regex Fleet();
+
+    [GeneratedRegex("^(?:A?D?C?|HF|MT)VRP(?:TW)?R?$")]
+    private static partial Regex KnownType();
+
+    /// <summary>A key with the rest of its line, and the rows of numbers below it.</summary>
+    private sealed record Part(InstanceToken Value)
+    {
+        public List<InstanceToken[]> Rows { get; } = [];
+    }
 }

@@ -15,7 +15,7 @@ internal readonly record struct RoundStep(int Round, int Step) : IComparable<Rou
 internal readonly record struct InsertionQuote(int Request, long Cost);
 
 /// <summary>A message from the dispatcher to a vehicle in a round of re-auction.</summary>
-internal abstract record RoundCall(RoundStep At) : IMessage, IStrategyPart
+internal abstract record RoundCall(RoundStep At) : IUnrecordedMessage, IStrategyPart
 {
     /// <summary>Size of a call or answer without its lists, bytes.</summary>
     internal const int HeaderBytes = 64;
@@ -35,7 +35,7 @@ internal abstract record RoundCall(RoundStep At) : IMessage, IStrategyPart
 /// Version of the vehicle's plan: bids are valid while it is unchanged. A restored plan gets its old version back.
 /// </param>
 /// <param name="Cost">Current cost of the vehicle's plan.</param>
-internal abstract record RoundReply(RoundStep At, int Version, long Cost) : IMessage, IStrategyPart
+internal abstract record RoundReply(RoundStep At, int Version, long Cost) : IUnrecordedMessage, IStrategyPart
 {
     public virtual int SizeBytes => RoundCall.HeaderBytes;
 }

@@ -44,7 +44,7 @@ internal static class RouteShortfall
             return new UnmetConstraint(Obstacle.Skill, "lacks " + SkillTable.Missing(vehicle, request, skills));
         }
 
-        if (!request.Load.FitsIn(vehicle.Capacity))
+        if (!request.Load.FitsIn(vehicle.Capacity) || !request.TakenBack.FitsIn(vehicle.Capacity))
         {
             return new UnmetConstraint(Obstacle.Room, "cannot carry so much");
         }
@@ -81,10 +81,11 @@ internal static class RouteShortfall
         if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request))
         {
             bool FitsWith(DutyRules rules) => Fits(route, vehicle with { Duty = rules }, request);
-            return !FitsWith(new DutyRules { MaxStops = duty.MaxStops })
+            return !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks })
                 ? new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"))
                 : new UnmetConstraint(Obstacle.Time, FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited })
                     ? "would be on duty for too long"
+                    : FitsWith(duty with { MaxDrivingMicros = null }) ? "would drive for too long"
                     : "would have no time for its break");
         }
 

@@ -325,7 +325,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     public void Add(StopServed stop, SimTime ended)
     {
-        if (stop.Node >= 0)
+        // A visit to the depot, node 0, is listed once, and only between two trips.
+        if (stop.Node > 0 || (stop.Node == 0 && Tours[^1].Nodes is [.., not 0]))
         {
             Tours[^1].Nodes.Add(stop.Node);
         }

@@ -26,7 +26,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             string[] names = Dimensions();
             RouteOrder[] orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
             IEnumerable<DrivenTour> tours = _diaries.SelectMany((diary, v) => diary.Tours(
-                _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(stop, orders, names.Length)));
+                _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(v, stop, orders, names.Length)));
             return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start));
         }
     }
@@ -48,6 +48,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             case TaskStarted started when plan.Requests[started.Task.Number] is { IsReturn: false } asked
                 && (asked.Pickup is null || LiesInDepot(asked.Id)):
                 Load(started.Task.Number, vehicle);
+                diary.NoteLoadAtStart();
                 break;
             case LegDriven leg:
                 diary.Drive(leg, record.Time);
@@ -63,6 +64,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 else
                 {
                     Unload(stop.Request);
+                    diary.Change(plan.Requests[stop.Request].TakenBack);
                 }
 
                 RouteStopKind kind = isPickup ? RouteStopKind.Pickup
@@ -71,8 +73,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Serve(stop, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
                 break;
             case BreakBegan rest:
-                long id = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(rest.Number)?.Id ?? rest.Number + 1;
-                diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(id, null));
+                diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(rest.Number, null));
                 break;
             case VehicleCharged charge:
                 string? charger = sections.Chargers?.FirstOrDefault(c => c.Value == charge.At).Key;
@@ -81,7 +82,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             case TourEnded:
                 for (int request = 0; request < _carriers.Length; request++)
                 {
-                    if (_carriers[request] == vehicle && plan.Requests[request].IsReturn)
+                    if (_carriers[request] == vehicle)
                     {
                         Unload(request);
                     }
@@ -135,7 +136,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         };
     }
 
-    private RouteStop ToStop(DiaryStop stop, RouteOrder[] orders, int count)
+    private RouteStop ToStop(int vehicle, DiaryStop stop, RouteOrder[] orders, int count)
     {
         var way = new RouteStop(stop.Kind, stop.Place, stop.Arrived, stop.Began, stop.Served)
         {
@@ -143,7 +144,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             Aboard = Amounts(stop.Aboard, count),
             Metres = stop.Millimetres / 1e3,
             Driving = stop.Driving,
-            Label = stop.Label,
+            Label = stop.Kind == RouteStopKind.Break ? BreakLabel(vehicle, (int)stop.Label.Id!)
+                : stop.Kind == RouteStopKind.Start ? new(null, _declared.ElementAtOrDefault(vehicle).Group?.Description)
+                : stop.Label,
             TakenFrom = stop.TakenFrom,
         };
         if (stop.Request == Nobody)
@@ -170,6 +173,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         };
     }
 
+    private StopLabel BreakLabel(int vehicle, int number)
+    {
+        BreakDeclaration? rest = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(number);
+        return new StopLabel(rest?.Id ?? number + 1, rest?.Description);
+    }
+
     private string[] Dimensions()
     {
         if (sections.Instance is null)
@@ -187,7 +196,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         [.. Enumerable.Range(0, count).Select(d => load[d] / (double)LoadVector.Scale)];
 }
 
-/// <summary>A stop as recorded, without its data from the scenario.</summary>
+/// <summary>A stop as recorded, without its data from the scenario. The id of a break is its index.</summary>
 internal sealed record DiaryStop(
     RouteStopKind Kind, int Request, Vec3 Place, SimTime Arrived, SimTime Began, SimTime Served, SimDuration Late)
 {
@@ -224,9 +233,52 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     /// </summary>
     private bool IsLostAtStop => _millimetres > 0 && BrokeDown >= _reached && BrokeDown < SimTime.Never;
 
-    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop) => _tours
-        .Select(stops => stops == _tours[^1] && IsLostAtStop ? [.. stops, WithWay(EndAt(BrokeDown))] : stops)
-        .Select((stops, i) => new DrivenTour(vehicle.Name, number, i + 1, CostOf(stops), [.. stops.Select(toStop)]));
+    public IEnumerable<DrivenTour> Tours(long number, Func<DiaryStop, RouteStop> toStop)
+    {
+        List<DiaryStop>[] tours = [.. _tours.Select(
+            stops => stops == _tours[^1] && IsLostAtStop ? [.. stops, WithWay(EndAt(BrokeDown))] : stops.ToList())];
+        double[] costs = [.. tours.Select(CostOf)];
+        if (vehicle.Duty is { Breaks: not null } rules && tours.Length > 0)
+        {
+            AddBreaks(rules, tours[0], tours[^1]);
+        }
+
+        return tours.Select(
+            (stops, i) => new DrivenTour(vehicle.Name, number, i + 1, costs[i], [.. stops.Select(toStop)]));
+    }
+
+    /// <summary>Adds the breaks before the first tour and after the last, which are no events. Unless all are due, a
+    /// sheet needs only one that ends as the vehicle leaves.</summary>
+    private void AddBreaks(DutyRules rules, List<DiaryStop> first, List<DiaryStop> last)
+    {
+        static DiaryStop During(DiaryStop stop, SimTime from, SimTime until) =>
+            stop with { Arrived = from, Began = from, Served = until, Left = until };
+        DiaryStop Break(DiaryStop at, int number, long begin) =>
+            During(at, new(begin), new(begin + rules.Breaks![number].DurationMicros))
+                with { Kind = RouteStopKind.Break, Label = new StopLabel(number, null) };
+        ILookup<bool, (int Index, DriverBreak)> byEarly = rules.Breaks!.Index()
+            .Where(b => !_tours.SelectMany(t => t).Any(s => s.Kind == RouteStopKind.Break && s.Label.Id == b.Index))
+            .ToLookup(b => (rules.RestedBy(null, first[0].Began.Micros) >> b.Index & 1) == 1);
+        foreach ((int b, (TimeWindow window, long length)) in byEarly[true].Reverse())
+        {
+            long begin = first[0].Began.Micros - length;
+            if (rules.TakesAllBreaks || (begin >= window.Ready && begin <= window.Due))
+            {
+                first.Insert(1, Break(first[0], b, Math.Min(begin, window.Due)) with { Left = first[0].Left });
+                first[0] = During(first[0], first[1].Began, first[1].Began);
+            }
+        }
+
+        foreach ((int b, (TimeWindow window, _)) in rules.TakesAllBreaks ? byEarly[false] : [])
+        {
+            if (last[^1] is { Kind: RouteStopKind.End } end && end.Arrived.Micros <= window.Due)
+            {
+                last[^1] = Break(end, b, Math.Max(end.Arrived.Micros, window.Ready))
+                    with { Arrived = end.Arrived, Aboard = last[^2].Aboard };
+                last.Add(EndAt(last[^1].Served));
+            }
+        }
+    }
 
     public void Begin(SimTime at)
     {
@@ -235,10 +287,11 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         _position = vehicle.Depot;
     }
 
-    /// <summary>Changes what is aboard. What is loaded before the first leg is aboard at the start.</summary>
-    public void Change(LoadVector load)
+    public void Change(LoadVector load) => _aboard += load;
+
+    /// <summary>What lay in the depot is aboard at the start.</summary>
+    public void NoteLoadAtStart()
     {
-        _aboard += load;
         if (IsLoading)
         {
             _tours[^1][^1] = _tours[^1][^1] with { Aboard = _aboard };
@@ -253,6 +306,10 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         _driving += until - leg.Departed;
         (_position, _reached) = (leg.To, ended);
         _tours[^1][^1] = _tours[^1][^1] with { Left = _tours[^1][^1].Left ?? leg.Departed };
+        if (vehicle.HasOpenStart && leg.From == vehicle.Depot)
+        {
+            _tours[^1][0] = _tours[^1][0] with { Place = leg.To };
+        }
     }
 
     public void Serve(StopServed stop, SimTime ended, RouteStopKind kind, string? takenFrom) => Add(new DiaryStop(
@@ -268,7 +325,11 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         Add(new DiaryStop(kind, -1, _position, from, from, until, default) { Label = label });
     }
 
-    public void End(SimTime at) => Add(EndAt(at));
+    public void End(SimTime at)
+    {
+        _aboard = LoadVector.Zero;
+        Add(EndAt(at));
+    }
 
     private DiaryStop EndAt(SimTime at) => new(RouteStopKind.End, -1, _position, at, at, at, default);
 

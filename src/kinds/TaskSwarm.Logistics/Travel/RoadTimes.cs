@@ -68,7 +68,9 @@ internal sealed class RoadTimes(
     {
         if (from.Node < 0 || to.Node < 0)
         {
-            return vehicle.StraightTrip(from.Place, to.Place);
+            return vehicle.HasOpenStart && from.Place == vehicle.Depot ? default
+                : vehicle.HasOpenStart && to.Place == vehicle.Depot ? Trip.None
+                : vehicle.StraightTrip(from.Place, to.Place);
         }
 
         if (MicrosIn(periods[0], vehicle, from, to) is not { } micros)

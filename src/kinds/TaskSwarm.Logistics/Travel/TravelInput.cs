@@ -158,7 +158,8 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
             {
                 isStored = false;
                 bool mayLack = path == scenario.Sections.Matrix;
-                return mayLack && !Path.Exists(at) ? [] : StoredMatrix.Pack(file = MatrixFile.Read(at), at);
+                return mayLack && !Path.Exists(at) ? []
+                    : StoredMatrix.Pack(file = VrplibReader.MatrixIn(at) ?? MatrixFile.Read(at), at);
             });
             if (stored.Length == 0)
             {

@@ -1,6 +1,6 @@
 describe: ["vehicles[].id", "vehicles[].breaks[].id", "requests[].pickup.id", "requests[].pickup.address",
            "requests[].delivery.id", "requests[].delivery.address", background.picture, background.southWest,
-           background.northEast, background.lines]
+           background.northEast, background.lines, "vehicles[].description", "vehicles[].breaks[].description"]
 measure: [bestKnown.vehicles, bestKnown.distance]
 situations:
   - &base
@@ -77,6 +77,15 @@ situations:
     depots: { hub: [0, 0] }
     vehicles: [{ name: van, depot: hub, speed: 30km/h }]
     requests: [{ name: sofa, delivery: { at: [9km, 0] } }, { name: desk, release: 1h, delivery: { at: [0, 9km] } }]
+  - <<: *base
+    name: limits
+    x-for: vehicles...(allBreaks|maxTasks|maxDriving)|requests...takeBack
+    x-try: { "vehicles[].maxTasks": 0, "vehicles[].maxDriving": 10min }
+    traffic: []
+    vehicles:
+      - { name: van, depot: north, speed: 30km/h, capacity: { kg: 10 }, shift: [1h, 2h],
+          breaks: [{ window: [1h, 2h], duration: 45min }] }
+    requests: [{ name: keg, load: { kg: 5 }, takeBack: { kg: 2 }, delivery: { at: [9km, 4km] } }]
   - <<: *base
     name: exchanges
     x-for: reauction
