@@ -47,7 +47,7 @@ internal sealed partial class VrplibReader
             string key = row[0].Text.Split(':')[0].ToUpperInvariant();
             string value = string.Join(' ', row.Select(word => word.Text))[key.Length..].Trim(':', ' ');
             part = new Part(row[0] with { Text = value });
-            LeaveOutIf(!_parts.TryAdd(key, part) && key != "COMMENT", "a second " + InstanceText.Quoted(key));
+            LeaveOutIf(!_parts.TryAdd(key, part) && key is not "COMMENT", "a second " + InstanceText.Quoted(key));
         }
     }
 
@@ -115,7 +115,9 @@ internal sealed partial class VrplibReader
         int count = VehiclesIn("trucks:" + TextOf("VEHICLES")) ?? VehiclesIn($"-k{Rows("CAPACITY_SECTION").Length}")
             ?? VehiclesIn(name) ?? VehiclesIn(TextOf("COMMENT") ?? "") ?? EnoughVehicles(nodes, capacity);
         double[][]? Each(string key, double most) => Table(key + "_SECTION", count, 0, most, key)
-            ?? (key != "CAPACITY" && NumberOf(key, 0) is { } n ? [.. Enumerable.Repeat<double[]>([n], count)] : null);
+            ?? (key is not "CAPACITY" && NumberOf(key, 0) is { } all
+                ? [.. Enumerable.Repeat<double[]>([all], count)]
+                : null);
         double[][]? sizes = Each("CAPACITY", Most), fees = Each("VEHICLES_FIXED_COST", 1e6);
         double[][]? rates = Each("VEHICLES_UNIT_DISTANCE_COST", 1e6);
         LeaveOutIf(
