@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -201,6 +202,7 @@ internal sealed partial class RunArchive(
         // Types that this version has added matter only if the run could record them. It records no timer.
         Simulation last = run.Timeline.Last;
         bool IsAbsent(Type type) => type == typeof(ContractNetInitiator.InsistTag)
+            || type.IsAssignableTo(typeof(IUnrecordedMessage))
             || (type == typeof(RoleTakenOver) && !last.Agents.Any(static agent => agent.IsLeader))
             || (type.Namespace == typeof(PeerAgent).Namespace && last.PeerWorld is null);
         return run.Former.Suits(StoredLayout.OfRecordsWithout(loader.AssemblyOf(run.Record.Kind), IsAbsent));

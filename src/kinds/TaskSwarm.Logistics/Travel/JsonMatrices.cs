@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Logistics.Travel;
@@ -16,7 +15,7 @@ internal sealed partial class JsonMatrices
     /// <summary>Reads a whole text.</summary>
     /// <exception cref="InvalidDataException">A matrix is damaged.</exception>
     /// <exception cref="InputException">The text is no JSON.</exception>
-    public JsonMatrices(MatrixText text, string file = "")
+    public JsonMatrices(MatrixText text, string file)
     {
         var rest = new StringBuilder();
         while (text.Through(']') is { Length: > 0 } piece && rest.Length < MatrixText.MostBytes)
@@ -39,8 +38,6 @@ internal sealed partial class JsonMatrices
 
     /// <summary>The document, with a mark in place of each matrix.</summary>
     public JsonPart Root { get; }
-
-    public JsonNode? Rest => JsonNode.Parse(Root.Value.GetRawText());
 
     /// <summary>Whether the document has any matrix.</summary>
     public bool HasAny => _matrices.Count > 0;
