@@ -264,6 +264,10 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         {
             return typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null;
         }
+        if (_quantity == Quantity.Time && ClockTimes.StartOf(scalar.Text.Split(' ', 'T')[0]) is { } day)
+        {
+            return FormattableString.Invariant($"a date needs a start that is not later: start: {day:yyyy-MM-dd}");
+        }
         bool hasKnownUnit = _quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
         return hasKnownUnit ? null : $"units are {string.Join(", ", Symbols)}";
     }

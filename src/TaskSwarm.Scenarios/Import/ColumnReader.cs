@@ -149,24 +149,36 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     private bool? Either(int form) => how.Contains(Forms[form]) ? true : how.Contains(Forms[form + 1]) ? false : null;
 
+    /// <summary>In a column of numbers, a repeated mark separates thousands; elsewhere it may be a telephone's.
+    /// </summary>
+    private static bool? DecimalCommaIn(string number) =>
+        number.Count('.') > 1 ? true : number.Count(',') > 1 ? false : WritingHabits.DecimalCommaIn(number);
+
     /// <summary>What the mark in <c>1.200</c> or <c>1,200</c> means; null if nothing shows it.</summary>
     private bool? HasDecimalComma()
     {
         string[] numbers = [.. Cells.Select(cell => Split(cell).Number)];
         string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
-        bool?[] shown = [.. numbers.Select(WritingHabits.DecimalCommaIn).Where(comma => comma is not null).Distinct()];
+        bool?[] shown = [.. numbers.Select(DecimalCommaIn).Where(comma => comma is not null).Distinct()];
         if (open.Length == 0 || shown.Length > 0)
         {
             return shown is [var only] ? only : null;
         }
 
-        // Who pads 1.2 to 1.200 pads 950 as well. Coordinates keep their points in any language.
+        // No load weighs thousands of tonnes.
+        if (column.Units is ["kg"] && column.SizeOf(StatedUnit ?? Split(Cells.First()).Unit) == 1000)
+        {
+            return open[0][^4] == ',';
+        }
+
+        // Who pads 1.2 to 1.200 pads 9 as well, and 1.234 beside 950 is hardly a small number.
         bool isComma = open[0][^4] == ',', isPadded = open.Any(number => number[^1] == '0');
-        bool? others = table.Table.Habits.HasDecimalComma ?? (isComma || isPadded ? null : false);
-        return (others == false && table.Table.Separator is null or ";")
-            || (others == isComma && isPadded && numbers.Any(number => number != "0" && number.All(char.IsAsciiDigit)))
-                ? null
-                : others;
+        bool looksGrouped = numbers.Any(n => n != "0" && n.All(char.IsAsciiDigit) && (isPadded || n.Length == 3));
+        string? separator = table.Table.Separator;
+        bool? others = table.Table.Habits.HasDecimalComma ?? (isComma || isPadded || separator != "," ? null : false);
+
+        // Coordinates and the numbers of workbooks have points in any language.
+        return (others == false && separator is null or ";") || (others == isComma && looksGrouped) ? null : others;
     }
 
     private JsonNode? Value(string text) => column.Form switch
@@ -192,7 +204,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     {
         (string digits, string unit) = Split(text);
         bool isPlace = column.Form == CellForm.Metres;
-        bool? comma = WritingHabits.DecimalCommaIn(digits) ?? Habits.HasDecimalComma;
+        bool? comma = DecimalCommaIn(digits) ?? Habits.HasDecimalComma;
         if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
         {
             string[] forms = digits[^4] == '.' ? Forms[..2] : [Forms[1], Forms[0]];
@@ -200,7 +212,6 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             return Not("a number that can be read in one way only");
         }
 
-        comma ??= digits.Count('.') > 1;
         double? number = isPlace ? Decimal(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
         if (number is not { } value || !(Math.Abs(value) <= MostNumber) || (value < 0 && !isPlace))
         {

@@ -94,7 +94,7 @@ internal static partial class OtherRows
     private static partial Regex Total();
 
     [GeneratedRegex(
-        @"\A(?:[*©]|# |--|(?:exported|generated|printed|created|(?:last )?updated|end of|confidential|erstellt"
+        @"\A(?:[*©] |# |--|```|(?:exported|generated|printed|created|(?:last )?updated|end of|confidential|erstellt"
         + @"|gedruckt|exportiert|(?:page|seite) \d+|\(?\d+ (?:rows?|records|orders|vehicles|zeilen|fahrzeuge))\b"
         + "|(?:source|notes?|stand|quelle|hinweis):)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Footer();

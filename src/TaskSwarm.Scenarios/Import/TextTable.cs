@@ -111,7 +111,12 @@ public sealed class TextTable
     /// text that begins with numbers has the columns <paramref name="unnamed"/>, if there are any.</summary>
     internal static TextTable? OpenAny(string file, string text, List<Problem> problems, IReadOnlyList<string> unnamed)
     {
+        // Decimal commas and lists may outnumber the separators, but not in the header.
+        bool SplitsHeader(string other) => CsvText.Rows(text, other).Take(TitleRows).ToArray() is var rows
+            && rows.Zip(rows.Skip(1), (row, next) => row.Cells.Length > 1 && row.Cells.Length == next.Cells.Length
+                && row.Cells.All(c => HasText(c) && !c.Contains(',', StringComparison.Ordinal))).Contains(true);
         string separator = CsvText.SeparatorOf(text);
+        separator = separator == "," ? CsvText.Separators.Skip(1).FirstOrDefault(SplitsHeader, ",") : separator;
         if (unnamed.Count == 0 || text.AsSpan().TrimStart() is not [(>= '0' and <= '9') or '-' or '+' or '.', ..])
         {
             TextTable? table = OpenAny(file, () => CsvText.Rows(text, separator), problems);

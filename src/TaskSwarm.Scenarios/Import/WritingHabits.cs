@@ -111,7 +111,7 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     private static partial Regex DecimalComma();
 
     /// <summary>A point that separates no thousands: <c>32.7</c>, <c>1,374.5</c>.</summary>
-    [GeneratedRegex(@"^-?(\d+\.(\d{1,2}|\d{4,})|0\.\d+|\d{1,3}(,\d{3})+\.\d+)$")]
+    [GeneratedRegex(@"^-?(\d+\.(\d{1,2}|\d{4,})|(0|\d{4,})\.\d+|\d{1,3}(,\d{3})+\.\d+)$")]
     private static partial Regex DecimalPoint();
 
     [GeneratedRegex(@"^-?[1-9]\d{0,2}[.,]\d{3}$")]

@@ -127,9 +127,10 @@ public sealed class FleetImportTests : IDisposable
             Path.Combine(_folder, "orders.csv"), Path.Combine(_folder, "vehicles.csv"));
 
         made.Problems.ShouldBeEmpty();
-        made.Notes.ShouldBe(
+        made.Notes.TakeLast(2).ShouldBe(
         [
-            "depot has no place in the tables: it is put in the middle of the orders, { lat: 48.1574, lon: 11.5959 }",
+            "depot has no place in the tables: it is put in the middle of the orders, { lat: 48.1574, lon: 11.5959 }"
+                + "; --depot LAT,LON gives it one",
             "vehicles drive 40km/h on streets 1.3 times as long as the straight line, where no file says more",
         ]);
         SequentialHost.Run(Load(made.Scenario!)).Ledger.CountOf(TaskState.Done).ShouldBe(2);

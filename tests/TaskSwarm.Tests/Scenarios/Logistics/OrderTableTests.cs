@@ -39,6 +39,7 @@ public sealed class OrderTableTests : DispatcherTest
     [InlineData("from;to", "2026-03-02 20:00;2026-03-03 00:00", "\"2026-03-03 00:00:00\"")]
     [InlineData("pickup", "11°30'E 48°06'36\"N", "pickup: { at: { lat: 48.11, lon: 11.5 } }")]
     [InlineData("pickup", "POINT (11.6 48.2)", "pickup: { at: { lat: 48.2, lon: 11.6 } }")]
+    [InlineData("remark", "1,2,3,4,5,6,7,8,9", "name: a,")]
     public void A_cell_of_an_order_is_read(string columns, string cells, string written)
     {
         Import((columns, cells), ("max_kg", "2000")).ShouldBe(ExitCode.Done, Said);

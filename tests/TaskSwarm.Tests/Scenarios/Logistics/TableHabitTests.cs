@@ -63,7 +63,8 @@ public sealed partial class TableHabitTests : DispatcherTest
             }
         }
 
-        asked.ShouldBeInRange(1, Days / 3);
+        // Many of these days have a column of which every mark could be that of 1.125 or of 1,125.
+        asked.ShouldBeInRange(1, Days / 2);
     }
 
     internal static void SaveWorkbook(string path, params (string Name, string[][] Rows)[] sheets) => MiniExcel.SaveAs(
@@ -155,7 +156,8 @@ public sealed partial class TableHabitTests : DispatcherTest
 
     private string Text(string[][] rows)
     {
-        char separator = Any(',', ';', '\t');
+        // Between commas, nothing would tell a German 1.234 from an English one.
+        char separator = _hasDecimalComma ? ';' : Any(',', ';', '\t');
         return string.Join(Any("\n", "\r\n"), rows.Select(row => string.Join(
             separator, row.Select(cell => cell.Contains(separator, StringComparison.Ordinal) ? $"\"{cell}\"" : cell))));
     }
