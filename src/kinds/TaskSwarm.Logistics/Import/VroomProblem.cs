@@ -111,7 +111,7 @@ internal sealed class VroomProblem
         string depot = _scenario.DepotAt(start ?? end, Invariant($"depot-{_scenario.Depots.Count + 1}"));
         (double, double) shift = vehicle["time_window"].Exists ? EndsOf(vehicle["time_window"]) : (0, _horizon);
         JsonNode[] breaks = [.. vehicle["breaks"].OptionalList(64).Select(rest => BreakOf(rest, id, shift))
-            .OrderBy(rest => rest.Due).Select(rest => rest.Made)];
+            .OrderBy(rest => rest.Due).Select(rest => rest.Made).OfType<JsonNode>()];
         var made = new JsonObject { ["name"] = Invariant($"vehicle-{id}"), ["speed"] = RoadSpeed, ["id"] = id };
         Set(made, "description", DescriptionOf(vehicle));
         Set(made, "depot", start is null ? VehiclePlace.FirstStop : depot);
@@ -136,16 +136,22 @@ internal sealed class VroomProblem
         return made;
     }
 
-    private (double Due, JsonObject Made) BreakOf(JsonPart rest, long vehicle, (double From, double To) shift)
+    private (double Due, JsonObject? Made) BreakOf(JsonPart rest, long vehicle, (double From, double To) shift)
     {
         NoteOtherKeys(rest, "id time_windows service description");
         double length = Number(rest["service"], MostSeconds) ?? 0;
         (double From, double To)[] windows = [.. WindowsOf(rest).DefaultIfEmpty((From: 0, To: _horizon))
             .Where(w => w.To >= shift.From && Math.Max(w.From, shift.From) + length <= shift.To)];
         Note(windows.Length > 1, rest, "breaks with several windows are taken in the first");
+        Note(windows is [], rest, "left out a break outside its vehicle's time_window, which VROOM would refuse");
+        if (windows is [])
+        {
+            return default;
+        }
+
         var made = new JsonObject
         {
-            ["window"] = Window(windows is [] ? throw rest.Error("a break within the time_window") : windows[0]),
+            ["window"] = Window(windows[0]),
             ["duration"] = Seconds(Math.Max(0.001, length)),
         };
         Set(made, "id", rest["id"].Exists ? IdOf(rest, Invariant($"break of vehicle {vehicle}")) : null);
@@ -179,7 +185,9 @@ internal sealed class VroomProblem
     {
         var made = new JsonObject { ["name"] = name };
         Set(made, "load", load);
-        Set(made, "priority", Number(task["priority"], 100) > 0 ? task["priority"].Whole(0, 100) : null);
+        double priority = Math.Ceiling(Number(task["priority"]) ?? 0);
+        Note(priority > 100, task["priority"], "priorities above 100 count as 100, which VROOM would refuse");
+        Set(made, "priority", priority > 0 ? Math.Min(priority, 100) : null);
         Set(made, "requires", Skills(task));
         return made;
     }
@@ -197,12 +205,19 @@ internal sealed class VroomProblem
         return site;
     }
 
-    /// <summary>Ids can have more digits than a floating-point number.</summary>
-    private long IdOf(JsonPart item, string kind) =>
-        Number(item["id"]) is not null && long.TryParse(
-            item["id"].Word(), NumberStyles.Float, CultureInfo.InvariantCulture, out long id) && _ids.Add((kind, id))
+    /// <summary>Ids can have more digits than a floating-point number. Those that make names must differ.</summary>
+    private long IdOf(JsonPart item, string kind)
+    {
+        long id = 0;
+        Note(!item["id"].Exists, item, "a missing id is taken as 0, which VROOM would refuse");
+        bool isWhole = Number(item["id"]) is null
+            || long.TryParse(item["id"].Word(), NumberStyles.Float, CultureInfo.InvariantCulture, out id);
+        bool isNew = _ids.Add((kind, id));
+        Note(!isNew, item, "an id is repeated, which VROOM would refuse");
+        return isWhole && (isNew || kind is not ("job" or "vehicle"))
             ? id
             : throw item["id"].Error($"a whole number that no other {kind} has");
+    }
 
     private double? Number(JsonPart value, double most = ulong.MaxValue, double least = 0)
     {

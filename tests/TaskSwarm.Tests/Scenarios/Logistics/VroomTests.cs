@@ -74,7 +74,8 @@ public sealed class VroomTests : DispatcherTest
     [InlineData("'costs': { 'per_task_hour': 9 }", "left out 'per_task_hour'")]
     [InlineData("'capacity': ['2']", "numbers in quotes are read as numbers")]
     [InlineData("'capacity': [true]", ":2:14: vehicles[0].capacity[0]: found 'true'")]
-    [InlineData("'breaks': [{ 'id': 1 }, { 'id': 1 }]", "breaks[1].id: found '1'; expected a whole number that no")]
+    [InlineData("'breaks': [{ 'id': 1 }, { 'id': 1 }]", "an id is repeated")]
+    [InlineData("'time_window': [0, 900], 'breaks': [{ 'time_windows': [[950, 990]] }]", "left out a break outside")]
     [InlineData("'time_window': [9, 8]", "expected an end that is not before the start")]
     public void What_is_not_honoured_is_named(string field, string message)
     {
