@@ -174,11 +174,11 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         // Who pads 1.2 to 1.200 pads 9 as well, and 1.234 beside 950 is hardly a small number.
         bool isComma = open[0][^4] == ',', isPadded = open.Any(number => number[^1] == '0');
         bool looksGrouped = numbers.Any(n => n != "0" && n.All(char.IsAsciiDigit) && (isPadded || n.Length == 3));
-        string? separator = table.Table.Separator;
-        bool? others = table.Table.Habits.HasDecimalComma ?? (isComma || isPadded || separator != "," ? null : false);
+        looksGrouped |= !isComma && open.All(number => number[^1] == '0');
+        bool? others = table.Table.Habits.HasDecimalComma;
 
         // Coordinates and the numbers of workbooks have points in any language.
-        return (others == false && separator is null or ";") || (others == isComma && looksGrouped) ? null : others;
+        return (others == false && table.Table.Separator != ",") || (others == isComma && looksGrouped) ? null : others;
     }
 
     private JsonNode? Value(string text) => column.Form switch

@@ -156,14 +156,18 @@ public sealed partial class TableHabitTests : DispatcherTest
 
     private string Text(string[][] rows)
     {
-        // Between commas, nothing would tell a German 1.234 from an English one.
-        char separator = _hasDecimalComma ? ';' : Any(',', ';', '\t');
+        // With commas between cells and a decimal point in one, the text would be that of another, English day.
+        bool isMixed = _hasDecimalComma && rows.SelectMany(row => row).Any(DecimalPoint().IsMatch);
+        char separator = isMixed ? Any(';', '\t') : Any(',', ';', '\t');
         return string.Join(Any("\n", "\r\n"), rows.Select(row => string.Join(
             separator, row.Select(cell => cell.Contains(separator, StringComparison.Ordinal) ? $"\"{cell}\"" : cell))));
     }
 
     [GeneratedRegex(@"(?<=service: )[\d.]+[sh]")]
     private static partial Regex Seconds();
+
+    [GeneratedRegex(@"^\d+\.(\d{2}|\d{5})$")]
+    private static partial Regex DecimalPoint();
 
     private sealed record Item(double Lat, double Lon, double Kg, int Minutes, TimeOnly From, TimeOnly To);
 }
