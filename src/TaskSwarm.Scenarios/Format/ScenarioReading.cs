@@ -265,6 +265,12 @@ public abstract partial class ScenarioReading
         _allocation.RequireRule(Allocation.Strategy.Rules, _problems);
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
         _allocation.RequireTimeFor(Link.Latency, Place, _problems);
+        if ((Link.Latency * 2) + Link.Jitter > _allocation.ReplyWithin.Value)
+        {
+            Note($"with a jitter of {Link.Jitter}, most bids come after allocation.replyWithin; "
+                + $"{(Link.Latency + Link.Jitter) * 2} would let all arrive");
+        }
+
         var plan = new FaultPlan(roster, End, _problems);
         foreach (FaultDeclaration fault in _common.Faults)
         {

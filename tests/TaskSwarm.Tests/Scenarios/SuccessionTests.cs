@@ -189,6 +189,33 @@ public sealed class SuccessionTests
         run.Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(10 + 3 + 40, 10 + 7 + 40.1);
     }
 
+    /// <summary>Requests come for 20 s. In the second case the models are back after 1 + 20 + 50 s, between two
+    /// repeated calls, and an answer takes about a second.</summary>
+    [Theory]
+    [InlineData("cascade", "{ at: 10s, crash: dear, permanent: true }", "10min")]
+    [InlineData("contract-net", "{ at: 1s, crash: [cheap, dear], repair: 20s }", "76s")]
+    public void Requests_go_to_the_models_that_are_left_or_back(string strategy, string fault, string duration) =>
+        TextRuns.Run($$"""
+            taskswarm: 1
+            kind: serving
+            name: models
+            duration: {{duration}}
+            allocation: { strategy: {{strategy}} }
+            faults: [{{fault}}]
+            models:
+              - { name: cheap, architecture: Llama-3.1-8B, price: { input: 1, output: 1 }, quality: { any: 0.5 } }
+              - { name: dear, architecture: Llama-3.1-8B, price: { input: 9, output: 9 } }
+            instances:
+              - { name: cheap, model: cheap, accelerator: H100, loading: 50s }
+              - { name: dear, model: dear, accelerator: H100, loading: 50s }
+            requests: [{ name: q, arrivals: { every: 500ms, count: 40, prompt: 100, output: 100 } }]
+            """).Ledger.Done.ShouldBe(40);
+
+    [Fact]
+    public void Jitter_that_makes_most_bids_late_is_named() => Shipped.Loader
+        .LoadText("late.yaml", Scenario("", "network: { latency: 10ms, jitter: 4s }"), new()).Notes
+        .ShouldHaveSingleItem().ShouldEndWith("allocation.replyWithin; 8.02s would let all arrive");
+
     /// <summary>Each unit works for 100 s at 1 a second; the report of the first is cut off.</summary>
     [Fact]
     public void Work_that_is_done_on_both_sides_of_a_cut_counts_with_its_cost()

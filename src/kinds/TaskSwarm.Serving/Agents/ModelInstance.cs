@@ -148,7 +148,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
             case LoadedTag:
                 _model = ModelState.Ready;
                 context.Emit(new ModelLoaded(IsReady: true));
-                ReportLoad(context);
+                ReportLoad(context, isNews: true);
                 break;
             case ReportTag:
                 ReportLoad(context);
@@ -289,7 +289,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
 
         Request request = _plan.Requests[served.Request];
         _learned?.OnAnswer(context, _plan.StreamOf(request), held.Task.Release, served, request.Output);
-        bool isAccepted = !_plan.CanEscalate(_self.Model) || _plan.IsAccepted(_self.Model, request);
+        bool isAccepted = !_plan.CanEscalate(_self.Model, context) || _plan.IsAccepted(_self.Model, request);
         context.Emit(new RequestAnswered(
             task, served.FirstToken, served.End, served.Cached, served.Preemptions, isAccepted));
         if (isAccepted)
@@ -337,9 +337,9 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         }
     }
 
-    private void ReportLoad(AgentContext context)
+    private void ReportLoad(AgentContext context, bool isNews = false)
     {
-        if (_plan.NeedsReports)
+        if (isNews || _plan.NeedsReports)
         {
             context.Broadcast(_plan.Routers, new LoadReport(context.Now, _model, _engine.Load));
         }

@@ -177,8 +177,11 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     bool IInitiatorHost.MayStillBeDone(AgentContext context, TaskSpec task)
     {
         Request request = _plan.Requests[task.Id.Number];
-        return _plan.Members.Any(instance => !context.World.HasLeft(instance)
+        bool IsAnyLeft() => _plan.Members.Any(instance => !context.World.HasLeft(instance)
             && _fleet.MayAnswer(instance.Index, request, _routing.ExpectedOutput(request)));
+
+        // A doubtful answer is better than none, if the dearer models have been lost since.
+        return IsAnyLeft() || (_fleet.Forget(request.Number) && IsAnyLeft());
     }
 
     TaskSpec IInitiatorHost.Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
@@ -260,9 +263,14 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// <summary>Requests that no instance took do not wait out their back-off when a model has been loaded.</summary>
     private void OnReport(AgentId instance, LoadReport report)
     {
-        bool isLoaded = report.Model == ModelState.Ready && _fleet.ModelOf(instance.Index) != ModelState.Ready;
-        _fleet.OnReport(instance, report);
-        ExcludeIfFailed(instance);
+        bool isLoaded = report.Model == ModelState.Ready;
+        if (_plan.NeedsReports)
+        {
+            isLoaded &= _fleet.ModelOf(instance.Index) != ModelState.Ready;
+            _fleet.OnReport(instance, report);
+            ExcludeIfFailed(instance);
+        }
+
         foreach (TaskSpec task in isLoaded && !ContractNet.IsFailed(instance) ? ContractNet.OpenTasks : [])
         {
             if (ContractNet.IsPutOff(task.Id))
