@@ -51,8 +51,8 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
             new("N", 1), new("kN", 1000)),
         new("a mass", "250g, 1.5kg or 2t", false,
             new("kg", 1) { InTables = "kgs kilo kilos kilogram kilograms kilogramm" },
-            new("g", 1, 1000) { InTables = "gr gram grams gramm" },
-            new("t", 1000) { InTables = "ton tons tonne tonnes tonnen" },
+            new("g", 1, 1000) { InTables = "gr gms gram grams gramm" },
+            new("t", 1000) { InTables = "mt ton tons tonne tonnes tonnen" },
             new("lb", 45_359_237, 100_000_000) { Also = "lbs", InTables = "pound pounds" },
             new("oz", 45_359_237, 1_600_000_000) { InTables = "ounces" })
         { Min = "0kg" },
@@ -60,7 +60,7 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
             new("m3", 1) { InTables = "cbm m^3 cubic_meters cubic_metres" }, new("cm3", 1, 1e6) { InTables = "ml ccm" },
             new("l", 1, 1000) { InTables = "ltr liter liters litre litres dm3" },
             new("ft3", 28_316_846_592, 1e12) { InTables = "cuft cu_ft cft cubic_feet" }),
-        new("a count", "5", true, new Unit("pcs", 1) { InTables = "pc pieces units items stk stuck" }),
+        new("a count", "5", true, new Unit("pcs", 1) { InTables = "pc ea pieces units items stk stuck" }),
 
         // Currencies are not converted: the costs of a scenario are in one of them.
         new("an amount of money", "5", true, new Unit("eur", 1) { InTables = "euro usd gbp chf inr" }),

@@ -94,10 +94,11 @@ public static partial class ClockCell
         };
     }
 
-    /// <summary>A length of time such as <c>5 min</c>, or <c>0:05</c> in hours and minutes.</summary>
+    /// <summary>A length of time such as <c>5 min</c>, <c>PT5M</c>, or <c>0:05</c> in hours and minutes.</summary>
     public static string? Duration(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
+        text = text.StartsWith("PT", StringComparison.Ordinal) ? text[2..].ToLowerInvariant() : text;
         string plain = Minutes().Replace(text, "min").Replace(" ", "", StringComparison.Ordinal);
         return ClockTimes.ClockOf(text) is { } length ? Invariant($"{length.TotalSeconds}s")
             : TimeText.Parse(plain) is { Micros: >= 0 } ? plain : null;
@@ -132,7 +133,7 @@ public static partial class ClockCell
     [GeneratedRegex(@"\A(?:after|from|ab|nach|>)(.+)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex After();
 
-    [GeneratedRegex("[-–—]| to | bis ")]
+    [GeneratedRegex("[-–—~～〜]| to | bis ")]
     private static partial Regex Between();
 
     [GeneratedRegex(@"[Mm]in(?:ute[sn]?|s|\.)?")]

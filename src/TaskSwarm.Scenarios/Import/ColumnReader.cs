@@ -24,6 +24,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     private int _errors;
     private double? _median;
+    private bool? _isYesOrNo;
     private string? _expected;
     private string[] _answers = [];
 
@@ -57,6 +58,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
             || Value(cell) is not null || _answers.Length > 0);
 
+    private bool IsYesOrNo => _isYesOrNo ??= Cells.All(YesOrNo().IsMatch);
+
     private double Median => _median ??=
         Cells.Select(Decimal).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
             ? all[(all.Length - 1) / 2]
@@ -81,7 +84,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     /// <summary>Reports what the user has said of it, or its title says, if that does not fit its meaning.</summary>
     public void CheckChoice()
     {
-        string unit = table.Titles[place].Unit;
+        string unit = table.Titles[place].Unit is [_, ..] known ? known : Bracketed().Match(Title).Value;
         if (Array.Find(how, word => !Forms.Contains(word) && !word.Contains('=', StringComparison.Ordinal)
             && column.SizeOf(ColumnTitle.Fold(word)) is null) is { } unknown)
         {
@@ -91,6 +94,11 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         else if (StatedUnit is null && unit.Length > 1 && column.Units is [not ("pcs" or "eur") and var own])
         {
             table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name, $"say {With(own)}");
+        }
+        else if (StatedUnit is null && column.Units is ["eur"] && Quantity.Of(unit) == Quantity.Length
+            && !column.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal)))
+        {
+            table.Ask(Title, $"a price by the {unit}", column.Key, $"say {With("eur")} to take it as it is");
         }
     }
 
@@ -141,6 +149,12 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         if (Array.Find(how, word => word.StartsWith(cell + "=", StringComparison.OrdinalIgnoreCase)) is { } said)
         {
             return said[(cell.Length + 1)..];
+        }
+
+        if (cell.Split(' ') is [var number, var unit]
+            && Array.Find(how, word => word.StartsWith(unit + "=", StringComparison.OrdinalIgnoreCase)) is { } meant)
+        {
+            return $"{number} {meant[(unit.Length + 1)..]}";
         }
 
         bool isText = column.IsKey || column is { Form: CellForm.Text or CellForm.Any, Notation: null };
@@ -195,7 +209,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         CellForm.Number or CellForm.Metres or CellForm.Time => Amount(text),
         CellForm.Any when text is not ['0', >= '0' and <= '9', ..] && Habits.Number(text, isWhole: false) is { } x => x,
         CellForm.Any when bool.TryParse(text, out bool truth) => truth,
-        CellForm.Words => new JsonArray([.. text.ToLowerInvariant().Split([',', ';', '|', '[', ']', '"'])
+        CellForm.Words when IsYesOrNo =>
+            YesOrNo().Match(text).Groups[1].Success ? new JsonArray(TableColumn.Fold(Title)) : [],
+        CellForm.Words => new JsonArray([.. BetweenWords().Split(text.ToLowerInvariant())
             .Select(word => word.Trim().Trim('\'')).Where(word => word != "")]),
         _ => text,
     };
@@ -225,6 +241,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
         return (column.Form, column.SizeOf(unit)) switch
         {
+            // Crates or rolls can be counted, as long as all rows count the same.
+            (_, null) when Quantity.Of(unit) is null => column.Units is ["pcs"] && unit == Split(Cells.First()).Unit
+                ? value
+                : Not("a known unit", $"{text.Split(' ')[^1]}={(column.Units is ["pcs"] ? "pcs" : "UNIT")}"),
             (_, null) => Not($"{Quantity.Of(TableColumn.Fold(column.Units[0]))!.Name}, such as 5 {column.Units[0]}"),
             (CellForm.Time, 1) when value * 60 % 1 == 0 => ImportText.Number(value) + "min",
             (CellForm.Time, 60) when value * 60 % 1 == 0 => ImportText.Number(value) + "h",
@@ -279,6 +299,17 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}][\p{L}/ ]*[3³.]?)?\z")]
     private static partial Regex WithUnit();
+
+    [GeneratedRegex(@"(?<=[(\[])\p{L}{1,4}(?=\.?[)\]]\z)")]
+    private static partial Regex Bracketed();
+
+    [GeneratedRegex(
+        @"\A(?:(y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex YesOrNo();
+
+    /// <summary>Not the slash of <c>a/c</c>.</summary>
+    [GeneratedRegex("""[,;|\[\]"]|(?<=\p{L}{3}) ?/ ?(?=\p{L}{3})""")]
+    private static partial Regex BetweenWords();
 
     [GeneratedRegex(@"\A(?:[-–—]+|n/?a|nan|null|none)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Nothing();

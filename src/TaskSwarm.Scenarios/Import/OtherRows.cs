@@ -8,21 +8,26 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>
 internal static partial class OtherRows
 {
-    /// <summary>Removes a row of units below the header, and joins a column of units to the numbers before it.
+    /// <summary>Joins each column of units to the numbers before it, unknown units too, so that these are asked about.
     /// </summary>
-    public static TableRow? TakeUnits(TextTable table, List<TableRow> rows)
+    /// <returns>The places of those columns.</returns>
+    public static int[] JoinUnits(TextTable table, List<TableRow> rows)
     {
-        static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;
-        static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
-        for (int at = 1; at < table.Names.Count; at++)
+        // A unit can also be a flat or a department.
+        int[] places = [.. Enumerable.Range(0, table.Names.Count).Skip(1).Where(at =>
+            UnitTitle().Match(TableColumn.Fold(table.Names[at])) is { Success: true } title
+            && (title.Groups[1].Success || rows.Exists(row => IsUnit(row.Cells[at]))))];
+        foreach ((string[] cells, int at) in rows.SelectMany(_ => places, (row, at) => ((string[])row.Cells, at)))
         {
-            bool hasUnits = UnitTitle().IsMatch(TableColumn.Fold(table.Names[at]));
-            foreach (string[] cells in rows.TakeWhile(_ => hasUnits).Select(row => (string[])row.Cells))
-            {
-                cells[at - 1] += IsNumber(cells[at - 1]) && IsUnit(cells[at]) ? " " + cells[at] : "";
-            }
+            cells[at - 1] += IsNumber(cells[at - 1]) && cells[at] != "" ? " " + cells[at] : "";
         }
 
+        return places;
+    }
+
+    /// <summary>Removes a row of units below the header.</summary>
+    public static TableRow? TakeUnits(List<TableRow> rows)
+    {
         if (rows is not [var first, var next, ..] || first.Cells.Any(IsNumber)
             || !first.Cells.Zip(next.Cells).Any(pair => IsUnit(pair.First) && IsNumber(pair.Second)))
         {
@@ -85,7 +90,11 @@ internal static partial class OtherRows
             && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 1e-6 * sum);
     }
 
-    [GeneratedRegex(@"(?:unit|uom|einheit)\z")]
+    private static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;
+
+    private static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
+
+    [GeneratedRegex(@"(?:(uom|(?:weight|volume)_?unit|gewichtseinheit)|unit|einheit)\z")]
     private static partial Regex UnitTitle();
 
     [GeneratedRegex(

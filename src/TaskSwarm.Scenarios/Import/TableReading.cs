@@ -1,16 +1,18 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads one table by a layout: gives its columns their meanings, and says what it has understood.</summary>
-internal sealed class TableReading
+internal sealed partial class TableReading
 {
     private readonly TableChoices? _choices;
     private readonly HashSet<string> _chosen = [];
     private readonly List<(int Line, string What)> _skipped = [];
     private readonly Lazy<string?> _clockUnit;
+    private readonly int[] _unitColumns;
     private List<ColumnReader> _readers = [];
     private bool _lacksColumns;
 
@@ -21,7 +23,8 @@ internal sealed class TableReading
     {
         (Table, Layout, _choices, Rows) = (table, layout, choices, [.. table.Rows]);
         choices?.Tables.Add(this);
-        TableRow? units = OtherRows.TakeUnits(table, Rows);
+        _unitColumns = OtherRows.JoinUnits(table, Rows);
+        TableRow? units = OtherRows.TakeUnits(Rows);
         _skipped.AddRange(units is { } row ? [(row.Line, "units")] : []);
         Titles = [.. table.Names.Select((name, place) => new ColumnTitle(name, units?.Cells[place] ?? "",
             Rows.Select(r => r.Cells[place]).FirstOrDefault(cell => cell != "", "")))];
@@ -42,6 +45,7 @@ internal sealed class TableReading
 
         Fit = _lacksColumns ? 0 : Math.Max(_readers.Count, layout.KeepsOthers ? 1 : 0);
         _readers.AddRange([.. Free.Where(place => layout.KeepsOthers && !_chosen.Contains(table.Names[place]))
+            .Where(place => table.Names[place] != table.NumberOf(place))
             .Select(place => new ColumnReader(this, place, TableSections.FieldColumn(table.Names[place]), []))]);
     }
 
@@ -123,7 +127,7 @@ internal sealed class TableReading
             from count in Enumerable.Range(1, parts.Length).Reverse()
             let title = string.Join(':', parts[..count])
             from at in Enumerable.Range(0, Titles.Length).OrderBy(at => Table.Names[at] != title)
-            where Table.Names[at] == title || title == Invariant($"#{at + 1}") || (title != ""
+            where Table.Names[at] == title || title == Table.NumberOf(at) || (title != ""
                 && TableColumn.IsSame(TableColumn.Fold(Table.Names[at]), TableColumn.Fold(title)))
             select (at, count)).FirstOrDefault();
         if (Layout.ColumnOf(key) is not { } column || (length == 0 && value != ""))
@@ -133,7 +137,8 @@ internal sealed class TableReading
 
         _chosen.Add(column.Key);
         _readers.Remove(this[column.Key]!);
-        _readers.AddRange(length == 0 ? [] : [new ColumnReader(this, place, column, parts[length..])]);
+        string[] how = length < parts.Length ? ColonOutsideTimes().Split(string.Join(':', parts[length..])) : [];
+        _readers.AddRange(length == 0 ? [] : [new ColumnReader(this, place, column, how)]);
         return true;
     }
 
@@ -162,7 +167,7 @@ internal sealed class TableReading
 
     /// <summary>What names a column in an option: its title, or its number if another has the same.</summary>
     public string NameOf(int place) =>
-        Table.Names.Count(name => name == Table.Names[place]) > 1 ? Invariant($"#{place + 1}") : Table.Names[place];
+        Table.Names.Count(name => name == Table.Names[place]) > 1 ? Table.NumberOf(place) : Table.Names[place];
 
     /// <summary>Keeps one way to give the place, and reports the columns that are missing.</summary>
     private void RequireColumns()
@@ -226,9 +231,19 @@ internal sealed class TableReading
     {
         static string Some<T>(IEnumerable<T> all) =>
             string.Join(", ", all.Take(10)) + (all.Skip(10).Any() ? " ..." : "");
-        if (Free.Any())
+        int[] left = [.. Free.Where(place => !_unitColumns.Contains(place) || Free.Contains(place - 1))];
+        if (left.Length > 0)
         {
-            yield return $"left out the columns {string.Join(", ", Free.Select(place => Table.Names[place]))}";
+            yield return $"left out the columns {string.Join(", ", left.Select(place => Table.Names[place]))}";
+        }
+
+        foreach (int place in left)
+        {
+            if (Rows.FindAll(row => Withdrawn().IsMatch(row.Cells[place])) is [var first, ..] all)
+            {
+                yield return $"rows count although {Table.Names[place]} says {InstanceText.Quoted(first.Cells[place])}"
+                    + $"; to leave them out, delete {Some(all.Select(row => row.Line))}";
+            }
         }
 
         foreach (IGrouping<string, int> lines in _skipped.GroupBy(row => row.What, row => row.Line))
@@ -243,7 +258,8 @@ internal sealed class TableReading
                 yield return assumption;
             }
 
-            if (column.Otherwise is { } taken && this[column.Key] is { } reader && reader.Cells.Distinct()
+            if (column.Otherwise is { } taken && this[column.Key] is { } reader && reader.Cells
+                .CountBy(cell => cell).OrderBy(word => word.Value).Select(word => word.Key)
                 .Where(cell => column.Notation!.Value.Read(cell) is null).ToArray() is [var word, ..] unknown)
             {
                 yield return $"{reader.Title}: unknown words are taken for {taken}: "
@@ -252,4 +268,12 @@ internal sealed class TableReading
             }
         }
     }
+
+    [GeneratedRegex(@"(?<![0-9]):|:(?![0-9]{2})")]
+    private static partial Regex ColonOutsideTimes();
+
+    [GeneratedRegex(
+        @"\A(?:cancell?ed|void|inactive|unavailable|out of service|workshop|storniert|werkstatt)\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Withdrawn();
 }

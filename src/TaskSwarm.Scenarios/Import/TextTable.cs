@@ -150,10 +150,17 @@ public sealed class TextTable
             return null;
         }
 
-        int[] places = [.. Enumerable.Range(0, first[titles].Cells.Length).Where(i => HasText(first[titles].Cells[i]))];
-        return new TextTable(
-            file, rows, titles + 1, places, [.. places.Select(place => first[titles].Cells[place])], problems);
+        // Before the first title stand row numbers. Later columns without one are called by their own number.
+        string[] header = first[titles].Cells;
+        int[] places = [.. Enumerable.Range(0, Array.FindLastIndex(header, HasText) + 1)
+            .SkipWhile(i => !HasText(header[i]))
+            .Where(i => first.Skip(titles).Any(row => HasText(row.Cells.ElementAtOrDefault(i) ?? "")))];
+        string[] called = Array.ConvertAll(places, i => HasText(header[i]) ? header[i] : Invariant($"#{i + 1}"));
+        return new TextTable(file, rows, titles + 1, places, called, problems);
     }
+
+    /// <summary>A column's number in the file, empty ones counted: <c>#4</c>.</summary>
+    internal string NumberOf(int column) => Invariant($"#{_places[column] + 1}");
 
     /// <summary>The cells of one line.</summary>
     public static string[] CellsOf(string line, char separator)

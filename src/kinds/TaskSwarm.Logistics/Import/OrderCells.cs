@@ -22,9 +22,9 @@ internal static partial class OrderCells
     {
         "return" or "returns" or "returned" or "pickup" or "pickups" or "pick" or "collect" or "collection" or "retour"
             or "retoure" or "retouren" or "abholung" or "abholen" or "abholauftrag" or "ruckholung" or "rucknahme"
-            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" => "pickup",
-        "" or "delivery" or "deliver" or "drop" or "dropoff" or "lieferung" or "zustellung" or "auslieferung" =>
-            "delivery",
+            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" or "p" => "pickup",
+        "" or "delivery" or "deliver" or "drop" or "dropoff" or "lieferung" or "zustellung" or "auslieferung"
+            or "d" => "delivery",
         "depot" => "depot",
         _ => null,
     };
@@ -33,7 +33,7 @@ internal static partial class OrderCells
     public static JsonNode? Priority(string text) => TableColumn.Fold(text) switch
     {
         "low" or "niedrig" => "low",
-        "normal" or "standard" or "medium" or "mittel" or "" => "normal",
+        "normal" or "standard" or "medium" or "mittel" or "depot" or "" => "normal",
         "high" or "hoch" => "high",
         "express" or "urgent" or "critical" or "eilig" or "dringend" => "express",
         _ => null,

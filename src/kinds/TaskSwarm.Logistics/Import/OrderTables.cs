@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
+using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
 
 namespace TaskSwarm.Logistics.Import;
@@ -23,7 +25,8 @@ internal static class OrderTables
 
     private static readonly TableColumn[] Addresses =
     [
-        new("customer", CellForm.Text, "customer", "customer_name", "recipient", "kunde", "empfanger", "name"),
+        new("customer", CellForm.Text, "customer", "customer_name", "recipient consignee", "kunde", "empfanger",
+            "name"),
         new("address", CellForm.Text, "address", "street", "adresse", "anschrift", "straße", "strasse"),
         new("postcode", CellForm.Text, "postcode", "postal_code", "zip", "plz"),
         new("city", CellForm.Text, "city", "town", "ort", "stadt"),
@@ -38,29 +41,35 @@ internal static class OrderTables
         [
             Name("order_id", "order_no", "order_number", "order", "auftrag", "auftragsnummer", "auftrag_nr",
                 "auftrags_nr", "bestellnummer", "lieferschein", "id", "reference", "nr", "name",
-                "order_code? order_ref? work_order? job? task? visit? ticket? stop? node? no? cust_no? customer_no?"),
+                "order_code? order_ref? work_order? job? task? visit? ticket? stop? node? no? cust_no? customer_no?",
+                "job_no? job_number?"),
             .. Place("", "delivery_", "dropoff_", "", "to_", "location_", "drop_", "destination_", "dest_")
                 .Select(column => column with { IsRequired = true }),
             .. Place("pickup.", "pickup_", "from_", "abhol_", "origin_"),
             Number("kg", "kg", "* weight wt mass gewicht peso poids payload total_weight gross_weight gross_wt "
                 + "net_weight net_wt bruttogewicht nettogewicht gesamtgewicht gross* net* brutto* netto*", Amounts),
             Number("parcels", "pcs", "parcels packages boxes pakete colli packstucke parcel_count package_count",
-                "pieces", "anzahl", "cartons?"),
-            Number("m3", "m3", "* volume volumen vol", Amounts),
-            Number("pallets", "pcs", "pallets paletten pallet_count"),
+                "pieces", "anzahl", "cartons? crates?"),
+            Number("m3", "m3", "* volume volumen vol cube", Amounts),
+            Number("pallets", "pcs", "pallets paletten pallet_count plts"),
             Number("units", "pcs", "demand demands demanda demande", "quantity qty menge", "capacity kapazitat",
                 "units? load? size?"),
             Periods(Window, "window time_window time_windows delivery_window slot zeitfenster lieferfenster "
-                + "opening_hours offnungszeiten oeffnungszeiten time_slot? tw?"),
+                + "opening_hours offnungszeiten oeffnungszeiten arrival_window time_slot? tw?"),
             Periods("pickup.window", "pickup_window abholfenster"),
-            new(From, CellForm.Clock, Ends("start from open begin early von"), "earliest earliest_time", "ready",
+            .. Pair("pickup.", "pickup_{0} pickup_window_{0} abholung_{0}"),
+            .. Pair("second.", "{0}_2 window_{0}_2 window_2_{0} time_window_{0}_2 tw_2_{0}"),
+            new(From, CellForm.Clock, Ends("start from open begin early von"), "earliest earliest_time earliest_delivery",
+                "ready",
                 "ready_time", "open opens open_time opening_time", "fruhestens", "from? von? start_time? start?"),
-            new(To, CellForm.Clock, Ends("end to close until late bis"), "latest latest_time", "due", "deadline",
+            new(To, CellForm.Clock, Ends("end to close until late bis"), "latest latest_time latest_delivery",
+                "due", "deadline",
                 "due_time", "due_date", "close closes close_time closing_time", "until", "spatestens",
                 "to? bis? end_time? end?"),
             new("date", CellForm.Date, "delivery_date lieferdatum liefertag", "date datum"),
             Time("service", "service_time service_duration stop_time stop_duration unload_time unloading_time "
-                + "dwell_time standzeit servicezeit service*", "service?", "duration? dauer?"),
+                + "dwell_time standzeit servicezeit entladezeit service*", "service?",
+                "duration? dauer? est_hours? est_duration? estimated_duration?"),
             Time("setup", "setup setup_time rustzeit", "parking?"),
             new("type", CellForm.Text, "order_type auftragsart", "type", "kind", "art", "typ")
             {
@@ -71,14 +80,16 @@ internal static class OrderTables
             {
                 Notation = (OrderCells.Priority, "low, normal, high or express"),
             },
-            new("requires", CellForm.Words, "requires", "skills skill", "equipment", "ausstattung", "anforderung"),
+            new("requires", CellForm.Words, "requires", "skills skill", "equipment", "ausstattung", "anforderung",
+                "trade?"),
             new("depot", CellForm.Text, "depot", "warehouse", "lager"),
             .. Addresses,
         ],
         ToRequest)
     {
         Fillers = ("order customer cust client delivery shipment package parcel cargo load stop job task node site "
-            + "point location position geo gps coordinates address total required num number of auftrag ladung")
+            + "point location position geo gps coordinates address total required num number of auftrag ladung "
+            + "shipping")
             .Split(' '),
         Places = Places,
         Numbered = "order",
@@ -91,41 +102,44 @@ internal static class OrderTables
         [
             Name("vehicle", "vehicle_id", "plate", "registration", "kennzeichen", "fahrzeug", "name", "id",
                 "vehicle_no? vehicle_number? license_plate? truck? van? technician? engineer? employee? techniker? "
-                + "monteur? driver? fahrer?"),
-            Depot("depot", "depot", "start_depot", "standort", "start? depot_name? depot_id? start_location?"),
+                + "monteur? driver? fahrer? reg?"),
+            Depot("depot", "depot", "start_depot", "standort", "start? depot_name? depot_id? start_location?",
+                "warehouse? lager? hub?"),
             Depot("end", "end_depot", "end? ende? end_location?"),
-            .. Place("", "start_", "depot_", "home_", "base_", "start_location_", "", "current_"),
+            .. Place("", "start_", "depot_", "home_", "base_", "hub_", "start_location_", "", "current_"),
             .. Place("end.", "end_")[..2],
             Hours("maxDuty", "max_duty max_duty_time max_arbeitszeit max_shift max_hours max_working_hours "
-                + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours",
+                + "max_work_time max_working_time max_duration max_route_time shift_length shift_hours duty_hours",
                 "working_hours? hours? arbeitszeit?"),
             Hours("maxDriving", "max_driving max_driving_time max_drive_time max_travel_time max_lenkzeit"),
             Periods("shift", "shift", "schicht", "working_hours? arbeitszeit?", "hours? time_window?"),
-            new(From, CellForm.Clock, "shift_start shift_from shift_start_time schichtbeginn", "start_time",
+            new(From, CellForm.Clock, "shift_start shift_from shift_start_time schichtbeginn arbeitsbeginn", "start_time",
                 "available_from work_start " + Ends("start from"), "from? von? start? beginn?"),
-            new(To, CellForm.Clock, "shift_end shift_to shift_end_time schichtende", "end_time",
-                "available_to available_until work_end " + Ends("end to"), "to? bis? end? ende?"),
+            new(To, CellForm.Clock, "shift_end shift_to shift_end_time schichtende arbeitsende", "end_time",
+                "available_to available_until work_end " + Ends("end to"), "to? bis? end? ende? finish?"),
+            .. Pair("break.", "break_{0} pause_{0} lunch_{0}"),
             new("breaks", CellForm.Text, "break breaks pause pausen")
             {
                 Notation = (OrderCells.Breaks, "when it may begin and how long it lasts, such as 12:00-13:00 30min"),
             },
-            Number("maxStops", "pcs", "max_stops max_stopps"),
+            Number("maxStops", "pcs", "max_stops max_stopps max_jobs"),
             Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
             new("chargeTime", CellForm.Time, "charge_time charging_time") { BareUnit = x => x > 12 ? "min" : null },
             Time("turnaround", "turnaround reload reload_time"),
-            Number("count", "pcs", "count", "quantity", "anzahl", "num_vehicles number_of_vehicles"),
+            Number("count", "pcs", "count", "quantity qty", "anzahl", "num_vehicles number_of_vehicles"),
             Number("kg", "kg", $"payload max_payload nutzlast zuladung {Limits("weight")} {Capacities}",
                 "* max? weight? mass? gewicht?"),
-            Number("parcels", "pcs", Limits("parcels parcel packages boxes pakete"),
+            Number("parcels", "pcs", Limits("parcels parcel packages boxes pakete colli crates"),
                 "parcels packages boxes pakete colli packstucke", "pieces"),
-            Number("m3", "m3", $"{Limits("volume vol")} {Capacities}", "volume volumen ladevolumen m3 cbm"),
-            Number("pallets", "pcs", Limits("pallets pallet paletten"), "pallets paletten"),
+            Number("m3", "m3", $"{Limits("volume vol cube")} {Capacities}", "volume volumen ladevolumen m3 cbm cube"),
+            Number("pallets", "pcs", Limits("pallets pallet paletten"), "pallets paletten pallet_spaces stellplatze"),
             Number("units", "pcs", Capacities.Replace("*", "?", StringComparison.Ordinal) + " capacity kapazitat",
                 "demand menge"),
-            new("skills", CellForm.Words, "skills skill", "equipment", "ausstattung"),
+            new("skills", CellForm.Words, "skills skill", "equipment", "ausstattung", "trade? trades?"),
             new("profile", CellForm.Text, "profile", "profil"),
-            Number("speed", "km/h", "speed geschwindigkeit"),
+            Number("speed", "km/h", "speed geschwindigkeit", "*"),
             Number("costPerKm", "eur", "eur_per_km cost_per_km per_km kosten_pro_km eur_km cost_km"),
+            Number("costPerMile", "eur", "cost_per_mile cost_per_mi per_mile eur_per_mile eur_mile eur_mi"),
             Number("costPerHour", "eur", "eur_per_hour cost_per_hour per_hour eur_h hourly_rate", "wage stundenlohn"),
             Number("fixedCost", "eur", "fixed_cost fixkosten"),
         ],
@@ -156,6 +170,7 @@ internal static class OrderTables
     private static TableColumn Depot(string key, params string[] names) => new(key, CellForm.Text, names)
     {
         Notation = OrderCells.Depot,
+        Resembles = cell => cell.Length < 3 || ClockCell.Read(cell) is not [.., '0' or '5'], // Start may be 0700.
         HasPlaces = true,
     };
 
@@ -167,7 +182,16 @@ internal static class OrderTables
     };
 
     private static string Ends(string words) => string.Join(' ', words.Split(' ').Select(end =>
-        $"window_{end} time_window_{end} tw_{end} time_{end}? zeitfenster_{end} {end}_time_window {end}_window"));
+        $"window_{end} time_window_{end} tw_{end} time_{end}? zeitfenster_{end} {end}_time_window {end}_window "
+        + $"{end}_1? drop_{end}? deliver_{end}? delivery_{end}? anlieferung_{end}?"));
+
+    /// <summary>The two columns of a further period; <c>{0}</c> in the names stands for the word for each end.
+    /// </summary>
+    private static IEnumerable<TableColumn> Pair(string key, string names) =>
+        from words in (string[][])[[From, "start", "von"], [To, "end", "bis"]]
+        select new TableColumn(key + words[0], CellForm.Clock, [.. words.Select(word =>
+            string.Format(CultureInfo.InvariantCulture, names, word)
+                .Replace(" ", "? ", StringComparison.Ordinal) + "?")]);
 
     private static string Limits(string loads) => string.Join(' ', loads.Split(' ').Select(
         load => $"max_{load} {load}_capacity capacity_{load} {load}_limit"));
@@ -178,6 +202,13 @@ internal static class OrderTables
         {
             lat.Refuse(row, "a latitude within 90 degrees",
                 $"if they are swapped, say {table.Option("lat", lon.Title)} {table.Option("lon", lat.Title)}");
+        }
+
+        if ((values["break.from"] ?? values["break.to"]) is { } rest
+            && OrderCells.Breaks($"{values["break.from"]}-{values["break.to"]}") is null)
+        {
+            ColumnReader half = table[rest.GetPropertyName()]!;
+            half.Refuse(row, "both ends of a break, as times of day", half.LeaveOut);
         }
 
         // From 9 to 5 is as doubtful in two cells as in one.
@@ -192,7 +223,7 @@ internal static class OrderTables
 
     private static JsonObject ToRequest(JsonObject row)
     {
-        JsonObject site = SiteOf(row, "", row[Window] ?? Between(row));
+        JsonObject site = SiteOf(row, "", Joined(row[Window] ?? Between(row), Between(row, "second.")));
         Move(row, site, "service", "setup");
         if (string.Join(", ", Addresses.Select(c => row[c.Key]).OfType<JsonNode>()) is { Length: > 0 } address)
         {
@@ -203,7 +234,8 @@ internal static class OrderTables
         Move(row, request, "name");
         AddLoad(row, request, "load");
         Move(row, request, "priority", "requires");
-        if (SiteOf(row, "pickup.", row["pickup.window"]) is var pickup && pickup["at"] is not null)
+        JsonObject pickup = SiteOf(row, "pickup.", row["pickup.window"] ?? Between(row, "pickup."));
+        if (pickup["at"] is not null)
         {
             (request["pickup"], request["delivery"]) = (pickup, site);
             return request;
@@ -241,10 +273,21 @@ internal static class OrderTables
         vehicle["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : UsualSpeed;
         vehicle["detour"] = UsualDetour;
         AddLoad(row, vehicle, "capacity");
+        if (row["break.from"] is { } from && row["break.to"] is { } to)
+        {
+            row["breaks"] = Joined(row["breaks"], OrderCells.Breaks($"{from}-{to}"));
+        }
+
         if ((row["shift"] ?? Between(row)) is JsonArray { Count: > 0 } shifts)
         {
-            vehicle["shift"] = (shifts is [{ } only] ? only : shifts).DeepClone();
+            // A split shift is one with breaks.
+            string[] ends = shifts.Count > 1 ? string.Join('-', shifts).Split('-') : [];
+            vehicle["shift"] = ends is [] ? shifts[0]!.DeepClone() : $"{ends[0]}-{ends[^1]}";
+            row["breaks"] = Joined(
+                [row["breaks"], .. ends.Skip(1).SkipLast(1).Chunk(2).Select(g => OrderCells.Breaks($"{g[0]}-{g[1]}"))]);
         }
+
+        row["costPerKm"] ??= (double?)row["costPerMile"] / Quantity.SizeOf("mi", "km");
 
         if (row["range"] is { } range)
         {
@@ -256,7 +299,11 @@ internal static class OrderTables
         return vehicle;
     }
 
-    private static JsonArray? Between(JsonObject row) => OrderCells.Between((string?)row[From], (string?)row[To]);
+    private static JsonArray? Between(JsonObject row, string key = "") =>
+        OrderCells.Between((string?)row[key + From], (string?)row[key + To]);
+
+    private static JsonArray Joined(params JsonNode?[] lists) =>
+        [.. lists.OfType<JsonArray>().SelectMany(list => list, (_, item) => item!.DeepClone())];
 
     private static void AddLoad(JsonObject row, JsonObject record, string field)
     {

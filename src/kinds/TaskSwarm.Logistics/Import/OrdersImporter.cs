@@ -35,6 +35,7 @@ internal sealed class OrdersImporter : ITableImporter
         }
 
         problems.AddRange(choices.Tables.Count < 2 ? [] : choices.Unused());
+        problems.AddRange(choices.Tables.Count < 2 ? [] : BareBesideImperial(choices.Tables));
         var scenario = new FleetScenario();
         if (problems.Count == 0)
         {
@@ -66,6 +67,19 @@ internal sealed class OrdersImporter : ITableImporter
             records.Add(layout.ToRecord(item.Record));
         });
     }
+
+    /// <summary>Beside pounds or cubic feet, a number without a unit is hardly metric.</summary>
+    private static IEnumerable<Problem> BareBesideImperial(List<TableReading> tables) =>
+        from usual in ((string Metric, string Imperial)[])[("kg", "lb"), ("m3", "ft3")]
+        let units = tables.ConvertAll(table => table[usual.Metric] is { } reader && reader.Cells.Any()
+            ? reader.StatedUnit ?? ColumnReader.Split(reader.Cells.First()).Unit
+            : null)
+        where units.Contains("") && units.Exists(unit => Quantity.SizeOf(unit ?? "", usual.Imperial) == 1)
+        let table = tables[units.IndexOf("")]
+        let bare = table[usual.Metric]!
+        select new Problem(
+            table.Table.PlaceOf(0), bare.Title, $"no unit, while the other table has {usual.Imperial}", "a unit",
+            $"say {bare.With(usual.Imperial)} or {bare.With(usual.Metric)}");
 
     /// <summary>Such a load would ride without a limit, though it is often the same as a capacity of another name.
     /// </summary>

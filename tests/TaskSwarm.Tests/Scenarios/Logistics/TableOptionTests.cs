@@ -33,6 +33,8 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData(Order, "vehicle;Nutzlast (kg)\na;1.200\nb;950", "{ kg: 1200 }")]
     [InlineData(Order, "vehicle;capacity\nvan;70", "{ kg: 70 }")]
     [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
+    [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;Payload\nvan;10000", "{ kg: 4535.92")]
+    [InlineData(Order, "vehicle,lat,lon,max_kg\nvan,48.1,11.5,1.200", "{ kg: 1200 }")]
     public void The_first_option_of_a_question_answers_it(string orders, string vehicles, string written)
     {
         Import(orders, vehicles).ShouldBe(ExitCode.Usage);
@@ -75,6 +77,46 @@ public sealed partial class TableOptionTests : DispatcherTest
     public void An_option_that_fits_nothing_is_refused(string option, string value, string message)
     {
         Import(Order, Van, option, value).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain(message);
+    }
+
+    [Theory]
+    [InlineData("Weight;UoM", "1,1;TO", "kg=Weight:TO=t", "{ kg: 1100 }")]
+    [InlineData("window", "Mo-Fr 09:00-17:00", "window=window:Mo-Fr 09:00-17:00=09:00-17:00", "window: 09:00-17:00")]
+    [InlineData("from;;service", "08:00;12:00;0:15", "to=#4", "window: 08:00-12:00")]
+    [InlineData("Liftgate", "Y", "requires=Liftgate", "requires: [liftgate]")]
+    [InlineData("From 1;To 1;From 2;To 2", "8:00;12:00;14:00;18:00", "type=", "[08:00-12:00, 14:00-18:00]")]
+    [InlineData("service", "PT1H30M", "type=", "1h30m")]
+    [InlineData("Status", "Cancelled", "type=", "Status says 'Cancelled'; to leave them out, delete 2")]
+    public void Orders_are_read_as_offices_write_them(string titles, string cells, string column, string read)
+    {
+        Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;skills\nvan;liftgate/cooling", "--column", column)
+            .ShouldBe(ExitCode.Done, Said);
+
+        (Day + Said).ShouldContain(read);
+    }
+
+    [Theory]
+    [InlineData("Start;Finish", "0700;1700", "shift: 07:00-17:00")]
+    [InlineData("Shift", "7-12, 13-17", "shift: 07:00-17:00, breaks: [{ window: 12:00-12:00, duration: 60min }]")]
+    [InlineData("Break Start;Break End", "12:00;12:45", "breaks: [{ window: 12:00-12:00, duration: 45min }]")]
+    [InlineData("Cost per Mile", "3.218688", "costPerKm: 2 ")]
+    public void So_are_vehicles(string titles, string cells, string read)
+    {
+        Import(Order, $"vehicle;{titles}\nvan;{cells}").ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain(read);
+    }
+
+    [Theory]
+    [InlineData("Weight;UoM", "1,1;TO", "kg=Weight", "found '1,1 TO'; expected a known unit")]
+    [InlineData("Weight (cwt)", "2", "kg=#3", "found the unit cwt; expected a mass")]
+    [InlineData("kg", "2", "vehicles.costPerKm=Pence per mile", "found a price by the mile")]
+    public void A_strange_unit_is_not_taken_for_the_usual(string titles, string cells, string column, string message)
+    {
+        Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;Pence per mile\nvan;40", "--column", column)
+            .ShouldBe(ExitCode.Usage);
 
         Said.ShouldContain(message);
     }
