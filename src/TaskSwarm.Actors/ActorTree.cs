@@ -45,13 +45,10 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         Follow();
     }
 
-    /// <summary>The actor system in which the run lives.</summary>
     public ActorSystemImpl System => _system.System;
 
-    /// <summary>The dispatcher of all actors of the run.</summary>
     public HostDispatcher Dispatcher { get; }
 
-    /// <summary>The mailboxes of all actors of the run.</summary>
     public LazyMailbox Mailboxes { get; } = new();
 
     /// <summary>Creates the actors of agents that were spawned in the last window.</summary>

@@ -160,6 +160,5 @@ internal sealed class AgentCrashException(AgentCell cell, AgentCrash crash)
     /// <summary>The squad's index in the simulation's list.</summary>
     public int Squad => cell.Squad;
 
-    /// <summary>The directive for the squad's supervisor.</summary>
     public SupervisionDirective Directive => crash.Directive;
 }

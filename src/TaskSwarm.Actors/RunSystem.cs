@@ -35,7 +35,6 @@ internal sealed class RunSystem
         Run,
     }
 
-    /// <summary>The actor system.</summary>
     public ActorSystemImpl System { get; }
 
     /// <summary>The parent of all runs, <c>/user/runs</c>.</summary>

@@ -73,10 +73,8 @@ internal sealed class SquadTree
     /// <summary>The squad that a squad is nested in, or <see cref="Region"/>.</summary>
     public int ParentOf(int squad) => _parents[squad];
 
-    /// <summary>The path element of a squad's supervisor.</summary>
     public string ElementOf(int squad) => PathElement.Of(_squads[squad].Name);
 
-    /// <summary>The path element of an agent's actor.</summary>
     public string ElementOf(int squad, string agent) =>
         _nested.Contains((squad, agent)) ? PathElement.Of(agent) + PathElement.Mark : PathElement.Of(agent);
 

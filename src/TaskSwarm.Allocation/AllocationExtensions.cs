@@ -51,7 +51,6 @@ internal static class AllocationExtensions
         return start != Timetable.Impossible;
     }
 
-    /// <summary>Whether the makespan is the only objective.</summary>
     public static bool IsMakespanAlone(this AllocationObjective objective) =>
         objective is { Makespan: > 0, Cost: 0, Tardiness: 0, Response: 0, Imbalance: 0, Worth: 0 };
 

@@ -74,7 +74,6 @@ internal static class CommandLine
     /// <summary>Whether an exception is a bug, not an error that the user can fix.</summary>
     public static bool IsBug(Exception exception) => Refusal(exception) is null;
 
-    /// <summary>The tree of all commands.</summary>
     public static RootCommand Root(Terminal terminal, ScenarioCatalog catalog)
     {
         var root = new RootCommand(
@@ -211,7 +210,6 @@ internal sealed class DocumentedCommand(string name, string description, params 
 }
 
 /// <summary>Appends the examples to each command's help, and leaves out old names of options.</summary>
-/// <param name="help">Writes the standard help.</param>
 internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLineAction
 {
     private static readonly string[] OfProgram = ShippedScenarios.Exist

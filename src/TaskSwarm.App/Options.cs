@@ -23,7 +23,6 @@ internal static class Options
             CustomParser = result => Read(result, name, read, expected),
         };
 
-    /// <summary>A whole number from 1 to a limit.</summary>
     public static Option<int?> WholeNumber(string name, int max, string description) => Of(
         name, "N", description, text => ReadNumber(text, 1, max), $"a whole number from 1 to {max}");
 
@@ -35,14 +34,12 @@ internal static class Options
                 && numbers.All(n => n is not null) ? [.. numbers.OfType<int>()] : null,
             $"whole numbers from {min} to {max}, separated by commas");
 
-    /// <summary>A number above zero.</summary>
     public static Option<double?> NumberAboveZero(string name, double max, string description) => Of<double?>(
         name, "X", description,
         text => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double x)
             && x > 0 && x <= max ? x : null,
         string.Create(CultureInfo.InvariantCulture, $"a number above 0, at most {max}"));
 
-    /// <summary>One of several words.</summary>
     public static Option<string?> Choice(string name, string description, params IReadOnlyList<string> words) =>
         new(name)
         {
@@ -51,7 +48,6 @@ internal static class Options
             CustomParser = result => ReadChoice(result, name, words),
         };
 
-    /// <summary>An argument with one of several words.</summary>
     public static Argument<string> ChoiceArgument(
         string name, string description, params IReadOnlyList<string> words) => new(name)
         {
@@ -68,7 +64,6 @@ internal static class Options
         HelpName = helpName,
     };
 
-    /// <summary>A required text.</summary>
     public static Option<string> Required(string name, string helpName, string description) => new(name)
     {
         Description = description,
@@ -91,7 +86,6 @@ internal static class Options
         HelpName = helpName,
     };
 
-    /// <summary>An option without a value.</summary>
     public static Option<bool> Flag(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
@@ -115,7 +109,6 @@ internal static class Options
     public static Option<string[]> Set(string description, string helpName = "path=value") =>
         Repeated("--set", helpName, description);
 
-    /// <summary>Adds several options to a command.</summary>
     public static void Add(this Command command, IEnumerable<Option> options)
     {
         foreach (Option option in options)
@@ -175,7 +168,6 @@ internal sealed class LogOptions(bool hasDebug)
 /// <summary>The option for the telemetry collector.</summary>
 internal static class TelemetryOptions
 {
-    /// <summary>The address of an OTLP collector.</summary>
     public static Option<Uri?> Otlp() => Options.Of(
         "--otlp", "URL", "Send metrics and traces to an OpenTelemetry collector; OTEL_* variables also apply",
         text => Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url.Scheme is "http" or "https" ? url : null,

@@ -4,7 +4,6 @@ namespace TaskSwarm.Policies;
 /// Collects the reports of all agents for an update. It is complete when every agent has reported, or when one reports
 /// again, because reports of others were then lost.
 /// </summary>
-/// <param name="agents">Number of agents.</param>
 internal sealed class ExperienceCollector(int agents)
 {
     private readonly SortedDictionary<int, ExperienceReported> _reports = [];

@@ -37,7 +37,6 @@ public sealed class StoreAddress
 
     internal NpgsqlConnectionStringBuilder? Postgres => _postgres?.Settings;
 
-    /// <summary>The options of the address that have no effect.</summary>
     internal IReadOnlyList<string> IgnoredOptions => _postgres?.Ignored ?? [];
 
     // Unverified: otherwise a missing home folder is returned as "", which is the working directory.

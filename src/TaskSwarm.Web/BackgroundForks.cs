@@ -44,9 +44,6 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
     }
 
     /// <summary>Starts a run.</summary>
-    /// <param name="file">The scenario's file.</param>
-    /// <param name="scenario">The scenario, loaded without errors.</param>
-    /// <param name="command">The command that repeats the run.</param>
     /// <returns>Its id, once it is in the store.</returns>
     /// <exception cref="RequestException">Too many runs are going on.</exception>
     /// <exception cref="StoreException">The store could not write the run.</exception>

@@ -23,7 +23,6 @@ internal sealed class PageServer : IAsyncDisposable
 
     private PageServer(RunRequests runs) => _runs = runs;
 
-    /// <summary>The page's address.</summary>
     public Uri Address => new(_endpoint.Address, $"{_token}/");
 
     /// <summary>An address that leads to the page once. The address with which a browser is started can be read by

@@ -141,7 +141,6 @@ internal sealed class ConsensusBundleAllocator(Func<int, ConsensusGraph>? makeGr
 /// <param name="Diameter">D: the longest shortest path, in hops.</param>
 internal sealed record ConsensusGraph(IReadOnlyList<int[]> Neighbours, int Diameter)
 {
-    /// <summary>The complete graph.</summary>
     public static ConsensusGraph Complete(int agents) => new(
         [.. Enumerable.Range(0, agents).Select(i => Enumerable.Range(0, agents).Where(k => k != i).ToArray())],
         agents > 1 ? 1 : 0);

@@ -14,7 +14,6 @@ internal sealed class GapSolution
     private readonly int[] _places;
     private long _until;
 
-    /// <summary>Creates a solution with all tasks unassigned.</summary>
     public GapSolution(GapModel model)
     {
         _model = model;
@@ -45,10 +44,8 @@ internal sealed class GapSolution
         (Agent, _room, _places) = ([.. other.Agent], [.. other._room], [.. other._places]);
     }
 
-    /// <summary>The agent of each task.</summary>
     public int[] Agent { get; }
 
-    /// <summary>The total cost.</summary>
     public double Value { get; private set; }
 
     /// <summary>Placements tried.</summary>
@@ -58,7 +55,6 @@ internal sealed class GapSolution
 
     public double NeedOf(int task, int agent) => _model.Need[(task * _model.Agents) + agent];
 
-    /// <summary>The remaining budget of an agent.</summary>
     public double RoomOf(int agent) => _room[agent];
 
     public bool Fits(int task, int agent) => CostOf(task, agent) < GapModel.Forbidden
@@ -79,7 +75,6 @@ internal sealed class GapSolution
     public bool CanReplace(int task, int other) => CostOf(task, Agent[other]) < GapModel.Forbidden
         && NeedOf(task, Agent[other]) <= _room[Agent[other]] + NeedOf(other, Agent[other]);
 
-    /// <summary>Whether two tasks can swap agents.</summary>
     public bool CanSwap(int one, int other) =>
         Agent[one] != Agent[other] && CanReplace(one, other) && CanReplace(other, one);
 

@@ -50,7 +50,6 @@ internal sealed partial class MipModel
         Objective.MinimiseIn(_model);
     }
 
-    /// <summary>Adds an amount that counts only if a task is placed.</summary>
     private void AddIfPlaced(double amount, int task)
     {
         if (_placed[task] is BoolVar placed)

@@ -73,7 +73,6 @@ internal sealed class ScheduleSearch
     /// <summary>The size of a population. A small one suffices if each plan is improved on its critical path.</summary>
     public int Population => _critical is null ? 30 : _critical.HasCheapMoves ? 6 : 12;
 
-    /// <summary>The best plan so far.</summary>
     public ActivityList? Best { get; private set; }
 
     /// <summary>Whether to stop: the effort is spent, or the best plan reaches the lower bound.</summary>

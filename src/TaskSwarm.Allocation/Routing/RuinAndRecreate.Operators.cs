@@ -8,7 +8,6 @@ namespace TaskSwarm.Allocation.Routing;
 /// blinks.</content>
 internal sealed partial class RuinAndRecreate
 {
-    /// <summary>Mean number of removed stops.</summary>
     private const double MeanRemoved = 10;
 
     /// <summary>Maximum length of a string removed from one route.</summary>

@@ -46,7 +46,6 @@ internal sealed partial class RuinAndRecreate
     /// <summary>Requests without a route, in no particular order.</summary>
     public IReadOnlyList<int> Absent => _absent;
 
-    /// <summary>Total cost of all routes.</summary>
     public long Cost { get; private set; }
 
     /// <summary>Insertions into routes tried so far.</summary>
@@ -58,7 +57,6 @@ internal sealed partial class RuinAndRecreate
     /// <summary>Vehicles with stops or in motion.</summary>
     public IReadOnlyList<int> Active => _active;
 
-    /// <summary>The routes of all vehicles.</summary>
     public IReadOnlyList<Route> Routes => _routes;
 
     /// <summary>The vehicle of each request; -1 for absent ones.</summary>

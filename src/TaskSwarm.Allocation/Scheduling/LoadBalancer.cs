@@ -89,7 +89,6 @@ internal sealed class AgentQueues(AllocationProblem problem)
     public bool IsLess(int one, int other) =>
         (_load[one], Share(one), _count[one], one).CompareTo((_load[other], Share(other), _count[other], other)) < 0;
 
-    /// <summary>All agents by ascending load.</summary>
     public IReadOnlyList<int> ByLoad() =>
         [.. Enumerable.Range(0, _load.Length).OrderBy(a => (_load[a], Share(a), _count[a]))];
 

@@ -6,7 +6,6 @@ namespace TaskSwarm.Allocation.Scheduling;
 /// places remaining tasks that still fit.</summary>
 internal sealed class ScheduleBuilder(AllocationProblem problem)
 {
-    /// <summary>The schedule so far.</summary>
     public Timetable Timetable { get; } = new(problem);
 
     /// <summary>Placements tried so far.</summary>

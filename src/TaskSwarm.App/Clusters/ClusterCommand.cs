@@ -98,7 +98,6 @@ internal sealed class NodeStatusCommand(Terminal terminal)
 /// <summary>The status of nodes as text and as JSON.</summary>
 internal static class NodeStatusText
 {
-    /// <summary>A node's status in one line.</summary>
     public static string Line(NodeStatus node)
     {
         string who = $"{node.Member.Address}  {node.Member.State}  {node.Member.Roles}  ";
@@ -111,7 +110,6 @@ internal static class NodeStatusText
     public static string Part(NodeStatus node) =>
         $"{node.Member.Address}: {Work(node)}; the barrier waited for it {Percent(node.HoldsUpShare)} of the time";
 
-    /// <summary>Total throughput of a run's nodes.</summary>
     public static string Throughput(IReadOnlyList<NodeStatus> nodes) =>
         $"{Readable.Short(nodes.Max(n => n.WindowsPerSecond))} windows/s, "
         + $"{Readable.Short(nodes.Sum(n => n.EventsPerSecond))} events/s, "

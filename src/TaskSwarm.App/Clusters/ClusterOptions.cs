@@ -19,7 +19,6 @@ internal sealed class ClusterOptions(string seeds)
     public Option<string?> Config { get; } = Options.Text(
         "--config", "FILE", "Akka settings (HOCON) that override the defaults, such as config/cluster.conf");
 
-    /// <summary>The timeout for joining the cluster.</summary>
     public static Option<TimeSpan?> JoinTimeout(string description) =>
         Options.Timeout("--join-timeout", description);
 
@@ -98,8 +97,6 @@ internal sealed class ClusterRunOptions
     public IReadOnlyList<Option> All => [_nodes, _cluster.SeedNodes, _cluster.Config, _role, _joinTimeout];
 
     /// <summary>The nodes that execute a run; null for this process alone.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="host">The host options.</param>
     /// <exception cref="UsageException">The options are incompatible, or a file cannot be read.</exception>
     public ClusterRunSettings? Read(ParseResult parsed, HostOptions host)
     {
@@ -143,7 +140,6 @@ internal sealed class ClusterRunOptions
 /// <param name="JoinTimeout">How long to wait for the cluster and for further nodes.</param>
 internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, TimeSpan JoinTimeout)
 {
-    /// <summary>Whether to join an existing cluster.</summary>
     public bool JoinsCluster => Cluster.SeedNodes.Count > 0;
 
     /// <summary>The role of the nodes that carry regions; null for all nodes.</summary>

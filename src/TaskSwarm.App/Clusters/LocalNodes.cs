@@ -28,10 +28,6 @@ internal sealed class LocalNodes : IDisposable
     private bool _over;
 
     /// <summary>Starts nodes.</summary>
-    /// <param name="seed">The seed node.</param>
-    /// <param name="count">Number of nodes.</param>
-    /// <param name="cluster">This process's cluster settings.</param>
-    /// <param name="joinTimeout">How long each node tries to join.</param>
     /// <exception cref="UsageException">This process should be a node itself.</exception>
     public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
     {
@@ -66,7 +62,6 @@ internal sealed class LocalNodes : IDisposable
     /// <summary>Why a node could not start, with its last output; null if none has failed so.</summary>
     public string? StartFailure { get; private set; }
 
-    /// <summary>Whether the run has started.</summary>
     public bool HasBegun { get; private set; }
 
     /// <summary>Marks the run as started: lost nodes are no longer replaced.</summary>

@@ -12,7 +12,6 @@ internal sealed class ServingNode(ClusterSettings settings, Func<ClusterSettings
 
     public ClusterNode Node => _node;
 
-    /// <summary>The settings of <see cref="Node"/>.</summary>
     public ClusterSettings Settings { get; private set; } = settings;
 
     /// <summary>Has the node leave, and also one that is just replacing it. Thread-safe.</summary>

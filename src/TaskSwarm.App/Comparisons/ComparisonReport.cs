@@ -15,7 +15,6 @@ internal static class ComparisonSummary
     /// <summary>Minimum number of pairs with which the signed-rank test can reach significance.</summary>
     public const int FewestPairs = 6;
 
-    /// <summary>The title of <see cref="LeftMoreUndone"/>.</summary>
     public const string LeftMoreUndoneTitle =
         "Completed fewer tasks than another run with the same seed (makespan and costs are not compared)";
 
@@ -23,7 +22,6 @@ internal static class ComparisonSummary
 
     private const int MostNames = 8;
 
-    /// <summary>A metric's display name.</summary>
     public static string NameOf(string metric)
     {
         var format = MetricFormat.Of(metric);
@@ -161,7 +159,6 @@ internal static class ComparisonSummary
 /// <summary>The effects of parameters on metrics, in wording shared by the text and the Markdown report.</summary>
 internal static class EffectSummary
 {
-    /// <summary>The heads of the table.</summary>
     public static readonly IReadOnlyList<string> Heads = ["metric", "setting", "mu*", "sigma"];
 
     /// <summary>The number of columns before those with numbers.</summary>
@@ -179,7 +176,6 @@ internal static class EffectSummary
     /// <summary>Whether a metric depends on any parameter.</summary>
     public static bool IsAffected(IEnumerable<ParameterEffect> effects) => effects.Any(e => e.MeanSize > 0);
 
-    /// <summary>What the columns mean.</summary>
     public static string Explanation(ComparisonResult result) =>
         $"Morris screening, {Readable.Count(result.Plan.Design!.Trajectories.Count)} trajectories. mu*: mean absolute "
         + "change over the setting's whole range. sigma: standard deviation of the change; large if the effect is "

@@ -11,7 +11,6 @@ internal static class ComparisonText
 {
     private const int Gap = 2;
 
-    /// <summary>Writes the report.</summary>
     public static void Write(IAnsiConsole console, ComparisonResult result)
     {
         int complete = result.All.Count(r => r.IsComplete);

@@ -12,9 +12,6 @@ namespace TaskSwarm.App.Comparisons;
 
 /// <summary>Gives each free node of a cluster one run of a comparison at a time. Nodes may join at any time; the run of
 /// a lost node goes to another.</summary>
-/// <param name="terminal">Receives reports about the nodes.</param>
-/// <param name="client">This process's membership of the cluster.</param>
-/// <param name="loader">Loads scenarios.</param>
 internal sealed class FreeNodes(Terminal terminal, ClusterClient client, ScenarioLoader loader)
 {
     /// <summary>Maximum number of nodes that are used.</summary>

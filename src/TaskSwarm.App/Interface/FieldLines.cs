@@ -6,7 +6,6 @@ namespace TaskSwarm.App.Interface;
 /// they take. Sections that differ by a word have it in brackets: <c>collaboration[protocol=gossip]</c>.</summary>
 internal static class FieldLines
 {
-    /// <summary>The lines of a JSON Schema.</summary>
     public static IEnumerable<string> Of(string schema) =>
         from kind in JsonNode.Parse(schema)!["anyOf"]!.AsArray()
         from line in Of(kind!, "field " + kind!["title"])

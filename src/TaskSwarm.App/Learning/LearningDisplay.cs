@@ -15,7 +15,6 @@ internal sealed class LearningDisplay
     private readonly string _name;
     private volatile LearningLog? _log;
 
-    /// <summary>Prepares the display of a simulation's run.</summary>
     public LearningDisplay(Simulation simulation)
     {
         _name = simulation.Name;

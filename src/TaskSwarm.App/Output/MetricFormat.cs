@@ -14,7 +14,6 @@ internal sealed record MetricFormat(string Group, string Label, Func<double, str
     private static readonly (string Ending, string Word)[] Statistics =
         [(".mean", "mean"), (".p50", "median"), (".p95", "95 %"), (".p99", "99 %"), (".max", "max"), (".min", "min")];
 
-    /// <summary>The format of a metric by its name.</summary>
     public static MetricFormat Of(string name)
     {
         (string statistic, string word) = Array.Find(

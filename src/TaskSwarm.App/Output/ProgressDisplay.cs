@@ -161,7 +161,6 @@ internal static class StatusLine
         return line.Length < width ? line : line[..Math.Max(0, width - 1)];
     }
 
-    /// <summary>The progress of a comparison.</summary>
     public static string Of(string name, ComparisonProgress progress, TimeSpan elapsed, int width) => Fit(
         width, ", ", $"{name}: {progress.Ended}/{progress.Total} runs", $"{progress.UnderWay} running",
         progress.Failed == 0 ? "" : $"{Readable.Count(progress.Failed)} failed",

@@ -30,10 +30,8 @@ internal sealed class Terminal
     /// <summary>Finds the words with which the user starts this program, for commands in hints.</summary>
     public Func<IReadOnlyList<string>> Program { get; init; } = static () => [CommandLine.Program];
 
-    /// <summary>Whether results are coloured.</summary>
     public bool OutInColour { get; init; }
 
-    /// <summary>Whether messages are coloured.</summary>
     public bool ErrorInColour { get; init; }
 
     /// <summary>Width of the screen in columns; 80 if there is none.</summary>
@@ -86,14 +84,11 @@ internal sealed class Terminal
         return false;
     }
 
-    /// <summary>An empty table for names and values.</summary>
     public static Grid NamedValues() => new Grid()
         .AddColumn(new GridColumn().NoWrap().PadLeft(2).PadRight(2)).AddColumn(new GridColumn().PadLeft(0));
 
-    /// <summary>Draws tables and colours on <see cref="Out"/>.</summary>
     public void DrawOut(Action<IAnsiConsole> draw) => Draw(Out, OutInColour, draw);
 
-    /// <summary>Draws tables and colours on <see cref="Error"/>.</summary>
     public void DrawError(Action<IAnsiConsole> draw) => Draw(Error, ErrorInColour, draw);
 
     private void Draw(TextWriter writer, bool inColour, Action<IAnsiConsole> draw)
@@ -166,7 +161,6 @@ internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(
         }
     }
 
-    /// <summary>Clears the status line.</summary>
     public void Clear()
     {
         lock (_gate)

@@ -124,7 +124,6 @@ internal static class MapDrawing
 /// <param name="Colour">The colour.</param>
 internal sealed record MarkStyle(string Name, MarkerShape Shape, float Size, Color Colour)
 {
-    /// <summary>The legend entry.</summary>
     public LegendItem Item => new()
     {
         LabelText = Name,
@@ -136,7 +135,6 @@ internal sealed record MarkStyle(string Name, MarkerShape Shape, float Size, Col
         LineWidth = 0,
     };
 
-    /// <summary>The style of a kind of mark.</summary>
     public static MarkStyle Of(MarkKind kind) => kind switch
     {
         MarkKind.Start => new("start", MarkerShape.OpenCircle, 7, Palette.Ink),

@@ -92,7 +92,6 @@ internal static class PanelDrawing
         return HeightFor(items.Length);
     }
 
-    /// <summary>The legend entry of a line.</summary>
     public static LegendItem LineItem(string name, int colour) => new()
     {
         LabelText = Shorten(name, 22),

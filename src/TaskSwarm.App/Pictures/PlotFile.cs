@@ -19,7 +19,6 @@ internal static class PlotFile
     private const int TitleHeight = 48;
     private const float TitleSize = 20;
 
-    /// <summary>Whether the file extension is a supported format.</summary>
     public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
 
     /// <summary>Checks the value of <c>--plot</c> before the runs are made.</summary>
@@ -116,7 +115,6 @@ internal sealed class EmbeddedFont : IFontResolver
         return true;
     });
 
-    /// <summary>The font.</summary>
     public static SKTypeface Typeface => Loaded.Value;
 
     /// <summary>Registers the font as the default of all plots.</summary>

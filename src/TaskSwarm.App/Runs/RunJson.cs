@@ -30,7 +30,6 @@ internal static class RunJson
     public static string Refused(IEnumerable<string> errors, int code) => Text(
         new { version = RunReport.Version, outcome = code == ExitCode.Usage ? "refused" : "failed", errors });
 
-    /// <summary>The object for a finished run.</summary>
     public static string Of(RunReport report)
     {
         RunResult result = report.Result;

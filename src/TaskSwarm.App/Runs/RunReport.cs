@@ -13,8 +13,6 @@ using TaskSwarm.Store;
 namespace TaskSwarm.App.Runs;
 
 /// <summary>A finished run with the data for its report.</summary>
-/// <param name="Run">The run's own name.</param>
-/// <param name="Ending">Its result, and how it was executed.</param>
 internal sealed record RunReport(string Run, StoredEnding Ending)
 {
     public RunResult Result => Ending.Result;
@@ -23,7 +21,6 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
 
     public double WallSeconds => Ending.WallSeconds;
 
-    /// <summary>Whether the run is in a store.</summary>
     public bool IsStored { get; init; }
 
     /// <summary>Whether its events are kept, which the page needs.</summary>
@@ -183,7 +180,6 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             : report.ExitCode;
     }
 
-    /// <summary>The option for <see cref="IsStrict"/>.</summary>
     public static Option<bool> StrictOption() =>
         Options.Flag("--strict", "Exit with 1 if the audit finds something, or anything is undone or late");
 

@@ -132,7 +132,6 @@ internal static class RunListText
             line => string.Join("  ", line.Select((text, i) => text.PadRight(widths[i]))).TrimEnd()));
     }
 
-    /// <summary>The details of a run.</summary>
     public static Grid Details(PersistedRun run)
     {
         RunRecord record = run.Record;
@@ -164,14 +163,12 @@ internal static class RunListText
         return grid;
     }
 
-    /// <summary>The list as one JSON object.</summary>
     public static string Json(RunListing runs) => RunJson.Text(new
     {
         runs = runs.Runs.Select<RunRecord, object>(Object).Concat(
             runs.Damaged.Select(run => new { run = run.Id, state = "damaged", reason = run.Reason })),
     });
 
-    /// <summary>A run as one JSON object.</summary>
     public static string Json(PersistedRun run)
     {
         Dictionary<string, object?> json = Object(run.Record);

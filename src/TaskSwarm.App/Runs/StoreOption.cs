@@ -26,7 +26,6 @@ internal sealed class StoreOption : Option<string?>
             + (mayBeNone ? "; 'none' stores nothing" : "") + " (default: ~/.local/share/taskswarm/runs.db)";
     }
 
-    /// <summary>The argument for a run's id.</summary>
     public static Argument<string> Run(string name = "RUN") => new(name)
     {
         Description = $"Run id, a prefix of it, or 'last'; see '{CommandLine.Program} runs list'",

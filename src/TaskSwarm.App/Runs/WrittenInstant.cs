@@ -17,7 +17,6 @@ internal sealed partial record WrittenInstant(string Given, SimDuration Time, bo
 {
     private static readonly SimDuration OneDay = SimDuration.FromSeconds(86_400);
 
-    /// <summary>An option that takes an instant.</summary>
     public static Option<WrittenInstant?> OptionOf(string name, string description) => Options.Of(
         name, "T", description, text => Parse($"{name} {text}", text),
         $"{TimeText.Expected}, or a clock time, such as 11:00 or 2026-03-02T11:00");

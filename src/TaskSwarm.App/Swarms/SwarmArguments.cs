@@ -5,8 +5,6 @@ namespace TaskSwarm.App.Swarms;
 internal static class SwarmArguments
 {
     /// <summary>The arguments with what was left out.</summary>
-    /// <param name="args">The arguments as given.</param>
-    /// <param name="scenario">The name that stands for the swarm's scenario.</param>
     public static string[] Complete(string[] args, string scenario)
     {
         if (args is [] || (args[0].StartsWith('-') && args[0] is not ("--help" or "-h" or "-?" or "--version")))

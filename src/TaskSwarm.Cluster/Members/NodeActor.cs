@@ -46,7 +46,6 @@ internal sealed class NodeActor : ClusterActor
     /// <summary>The run that a new coordinator must hear of; null for none.</summary>
     private RunOrder? Unfinished => _current.Part is { Me: > 0 } part ? part.Order : _handedOver;
 
-    /// <summary>Sends a message to the node at an address.</summary>
     public static void Send(ActorSystem system, string address, ClusterMessage message, IActorRef? from) =>
         MessageFragment.Send(system.ActorSelection(PathOf(address)), message, from);
 

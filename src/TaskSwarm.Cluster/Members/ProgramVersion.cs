@@ -16,7 +16,6 @@ internal sealed record ProgramVersion(string Name, string? Source)
     // Akka takes any text that begins with a letter and has no dot.
     private const string Mark = "taskswarm";
 
-    /// <summary>The version of this process.</summary>
     public static ProgramVersion Own { get; } = Of(typeof(ProgramVersion).Assembly);
 
     /// <summary>The value for <c>akka.cluster.app-version</c>.</summary>

@@ -46,9 +46,6 @@ internal sealed record RunUnknown(string RunId) : ClusterMessage;
 internal sealed record RunEnded(string RunId, ReadOnlyMemory<byte> Ending, ClusterCost Cost) : ClusterMessage;
 
 /// <summary>The coordinator to the client: the run cannot be started or completed.</summary>
-/// <param name="RunId">The run.</param>
-/// <param name="Reason">The reason, as text.</param>
-/// <param name="Kind">The kind of failure.</param>
 internal sealed record RunFailed(string RunId, string Reason, RunFailureKind Kind) : ClusterMessage;
 
 /// <summary>To a node: leave the cluster.</summary>

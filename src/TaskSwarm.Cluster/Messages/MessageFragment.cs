@@ -25,7 +25,6 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
     // A random start: a restarted process must not reuse the numbers of the former one.
     private static long _last = BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & (long.MaxValue >> 8);
 
-    /// <summary>The number of fragments of a message.</summary>
     public static int CountOf(int bytes) => Math.Max(1, (bytes + MostBytes - 1) / MostBytes);
 
     /// <summary>Sends a message in fragments. Thread-safe.</summary>

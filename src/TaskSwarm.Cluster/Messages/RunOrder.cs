@@ -69,7 +69,6 @@ public sealed record RunOrder(
     internal int WorkersHere => Workers > 0 ? Workers : Environment.ProcessorCount;
 
     /// <summary>The options of a node's host. Workers do not spin: they wait for other processes.</summary>
-    /// <param name="system">The node's actor system, in which the agents live.</param>
     internal ActorHostOptions HostOptions(ActorSystem? system) =>
         new() { Workers = WorkersHere, Spins = false, RunName = RunId, System = system };
 

@@ -70,7 +70,6 @@ internal sealed class NodeExchange : IWindowExchange
     /// <summary>The window that is being closed.</summary>
     public long Window => Volatile.Read(ref _awaited);
 
-    /// <summary>Bytes sent to other nodes so far.</summary>
     public long BytesSent => Interlocked.Read(ref _bytesSent);
 
     /// <summary>Real time spent waiting for other nodes so far.</summary>

@@ -59,7 +59,6 @@ internal sealed class RegionPlacement
 
     public int Regions => Wanted().Regions;
 
-    /// <summary>The node that carries each region in a division.</summary>
     public static IReadOnlyList<string> NodesByRegion(IReadOnlyList<NodeRegions> division) =>
         [.. division.SelectMany(static n => n.Regions.Select(_ => n.Node))];
 
@@ -145,8 +144,6 @@ internal sealed class RegionExtractor : IMessageExtractor
 /// Allocates shards according to <see cref="RegionPlacement"/>: contiguous blocks of regions, evenly, on nodes of the
 /// run's role. Called on the node of Akka's shard coordinator, which is the oldest node as well.
 /// </summary>
-/// <param name="placement">The assignment of regions to nodes.</param>
-/// <param name="me">This node's address.</param>
 internal sealed class RegionAllocationStrategy(RegionPlacement placement, Address me) : IShardAllocationStrategy
 {
     public Task<IActorRef> AllocateShard(

@@ -64,7 +64,6 @@ internal sealed class ReportLinks : IDisposable
         Offer();
     }
 
-    /// <summary>Closes the links of a division, or all.</summary>
     public void Close(long? division)
     {
         ReportLink?[] links;

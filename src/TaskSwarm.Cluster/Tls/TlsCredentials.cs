@@ -38,7 +38,6 @@ internal sealed class TlsCredentials
     }
 
     /// <summary>Reads the <c>ssl</c> section of the transport's settings.</summary>
-    /// <param name="transport">The settings of the remoting port.</param>
     /// <returns>Null if encryption is disabled.</returns>
     /// <exception cref="ClusterSetupException">A certificate cannot be used.</exception>
     public static TlsCredentials? Of(Config transport) => transport.GetBoolean("enable-ssl", false)

@@ -27,7 +27,6 @@ internal sealed record ComparisonResult(
     /// <summary>Names of all metrics that any run has, in ordinal order.</summary>
     public IReadOnlyList<string> MetricNames => NamesIn(All);
 
-    /// <summary>Compares finished runs.</summary>
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {
         runs = MarkIncomplete(runs);
@@ -87,7 +86,6 @@ internal sealed record MetricComparison(
     /// <summary>Its values by column and seed; null for runs that do not count.</summary>
     public required IReadOnlyList<IReadOnlyList<double?>> Values { get; init; }
 
-    /// <summary>Compares the columns.</summary>
     public static MetricComparison Of(
         string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricCatalog catalog)
     {

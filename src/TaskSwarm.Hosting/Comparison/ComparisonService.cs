@@ -143,7 +143,6 @@ internal sealed record ComparisonPlan(
     /// <summary>Whether the first different awards are reported.</summary>
     public bool HasDivergences { get; init; } = true;
 
-    /// <summary>Total number of runs.</summary>
     public int Runs => Columns.Count * Seeds.Count;
 }
 
@@ -161,16 +160,13 @@ internal sealed class ComparisonProgress(int total, int kept = 0)
     private int _made;
     private int _failed;
 
-    /// <summary>Total number of runs.</summary>
     public int Total => total;
 
-    /// <summary>Number of runs that have ended.</summary>
     public int Ended => kept + Made;
 
     /// <summary>Number of runs that have ended since the start of this process.</summary>
     public int Made => Volatile.Read(ref _made);
 
-    /// <summary>Number of runs in progress.</summary>
     public int UnderWay => Math.Max(0, Volatile.Read(ref _begun) - Made);
 
     /// <summary>Number of runs that did not complete.</summary>

@@ -8,7 +8,6 @@ namespace TaskSwarm.Hosting.Comparison;
 /// The directions of metrics, and the default selection for comparisons: first the goals of the scenario's kind, then
 /// those common to all kinds. The first pattern that matches a name applies.
 /// </summary>
-/// <param name="ofKind">The goals of the scenario's kind; see <see cref="Simulation.MetricGoals"/>.</param>
 internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 {
     private static readonly MetricGoal TasksDone = new("tasks.success.rate", MetricDirection.Higher);

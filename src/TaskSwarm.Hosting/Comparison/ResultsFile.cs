@@ -274,10 +274,8 @@ internal sealed record ResultsFormat(int Format, string? Version)
 internal sealed record ResultsHeader(
     string Scenario, string Hash, string Version, string Seeds, IReadOnlyList<string> Columns)
 {
-    /// <summary>The format of the file.</summary>
     public int Format { get; init; } = ResultsFormat.Newest;
 
-    /// <summary>The header of a comparison.</summary>
     public static ResultsHeader Of(ComparisonPlan plan, string version)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -363,10 +361,8 @@ internal sealed record ResultsLine(
     private string Checksum() => StableHash.Of((this with { Check = "" }).ToJson())
         .ToString("x16", CultureInfo.InvariantCulture);
 
-    /// <summary>The line's text.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, ResultsFile.Json);
 
-    /// <summary>Reads what <see cref="ToJson"/> wrote.</summary>
     public static ResultsLine Read(string json) => JsonSerializer.Deserialize<ResultsLine>(json, ResultsFile.Json)!;
 
     public ComparedRun ToRun(int column, int seed, ComparisonPlan plan) => new(column, seed)

@@ -107,7 +107,6 @@ internal sealed class AgentTaskTimeline(
 {
     private readonly string _name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
 
-    /// <summary>Adds the entries to a timeline.</summary>
     public AgentPart AddTo(Timeline timeline)
     {
         bool isAsked = false, hasBid = false;

@@ -150,7 +150,6 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         _ => Cause.Other,
     };
 
-    /// <summary>The cause that corresponds to an obstacle.</summary>
     public static Cause CauseOf(Obstacle obstacle) => obstacle switch
     {
         Obstacle.Skill => Cause.NoSkill,

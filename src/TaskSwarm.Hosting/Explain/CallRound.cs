@@ -43,7 +43,6 @@ internal sealed class CallRound(string market, int announcement, int number, Age
     /// <summary>The exchange with an agent; a new one if there was none.</summary>
     public Exchange With(AgentId agent) => _exchanges.GetOrAdd(agent.Index, _ => new Exchange(this, agent));
 
-    /// <summary>Reads a call to an agent.</summary>
     public void OnCall(in MessageRecord record, AgentId agent, SimTime replyBy)
     {
         ReplyBy = replyBy;
@@ -91,7 +90,6 @@ internal sealed class Exchange(CallRound round, AgentId agent)
     /// <summary>Whether a bid arrived in time for the decision.</summary>
     public bool Counts => Answer is { IsBid: true } && Answered.HeardAt < SimTime.Never && !IsLate;
 
-    /// <summary>Reads a reply of the agent.</summary>
     public void OnAnswer(in MessageRecord record, Reply answer)
     {
         if (record.IsSent)

@@ -61,10 +61,8 @@ internal sealed class Explainer
         }
     }
 
-    /// <summary>The outages of all agents.</summary>
     public Outages Outages => _account.Outages;
 
-    /// <summary>The explanation of a task.</summary>
     public static Explanation Task(IRunHistory run, string task)
     {
         var explainer = new Explainer(
@@ -76,7 +74,6 @@ internal sealed class Explainer
             : Unknown(run.Facts, "has no announced task", task);
     }
 
-    /// <summary>The explanation of an agent.</summary>
     public static Explanation Agent(IRunHistory run, string agent)
     {
         int index = run.Facts.AgentNames.ToList().IndexOf(agent);
@@ -88,7 +85,6 @@ internal sealed class Explainer
     /// <summary>The explanation of one of the agents; can be had once.</summary>
     public Explanation Explain(AgentId agent) => _agents[agent].Explain();
 
-    /// <summary>The explanation of one of the tasks.</summary>
     public Explanation Explain(TaskId task, string name)
     {
         TaskLife life = _account.Of(task);
@@ -201,9 +197,6 @@ internal sealed class Explainer
 internal static class LedgerExplainer
 {
     /// <summary>The explanation of a task.</summary>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
-    /// <param name="task">The task's name.</param>
     public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
@@ -232,9 +225,6 @@ internal static class LedgerExplainer
     }
 
     /// <summary>The explanation of an agent: the tasks that it completed, or held at the end.</summary>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
-    /// <param name="agent">The agent's name.</param>
     public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
     {
         if (!facts.AgentNames.Contains(agent))

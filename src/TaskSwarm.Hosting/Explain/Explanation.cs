@@ -177,10 +177,8 @@ internal sealed class Timeline
 {
     private readonly List<HistoryEntry> _entries = [];
 
-    /// <summary>The entries, in order.</summary>
     public IReadOnlyList<HistoryEntry> Entries => [.. _entries.OrderBy(e => e.At).ThenBy(e => e.Kind)];
 
-    /// <summary>Adds an entry.</summary>
     public void Add(SimTime at, EntryKind kind, AgentId agent, string text, string? refusal = null) =>
         _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
 }

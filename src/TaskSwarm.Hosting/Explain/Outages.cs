@@ -31,7 +31,6 @@ internal sealed class Outages
     public IEnumerable<(AgentId Agent, Outage Outage)> All =>
         _byAgent.SelectMany(own => own.Value.Select(o => (own.Key, o)));
 
-    /// <summary>The number of agents that are down.</summary>
     public int Down { get; private set; }
 
     public void OnEvent(in EventRecord record)

@@ -88,7 +88,6 @@ internal static partial class PlainWords
         Silent().Replace(sentence, "did not answer"),
         clause => Reasons[clause.Value].Replace(Holder, holder ?? "the agent", StringComparison.Ordinal));
 
-    /// <summary>The conclusion of an explanation.</summary>
     public static string Conclusion(string text) => Terms.Aggregate(
         Within(WithoutScript(text)),
         (plain, term) => plain.Replace(term.Recorded, term.Plain, StringComparison.Ordinal));

@@ -42,6 +42,5 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
     /// <summary>The life of a task, which may not have begun.</summary>
     public TaskLife Of(TaskId task) => _lives.GetOrAdd(task.Number, _ => new TaskLife(task));
 
-    /// <summary>Forgets a task.</summary>
     public void Forget(TaskId task) => _lives.Remove(task.Number);
 }

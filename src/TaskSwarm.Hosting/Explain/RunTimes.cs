@@ -87,10 +87,8 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     public IEnumerable<TaskId> UnderWay(AgentId agent, SimTime from, SimTime until) => Begun[agent]
         .Where(t => t.From < until && t.Until > from).OrderBy(t => t.From).Select(t => t.Task!.Value).Distinct();
 
-    /// <summary>When a task is due.</summary>
     public SimTime DueOf(TaskId task) => account.Find(task)?.Due ?? SimTime.Never;
 
-    /// <summary>A task's name.</summary>
     public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);
 
     private void Add(in EventRecord record, AgentId agent, in TimeSpent time)

@@ -123,7 +123,6 @@ internal abstract class TableSchema(string name, string description)
 
     public string Description { get; } = description;
 
-    /// <summary>Its columns, in order.</summary>
     public abstract IReadOnlyList<ExportColumn> Columns { get; }
 }
 
@@ -144,14 +143,11 @@ internal sealed class ExportTable<TRow>(string name, string description) : Table
 
     public override IReadOnlyList<ExportColumn> Columns => _columns;
 
-    /// <summary>The values of a row, column by column.</summary>
     public object?[] ValuesOf(TRow row) => [.. _values.Select(value => value(row))];
 
-    /// <summary>Adds a required column.</summary>
     public ExportTable<TRow> Column<T>(string column, string description, Func<TRow, T> value, string unit = "") =>
         Add(new ExportColumn(column, typeof(T), false, unit, description), row => value(row));
 
-    /// <summary>Adds an optional column.</summary>
     public ExportTable<TRow> Optional<T>(string column, string description, Func<TRow, T?> value, string unit = "") =>
         Add(
             new ExportColumn(column, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), true, unit, description),

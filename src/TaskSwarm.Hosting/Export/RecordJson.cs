@@ -20,7 +20,6 @@ internal sealed class RecordJson(RunFacts facts)
     private object? _last;
     private string _lastText = "";
 
-    /// <summary>A record as JSON.</summary>
     public string Of(object record)
     {
         // A call for proposals is one object sent to many agents: reuse its text.

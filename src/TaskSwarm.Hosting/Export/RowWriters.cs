@@ -45,7 +45,6 @@ internal sealed class CsvWriter : IRowWriter
     public static string Line(params IEnumerable<object?> cells) =>
         string.Join(',', cells.Select(c => CsvField.Quote(FormattableString.Invariant($"{c}")))) + "\r\n";
 
-    /// <summary>Writes a row.</summary>
     public void Write(IEnumerable<object?> values) =>
         _stream.Write(Encoding.UTF8.GetBytes(string.Join(',', values.Select(Field)) + "\r\n"));
 

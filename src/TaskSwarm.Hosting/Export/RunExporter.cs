@@ -211,7 +211,6 @@ internal sealed class ExportFolder : IDisposable
     /// <summary>The completed tables.</summary>
     public List<ExportedFile> Files { get; } = [];
 
-    /// <summary>The file extension of a format.</summary>
     public static string EndingOf(ExportFormat format) => format switch
     {
         ExportFormat.Parquet => ".parquet",
@@ -245,7 +244,6 @@ internal sealed class ExportFolder : IDisposable
         }
     }
 
-    /// <summary>Writes a whole table.</summary>
     public async Task WriteAsync<TRow>(ExportTable<TRow> table, IEnumerable<TRow> rows)
     {
         await using TableWriter<TRow> writer = await OpenAsync(table);

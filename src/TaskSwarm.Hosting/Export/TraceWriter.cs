@@ -21,7 +21,6 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
     private readonly Utf8JsonWriter _json = new(output, PlainJson.Streamed);
     private long _flows;
 
-    /// <summary>Starts the file.</summary>
     public void Begin()
     {
         _json.WriteStartObject();
@@ -96,7 +95,6 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
         WriteArrowEnd("f", name, receiver, received);
     }
 
-    /// <summary>Ends the file.</summary>
     public void Complete()
     {
         _json.WriteEndArray();

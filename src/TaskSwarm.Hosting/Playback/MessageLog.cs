@@ -30,7 +30,6 @@ internal sealed class MessageLog(NetworkModel network)
     /// <summary>Names of the messages' types, and what was transferred, by <see cref="MatchedMessage.Kind"/>.</summary>
     public IReadOnlyList<string> Kinds => _kinds.Words;
 
-    /// <summary>The number of messages sent.</summary>
     public long Total => _awards.Total + _others.Total + _skipped;
 
     /// <summary>Whether the messages of the next window are needed: a file shows only a small part of very

@@ -29,13 +29,11 @@ internal sealed class MetricCurves(Simulation simulation)
     private long _cost;
     private SimTime _now;
 
-    /// <summary>Whether a metric depends on messages.</summary>
     public bool NeedMessages => _replay.ReadsMessages;
 
     /// <summary>What agents did so far, according to the readers that compute the metrics.</summary>
     public IEnumerable<GanttBar> Activities() => _replay.Activities();
 
-    /// <summary>Reads the next window.</summary>
     public void Add(WindowRecord window)
     {
         foreach (EventRecord record in window.Events)

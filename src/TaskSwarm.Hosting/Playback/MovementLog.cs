@@ -25,7 +25,6 @@ internal sealed class MovementLog
     private long _waypoints;
     private double _tolerance = 1.0 / 4096;
 
-    /// <summary>The extent of all positions.</summary>
     public Extent Extent { get; private set; } = Extent.Empty;
 
     /// <summary>The instants of all samples.</summary>

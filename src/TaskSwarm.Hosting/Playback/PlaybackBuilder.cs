@@ -83,7 +83,6 @@ internal sealed class PlaybackBuilder
     public void Add(PersistedRun run, ReadOnlyMemory<byte> window) => Add(run.Read(
         window, Curves.NeedMessages || Messages.Wants(WindowCodec.ReadBounds(window).Start)));
 
-    /// <summary>Adds the next window.</summary>
     public void Add(WindowRecord window)
     {
         foreach (EventRecord record in window.Events)

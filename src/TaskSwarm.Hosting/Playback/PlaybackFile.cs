@@ -29,7 +29,6 @@ internal sealed class PlaybackFile
         _columns.Add((name, TypeOf<T>(), column.Length, MemoryMarshal.AsBytes<T>(column).ToArray()));
     }
 
-    /// <summary>The file as bytes.</summary>
     public byte[] ToBytes(PlaybackHeader header)
     {
         // The offsets are part of the header, on whose length they depend.
@@ -201,7 +200,6 @@ internal sealed record PlaybackColumn(string Type, int Offset, int Length);
 /// run.</param>
 internal readonly struct PlaybackClock(SimTime planned)
 {
-    /// <summary>The tick that means "never".</summary>
     public const uint Never = uint.MaxValue;
 
     private const double MostTicks = 4e9;

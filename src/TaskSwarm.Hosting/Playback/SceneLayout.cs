@@ -24,7 +24,6 @@ internal sealed class SceneLayout
     /// <summary>The places of the agents, by number.</summary>
     public Dictionary<int, Vec3> Places { get; } = [];
 
-    /// <summary>The areas of the groups.</summary>
     public List<SceneArea> Areas { get; } = [];
 
     /// <summary>Places for some agents.</summary>

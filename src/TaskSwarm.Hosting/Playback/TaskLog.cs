@@ -56,7 +56,6 @@ internal sealed class TaskLog
     /// <summary>The places of tasks, by number.</summary>
     public Dictionary<int, TaskPlace> Places { get; } = [];
 
-    /// <summary>The extent of the places.</summary>
     public Extent Extent { get; private set; }
 
     /// <summary>Whether the places show the graph of precedences.</summary>

@@ -20,7 +20,6 @@ internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int
 /// </summary>
 internal sealed class WorkLog(RunAccount account)
 {
-    /// <summary>The kind of a bar for an agent that is down.</summary>
     public const byte Down = 1;
 
     private readonly WordTable _kinds = new(byte.MaxValue, "work", "down");

@@ -54,7 +54,6 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
         return _windows.Length >= settings.EpochBytes || Stopwatch.GetElapsedTime(_opened) >= _patience;
     }
 
-    /// <summary>Closes the epoch.</summary>
     public EpochBlock Close()
     {
         StateWriter windows = _windows;
@@ -71,6 +70,5 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
         return block;
     }
 
-    /// <summary>Text form of the hash chain in an epoch.</summary>
     public static string TextOf(ulong chain) => chain.ToString("x16", CultureInfo.InvariantCulture);
 }

@@ -14,7 +14,6 @@ internal static class LateTasks
     /// <summary>The count by kinds with limits on the way, of which the ledger knows nothing.</summary>
     public const string Metric = "requests.late";
 
-    /// <summary>The number of late tasks of a run.</summary>
     public static int CountOf(RunResult result) => (int?)result.Metrics.Find(Metric)
         ?? result.Ledger.Tasks.Count(static task => task.State == TaskState.Done && task.EndedAt > task.Due);
 

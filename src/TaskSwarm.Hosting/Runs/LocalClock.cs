@@ -29,7 +29,6 @@ internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
     /// <summary>The periods in order.</summary>
     public IReadOnlyList<ClockPeriod> Periods => periods;
 
-    /// <summary>Whether dates are known.</summary>
     public bool HasDates => !periods[0].IsUndated;
 
     /// <summary>The clock of a run up to an instant; null if it has no clock times, or is too long for them.</summary>

@@ -15,7 +15,6 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
     /// <summary>900 years: a run starts in the year 9000 at the latest, and dates end with 9999.</summary>
     private const long LatestMicros = 900L * 365 * 86_400 * SecondMicros;
 
-    /// <summary>Whether dates are known.</summary>
     public bool HasDates => calendar is not null;
 
     /// <summary>The clock of a scenario that is written in clock times; null for others.</summary>

@@ -10,7 +10,6 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>The committed windows of a run, which can be read repeatedly.</summary>
 internal interface IRunHistory
 {
-    /// <summary>The run's metadata.</summary>
     RunFacts Facts { get; }
 
     /// <summary>The windows that overlap an interval of simulated time, in order; windows without events may be
@@ -46,7 +45,6 @@ internal sealed record RunFacts
     /// <summary>Digest of the run: equal exactly for equal runs; empty if the run has not ended.</summary>
     public string Digest { get; init; } = "";
 
-    /// <summary>Whether the run's events can be read.</summary>
     public bool HasEvents { get; init; } = true;
 
     /// <summary>The fork from which the run started; null if it is not a fork.</summary>
@@ -87,9 +85,6 @@ internal sealed record RunFacts
 }
 
 /// <summary>How a run forked from its parent.</summary>
-/// <param name="Parent">The parent's name.</param>
-/// <param name="At">The time of the fork.</param>
-/// <param name="Changes">The changed values.</param>
 internal sealed record RunFork(string Parent, SimTime At, IReadOnlyList<ForkChange> Changes);
 
 /// <summary>One value of the scenario that a fork changed.</summary>

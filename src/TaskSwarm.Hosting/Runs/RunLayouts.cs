@@ -40,12 +40,10 @@ internal static class RunLayouts
     };
 
     /// <summary>This program's layout of windows and endings.</summary>
-    /// <param name="kind">The assembly of the run's kind.</param>
     public static StoredLayout OfWindows(Assembly kind) =>
         Windows.GetOrAdd(kind, static k => StoredLayout.OfRecords(k, typeof(EndingData)));
 
     /// <summary>This program's layout of snapshots.</summary>
-    /// <param name="kind">The assembly of the run's kind.</param>
     public static StoredLayout OfSnapshots(Assembly kind) =>
         Snapshots.GetOrAdd(kind, static k => StoredLayout.OfState(k));
 

@@ -17,7 +17,6 @@ internal sealed record RunPast(List<KnownEpoch> Epochs, List<EventRecord> Inputs
     /// <summary>The past of a new run.</summary>
     public static RunPast None => new([], []);
 
-    /// <summary>Whether the run goes on after an interruption.</summary>
     public bool IsResumed { get; init; }
 
     /// <summary>The snapshot from which the run is repeated; null for its start.</summary>

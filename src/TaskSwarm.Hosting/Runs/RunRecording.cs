@@ -7,10 +7,6 @@ using TaskSwarm.Store;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Executes one run while it is written to a store, and then stores its ending.</summary>
-/// <param name="service">Executes the run.</param>
-/// <param name="settings">How often to commit.</param>
-/// <param name="kind">The assembly of the run's kind.</param>
-/// <param name="request">The run.</param>
 internal sealed class RunRecording(RunService service, StorageSettings settings, Assembly kind, RunRequest request)
 {
     /// <summary>Starts the run without waiting for its writer, which is disposed at the end.</summary>

@@ -8,7 +8,6 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>A run's consecutive scenarios as simulations, for repeating a run with forks.</summary>
 internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simulation)> parts)
 {
-    /// <summary>The run's last simulation.</summary>
     public Simulation Last => parts[^1].Simulation;
 
     /// <summary>The scenario that the run started with.</summary>

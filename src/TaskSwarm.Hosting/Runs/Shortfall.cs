@@ -16,7 +16,6 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     /// <summary>The first findings of the audit, a sentence each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
-    /// <summary>Number of all its findings.</summary>
     public int FindingCount { get; init; }
 
     /// <summary>Number of tasks that are not done.</summary>
@@ -61,6 +60,4 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
 }
 
 /// <summary>Tasks that are not done for the same reason.</summary>
-/// <param name="Reason">The reason.</param>
-/// <param name="Tasks">The tasks.</param>
 internal sealed record UndoneTasks(string Reason, IReadOnlyList<TaskRecord> Tasks);

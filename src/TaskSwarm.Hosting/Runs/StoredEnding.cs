@@ -163,7 +163,6 @@ internal sealed record EndingData(
         return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
     }
 
-    /// <summary>The violations that the monitors of a run had found.</summary>
     private sealed class FoundViolations(IReadOnlyList<Violation> violations) : IRunMonitor
     {
         public IReadOnlyList<Violation> Violations => violations;
@@ -185,7 +184,6 @@ internal sealed record EndingData(
         }
     }
 
-    /// <summary>The files that a run had made.</summary>
     private sealed class KeptFiles(IReadOnlyList<RunFile> files) : IRunReader, IFileSource
     {
         public IReadOnlyList<RunFile> Files(IReadOnlyList<string> agentNames) => files;
@@ -197,8 +195,6 @@ internal sealed record EndingData(
 }
 
 /// <summary>Consecutive agents of one squad.</summary>
-/// <param name="Squad">The squad's name.</param>
-/// <param name="Agents">How many agents.</param>
 internal readonly record struct SquadSize(string Squad, int Agents)
 {
     /// <summary>The squads of a simulation's agents, in the order of the agents.</summary>

@@ -7,8 +7,6 @@ internal static class Supervisors
 {
     /// <summary>How many supervisors the agents of a scenario have: one for each squad in each region in which it, or a
     /// squad below it, has agents.</summary>
-    /// <param name="simulation">The simulation.</param>
-    /// <param name="regions">Number of regions.</param>
     public static int Count(Simulation simulation, int regions)
     {
         var parents = simulation.Squads.ToDictionary(s => s.Name, s => s.Parent);

@@ -98,7 +98,6 @@ internal sealed class WindowCodec
         };
     }
 
-    /// <summary>Reads only the window's number and bounds.</summary>
     public static Window ReadBounds(ReadOnlyMemory<byte> bytes) => ReadBounds(new StateReader(bytes));
 
     private static Window ReadBounds(StateReader reader)

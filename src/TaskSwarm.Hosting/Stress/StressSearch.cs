@@ -34,7 +34,6 @@ internal sealed class StressSearch(
     private readonly List<Trial> _tried = [];
 
     /// <summary>Searches.</summary>
-    /// <param name="calm">The run without a trouble.</param>
     public StressResult From(RunResult calm)
     {
         var reference = Achievement.Of(calm);

@@ -7,7 +7,6 @@ namespace TaskSwarm.Hosting.Sweeps;
 /// <param name="Path">The setting, such as <c>faults[0].at</c>.</param>
 internal abstract record SweepParameter(string Path)
 {
-    /// <summary>Whether it has only one value.</summary>
     public virtual bool IsFixed => false;
 
     /// <summary>The value at a position in [0, 1). Equal intervals hold equally many values.</summary>

@@ -24,9 +24,6 @@ internal sealed class NegotiationSpans
     private ActivityContext _parent;
 
     /// <summary>Records the negotiations that ended in a window.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="events">The window's events.</param>
-    /// <param name="parent">The parent span of the negotiations.</param>
     internal void Read(RunCore run, IReadOnlyList<EventRecord> events, ActivityContext parent)
     {
         DateTimeOffset now = DateTimeOffset.UtcNow;

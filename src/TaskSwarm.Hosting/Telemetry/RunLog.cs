@@ -50,9 +50,6 @@ internal static class RunLog
     }
 
     /// <summary>Logs a failure of the program or a run: one line on the console, the stack trace in the file.</summary>
-    /// <param name="log">The log.</param>
-    /// <param name="message">The error in one line.</param>
-    /// <param name="details">Details for developers.</param>
     public static void WriteFailure(ILogger log, string message, string details)
     {
         log.ForContext(LineSink.Details, details).Information("Failed: {Failure:l}", message);
@@ -145,7 +142,6 @@ internal static class AkkaLog
     // Common prefix of Akka's log sources, so that one configuration line sets the level of all of them.
     private const string Prefix = "Akka";
 
-    /// <summary>Writes one entry.</summary>
     public static void Write(ILogger log, in HostLogEntry entry) => log
         .ForContext(Constants.SourceContextPropertyName, Prefix)
         .ForContext("Actor", entry.Source)

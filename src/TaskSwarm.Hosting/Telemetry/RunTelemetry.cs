@@ -160,7 +160,6 @@ internal static class RunSpan
         return span;
     }
 
-    /// <summary>Adds the run's outcome to its span.</summary>
     public static void Finish(Activity? span, RunResult result)
     {
         span?.SetTag("taskswarm.run.outcome", result.Outcome.ToString().ToLowerInvariant());

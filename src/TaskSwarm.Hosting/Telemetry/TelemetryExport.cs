@@ -87,6 +87,4 @@ internal sealed class TelemetryExport : IDisposable
 }
 
 /// <summary>Identifies a process in its metrics and spans.</summary>
-/// <param name="Instance">The service instance id.</param>
-/// <param name="Version">The program's version.</param>
 internal sealed record TelemetrySettings(string Instance, string Version);

@@ -20,7 +20,6 @@ internal abstract class RunAudit : IRunReader
     /// </summary>
     public abstract IReadOnlyList<string> Rules { get; }
 
-    /// <summary>The first findings of <see cref="Find"/>.</summary>
     public IReadOnlyList<AuditFinding> Found => _found;
 
     /// <summary>How many of them were not kept.</summary>

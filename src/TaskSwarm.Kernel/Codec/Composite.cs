@@ -45,7 +45,6 @@ internal static class Composite
         where T : class =>
         OfReference<T>(ObjectCodec<T>.Write, static _ => ObjectCodec<T>.Create(), ObjectCodec<T>.Fill);
 
-    /// <summary>A mutable collection.</summary>
     public static Codec<T?> OfCollection<T>()
         where T : class => OfReference(
         CollectionCodec<T>.Instance.Write, static _ => CollectionCodec<T>.Instance.Create(),

@@ -12,10 +12,8 @@ namespace TaskSwarm.Kernel.Codec;
 /// <see cref="FieldCodecs"/>.</remarks>
 internal static class FieldCodec<T>
 {
-    /// <summary>Writes a field of this type.</summary>
     public static readonly Action<StateWriter, T> Write;
 
-    /// <summary>Reads a field of this type.</summary>
     public static readonly Func<StateReader, T> Read;
 
     private static Action<StateWriter, T>? s_writeBody;

@@ -75,7 +75,6 @@ public static class RecordTypes
         return NumberOf(type.FullName!);
     }
 
-    /// <summary>The number of the type with a full name.</summary>
     internal static uint NumberOf(string fullName) => (uint)StableHash.Of(fullName);
 
     internal static Codec CodecOf(Type type) => Codecs.GetOrAdd(type, static t =>

@@ -192,7 +192,6 @@ internal static class ValueConversion
 /// <summary>Fills mutable collections of any type.</summary>
 internal static class CollectionItems
 {
-    /// <summary>Makes an empty collection.</summary>
     public static object Create(Type type)
     {
         Type codec = typeof(CollectionCodec<>).MakeGenericType(type);

@@ -242,7 +242,6 @@ public sealed partial class AgentCell
         }
     }
 
-    /// <summary>Draws the agent's next random crash.</summary>
     internal Envelope NextRandomCrash(Fault.RandomCrashes rate, SimTime now, ulong seed) => ToItself(
         now + DrawExponential(rate.MeanTimeBetweenFailures, seed), new KernelCommand.RandomCrash(Incarnation));
 

@@ -53,7 +53,6 @@ internal sealed class EventQueue
     /// <summary>Sets the time to an instant; no earlier event is pending or will be pushed.</summary>
     public void StartAt(SimTime now) => _today = now.Micros / _width;
 
-    /// <summary>Removes all matching events.</summary>
     public void RemoveAll(Predicate<Envelope> match)
     {
         Envelope[] kept = [.. Pending.Where(e => !match(e))];

@@ -44,7 +44,6 @@ internal sealed record ForkPoint(RunCore Parent, SimTime At)
     /// <summary>The record of a task; null unless it is announced.</summary>
     public TaskRecord? Find(int task) => ((TaskLedger)Parent.Readers[0]).Find(new TaskId(task));
 
-    /// <summary>Refuses a change of the past, if there is one.</summary>
     public static void RefuseIf(bool isPast, string change)
     {
         if (isPast)

@@ -220,6 +220,5 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>An agent's final state.</summary>
     private readonly record struct AgentEnd(AgentId Agent, ulong Digest, long Emitted, AgentStatus Status);
 }

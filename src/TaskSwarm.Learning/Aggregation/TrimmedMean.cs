@@ -102,7 +102,6 @@ internal sealed class CoordinateSort
         _keys = new int[count * Block];
     }
 
-    /// <summary>Sorts a block.</summary>
     public void Sort(IReadOnlyList<ModelUpdate> updates, int from, int width)
     {
         for (int update = 0; update < updates.Count; update++)

@@ -108,7 +108,6 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
 /// </remarks>
 internal static class SimplexLeastSquares
 {
-    /// <summary>Fits weights.</summary>
     public static SimplexFit Solve(NormalEquations problem) => Solve(problem.Gram, problem.Moments);
 
     /// <summary>Fits weights.</summary>

@@ -73,10 +73,8 @@ public sealed class PerceptronShape
     /// <summary>Such as <c>784-200-200-10</c>.</summary>
     public override string ToString() => string.Join('-', _sizes);
 
-    /// <summary>The range of a layer's weights in the parameters.</summary>
     internal Range Weights(int layer) => _starts[layer]..Biases(layer).Start;
 
-    /// <summary>The range of a layer's biases in the parameters.</summary>
     internal Range Biases(int layer) => (_starts[layer + 1] - _sizes[layer + 1]).._starts[layer + 1];
 }
 

@@ -39,7 +39,6 @@ internal sealed class ImageAdapter
     /// <summary>Whether images stay as they are.</summary>
     public bool IsCopy { get; }
 
-    /// <summary>Converts one image.</summary>
     public void Convert(ReadOnlySpan<float> image, Span<float> to)
     {
         if (IsCopy)

@@ -31,7 +31,6 @@ internal static class OnnxSession
         }
     }
 
-    /// <summary>The first line of an error message of ONNX Runtime.</summary>
     public static string FirstLine(OnnxRuntimeException error) => error.Message.Split('\n')[0].Trim().TrimEnd('.');
 
     private static SessionOptions Options()

@@ -39,7 +39,6 @@ internal sealed record OnnxTensorInfo(string Name, TensorElementType Type, int[]
         ? Describe(value.ElementDataType, value.Dimensions, value.SymbolicDimensions)
         : value.OnnxValueType.ToString();
 
-    /// <summary>Creates a tensor from numbers.</summary>
     public static OrtValue Make(TensorElementType type, float[] numbers, long[] sizes) => type switch
     {
         TensorElementType.Float => OrtValue.CreateTensorValueFromMemory(numbers, sizes),

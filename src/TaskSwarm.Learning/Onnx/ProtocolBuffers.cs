@@ -9,7 +9,6 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
     private ReadOnlySpan<byte> _rest = message;
     private bool _isNumber;
 
-    /// <summary>The number of the current field.</summary>
     public int Field { get; private set; }
 
     /// <summary>The value of the current field if it is an integer.</summary>
@@ -149,7 +148,6 @@ internal sealed class ProtoWriter
 
     public ProtoWriter Add(int field, ProtoWriter message) => Add(field, message.Written);
 
-    /// <summary>Writes a repeated field.</summary>
     public ProtoWriter Add(int field, IEnumerable<ProtoWriter> messages) =>
         messages.Aggregate(this, (writer, message) => writer.Add(field, message));
 

@@ -223,7 +223,6 @@ internal sealed class TrainedNetwork(PerceptronShape shape, float[] first, int r
     [Transient]
     private readonly float[] _gradient = new float[shape.ParameterCount];
 
-    /// <summary>The parameters.</summary>
     public ReadOnlySpan<float> Parameters => _parameters;
 
     /// <summary>The outputs, which the caller may change.</summary>

@@ -72,12 +72,10 @@ internal sealed class ReplayMemory(int capacity, int inputs)
     /// <summary>The action and reward of a step, and whether the episode ended by it.</summary>
     public (int Action, float Reward, bool IsLast) this[int step] => (_actions[step], _rewards[step], _ends[step]);
 
-    /// <summary>The step after another one.</summary>
     public int After(int step) => (step + 1) % capacity;
 
     /// <summary>What was observed before a step's action.</summary>
     public ReadOnlySpan<float> Observation(int step) => _observations.AsSpan(step * inputs, inputs);
 
-    /// <summary>The actions that were allowed in a step.</summary>
     public ulong Allowed(int step) => _allowed[step];
 }

@@ -41,7 +41,6 @@ internal sealed record PublicData(
 
     public bool IsBinary { get; init; }
 
-    /// <summary>Where it is installed.</summary>
     public string InstalledPath => Path.Combine(DataHome.Root, Name, FileNames[0]);
 
     /// <summary>Its content: installed, or else in <see cref="DataHome.From"/>; null if it is in neither.</summary>

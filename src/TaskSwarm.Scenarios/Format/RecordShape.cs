@@ -153,7 +153,6 @@ internal sealed class SectionFields
             : member.Field!.Name == key ? member with { Field = member.Field.With(shape, or, description) }
             : member)]);
 
-    /// <summary>The key of a parameter or property.</summary>
     public string KeyOf(string member) => All.First(known => known.Name == member).Field!.Name;
 
     public JsonObject Schema() => new()

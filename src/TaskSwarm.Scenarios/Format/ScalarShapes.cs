@@ -162,7 +162,6 @@ internal sealed record ValueRange<T>(Bound<T>? Min, Bound<T>? Max, bool IsAbove)
         (Min is not { } min || value.CompareTo(min.Value) is var low && (IsAbove ? low > 0 : low >= 0))
         && (Max is not { } max || value.CompareTo(max.Value) <= 0);
 
-    /// <summary>The JSON Schema of a number in this range.</summary>
     public JsonObject Schema(string type)
     {
         var schema = new JsonObject { ["type"] = type };

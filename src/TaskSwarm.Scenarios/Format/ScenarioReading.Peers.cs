@@ -20,7 +20,6 @@ public abstract partial class ScenarioReading
 
     internal bool HasPeers => _allocation.HasPeers;
 
-    /// <summary>Whether any link has a range.</summary>
     internal bool HasRange => _common.Network.Range is not null || _common.Network.Links.Any(l => l.Range is not null);
 
     /// <summary>Rejects the scenario because peers cannot do it.</summary>

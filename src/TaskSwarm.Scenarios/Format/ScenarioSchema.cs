@@ -23,7 +23,6 @@ internal static class ScenarioSchema
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>The schema as indented JSON.</summary>
     public static string ToJson(IReadOnlyList<IScenarioKind> kinds, StrategyCatalog strategies) => new JsonObject
     {
         ["$schema"] = "http://json-schema.org/draft-07/schema#",
@@ -55,7 +54,6 @@ internal static class ResolvedScenario
     /// <summary>The tree as JSON with keys in file order, which determines the order of agents.</summary>
     public static string ToOrderedJson(SourceNode root) => Write(root, sortsKeys: false);
 
-    /// <summary>The hash of a resolved scenario.</summary>
     public static string Hash(string resolved) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(resolved)));
 

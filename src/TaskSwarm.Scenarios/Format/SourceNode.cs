@@ -16,13 +16,11 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
     /// <summary>The number of nodes of this tree, including those repeated by aliases.</summary>
     public long Weight { get; } = weight;
 
-    /// <summary>The height of this tree.</summary>
     public int Height { get; } = height;
 
     /// <summary>A description of the value, as a noun phrase for "found ...".</summary>
     public abstract string Describe();
 
-    /// <summary>The value as JSON.</summary>
     public abstract JsonNode? ToJson();
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
@@ -142,7 +140,6 @@ internal sealed class ListNode(SourcePlace place, IReadOnlyList<SourceNode> item
     : SourceNode(
         place, 1 + items.Sum(item => item.Weight), 1 + items.Select(item => item.Height).DefaultIfEmpty().Max())
 {
-    /// <summary>The values in order.</summary>
     public IReadOnlyList<SourceNode> Items { get; } = items;
 
     public override string Describe() => Items.Count switch
@@ -173,7 +170,6 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
     /// <summary>The entries, with unique keys.</summary>
     public IReadOnlyList<MapEntry> Entries { get; } = entries;
 
-    /// <summary>The entry of a key, if there is one.</summary>
     public MapEntry? Find(string key) =>
         _byKey is null ? Entries.FirstOrDefault(entry => entry.Key == key) : _byKey.GetValueOrDefault(key);
 
@@ -197,13 +193,10 @@ internal sealed record MapEntry(string Key, SourcePlace Place, SourceNode Value)
 /// <summary>The path from the root of a file to a value, as a linked list; its text is created on demand.</summary>
 internal sealed class NodePath(NodePath? parent, string? key, int index)
 {
-    /// <summary>The root of the file.</summary>
     public static NodePath Root { get; } = new(null, null, 0);
 
-    /// <summary>The path of a field of the map at this path.</summary>
     public NodePath Field(string name) => new(this, name, 0);
 
-    /// <summary>The path of an item of the list at this path.</summary>
     public NodePath Item(int position) => new(this, null, position);
 
     /// <summary>The path in the notation of users: <c>faults[2].at</c>.</summary>
@@ -226,14 +219,12 @@ internal sealed record SourceText(string File, string Text, bool HasLines = true
         [.. Enumerable.Range(0, 0xA0).Select(c => (char)c)
             .Where(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t' or '\u0085'))]);
 
-    /// <summary>The location of the start of the text.</summary>
     public SourcePlace Start => PlaceAt(1, 1);
 
     /// <summary>The location of a line and column, both from 1.</summary>
     public SourcePlace PlaceAt(long line, long column) =>
         HasLines ? new SourcePlace(File, (int)line, (int)column) : new SourcePlace(File, 0, 0);
 
-    /// <summary>The location of a character.</summary>
     public SourcePlace PlaceAt(int index)
     {
         ReadOnlySpan<char> before = Text.AsSpan(0, index);

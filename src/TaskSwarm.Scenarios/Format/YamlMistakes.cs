@@ -22,7 +22,6 @@ internal static partial class YamlMistakes
         ("makes no sense", "check that all brackets and quotes before it are closed"),
     ];
 
-    /// <summary>The problem behind an error of the parser.</summary>
     public static Problem Explain(SourceText source, YamlException error)
     {
         string reason = new string([.. error.Message.TrimEnd('.').Select(c => char.IsControl(c) ? ' ' : c)])

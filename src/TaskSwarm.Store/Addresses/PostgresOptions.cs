@@ -102,7 +102,6 @@ internal sealed partial class PostgresOptions
     public NpgsqlConnectionStringBuilder Settings { get; } =
         new() { Timeout = DefaultTimeout, ApplicationName = "TaskSwarm" };
 
-    /// <summary>The options that have no effect.</summary>
     public IReadOnlyList<string> Ignored => _ignored;
 
     private (string Host, int Port)[] Endpoints { get; }

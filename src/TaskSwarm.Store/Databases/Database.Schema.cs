@@ -79,7 +79,6 @@ internal abstract partial class Database
         await transaction.CommitAsync(session.Cancellation);
     }
 
-    /// <summary>Our tables in a schema version.</summary>
     protected static IEnumerable<string> TablesOf(long version) =>
         Tables.Where(t => t.Value <= version).Select(t => t.Key);
 

@@ -48,7 +48,6 @@ internal static class PieceTable
     public static Task CheckAsync(Session session, string run, PieceList list) =>
         VisitAsync(session, run, list, static _ => { });
 
-    /// <summary>All pieces of a run.</summary>
     public static async Task<List<PieceKey>> AllAsync(Session session, string run) =>
         await session.Database.VersionAsync(session) < FirstVersion ? [] : await KeysAsync(session, run, "");
 

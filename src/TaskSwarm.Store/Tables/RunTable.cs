@@ -271,7 +271,6 @@ internal sealed record RunRow(
             .Add(descriptionSum)
             .Finish();
 
-    /// <summary>Computes the expected value of <see cref="Seal"/>.</summary>
     public byte[] ComputeSeal(byte[] endingSum) => new Checksum("seal-1")
         .Add(Genesis)
         .Add(HeadSum)

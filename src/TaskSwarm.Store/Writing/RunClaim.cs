@@ -10,7 +10,6 @@ internal sealed class RunClaim
     private readonly Owner _owner = Owner.Create();
     private string _newId = RunIds.Create();
 
-    /// <summary>Adds a run.</summary>
     public async Task<ClaimedRun> CreateAsync(Session session, RunDraft draft)
     {
         ChainLink parent = await ParentAsync(session, draft);

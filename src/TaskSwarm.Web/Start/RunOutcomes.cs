@@ -24,7 +24,6 @@ internal sealed class RunOutcomes(RunArchive archive)
 {
     private readonly ConcurrentDictionary<string, FinalOutcome> _ended = new();
 
-    /// <summary>The outcome of a run.</summary>
     public async Task<FinalOutcome> OfAsync(string id, CancellationToken cancellation)
     {
         if (_ended.TryGetValue(id, out FinalOutcome? known))

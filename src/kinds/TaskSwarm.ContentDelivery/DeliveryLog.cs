@@ -134,10 +134,8 @@ internal sealed class DeliveryInterval
     /// <summary>Requests served from the cache.</summary>
     public long Hits { get; set; }
 
-    /// <summary>Requests served by a neighbour.</summary>
     public long FromNeighbours { get; set; }
 
-    /// <summary>Bytes sent by the origin.</summary>
     public long OriginBytes { get; set; }
 
     /// <summary>Bytes sent between caches.</summary>

@@ -39,7 +39,6 @@ internal sealed class DeliveryPlan
 
     public DeliverySection Options { get; }
 
-    /// <summary>The neighbour graph of the caches.</summary>
     public InteractionGraph Graph { get; }
 
     public SimTime End { get; }

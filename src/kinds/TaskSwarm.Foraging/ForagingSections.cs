@@ -56,7 +56,6 @@ public enum HighestLevel
 /// <summary>Everything that the agents of a run know from the start.</summary>
 internal sealed record ForagingPlan
 {
-    /// <summary>The rules of every field.</summary>
     public required FieldRules Rules { get; init; }
 
     public required int Fields { get; init; }

@@ -64,7 +64,6 @@ internal record ModelPlan
     public SimDuration TimeOf(AgentContext context, double operations) =>
         TimeOf(operations, Traits[context.Self.Index].Speed * context.SpeedFactor);
 
-    /// <summary>The layers of a member's model.</summary>
     public PerceptronShape ShapeOf(int member) => Traits[member] switch
     {
         { Backbone: { } backbone } traits =>
@@ -142,7 +141,6 @@ internal record ModelPlan
     public static void ScheduleEvaluation(AgentContext context, int round, double operations, double speed) =>
         context.Schedule(TimeOf(operations, speed * context.SpeedFactor), new EvaluationTimer(round));
 
-    /// <summary>Draws the initial model of a server.</summary>
     public ImmutableArray<float> DrawModel(AgentContext context)
     {
         float[] drawn = Perceptron.Draw(Shape, context.Stream(Streams.Model));
@@ -189,7 +187,6 @@ internal record PeerPlan : ModelPlan
     /// too, so events need not contain whole models.</summary>
     public IReadOnlyList<ImmutableArray<float>> Projections { get; }
 
-    /// <summary>The projections of a model.</summary>
     public double[] Project(ImmutableArray<float> model) => [.. Projections.Select(direction => Dot(direction, model))];
 
     /// <summary>Trains from the common initial model.</summary>

@@ -93,7 +93,6 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
     public void Repeat(AgentContext context, Func<int, IMessage> message) =>
         _request.Repeat(context, agent => message(PlaceOf(agent)));
 
-    /// <summary>Records the answer of a member.</summary>
     public void Answered(int member) => _request.Release(Members[member]);
 
     /// <summary>Records a message from a member; a heartbeat also shows whether it has restarted.</summary>

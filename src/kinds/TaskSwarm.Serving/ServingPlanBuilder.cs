@@ -131,7 +131,6 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         return stream with { Quality = Math.Min(stream.Quality, best) };
     }
 
-    /// <summary>Reports a name that occurs twice.</summary>
     private bool HasTwice(string section, IEnumerable<string> names)
     {
         var known = new HashSet<string>(StringComparer.Ordinal);

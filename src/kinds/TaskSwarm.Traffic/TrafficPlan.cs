@@ -10,7 +10,6 @@ internal sealed record TrafficPlan
 {
     public required RoadNetwork Network { get; init; }
 
-    /// <summary>The section of each crossing.</summary>
     public required IReadOnlyList<SectionPlan> Sections { get; init; }
 
     public required IReadOnlyList<VehicleType> Types { get; init; }
@@ -99,10 +98,8 @@ internal sealed class AgentNumbers(int crossings, int vehicles)
     /// <summary>Number of agents of crossings and vehicles.</summary>
     public int Count => (2 * crossings) + vehicles;
 
-    /// <summary>The controller of a crossing's signal.</summary>
     public AgentId SignalOf(int crossing) => new((2 * crossing) + FirstVehicle(crossing));
 
-    /// <summary>The roads of a crossing's section.</summary>
     public AgentId RoadsOf(int crossing) => new(SignalOf(crossing).Index + 1);
 
     public AgentId VehicleOf(int vehicle) =>

@@ -31,7 +31,6 @@ internal static class RouteFile
         }
     }
 
-    /// <summary>Writes a sheet.</summary>
     public static void Write(RouteSheet sheet, string path, Stream stream) => Find(path)!.Write(sheet, stream);
 
     /// <summary>Writes the table as CSV. A text that a spreadsheet would take for a formula gets an apostrophe in

@@ -51,7 +51,6 @@ internal static class RouteTable
             .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
-    /// <summary>The rows of a sheet.</summary>
     public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
     [
         .. sheet.Findings.Select(finding => new RouteRow(null, null, null, null, null) { Finding = finding }),
@@ -71,10 +70,8 @@ internal static class RouteTable
         return new GeoPoint(Math.Round(point.Latitude, digits), Math.Round(point.Longitude, digits));
     }
 
-    /// <summary>The word for a kind of stop.</summary>
     public static string WordFor(RouteStopKind? kind) => kind?.Word() ?? Undone;
 
-    /// <summary>The rows of one vehicle.</summary>
     public static IEnumerable<RouteRow> StopsOf(IEnumerable<DrivenTour> tours)
     {
         double metres = 0;

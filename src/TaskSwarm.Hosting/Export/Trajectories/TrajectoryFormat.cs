@@ -66,7 +66,6 @@ internal sealed record TrajectoryFormat(
         .SelectMany(same => same.Select(
             (agent, i) => (i == 0 ? same.Key + Ending : Invariant($"{same.Key}_{i + 1}{Ending}"), agent)));
 
-    /// <summary>Writes the one file that a path names.</summary>
     public void Write(TrajectorySet set, string path, Stream stream, CancellationToken cancellation)
     {
         if (WriteAgent is null)

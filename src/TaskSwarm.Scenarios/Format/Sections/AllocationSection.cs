@@ -73,7 +73,6 @@ internal sealed record AllocationSection(
             .With("arms", Shape.List(Among(kind.ArmsFrom(strategies), kind.ArmObjection), 0, 100), or: "[]"));
     }
 
-    /// <summary>Converts the section to settings for agents and strategies.</summary>
     public AllocationSettings ToSettings(StrategyCatalog strategies) =>
         ToSettings(strategies.All.First(strategy => strategy.Name == Strategy.Value));
 
@@ -197,7 +196,6 @@ internal sealed record ObjectiveSection(
         }
     }
 
-    /// <summary>Converts the section to an objective.</summary>
     public AllocationObjective ToObjective() => new()
     {
         Cost = Cost,

@@ -12,7 +12,6 @@ namespace TaskSwarm.Scenarios.Format.Sections;
     typeof(ByzantineFault), typeof(RandomFault))]
 internal abstract record FaultDeclaration
 {
-    /// <summary>Adds the declared faults to a plan.</summary>
     public abstract void AddTo(FaultPlan plan);
 }
 
@@ -138,10 +137,8 @@ internal sealed class FaultPlan(Roster roster, SimTime end, Problems problems)
 {
     private readonly HashSet<AgentId> _withRate = [];
 
-    /// <summary>The faults so far.</summary>
     public List<Fault> Faults { get; } = [];
 
-    /// <summary>The link cuts so far.</summary>
     public List<LinkCut> Cuts { get; } = [];
 
     /// <summary>The agents that match some names and patterns.</summary>

@@ -153,7 +153,6 @@ internal sealed record SupervisionSection(
         }
     }
 
-    /// <summary>Converts the section to the kernel's policy.</summary>
     public SupervisionPolicy ToPolicy() => new()
     {
         Directive = Policy,

@@ -13,7 +13,6 @@ internal interface ILegControl
     /// <returns>Whether the leg is over.</returns>
     bool Proceed(AgentContext context);
 
-    /// <summary>The drones to call for a task.</summary>
     IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task);
 
     /// <summary>The task for its next announcement.</summary>

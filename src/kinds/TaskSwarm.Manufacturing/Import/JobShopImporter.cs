@@ -12,7 +12,6 @@ internal sealed record ShopInstance(InstanceChoice Choice, int Machines, IReadOn
     /// <summary>Maximum number of operations of a job, and of jobs.</summary>
     public const int MostOperations = 10_000;
 
-    /// <summary>Maximum number of machines.</summary>
     public const int MostMachines = 1000;
 }
 

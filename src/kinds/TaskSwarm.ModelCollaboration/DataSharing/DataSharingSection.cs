@@ -81,6 +81,5 @@ internal sealed record SharingPlan : PeerPlan
     /// <summary>Size of a record collected by a member, bytes.</summary>
     public int BytesOf(int origin) => _schemas[origin].BytesOf(Training.Inputs);
 
-    /// <summary>Whether a member can read another's records.</summary>
     public bool CanRead(int reader, int origin) => _schemas[reader].CanRead(_schemas[origin]);
 }

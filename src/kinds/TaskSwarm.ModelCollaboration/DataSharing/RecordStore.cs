@@ -16,10 +16,8 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     /// <summary>Number of records of each class.</summary>
     public IReadOnlyList<int> PerClass => _perClass;
 
-    /// <summary>Number of records that the member has collected itself.</summary>
     public int Collected => _held[number].Count;
 
-    /// <summary>Whether the member has collected all of its own records.</summary>
     public bool HasCollectedAll => _whole.Contains(number);
 
     /// <summary>Whether the member has all records that it can read.</summary>

@@ -24,7 +24,6 @@ internal interface IModelUpdate : IDataMessage
     /// <summary>Number of training images.</summary>
     int Examples { get; }
 
-    /// <summary>Reconstructs the trained model.</summary>
     float[] Model(ImmutableArray<float> begin);
 }
 

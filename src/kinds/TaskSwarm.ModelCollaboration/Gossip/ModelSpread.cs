@@ -31,12 +31,10 @@ internal sealed class ModelSpread(InteractionGraph graph)
     /// </summary>
     public double ExpectedFactor => 1 - (_loss / Squared);
 
-    /// <summary>The mean of all models.</summary>
     public double[] Mean => Disagreement.Mean(_models);
 
     public bool Has(int member) => _models[member].Length > 0;
 
-    /// <summary>Sets a member's model.</summary>
     public void Set(int member, double[] model)
     {
         if (IsComplete)
@@ -59,7 +57,6 @@ internal sealed class ModelSpread(InteractionGraph graph)
         }
     }
 
-    /// <summary>Removes a member's model, if it has one.</summary>
     public void Remove(int member)
     {
         _missing += Has(member) ? 1 : 0;

@@ -45,7 +45,6 @@ internal sealed class MemberPanels
     public long Seats =>
         _groups.Sum(group => Enumerable.Range(0, _shares.Length - 1).Sum(front => (long)SizeOf(front, group.Count)));
 
-    /// <summary>The panel of a front end.</summary>
     public IEnumerable<AgentId> Of(int front) =>
         _groups.SelectMany(group => InOrder(front, group, turn: 0).Take(SizeOf(front, group.Count)));
 

@@ -68,7 +68,6 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
     /// <summary>End of the last step; only while not busy.</summary>
     public SimTime IdleSince => Ceiling(_startPicos);
 
-    /// <summary>Queues a request.</summary>
     public void Add(Request request, SimTime now)
     {
         Advance(now);

@@ -31,7 +31,6 @@ internal sealed record ModelShape(
         ("Llama-3.1-70B", new(80, 8192, 28_672, 128_256, 64, 8, 128)),
     ];
 
-    /// <summary>Parameters in the layers.</summary>
     public double LayerParameters => (double)Layers
         * ((2.0 * Width * Heads * HeadSize) + (2.0 * Width * KeyValueHeads * HeadSize) + (3.0 * Width * FeedForward));
 

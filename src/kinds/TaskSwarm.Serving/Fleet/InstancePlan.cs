@@ -51,7 +51,6 @@ internal sealed record InstancePlan(
 /// <param name="PromptTokens">Tokens of their prompts that are still to be computed.</param>
 internal readonly record struct EngineLoad(int Running, int Waiting, long Tokens, long PromptTokens)
 {
-    /// <summary>The load with one more request.</summary>
     public EngineLoad With(int prompt) => new(Running, Waiting + 1, Tokens + prompt, PromptTokens + prompt);
 
     /// <summary>Requests that are not served yet.</summary>

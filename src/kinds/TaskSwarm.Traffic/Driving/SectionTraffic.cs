@@ -59,7 +59,6 @@ internal sealed class SectionTraffic(SectionPlan plan)
     /// <summary>Lets a vehicle wait before a lane until there is room.</summary>
     public void Wait(Car car, int lane) => _outside[lane].Enqueue(car);
 
-    /// <summary>Adds a vehicle at the end of a lane.</summary>
     public void Add(Car car, int lane)
     {
         car.Place = lane;

@@ -56,7 +56,6 @@ internal sealed class SignalLights
 
     public void Order(int phase, int second) => (_ordered, _lastOrder) = (phase, second);
 
-    /// <summary>Shows what is due in a second.</summary>
     public void Advance(int second)
     {
         IsAlone = _patience > 0 && second - _lastOrder > _patience;

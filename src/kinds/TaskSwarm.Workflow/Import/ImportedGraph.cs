@@ -55,7 +55,6 @@ internal static class GraphNames
 /// <summary>Writes an imported task graph as a scenario of kind workflow.</summary>
 internal static class GraphText
 {
-    /// <summary>Maximum number of tasks in a graph.</summary>
     public const int MaxTasks = 20_000;
 
     private const int Units = 4;

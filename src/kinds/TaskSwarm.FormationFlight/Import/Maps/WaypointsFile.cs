@@ -7,7 +7,6 @@ internal static class WaypointsFile
     private const string Row = "12 numbers: index, current, frame, command, 4 parameters, latitude, longitude, "
         + "altitude, autocontinue";
 
-    /// <summary>Whether a text begins as such a file does.</summary>
     public static bool Begins(string text) => text.AsSpan().TrimStart().StartsWith("QGC WPL", StringComparison.Ordinal);
 
     public static FlightMap Read(FlightFile file, MapSite site)

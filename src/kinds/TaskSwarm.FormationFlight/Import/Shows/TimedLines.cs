@@ -9,7 +9,6 @@ internal static class TimedLines
 {
     private const string TimesKey = "times_s";
 
-    /// <summary>Whether a file holds such lines.</summary>
     public static bool AreIn(FlightFile file) =>
         !file.IsZip && file.Initial == '{' && file.Text.Contains(TimesKey, StringComparison.Ordinal)
         && file.Json["features"][0]["properties"][TimesKey].Exists;
