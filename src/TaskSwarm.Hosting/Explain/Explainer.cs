@@ -197,6 +197,9 @@ internal sealed class Explainer
 internal static class LedgerExplainer
 {
     /// <summary>The explanation of a task.</summary>
+    /// <param name="facts">The run's metadata.</param>
+    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
+    /// <param name="task">The task's name.</param>
     public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
@@ -225,6 +228,9 @@ internal static class LedgerExplainer
     }
 
     /// <summary>The explanation of an agent: the tasks that it completed, or held at the end.</summary>
+    /// <param name="facts">The run's metadata.</param>
+    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
+    /// <param name="agent">The agent's name.</param>
     public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
     {
         if (!facts.AgentNames.Contains(agent))

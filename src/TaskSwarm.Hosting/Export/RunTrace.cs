@@ -58,6 +58,10 @@ internal sealed class RunTrace(IRunHistory history)
 }
 
 /// <summary>Writes the events of a run: as slices if they take time, else as instants.</summary>
+/// <param name="account">The account of the run, of which tasks that have ended are forgotten.</param>
+/// <param name="run">Provides names.</param>
+/// <param name="tracks">Where to write.</param>
+/// <param name="writer">Writes.</param>
 internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTracks tracks, TraceWriter writer)
 {
     /// <summary>The work that goes on.</summary>

@@ -22,6 +22,7 @@ internal sealed record MatchedMessage(SimTime Sent, AgentId From, AgentId To, by
 /// Matches sent negotiation messages with their receipts. Messages of one conversation, or of one type if they have
 /// none, are told apart only by time: a receipt belongs to the last of them that can have arrived.
 /// </summary>
+/// <param name="network">The network, for the time that a message can take.</param>
 internal sealed class MessageMatcher(NetworkModel network)
 {
     private readonly Dictionary<Key, List<MatchedMessage>> _open = [];

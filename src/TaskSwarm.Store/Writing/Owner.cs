@@ -21,6 +21,10 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
         new(RandomNumberGenerator.GetBytes(Tables.StoredRecord.OwnerSize), ThisMachine, ThisProcess);
 
     /// <summary>Whether the owner of a run may still be writing.</summary>
+    /// <param name="token">As in <see cref="Token"/>.</param>
+    /// <param name="machine">As in <see cref="Machine"/>.</param>
+    /// <param name="process">As in <see cref="Process"/>.</param>
+    /// <param name="leaseLeft">Remaining time of its lease; zero or less if it has expired.</param>
     public static bool IsAlive(byte[] token, string machine, string process, TimeSpan leaseLeft)
     {
         if (leaseLeft <= TimeSpan.Zero)
