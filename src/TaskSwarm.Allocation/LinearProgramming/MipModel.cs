@@ -248,16 +248,8 @@ internal sealed partial class MipModel
         }
     }
 
-    private IEnumerable<(int Group, BoolVar Does)> CrewOf(int task)
-    {
-        for (int g = 0; g < _groups.Count; g++)
-        {
-            if (_does[g, task] is BoolVar does)
-            {
-                yield return (g, does);
-            }
-        }
-    }
+    private IEnumerable<(int Group, BoolVar Does)> CrewOf(int task) =>
+        Enumerable.Range(0, _groups.Count).Where(g => _does[g, task] is not null).Select(g => (g, _does[g, task]!));
 
     private int[] TasksOf(int group) =>
         [.. Enumerable.Range(0, _problem.Tasks.Count).Where(t => _does[group, t] is not null)];

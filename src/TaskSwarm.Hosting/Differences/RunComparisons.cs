@@ -1,5 +1,6 @@
 using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;

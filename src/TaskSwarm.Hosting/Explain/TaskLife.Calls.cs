@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
@@ -104,10 +105,7 @@ internal sealed partial class TaskLife
     {
         Exchange? bid = _rounds?.Values.Where(r => r.Announcement == announcement && r.Number <= reject.Round)
             .Select(r => r.Find(participant)).LastOrDefault(e => e is { Answer.IsBid: true });
-        if (bid is not null)
-        {
-            bid.Rejection ??= reject.Reason;
-        }
+        bid?.Rejection ??= reject.Reason;
     }
 
     private CallRound RoundOf((int Announcement, int Number, string Market) key, AgentId initiator) =>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 

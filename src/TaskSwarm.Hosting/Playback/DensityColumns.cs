@@ -46,11 +46,7 @@ internal sealed class DensityColumns
     private static SimTime[] FramesOf(PlaybackBuilder run)
     {
         var frames = new Thinned<SimTime>(MostFrames);
-        foreach (SimTime at in run.Movement.SampledAt)
-        {
-            frames.Add(at);
-        }
-
+        frames.AddRange(run.Movement.SampledAt);
         return frames.Kept.Count > 1
             ? [.. frames.Kept]
             : [.. Enumerable.Range(0, MostFrames).Select(i => new SimTime(run.Now.Micros / MostFrames * i))];

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
@@ -93,11 +94,7 @@ internal sealed class MessageLog(NetworkModel network)
     public IEnumerable<MatchedMessage> Lost(SimTime now, int limit)
     {
         var lost = new Thinned<MatchedMessage>(Math.Max(1, limit));
-        foreach (MatchedMessage message in _lost.Kept.Concat(_open.Lost(now, forget: false)))
-        {
-            lost.Add(message);
-        }
-
+        lost.AddRange(_lost.Kept.Concat(_open.Lost(now, forget: false)));
         return lost.Kept;
     }
 
@@ -118,10 +115,7 @@ internal sealed class MessageLog(NetworkModel network)
 
     private void SetLostAside(SimTime now)
     {
-        foreach (MatchedMessage lost in _open.Lost(now, forget: true))
-        {
-            _lost.Add(lost);
-        }
+        _lost.AddRange(_open.Lost(now, forget: true));
     }
 
     private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data

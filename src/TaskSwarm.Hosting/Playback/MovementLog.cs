@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -185,23 +186,8 @@ internal sealed class SampledGroup(int[] agents)
     public IEnumerable<SimTime> Times => _samples.Select(s => s.At);
 
     /// <summary>Whether it is a group of the same agents.</summary>
-    public bool Has(IReadOnlyList<BodySample> bodies)
-    {
-        if (bodies.Count != agents.Length)
-        {
-            return false;
-        }
-
-        for (int i = 0; i < agents.Length; i++)
-        {
-            if (bodies[i].Agent.Index != agents[i])
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    public bool Has(IReadOnlyList<BodySample> bodies) =>
+        bodies.Count == agents.Length && bodies.Select(static body => body.Agent.Index).SequenceEqual(agents);
 
     public bool Has(int agent) => Array.BinarySearch(agents, agent) >= 0;
 

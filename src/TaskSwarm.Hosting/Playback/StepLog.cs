@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Playback;

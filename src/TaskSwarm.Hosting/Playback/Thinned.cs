@@ -11,6 +11,14 @@ internal sealed class Thinned<T>(int most)
 
     public List<T> Kept { get; } = [];
 
+    public void AddRange(IEnumerable<T> entries)
+    {
+        foreach (T entry in entries)
+        {
+            Add(entry);
+        }
+    }
+
     public void Add(T entry)
     {
         if (Total++ % _stride != 0)

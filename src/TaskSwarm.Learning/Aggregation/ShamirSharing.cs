@@ -77,17 +77,8 @@ internal static class ShamirSharing
         }
     }
 
-    private static ulong[] Polynomial(ulong secret, int threshold, RandomStream random)
-    {
-        ulong[] coefficients = new ulong[threshold];
-        coefficients[0] = secret;
-        for (int i = 1; i < threshold; i++)
-        {
-            coefficients[i] = PrimeField.Draw(random);
-        }
-
-        return coefficients;
-    }
+    private static ulong[] Polynomial(ulong secret, int threshold, RandomStream random) =>
+        [secret, .. Enumerable.Range(1, threshold - 1).Select(_ => PrimeField.Draw(random))];
 
     private static ulong Evaluate(ulong[] coefficients, int point)
     {

@@ -38,13 +38,7 @@ public static class DataSets
     {
         lock (Gate)
         {
-            if (!Opened.TryGetValue(name, out DataSet? known))
-            {
-                known = name == Subset ? OpenSubset() : OpenMnist(DataFolder.Of(name));
-                Opened.Add(name, known);
-            }
-
-            return known;
+            return Opened.GetOrAdd(name, _ => name == Subset ? OpenSubset() : OpenMnist(DataFolder.Of(name)));
         }
     }
 

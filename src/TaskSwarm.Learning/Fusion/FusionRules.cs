@@ -64,12 +64,7 @@ public sealed class ProductOfExperts : IFusionRule
     private static void Normalise(double[] scores, Span<float> to)
     {
         double highest = scores.Max();
-        double sum = 0;
-        foreach (double score in scores)
-        {
-            sum += Math.Exp(score - highest);
-        }
-
+        double sum = scores.Sum(score => Math.Exp(score - highest));
         for (int c = 0; c < scores.Length; c++)
         {
             to[c] = (float)(Math.Exp(scores[c] - highest) / sum);

@@ -84,7 +84,7 @@ internal sealed record NormalEquations(double[] Gram, double[] Moments)
         return new NormalEquations(gram, moments);
     }
 
-    private static double Dot(double[] x, double[] y)
+    internal static double Dot(double[] x, double[] y)
     {
         double sum = 0;
         for (int i = 0; i < x.Length; i++)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Learning.Onnx;
 
@@ -71,11 +72,7 @@ internal static class ExternalWeights
             throw new InvalidDataException($"it keeps weights in \"{file}\", which is not in its own folder");
         }
 
-        if (!files.TryGetValue(file, out byte[]? bytes))
-        {
-            files.Add(file, bytes = ReadWeights(file, read));
-        }
-
+        byte[] bytes = files.GetOrAdd(file, name => ReadWeights(name, read));
         long offset = NumberIn(place, "offset", 0);
         long length = NumberIn(place, "length", bytes.Length - offset);
         if (offset < 0 || length < 0 || offset > bytes.Length - length)

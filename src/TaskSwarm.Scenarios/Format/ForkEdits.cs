@@ -38,9 +38,9 @@ internal static class ForkEdits
 
     private static MapNode Keep(MapNode before, MapNode after, string list, string removed)
     {
-        List<SourceNode> items = [.. ItemsOf(after, list)], gone = [.. ItemsOf(after, removed)];
+        List<SourceNode> items = [.. after.ItemsOf(list)], gone = [.. after.ItemsOf(removed)];
         bool isEdited = false;
-        foreach ((int i, SourceNode old) in ItemsOf(before, list).Take(items.Count).Index())
+        foreach ((int i, SourceNode old) in before.ItemsOf(list).Take(items.Count).Index())
         {
             if (TextOf(old, "name") is not string name)
             {
@@ -86,9 +86,6 @@ internal static class ForkEdits
         gone.RemoveAll(name => name is ScalarNode { Place.Line: > 0 } earlier && members.Contains(earlier.Text));
         gone.AddRange(members.Skip(wanted).Select(name => new ScalarNode(place, name, isQuoted: true)));
     }
-
-    private static IReadOnlyList<SourceNode> ItemsOf(MapNode map, string key) =>
-        map.Find(key)?.Value is ListNode list ? list.Items : [];
 
     private static string? TextOf(SourceNode item, string key) =>
         ((item as MapNode)?.Find(key)?.Value as ScalarNode)?.Text;

@@ -16,8 +16,8 @@ internal static class PastFaults
     {
         foreach (string section in Sections)
         {
-            JsonNode?[] known = [.. ItemsOf(before, section).Select(fault => fault.ToJson())];
-            foreach ((int i, SourceNode item) in ItemsOf(root, section).Index())
+            JsonNode?[] known = [.. before.ItemsOf(section).Select(fault => fault.ToJson())];
+            foreach ((int i, SourceNode item) in root.ItemsOf(section).Index())
             {
                 if (item is MapNode fault && TimeOf(fault, "at") is { } at && EndOf(fault, at) is { } end && end < fork
                     && !Array.Exists(known, old => JsonNode.DeepEquals(old, fault.ToJson())))
@@ -30,9 +30,6 @@ internal static class PastFaults
             }
         }
     }
-
-    private static IReadOnlyList<SourceNode> ItemsOf(SourceNode root, string section) =>
-        (root as MapNode)?.Find(section)?.Value is ListNode list ? list.Items : [];
 
     /// <summary>The first value of a tree that an override has set; null if there is none.</summary>
     private static SourceNode? ChangeIn(SourceNode node) => node.Place.Line == 0

@@ -21,6 +21,9 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
     /// <summary>A description of the value, as a noun phrase for "found ...".</summary>
     public abstract string Describe();
 
+    public IReadOnlyList<SourceNode> ItemsOf(string key) =>
+        (this as MapNode)?.Find(key)?.Value is ListNode list ? list.Items : [];
+
     public abstract JsonNode? ToJson();
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>

@@ -225,12 +225,7 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
     /// <summary>The grid closest to a square that uses every slot.</summary>
     private static (InteractionGraph? Graph, string? Expected) MakeGrid(int slots)
     {
-        int rows = 1;
-        for (int r = 2; r * r <= slots; r++)
-        {
-            rows = slots % r == 0 ? r : rows;
-        }
-
+        int rows = Enumerable.Range(1, (int)Math.Sqrt(slots)).LastOrDefault(r => slots % r == 0, 1);
         return (GraphShapes.Grid(rows, slots / rows), null);
     }
 

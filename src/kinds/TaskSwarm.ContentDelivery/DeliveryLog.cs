@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -116,12 +117,7 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
     {
         // The end of the run belongs to the last interval.
         long number = Math.Min(time.Micros / Span.Micros, Spans - 1);
-        if (!_spans.TryGetValue(number, out DeliveryInterval? span))
-        {
-            _spans.Add(number, span = new DeliveryInterval());
-        }
-
-        return span;
+        return _spans.GetOrAdd(number, static _ => new DeliveryInterval());
     }
 }
 

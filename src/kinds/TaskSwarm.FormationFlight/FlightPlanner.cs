@@ -145,12 +145,8 @@ internal static class FlightPlanner
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)
     {
-        if (control.Law != ControlLaw.Consensus)
-        {
-            return null;
-        }
-
-        if (scenario.MakeGraph(control.Graph, slots, "slots") is not InteractionGraph graph)
+        if (control.Law != ControlLaw.Consensus
+            || scenario.MakeGraph(control.Graph, slots, "slots") is not InteractionGraph graph)
         {
             return null;
         }

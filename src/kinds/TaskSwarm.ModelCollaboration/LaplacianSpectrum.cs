@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
@@ -39,7 +40,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
                 other[b] -= flow;
             }
 
-            double diagonal = Dot(other, current);
+            double diagonal = NormalEquations.Dot(other, current);
             for (int i = 0; i < other.Length; i++)
             {
                 other[i] -= diagonal * current[i];
@@ -84,7 +85,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
             vector[i] -= mean;
         }
 
-        double length = Math.Sqrt(Dot(vector, vector));
+        double length = Math.Sqrt(NormalEquations.Dot(vector, vector));
         Scale(vector, 1 / length);
         return length;
     }
@@ -95,16 +96,5 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
         {
             vector[i] *= factor;
         }
-    }
-
-    private static double Dot(double[] first, double[] second)
-    {
-        double sum = 0;
-        for (int i = 0; i < first.Length; i++)
-        {
-            sum += first[i] * second[i];
-        }
-
-        return sum;
     }
 }

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Traffic.Driving;
 
@@ -154,16 +155,8 @@ internal sealed class TripBuilder(
         return ways;
     }
 
-    private ImmutableArray<int> Way(int from, int to)
-    {
-        if (!_known.TryGetValue((from, to), out ImmutableArray<int> way))
-        {
-            way = Finder.Find([from], road => road == to, FreeSeconds);
-            _known.Add((from, to), way);
-        }
-
-        return way;
-    }
+    private ImmutableArray<int> Way(int from, int to) =>
+        _known.GetOrAdd((from, to), _ => Finder.Find([from], road => road == to, FreeSeconds));
 
     private double FreeSeconds(int road, double at) => network.Roads[road].FreeSeconds;
 

@@ -123,12 +123,7 @@ internal static class FormationError
     /// <summary>Root of the mean squared distance between positions and their targets, m; 0 for none.</summary>
     public static double Rms(IReadOnlyList<Vec3> positions, IReadOnlyList<Vec3> targets)
     {
-        double sum = 0.0;
-        for (int i = 0; i < positions.Count; i++)
-        {
-            sum += (positions[i] - targets[i]).LengthSquared;
-        }
-
+        double sum = positions.Select((position, i) => (position - targets[i]).LengthSquared).Sum();
         return positions.Count == 0 ? 0 : Math.Sqrt(sum / positions.Count);
     }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -77,11 +78,7 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
     /// <summary>Records a step once all members have made it: disagreement is defined only over all models.</summary>
     private void Add(ModelMoved moved, double seconds)
     {
-        if (!_open.TryGetValue(moved.Step, out List<double[]>? members))
-        {
-            _open.Add(moved.Step, members = []);
-        }
-
+        List<double[]> members = _open.GetOrAdd(moved.Step, static _ => []);
         members.Add([moved.First, moved.Second, moved.Third, moved.Fourth]);
         if (members.Count == plan.Members.Count)
         {

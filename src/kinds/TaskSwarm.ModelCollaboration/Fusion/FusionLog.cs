@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -57,12 +58,8 @@ internal sealed class FusionLog : IRunReader, IPlotSource
         switch (record.Event)
         {
             case OpinionJudged judged:
-                if (!_members.TryGetValue(judged.Member.Index, out List<(double, double, double)>? curve))
-                {
-                    _members.Add(judged.Member.Index, curve = []);
-                }
-
-                curve.Add((record.Time.Seconds, judged.Accuracy, judged.Weight));
+                _members.GetOrAdd(judged.Member.Index, static _ => [])
+                    .Add((record.Time.Seconds, judged.Accuracy, judged.Weight));
                 break;
             case OpinionsFused fused:
                 _curve.Add((record.Time.Seconds, fused));

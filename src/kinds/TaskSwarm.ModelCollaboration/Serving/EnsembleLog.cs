@@ -59,9 +59,7 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
         metrics.Set("serving.opinions.mean", Mean(d => d.Opinions));
         metrics.Set("serving.offloaded.ratio", Mean(d => d.Outside > 0 ? 1 : 0));
         metrics.Set("serving.energy.mean.joules", Mean(d => d.Energy));
-        var latency = new Distribution();
-        _decided.ForEach(d => latency.Add(d.Decision.Seconds));
-        latency.Report(metrics, "serving.latency.seconds");
+        _decided.Select(d => d.Decision.Seconds).ToDistribution().Report(metrics, "serving.latency.seconds");
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

@@ -39,13 +39,7 @@ internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : Si
             return phase;
         }
 
-        int queued = 0;
-        foreach (int lane in report.Queued)
-        {
-            queued += lane;
-        }
-
-        _policy.Reward(-queued / (Scale * _every));
+        _policy.Reward(-report.Queued.Sum() / (Scale * _every));
         int second = report.Second + 1;
         if (second % _every != 0 && second != _episode)
         {

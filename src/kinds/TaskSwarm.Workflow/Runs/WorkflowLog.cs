@@ -102,16 +102,9 @@ internal static class JobMetrics
         }
     }
 
-    private static void Report(MetricSet metrics, string name, IEnumerable<(PlannedJob Job, SimTime End)> jobs)
-    {
-        var response = new Distribution();
-        foreach ((PlannedJob job, SimTime end) in jobs.Where(j => j.End < SimTime.Never))
-        {
-            response.Add((end - job.Arrival).Seconds);
-        }
-
-        response.Report(metrics, name);
-    }
+    private static void Report(MetricSet metrics, string name, IEnumerable<(PlannedJob Job, SimTime End)> jobs) =>
+        jobs.Where(j => j.End < SimTime.Never).Select(j => (j.End - j.Job.Arrival).Seconds)
+            .ToDistribution().Report(metrics, name);
 }
 
 /// <summary>

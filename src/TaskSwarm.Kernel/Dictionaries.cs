@@ -1,4 +1,4 @@
-namespace TaskSwarm.Hosting;
+namespace TaskSwarm.Kernel;
 
 /// <summary>Helps with dictionaries that fill as they are used.</summary>
 internal static class Dictionaries
