@@ -1,6 +1,6 @@
-using Shouldly;
 using System.Reflection;
 using System.Text.Json.Nodes;
+using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
