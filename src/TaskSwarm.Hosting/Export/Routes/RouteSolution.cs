@@ -98,9 +98,20 @@ internal static class RouteSolution
         ("type", type),
         ("id", label.Id ?? order?.Task.Number),
         ("description", (label.Id is null ? null : label.Address) ?? order?.Name),
-        ("location", sheet.Map is null ? null : RouteMap.PositionOf(sheet.Map, place)),
+        ("location", sheet.Map is null ? null : LocationOf(sheet.Map, FactsOf(sheet)?.Roads, place)),
         ("location_index", FactsOf(sheet)?.Roads?.Locate(place).Node is >= 0 and var row ? row : null),
     ];
+
+    /// <summary>The import moves a row with the coordinates of an earlier one north, by its number in the seventh
+    /// decimal.</summary>
+    private static double[] LocationOf(MapProjection map, ITravelModel? roads, Vec3 place)
+    {
+        int row = roads?.Locate(place).Node ?? 0;
+        GeoPoint at = RouteTable.OnEarth(map, place);
+        GeoPoint twin = at with { Latitude = Math.Round(at.Latitude - (1e-7 * row), 7) + 0.0 };
+        bool isMoved = roads?.Locate(map.ToPlane(twin)).Node is >= 0 and var other && other < row;
+        return [at.Longitude, (isMoved ? twin : at).Latitude];
+    }
 
     private static Field[] Totals(RouteSheet sheet, IReadOnlyList<DrivenTour> tours)
     {

@@ -55,8 +55,11 @@ internal sealed record RoutingInstance(
     /// <summary>Distances and travel times between the nodes; null if they follow from coordinates.</summary>
     public float[][]? Weights { get; init; }
 
-    /// <summary>Time between two tours: a vehicle of a mixed fleet has none for a second.</summary>
-    public double Turnaround => Fleet is null || Reloads ? 0 : Depot.Due;
+    /// <summary>Whether the number of vehicles is a limit; in a name such as X-n101-k25 it is a minimum.</summary>
+    public bool LimitsTours { get; init; }
+
+    /// <summary>Time between two tours: a vehicle of a mixed or limited fleet has none for a second.</summary>
+    public double Turnaround => (Fleet is null && !LimitsTours) || Reloads ? 0 : Depot.Due;
 
     /// <summary>The requests, in the order of the pickups or customers that name them. Without a pickup the load is in
     /// the depot. With reloading it is fetched there from its release on, so that plans know it beforehand.</summary>

@@ -20,7 +20,7 @@ internal sealed class RoutingImporter(
         {
             return new ImportResult(Write(instance, file), [])
             {
-                Notes = [.. result.Notes.Select(note => $"{file}: {note}")],
+                Notes = [.. result.Notes.Concat(SecondTours(instance)).Select(note => $"{file}: {note}")],
                 Files = instance.Weights is null ? [] : [Path.GetFullPath(file)],
             };
         }
@@ -32,6 +32,12 @@ internal sealed class RoutingImporter(
             : new ImportResult(null, result.Errors);
     }
 
+    private static string[] SecondTours(RoutingInstance instance) =>
+        instance is { Family: RoutingFamily.DeliveryOnly, Reloads: false, Turnaround: 0 }
+        && instance.Nodes.Sum(node => node.Demand) > instance.Vehicles * instance.Capacity
+            ? ["the loads need more tours than there are vehicles, so results do not compare with published ones"]
+            : [];
+
     private string Write(RoutingInstance instance, string file)
     {
         RoutingNode depot = instance.Depot;
@@ -40,7 +46,7 @@ internal sealed class RoutingImporter(
         string[] places = instance.Weights is { } weights
             ? [.. VroomPlaces.Draw(weights, Math.Min(1000, 800e3 / weights.Max(row => row.Max())))
                 .Select(TableImport.ToYaml)]
-            : [.. instance.Nodes.Select(Place)];
+            : [.. instance.Nodes.OrderBy(node => node.Number).Select(Place)];
         string travel = instance.Weights is null ? ""
             : $"travel:\n  matrix: {TableImport.ToYaml(Path.GetFullPath(file))}\n  places: {ImportText.List(places)}\n";
         return Invariant($$"""
@@ -59,7 +65,7 @@ internal sealed class RoutingImporter(
             reauction: { rounds: {{rounds}}, dayRounds: 40, clusterSize: 10, swaps: true }
             {{travel}}
             depots:
-              depot: {{places[0]}}
+              depot: {{places[depot.Number]}}
             vehicles:
             {{string.Join('\n', Vehicles(instance))}}
             requests:

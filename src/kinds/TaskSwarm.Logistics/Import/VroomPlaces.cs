@@ -8,7 +8,8 @@ internal sealed class VroomPlaces
     /// <summary>Metres on a drawn map for a second of travel time.</summary>
     private const double DrawnSpeed = 10;
 
-    /// <summary>Degrees by which rows with the same coordinates are kept apart: a centimetre.</summary>
+    /// <summary>Degrees by which rows with the same coordinates are kept apart: a centimetre. The export of a
+    /// solution takes them off again.</summary>
     private const double Apart = 1e-7;
 
     private static readonly string[] Fields = ["location", "start", "end"];

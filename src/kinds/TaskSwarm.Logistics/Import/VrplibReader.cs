@@ -96,16 +96,16 @@ internal sealed partial class VrplibReader
 
         float[][]? weights = distances == "EXPLICIT" ? Weights(count) : null;
         bool reloads = Find("VEHICLES_RELOAD_DEPOT_SECTION") is not null;
-        RoutingNode[] nodes = Nodes(count, weights is null, reloads);
         InstanceToken[] depots = [.. Words("DEPOT_SECTION").Where(word => word.Text != "-1")];
-        if (depots is [{ Text: not "1" } depot, ..])
-        {
-            _lines.Reject(depot, "depot", "node 1 as the only depot");
-        }
 
+        // Several numbers that do not begin with 1 may be the depot's coordinates.
+        int depot = depots is [] ? 1 : _lines.Whole(depots[0], "depot", 1, depots.Length > 1 ? 1 : count) ?? 1;
+        RoutingNode[] nodes = Nodes(count, weights is null, depot - 1);
+        bool waits = nodes.Skip(1).Any(node => node.Release > nodes[0].Ready);
+        LeaveOutIf(waits && !reloads, "the limit of one tour (vehicles may come back for loads released later)");
         LeaveOutIf(depots.Length > 1, "all depots but the first (they become customers)");
         LeaveOutIf(!KnownType().IsMatch(type), $"the rules of TYPE {InstanceText.Quoted(type)}");
-        return WithFleet(nodes, reloads) with { Weights = weights, Reloads = reloads };
+        return WithFleet(nodes, reloads) with { Weights = weights, Reloads = reloads || waits };
     }
 
     private RoutingInstance WithFleet(RoutingNode[] nodes, bool reloads)
@@ -120,17 +120,19 @@ internal sealed partial class VrplibReader
                 : null);
         double[][]? sizes = Each("CAPACITY", Most), fees = Each("VEHICLES_FIXED_COST", 1e6);
         double[][]? rates = Each("VEHICLES_UNIT_DISTANCE_COST", 1e6);
+        string depot = Invariant($"{nodes[0].Number + 1}");
         LeaveOutIf(
-            reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(row => row is [_, { Text: "1" }]) != count,
+            reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(r => r is [_, var at] && at.Text == depot) != count,
             "which vehicles reload where (all do, in the depot)");
         return new RoutingInstance(name, RoutingFamily.DeliveryOnly, count, capacity, nodes)
         {
+            LimitsTours = Find("VEHICLES") is not null && count < nodes.Length - 1,
             Fleet = (sizes ?? fees ?? rates) is null && !reloads ? null : [.. Enumerable.Range(0, count).Select(
                 v => new VehicleKind(sizes?[v][0] ?? capacity, fees?[v][0] ?? 0, Math.Max(0.001, rates?[v][0] ?? 1)))],
         };
     }
 
-    private RoutingNode[] Nodes(int count, bool hasPlaces, bool reloads)
+    private RoutingNode[] Nodes(int count, bool hasPlaces, int depot)
     {
         _parts.TryAdd(Coordinates, new Part(default));
         _parts.TryAdd("DEMAND_SECTION", new Part(default));
@@ -138,14 +140,14 @@ internal sealed partial class VrplibReader
         double[][]? demands = Table("DEMAND_SECTION", count, -Most, Most, "demand");
         double[][]? windows = Table("TIME_WINDOW_SECTION", count, 0, Most, "ready time", "due time");
         double[][]? services = Table("SERVICE_TIME_SECTION", count, 0, Most, "service time");
-        double[][]? releases = reloads ? Table("RELEASE_TIME_SECTION", count, 0, Most, "release time") : null;
+        double[][]? releases = Table("RELEASE_TIME_SECTION", count, 0, Most, "release time");
 
         // DISTANCE limits a route's length together with its service times, which is its duration here.
         double limit = windows is null && NumberOf("DISTANCE", 0) is > 0 and < LongEnough and var d ? d : LongEnough;
         double service = NumberOf("SERVICE_TIME", 0) ?? 0;
-        return [.. Enumerable.Range(0, count).Select(i => new RoutingNode(
+        return [.. Enumerable.Range(0, count).OrderBy(i => i != depot).Select(i => new RoutingNode(
             i, places?[i][0] ?? 0, places?[i][1] ?? 0, demands?[i][0] ?? 0, windows?[i][0] ?? 0,
-            windows?[i][1] ?? limit, services?[i][0] ?? (i > 0 ? service : 0), Release: releases?[i][0] ?? 0))];
+            windows?[i][1] ?? limit, services?[i][0] ?? (i != depot ? service : 0), Release: releases?[i][0] ?? 0))];
     }
 
     /// <summary>The matrix, whose lines may break anywhere. The columns of one triangle are the rows of the

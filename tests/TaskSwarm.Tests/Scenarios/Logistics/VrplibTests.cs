@@ -31,7 +31,33 @@ public sealed class VrplibTests : DispatcherTest
         Sheet("what begin").ShouldContain("delivery 01:20");
     }
 
+    [Fact]
+    public void A_stated_number_of_vehicles_limits_the_tours()
+    {
+        Import(Line + "VEHICLES: 1\nCAPACITY: 10");
+
+        Try("run", PathOf("day.yaml"), "--host", "sequential", "--set", "reauction.rounds=50");
+
+        Sheet("what").Count(what => what == "delivery").ShouldBe(1);
+    }
+
+    [Fact]
+    public void A_load_waits_for_its_release_without_reloading_too()
+    {
+        Cost(Line + "CAPACITY: 12\nRELEASE_TIME_SECTION\n1 0\n2 0\n3 60").ShouldBe(1000 + 40);
+
+        Sheet("what begin").ShouldContain("delivery 01:20");
+    }
+
+    /// <summary>Two tours, to customers who are 20 and 10 away.</summary>
     [Theory]
+    [InlineData(Line)]
+    [InlineData("EDGE_WEIGHT_TYPE: EXPLICIT\nEDGE_WEIGHT_FORMAT: LOWER_ROW\nEDGE_WEIGHT_SECTION\n15 20 10\n")]
+    public void Any_node_may_be_the_depot(string places) =>
+        Cost(places + "CAPACITY: 6\nDEMAND_SECTION\n1 6\n2 6\n3 0\nDEPOT_SECTION\n3\n-1").ShouldBe(2000 + 40 + 20);
+
+    [Theory]
+    [InlineData("RELEASE_TIME_SECTION\n1 0\n2 0\n3 60", "the limit of one tour")]
     [InlineData("VEHICLES_MAX_RELOADS: 2", "'VEHICLES_MAX_RELOADS'")]
     [InlineData("PRIZES\n1 0", "'PRIZES'")]
     [InlineData("TYPE: OVRP", "the rules of TYPE 'OVRP'")]
