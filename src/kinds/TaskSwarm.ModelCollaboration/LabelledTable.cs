@@ -54,7 +54,13 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         }
 
         Column[] inputs = [.. columns.Where(c => c != label && c.Width > 0)];
-        note($"{file}: label {label.Name}: {string.Join(", ", label.Values.Select((name, i) => $"{i} = {name}"))}");
+        note($"{file}: label {label.Name}: {string.Join(", ", label.Values.Select((name, i) => $"{i} = {name}"))}"
+            + (chosen is null ? "; label: COLUMN under data chooses another" : ""));
+        foreach (Column column in inputs.Append(label).Where(column => column.Slips.Count > 0))
+        {
+            note($"{file}: {column.Name}: {string.Join(", ", column.Slips.Select(s => $"{s.Key} is {s.Value}"))}");
+        }
+
         foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(c =>
             c.Width == 0 ? "left out" : !c.IsNumeric ? "categories"
             : (scales ? "standardised numbers" : "numbers") + (c.Count < rows ? ", with the mean in gaps" : "")))
@@ -73,15 +79,23 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
     {
         (List<float> Numbers, List<byte> Classes) training = ([], []), testing = ([], []);
         int[] seen = new int[MostClasses];
+        List<int> skipped = [];
         foreach (TableRow row in table.Rows)
         {
+            if (label.IsGap(row))
+            {
+                skipped.Add(row.Line);
+                continue;
+            }
+
             int own = label.IndexIn(row);
             (List<float> numbers, List<byte> classes) = ++seen[own] % TestEvery == 2 ? testing : training;
             classes.Add((byte)own);
             Array.ForEach(inputs, input => input.Write(row, numbers, scales));
         }
 
-        note(Invariant($"{file}: {training.Classes.Count} rows to learn from, {testing.Classes.Count} for tests"));
+        note(Invariant($"{file}: {training.Classes.Count} rows to learn from, {testing.Classes.Count} for tests")
+            + (skipped is [] ? "" : Invariant($"; skipped {skipped.Count} without a label, first row {skipped[0]}")));
         return problems.Count > 0 ? null : new DataSet(
             new(training.Numbers.ToArray(), [.. training.Classes]),
             new(testing.Numbers.ToArray(), [.. testing.Classes]));
@@ -96,8 +110,9 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
     /// <summary>What a first pass over the rows tells about a column.</summary>
     private sealed class Column(string name, int place)
     {
-        private readonly Dictionary<string, double?> _values = new(StringComparer.Ordinal);
+        private readonly Dictionary<string, (double? Number, int Count)> _values = new(StringComparer.Ordinal);
         private (int Count, double Mean, double Squares) _numbers;
+        private (double? Last, int Steps) _counter;
 
         public string Name => name;
 
@@ -107,20 +122,28 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         public int Count { get; private set; }
 
         /// <summary>In the order of scikit-learn, so that its models mean the same classes.</summary>
-        public string[] Values =>
-            field ??= [.. _values.Keys.OrderBy(v => _values[v]).ThenBy(v => v, StringComparer.Ordinal)];
+        public string[] Values => field ??=
+            [.. _values.Keys.Except(Slips.Keys).OrderBy(v => _values[v].Number).ThenBy(v => v, StringComparer.Ordinal)];
+
+        /// <summary>The usual spelling of words in another case. Short ones must be rare: Aa and AA differ.</summary>
+        public OrderedDictionary<string, string> Slips => field ??= new(
+            from alike in _values.Keys.Order(StringComparer.Ordinal).GroupBy(word => word.ToUpperInvariant())
+            let usual = alike.MaxBy(word => _values[word].Count)
+            from word in alike
+            where word != usual && (word.Length > 2 || 4 * _values[word].Count <= _values[usual].Count)
+            select KeyValuePair.Create(word, usual));
 
         /// <summary>A few words among numbers are slips, which are refused.</summary>
         public bool IsNumeric => _numbers.Count > 0.8 * Count;
 
-        public bool AreClasses => _values.Count is > 1 and <= MostClasses && 2 * _values.Count <= Count
-            && _values.Values.All(number => double.IsInteger(number ?? 0));
+        public bool AreClasses => _values.Count <= MostClasses && Values.Length > 1 && 2 * Values.Length <= Count
+            && _values.Values.All(value => double.IsInteger(value.Number ?? 0));
 
         /// <summary>Its number of inputs. An id has none: in a sorted table it would give the class away.</summary>
         public int Width => Key.Split('_') is [.., "id"] or ["index" or "no" or "nr" or "row"] or ["unnamed", _]
-            || name.EndsWith("Id", StringComparison.Ordinal) ? 0
+            || name.EndsWith("Id", StringComparison.Ordinal) || _counter.Steps > Math.Max(8, 0.9 * Count) ? 0
             : IsNumeric ? 1
-            : _values.Count <= Math.Min(MostCategories, Count / 2) ? _values.Count : 0;
+            : _values.Count <= Math.Min(MostCategories, Count / 2) ? Values.Length : 0;
 
         public void Add(TableRow row)
         {
@@ -131,9 +154,11 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
 
             Count++;
             double? number = NumberIn(row);
+            bool isNew = !_values.TryGetValue(row.Cells[place], out (double? Number, int Count) seen);
+            _counter = (number, _counter.Steps + (isNew && number - _counter.Last == 1 ? 1 : 0));
             if (_values.Count <= MostClasses)
             {
-                _values[row.Cells[place]] = number;
+                _values[row.Cells[place]] = (number, seen.Count + 1);
             }
 
             if (number is { } value)
@@ -143,14 +168,13 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             }
         }
 
-        public int IndexIn(TableRow row) =>
-            IsGap(row) ? Refuse(row, "a class in every row") : Array.IndexOf(Values, row.Cells[place]);
+        public int IndexIn(TableRow row) => Array.IndexOf(Values, WordIn(row));
 
         public void Write(TableRow row, List<float> to, bool scales)
         {
             if (!IsNumeric)
             {
-                to.AddRange(Values.Select(value => value == row.Cells[place] ? 1f : 0f));
+                to.AddRange(Values.Select(value => value == WordIn(row) ? 1f : 0f));
                 return;
             }
 
@@ -159,10 +183,20 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             to.Add((float)(scales ? (number - _numbers.Mean) / deviation : number));
         }
 
-        private bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null";
+        public bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null";
 
-        private double? NumberIn(TableRow row) =>
-            row.Table.NumberIn(row.Cells[place], isWhole: false) is { } n && float.IsFinite((float)n) ? n : null;
+        private string WordIn(TableRow row) => Slips.GetValueOrDefault(row.Cells[place], row.Cells[place]);
+
+        /// <summary>Prices and shares count without their signs, which also hide their marks from the table.</summary>
+        private double? NumberIn(TableRow row)
+        {
+            string cell = row.Cells[place], digits = string.Concat(cell.Split('$', '£', '€', '¥', '%')).Trim();
+            bool? comma = digits == cell ? null
+                : WritingHabits.DecimalCommaIn(digits) ?? (cell.AsSpan().ContainsAny("$£¥") ? false : null);
+            double? number = comma is null ? row.Table.NumberIn(digits, isWhole: false)
+                : new WritingHabits(comma, null).Number(digits, isWhole: false);
+            return number is { } n && float.IsFinite((float)n) ? n : null;
+        }
 
         private int Refuse(TableRow row, string expected)
         {

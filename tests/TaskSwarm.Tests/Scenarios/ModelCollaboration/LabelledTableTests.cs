@@ -17,6 +17,9 @@ public sealed class LabelledTableTests
     [InlineData("x;kind\n1,5;10\n2;10\n-3,5;9\n4;9", false, new[] { 1.5f, -3.5f })]
     [InlineData("1.5,dog\n2,dog\n3,cat\n4,cat", false, new[] { 1.5f, 3 })]
     [InlineData("x,fur,class\nNA,red,b\n2,red,b\n3,grey,a\n7,grey,a", false, new[] { 4f, 0, 1, 3, 1, 0 })]
+    [InlineData("x;y;label\n$1,234.50;45%;b\n$2;1%;b\n-$3,000;0.5 %;a\n$4;2%;a", false,
+        new[] { 1234.5f, 45, -3000, 0.5f })]
+    [InlineData("x,label\n1,Yes\n9,\n2,yes\n3,No\n4,No", false, new[] { 1f, 3 })]
     public void Rows_become_examples_with_their_classes_in_order(string text, bool scales, float[] inputs)
     {
         DataSet data = Read(text, null, scales).ShouldNotBeNull(string.Join('\n', _problems));
@@ -34,13 +37,29 @@ public sealed class LabelledTableTests
     [InlineData("sort,x\na,1.5\na,2.5\nb,3\nb,4", null, "--set data.label=\"sort\"")]
     [InlineData("x,label\n1,a\n2,a\n3,b\n4,b", "sort", "no classes in a column \"sort\"")]
     [InlineData("class,label\n1,a\n2,a\n1,b\n2,b", null, "both class and label")]
-    [InlineData("x,label\n1,a\n2,\n2,a\n3,b\n4,b", null, "t.csv:3:1: label")]
     [InlineData("x,label\n1,a\n2,a\n3o,b\n4,b\n5,b\n6,b", null, "t.csv:4:1: x")]
     public void What_is_unclear_is_named(string text, string? label, string said)
     {
         Read(text, label, scales: true).ShouldBeNull();
 
         _problems.ShouldHaveSingleItem().ToString().ShouldContain(said);
+    }
+
+    [Fact]
+    public void Counters_slips_and_rows_without_a_label_are_named()
+    {
+        List<string> notes = [];
+        IEnumerable<string> rows = "OK,OK,ok ,OK,OK,,AA,AA,Aa,Aa,AA,Aa".Split(',').Select((c, i) => $"{i},{i % 3},{c}");
+
+        new LabelledTable("t", _problems, notes.Add)
+            .Read(Encoding.UTF8.GetBytes("UDI,x,y\n" + string.Join('\n', rows)), null, scales: false);
+
+        notes.ShouldBe(
+        [
+            "t: label y: 0 = AA, 1 = Aa, 2 = OK; label: COLUMN under data chooses another", "t: y: ok is OK",
+            "t: left out: UDI", "t: numbers: x",
+            "t: 8 rows to learn from, 3 for tests; skipped 1 without a label, first row 7",
+        ]);
     }
 
     private DataSet? Read(string text, string? label, bool scales) =>
