@@ -149,9 +149,12 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         }
 
         IScenarioKind? kind = KindOf(raw);
-        MapNode? whole = DataSetLists.Read(
-            TableSections.Read(raw, kind?.Tables ?? [], ScenarioFile.FolderOf(source.File), problems, notes),
-            kind?.Importers ?? [], problems);
+        int before = problems.Count;
+        MapNode listed =
+            TableSections.Read(raw, kind?.Tables ?? [], ScenarioFile.FolderOf(source.File), problems, notes);
+
+        // A table with errors has no rows, which would be reported as a second error.
+        MapNode? whole = problems.Count > before ? null : DataSetLists.Read(listed, kind?.Importers ?? [], problems);
         inlined = whole is null || whole == raw ? null : ResolvedScenario.ToOrderedJson(whole);
         return whole;
     }

@@ -13,6 +13,7 @@ internal static class TableSections
     private const string TableKey = "table";
     private const string ColumnsKey = "columns";
     private const string SheetKey = "sheet";
+    private const string NotesKey = "\0notes";
 
     /// <summary>The same scenario with the rows of its tables.</summary>
     /// <param name="root">The scenario.</param>
@@ -45,11 +46,23 @@ internal static class TableSections
             TableLayout layout = known.First(layout => layout.Suits(names));
             List<TableItem> read = new TableReading(rows, layout, choices).Read(table.Text, notes);
             errors.AddRange(choices.Unused());
-            SourceNode[] items =
-                [.. (errors.Count > 0 ? read : layout.Gather(read, errors)).Select(i => ToNode(i.Record, i.Place))];
+            TableItem[] items = [.. errors.Count > 0 ? read : layout.Gather(read, errors)];
+            notes.AddRange(NotesOf(read).Select(note => $"{table.Text}: {note}"));
+            read.ForEach(row => row.Record.Remove(NotesKey));
             errors.ForEach(problems.Add);
-            return new ListNode(map.Place, items);
+            return new ListNode(map.Place, [.. items.Select(item => ToNode(item.Record, item.Place))]);
         });
+
+    /// <summary>Says how a row was understood. Equal sentences become one note, which names their rows.</summary>
+    public static void Note(JsonObject row, string sentence) =>
+        (row[NotesKey] ??= new JsonArray()).AsArray().Add((JsonNode)sentence);
+
+    private static IEnumerable<string> NotesOf(List<TableItem> rows) =>
+        from row in rows
+        from sentence in row.Record[NotesKey]?.AsArray() ?? []
+        group row.Place.Line by $"{sentence}" into lines
+        let some = string.Join(", ", lines.Take(10)) + (lines.Count() > 10 ? " ..." : "")
+        select lines.Count() == rows.Count ? lines.Key : $"{(lines.Count() > 1 ? "rows" : "row")} {some}: {lines.Key}";
 
     /// <summary>Reports every table that a scenario names. Those of overrides are not read now, but would be when the
     /// changed scenario is loaded again.</summary>

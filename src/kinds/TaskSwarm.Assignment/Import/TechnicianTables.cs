@@ -8,16 +8,19 @@ internal static class TechnicianTables
     /// <summary>On the straight line; about 40 km/h on streets.</summary>
     private const string UsualSpeed = "30km/h";
 
+    private const string AsFleet = "`run JOBS --vehicles TECHNICIANS` keeps";
+
     private static readonly TableColumn Skills = new(
         "skills", CellForm.Words, "skills skill skills_required skill_required requires",
         "qualifications qualification qualifikation qualifikationen trade trades gewerk");
 
     public static IReadOnlyList<TableLayout> All { get; } =
     [
-        Of("agents", "technician", "budget maxTasks",
+        Of("agents", "technician", "budget",
         [
             UsualColumns.Name("name", "technician tech engineer employee agent techniker monteur", "id"),
             .. UsualColumns.Place("", "start_", "", "base_", "home_"), .. UsualColumns.Place("home.", "end_", "home_"),
+            new("maxTasks", CellForm.Any, "max_tasks max_jobs max_visits max_stops max_orders max_auftrage"),
             new("speed", CellForm.Number, "speed geschwindigkeit")
             {
                 Units = ["km/h"],
@@ -35,16 +38,14 @@ internal static class TechnicianTables
             new("release", CellForm.Clock, "release earliest earliest_start window_start window_from", "from von"),
             new("due", CellForm.Clock, "due due_by due_date due_time latest window_end window_to", "until to bis"),
             new("deadline", CellForm.Clock, "deadline"),
-            new("window", CellForm.Text, "window time_window slot appointment? zeitfenster")
-            {
-                Notation = (text => ClockCell.Period(text), "times such as 08:30-12:00"),
-            },
+            Window("window", "window time_window service_window slot time_slot appointment? termin? zeitfenster"),
+            Window("arrival", "arrival_window appointment_window start_window arrival? appointment_time?"),
             new("date", CellForm.Date, "date datum"),
             new("priority", CellForm.Text, "priority prio") { Notation = (PriorityOf, "low, normal, high or urgent") },
             new("address", CellForm.Text, "address adresse street", "customer kunde"),
         ]),
-        new("agents", [], WithListedSkills) { KeepsOthers = true },
-        new("tasks", [], WithListedSkills) { KeepsOthers = true },
+        new("agents", [], WithLists) { KeepsOthers = true },
+        new("tasks", [], WithLists) { KeepsOthers = true },
     ];
 
     private static TableLayout Of(string section, string noun, string fields, TableColumn[] columns) => new(
@@ -60,7 +61,22 @@ internal static class TechnicianTables
         Fillers = Fillers,
         Places = UsualColumns.Places,
         Numbered = noun,
+        Check = (table, _, values) =>
+        {
+            if (section == "agents" && table.Table.Names.SelectMany(name => TableColumn.Fold(name).Split('_'))
+                .Any(word => word is "shift" or "hours" or "time" or "break" or "schicht" or "arbeitszeit"))
+            {
+                TableSections.Note(values, $"technicians work at all hours here; {AsFleet} shifts and breaks");
+            }
+        },
     };
+
+    private static TableColumn Window(string key, string names) =>
+        new(key, CellForm.Text, names) { Notation = (WindowsIn, "times such as 08:30-12:00 or 10:00") };
+
+    private static JsonNode? WindowsIn(string text) => text.Split(['/', ',', ';', '|'], StringSplitOptions.TrimEntries)
+        .Select(part => ClockCell.Period(part) ?? (part.All(char.IsDigit) ? null : ClockCell.Read(part)))
+        .ToList() is var all && all.Contains(null) ? null : string.Join(';', all);
 
     private static string[] Fillers =>
         ["technician", "tech", "job", "task", "ticket", "order", "site", "customer", "required", "estimated", "est"];
@@ -76,7 +92,20 @@ internal static class TechnicianTables
 
     private static JsonObject ToRecord(JsonObject row, bool isAgent)
     {
-        string[]? window = ((string?)row["window"])?.Split('-');
+        string[]? windows = ((string?)(row["arrival"] ?? row["window"]))?.Split(';'), window = windows?[0].Split('-');
+        if (windows is [_, _, ..])
+        {
+            TableSections.Note(row, $"only the first window counts; {AsFleet} all");
+        }
+
+        // An appointment limits the arrival, but a task is late by its end.
+        if (window is [.., var last] && (window.Length == 1 || row["arrival"] is not null))
+        {
+            TimeSpan end = ClockTimes.ClockOf(last).GetValueOrDefault(TimeSpan.FromDays(1))
+                + TimeSpan.FromSeconds(TimeText.Parse($"{row["duration"]}")?.Seconds ?? 1);
+            window = [window[0], end.Days > 0 ? "24:00" : Invariant($"{end:hh\\:mm\\:ss}")];
+        }
+
         string? date = (string?)row["date"];
         string? Dated(string? time, string otherwise) => date is null || time?.Length > date.Length ? time
             : $"{date} {(time is null or "24:00" ? otherwise : time)}";
@@ -88,15 +117,19 @@ internal static class TechnicianTables
             ?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
         row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;
         row.Where(pair => pair.Value is null || pair.Key.Contains('.', StringComparison.Ordinal)
-            || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "date").ToList().ForEach(p => row.Remove(p.Key));
-        return TableSections.ToFields(row);
+            || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "arrival" or "date")
+            .ToList().ForEach(pair => row.Remove(pair.Key));
+        return WithLists(row);
     }
 
-    private static JsonObject WithListedSkills(JsonObject row)
+    private static JsonObject WithLists(JsonObject row)
     {
-        if (row["skills"]?.ToString() is [not '[', ..] words)
+        foreach (string key in (string[])["skills", "only", "after"])
         {
-            row["skills"] = new JsonArray([.. words.Split([',', ';', '|'], StringSplitOptions.TrimEntries)]);
+            if (row[key]?.ToString() is [not '[', ..] words)
+            {
+                row[key] = new JsonArray([.. words.Split([',', ';', '|'], StringSplitOptions.TrimEntries)]);
+            }
         }
 
         return TableSections.ToFields(row);

@@ -16,6 +16,7 @@ public sealed class CrewTableTests : DispatcherTest
     [InlineData("Auftrag;Vorgang;Arbeitsplatz;Menge;Stückzeit (min)\nA;0010;Sägen;20;1,5\nA;0020;Drehen;20;3")]
     [InlineData("WO,Seq,Resource,Duration,Release\nA,1,SAW,0:30,2026-02-20\nA,2,LATHE-1,1h,\nA,2,LATHE-2,1h,")]
     [InlineData("name,operations\nA,\"[{ on: SAW, takes: 30min }, { on: LATHE, takes: 1h }]\"")]
+    [InlineData("Order,Op,Machine,Input Quantity,Cycle Time (min)\nA,10,SAW,10,3\n,20,LATHE,,6")]
     public void Rows_of_operations_run_as_the_job_that_they_describe(string table) =>
         TextRuns.Run(Shop($"{{ table: '{Save("erp.csv", table)}' }}")).Digest.ShouldBe(TextRuns.Run(
             Shop("[{ name: A, operations: [{ on: SAW, takes: 30min }, { on: LATHE-*, takes: 1h }] }]")).Digest);
@@ -25,6 +26,12 @@ public sealed class CrewTableTests : DispatcherTest
     [InlineData("order,machine,run time\nA,SAW,1.5", "a unit for these numbers")]
     [InlineData("order,machine,effort\nA,SAW,15", "found no time")]
     [InlineData("order,machine,minutes\nA,Oven,15", "\"Oven\", which no agent is called")]
+    [InlineData("job,asm,op,machine,minutes\nA,0,1,SAW,5\nA,1,1,LATHE,5", "1 again with another assembly")]
+    [InlineData("order,machine,run time,qty\nA,SAW,2,50", "columns: { each: \"run time:min\" }")]
+    [InlineData("order,machine,cycle time,amount\nA,SAW,20,50", "columns: { quantity: COLUMN }")]
+    [InlineData("order,machine,cycle time,qty\nA,SAW,20,", "erp.csv:2:1: quantity: found nothing")]
+    [InlineData("order,op,machine,minutes\nA,2,SAW,5\n,1,SAW,5", "erp.csv:3:1: name: found nothing")]
+    [InlineData("thing,machine,minutes\nA,SAW,5", "columns: { name: COLUMN }")]
     public void An_unclear_operation_is_refused(string table, string said)
     {
         Save("erp.csv", table);
@@ -32,6 +39,36 @@ public sealed class CrewTableTests : DispatcherTest
         Try("validate", Save("shop.yaml", Shop("{ table: erp.csv }"))).ShouldBe(ExitCode.Usage);
 
         Said.ShouldContain(said);
+        Said.ShouldNotContain("found no job");
+    }
+
+    [Fact]
+    public void What_is_assumed_of_operations_is_noted_with_their_rows()
+    {
+        Save("erp.csv", "order,op,machine,minutes,qty\nA,1,SAW,5,9\n,1,LATHE,5,\nB,1,SAW,5,9");
+
+        Do("validate", Save("shop.yaml", Shop("{ table: erp.csv }")));
+
+        Said.ShouldContain("erp.csv: rows 2, 3: of an order's rows with one operation number, only one is run");
+        Said.ShouldContain("erp.csv: row 3: no order, so that of the row above is taken");
+        Said.ShouldContain("erp.csv: minutes is the time of the whole lot");
+    }
+
+    [Theory]
+    [InlineData("Appointment", "10:00", "0.0", "maxTasks: 2")]
+    [InlineData("Arrival Window", "10-11", "0.0", "--vehicles TECHNICIANS` keeps shifts")]
+    [InlineData("Window", "10:00-11:00 / 15:00-17:00", "30.0", "only the first window counts")]
+    public void An_appointment_limits_the_arrival_and_a_window_the_end(
+        string title, string cell, string late, string said)
+    {
+        Save("techs.csv", "Technician,Lat,Lon,Shift,Max jobs\nAnn,48,11,8-16,2\nBob,48.1,11,8-16,2");
+        Save("jobs.csv", $"Job,Lat,Lon,Minutes,Only,{title}\nboiler,48.1,11,90,Ann,{cell}");
+        string day = Start + "kind: assignment\nagents: { table: techs.csv }\ntasks: { table: jobs.csv }";
+
+        Do("run", Save("day.yaml", day), "--host", "sequential");
+
+        Said.ShouldContain(said);
+        Sheet("vehicle what departure late_min").ShouldContain($"Ann visit 2026-03-02 11:30 {late}");
     }
 
     /// <summary>A tenth of a degree north is 11.119 km here, or 22 min 14 s at 30 km/h.</summary>
