@@ -78,7 +78,7 @@ internal sealed partial class ClockTimes(
         midnight = start is null && day.IsValueCreated ? SimTime.Zero + run.Value.Until(day.Value.Start) : null;
         if (offset == TimeSpan.Zero)
         {
-            warnings.Insert(0, new("times with Z are taken for local times; to convert them, use "
+            warnings.Insert(0, new("times with Z are taken for local times; to convert them, run with "
                 + "--set timeZone=Europe/Berlin or the like", root.Place with { Line = 0 }, ZoneKey));
         }
 

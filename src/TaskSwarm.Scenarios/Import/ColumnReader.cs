@@ -58,7 +58,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         : Cells.Take(TextTable.TitleRows).Any(cell => (column.HasClocks && ClockCell.NumbersIn(cell).Length > 0)
             || Value(cell) is not null || _answers.Length > 0);
 
-    private bool IsYesOrNo => _isYesOrNo ??= Cells.All(YesOrNo().IsMatch);
+    private bool IsYesOrNo => _isYesOrNo ??= Cells.All(YesOrNo().IsMatch)
+        && (table.Titles[place].Match(column, []) is null || Cells.Any(cell => cell.Length > 1));
 
     private double Median => _median ??=
         Cells.Select(Decimal).OfType<double>().Where(x => x != 0).Order().ToArray() is [_, ..] all
@@ -91,7 +92,12 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             table.Ask(
                 Title, $"\"{unknown}\"", $"a unit of {column.Key}, WORD=MEANING, {string.Join(", ", Forms)}", null);
         }
-        else if (StatedUnit is null && unit.Length > 1 && column.Units is [not ("pcs" or "eur") and var own])
+        else if (how is [] && column.Form == CellForm.Time && Rate().IsMatch(Title))
+        {
+            table.Ask(Title, "a rate", "the time that one takes", LeaveOut);
+        }
+        else if (StatedUnit is null && unit.Length > 1 && !column.HasClocks
+            && column.Units is [not ("pcs" or "eur") and var own])
         {
             table.Ask(Title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name, $"say {With(own)}");
         }
@@ -201,7 +207,8 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         _ when column.Notation is { } own => column.HasPlaces ? Pair(text) : own.Read(text) ?? Not(own.Expected),
         CellForm.Date => Date(text, "yyyy-MM-dd", "a date such as 2026-03-02"),
         CellForm.Clock => ClockCell.Read(text)
-            ?? Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) ? "zzz" : ""), "a time such as 08:30"),
+            ?? Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) || table.Titles[place].IsInUtc ? "zzz" : ""),
+                "a time such as 08:30"),
         CellForm.Degrees => PlaceCell.Degrees(text) ?? Not("degrees, such as 48.15"),
         CellForm.Time when Split(text) is var (_, unit) && (unit == "" ? text.Contains(':', StringComparison.Ordinal)
             || text.Any(char.IsLetter) : column.SizeOf(unit) is null) =>
@@ -303,8 +310,14 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
     [GeneratedRegex(@"(?<=[(\[])\p{L}{1,4}(?=\.?[)\]]\z)")]
     private static partial Regex Bracketed();
 
+    /// <summary>Pieces by the hour, or hours for a hundred pieces.</summary>
     [GeneratedRegex(
-        @"\A(?:(y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        @"(?:(?:pcs|pieces|units|stk) ?(?:/|per) ?(?:h|min)|(?:/|per) ?10)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Rate();
+
+    [GeneratedRegex(
+        @"\A(?:(x|y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex YesOrNo();
 
     /// <summary>Not the slash of <c>a/c</c>.</summary>

@@ -28,16 +28,22 @@ internal sealed partial class ColumnTitle
     public ColumnTitle(string text, string below, string cell)
     {
         _words = Fold(Humps().Replace(ScalarNode.Shorten(text), " ")).Split('_');
+        IsInUtc = _words is [_, .., "utc" or "gmt"];
+        _words = IsInUtc ? _words[..^1] : _words;
         _words = Array.ConvertAll(_words, word => word is "maximum" or "maximale" or "maximales" ? "max" : word);
         _unitAt = Enumerable.Range(0, _words.Length).TakeLast(2)
             .FirstOrDefault(at => Quantity.Of(string.Join('_', _words[at..])) is not null, _words.Length);
         Unit = _unitAt < _words.Length ? string.Join('_', _words[_unitAt..]) : Fold(below);
+        Unit = PerPiece().Match(string.Join('_', _words)).Groups[1].Value is var time
+            && Quantity.SizeOf(time, "s") is not null ? time : Unit;
         _unitAt -= _unitAt < _words.Length && _words[.._unitAt] is [.., "in"] ? 1 : 0;
         _cellUnit = ColumnReader.Split(cell).Unit;
     }
 
     /// <summary>Folded; empty if there is none.</summary>
     public string Unit { get; }
+
+    public bool IsInUtc { get; }
 
     /// <summary>Folds a text, keeping signs of currencies as a unit.</summary>
     public static string Fold(string text) => text == "" ? "" : TableColumn.Fold(Currency().Replace(text, " eur "));
@@ -65,6 +71,10 @@ internal sealed partial class ColumnTitle
 
     [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})")]
     private static partial Regex Humps();
+
+    /// <summary>The word before it may be the unit: <c>Run Hrs/Pc</c>.</summary>
+    [GeneratedRegex(@"([a-z]+?)(?:_per|_pro|_je)?_(?:pcs?|piece|unit|ea|stk|stuck)\z")]
+    private static partial Regex PerPiece();
 
     [GeneratedRegex(@"\p{Sc}")]
     private static partial Regex Currency();

@@ -94,7 +94,7 @@ internal static partial class OtherRows
 
     private static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
 
-    [GeneratedRegex(@"(?:(uom|(?:weight|volume)_?unit|gewichtseinheit)|unit|einheit)\z")]
+    [GeneratedRegex(@"(?:(uom|unit_of_meas[a-z_]*|(?:weight|volume)_?unit|gewichtseinheit)|unit|einheit)\z")]
     private static partial Regex UnitTitle();
 
     [GeneratedRegex(

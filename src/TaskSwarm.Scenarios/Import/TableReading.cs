@@ -108,10 +108,15 @@ internal sealed partial class TableReading
         var values = new JsonObject();
         foreach (ColumnReader reader in _readers)
         {
-            if (reader.Read(row) is { } value && (values[reader.Column.Key] = value) is not null
+            if (reader.Column.Form == CellForm.Words && values[reader.Column.Key] is JsonArray words)
+            {
+                reader.Read(row)?.AsArray().ToList().ForEach(word => words.Add(word!.DeepClone()));
+            }
+            else if (reader.Read(row) is { } value && (values[reader.Column.Key] = value) is not null
                 && reader.Column.IsKey && value.ToString() is var key && !keys.TryAdd(key, row.Line))
             {
-                reader.Refuse(row, Invariant($"a name of its own; row {keys[key]} has the same"), reader.LeaveOut);
+                reader.Refuse(row, Invariant($"a name of its own; row {keys[key]} has the same"),
+                    $"{reader.LeaveOut}, so that each row counts by itself, with all its amounts");
             }
         }
 
@@ -136,7 +141,9 @@ internal sealed partial class TableReading
         }
 
         _chosen.Add(column.Key);
-        _readers.Remove(this[column.Key]!);
+
+        // Each skill may have a column of its own.
+        _readers.RemoveAll(reader => reader.Column.Key == column.Key && (column.Form != CellForm.Words || length == 0));
         string[] how = length < parts.Length ? ColonOutsideTimes().Split(string.Join(':', parts[length..])) : [];
         _readers.AddRange(length == 0 ? [] : [new ColumnReader(this, place, column, how)]);
         return true;
@@ -273,7 +280,8 @@ internal sealed partial class TableReading
     private static partial Regex ColonOutsideTimes();
 
     [GeneratedRegex(
-        @"\A(?:cancell?ed|void|inactive|unavailable|out of service|workshop|storniert|werkstatt)\z",
+        @"\A(?:cancell?ed|void|inactive|unavailable|out of service|workshop|maintenance|completed?|finished"
+        + @"|storniert|werkstatt|erledigt)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Withdrawn();
 }

@@ -22,9 +22,9 @@ internal static partial class OrderCells
     {
         "return" or "returns" or "returned" or "pickup" or "pickups" or "pick" or "collect" or "collection" or "retour"
             or "retoure" or "retouren" or "abholung" or "abholen" or "abholauftrag" or "ruckholung" or "rucknahme"
-            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" or "p" => "pickup",
+            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" or "p" or "col" => "pickup",
         "" or "delivery" or "deliver" or "drop" or "dropoff" or "lieferung" or "zustellung" or "auslieferung"
-            or "d" => "delivery",
+            or "d" or "del" => "delivery",
         "depot" => "depot",
         _ => null,
     };
@@ -35,13 +35,13 @@ internal static partial class OrderCells
         "low" or "niedrig" => "low",
         "normal" or "standard" or "medium" or "mittel" or "depot" or "" => "normal",
         "high" or "hoch" => "high",
-        "express" or "urgent" or "critical" or "eilig" or "dringend" => "express",
+        "express" or "urgent" or "critical" or "emergency" or "eilig" or "dringend" => "express",
         _ => null,
     };
 
     public static JsonNode? Periods(string text) =>
         TableColumn.Fold(text) is "all_day" or "any" or "anytime" or "any_time" or "24h" or "24_7" or "ganztags"
-            or "ganztagig" ? []
+            or "ganztagig" or "00_00_00_00" ? []
         : All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(part));
 
     /// <summary><c>12:00-13:00 30min</c> begins within that hour; <c>12:00-12:30</c> is the break itself.</summary>
@@ -78,7 +78,7 @@ internal static partial class OrderCells
 
         return new JsonArray(from?.Length > DateLength || to?.Length > DateLength
             ? new JsonArray(from ?? "0s", to?.Length > DateLength ? to : $"{from![..DateLength]} {to ?? "23:59:59"}")
-            : (JsonNode)$"{from ?? "00:00"}-{to ?? "24:00"}");
+            : (JsonNode)$"{from ?? "00:00"}-{(to is null || (from, to) is ("00:00", "00:00") ? "24:00" : to)}");
     }
 
     /// <summary>The date and time as they are written, whatever their zone; null for a time without a date.</summary>
@@ -112,7 +112,7 @@ internal static partial class OrderCells
         int.Parse(text[..2], CultureInfo.InvariantCulture), int.Parse(text[3..5], CultureInfo.InvariantCulture));
 
     /// <summary>What stands before another period.</summary>
-    [GeneratedRegex(@"\s*(?:[/,;|&\n]|and|und)\s*(?=[^-–,/]+(?:[-–]| to | bis ))")]
+    [GeneratedRegex(@"\s*(?:[/,;|&\n]|and|und|u\.)\s*(?=[^-–,/]+(?:[-–]| to | bis ))")]
     private static partial Regex Separator();
 
     /// <summary>A period as a list of JSON.</summary>

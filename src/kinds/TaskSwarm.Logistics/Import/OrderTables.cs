@@ -42,12 +42,14 @@ internal static class OrderTables
             Name("order_id", "order_no", "order_number", "order", "auftrag", "auftragsnummer", "auftrag_nr",
                 "auftrags_nr", "bestellnummer", "lieferschein", "id", "reference", "nr", "name",
                 "order_code? order_ref? work_order? job? task? visit? ticket? stop? node? no? cust_no? customer_no?",
-                "job_no? job_number?"),
-            .. Place("", "delivery_", "dropoff_", "", "to_", "location_", "drop_", "destination_", "dest_")
+                "job_no? job_number? con_no? lieferung? filiale?"),
+            .. Place("", "delivery_", "dropoff_", "", "to_", "location_", "drop_", "destination_", "dest_",
+                "koordinaten_")
                 .Select(column => column with { IsRequired = true }),
-            .. Place("pickup.", "pickup_", "from_", "abhol_", "origin_"),
+            .. Place("pickup.", "pickup_", "from_", "abhol_", "origin_", "collection_"),
             Number("kg", "kg", "* weight wt mass gewicht peso poids payload total_weight gross_weight gross_wt "
-                + "net_weight net_wt bruttogewicht nettogewicht gesamtgewicht gross* net* brutto* netto*", Amounts),
+                + "net_weight net_wt bruttogewicht nettogewicht gesamtgewicht gewicht_gesamt gross* net* brutto* "
+                + "netto*", Amounts),
             Number("parcels", "pcs", "parcels packages boxes pakete colli packstucke parcel_count package_count",
                 "pieces", "anzahl", "cartons? crates?"),
             Number("m3", "m3", "* volume volumen vol cube", Amounts),
@@ -55,9 +57,9 @@ internal static class OrderTables
             Number("units", "pcs", "demand demands demanda demande", "quantity qty menge", "capacity kapazitat",
                 "units? load? size?"),
             Periods(Window, "window time_window time_windows delivery_window slot zeitfenster lieferfenster "
-                + "opening_hours offnungszeiten oeffnungszeiten arrival_window time_slot? tw?"),
+                + "opening_hours offnungszeiten oeffnungszeiten arrival_window receiving_hours time_slot? tw?"),
             Periods("pickup.window", "pickup_window abholfenster"),
-            .. Pair("pickup.", "pickup_{0} pickup_window_{0} abholung_{0}"),
+            .. Pair("pickup.", "pickup_{0} pickup_window_{0} abholung_{0} collection_{0}"),
             .. Pair("second.", "{0}_2 window_{0}_2 window_2_{0} time_window_{0}_2 tw_2_{0}"),
             new(From, CellForm.Clock, Ends("start from open begin early von"),
                 "earliest earliest_time earliest_delivery",
@@ -67,6 +69,7 @@ internal static class OrderTables
                 "due", "deadline",
                 "due_time", "due_date", "close closes close_time closing_time", "until", "spatestens",
                 "to? bis? end_time? end?"),
+            new("pickup.date", CellForm.Date, "pickup_date? collection_date? abholdatum?"),
             new("date", CellForm.Date, "delivery_date lieferdatum liefertag", "date datum"),
             Time("service", "service_time service_duration stop_time stop_duration unload_time unloading_time "
                 + "dwell_time standzeit servicezeit entladezeit service*", "service?",
@@ -103,7 +106,7 @@ internal static class OrderTables
         [
             Name("vehicle", "vehicle_id", "plate", "registration", "kennzeichen", "fahrzeug", "name", "id",
                 "vehicle_no? vehicle_number? license_plate? truck? van? technician? engineer? employee? techniker? "
-                + "monteur? driver? fahrer? reg?"),
+                + "monteur? driver? fahrer? reg? lkw?"),
             Depot("depot", "depot", "start_depot", "standort", "start? depot_name? depot_id? start_location?",
                 "warehouse? lager? hub?"),
             Depot("end", "end_depot", "end? ende? end_location?"),
@@ -120,7 +123,7 @@ internal static class OrderTables
             new(To, CellForm.Clock, "shift_end shift_to shift_end_time schichtende arbeitsende", "end_time",
                 "available_to available_until work_end " + Ends("end to"), "to? bis? end? ende? finish?"),
             .. Pair("break.", "break_{0} pause_{0} lunch_{0}"),
-            new("breaks", CellForm.Text, "break breaks pause pausen")
+            new("breaks", CellForm.Text, "break breaks pause pausen", "lunch? mittagspause?")
             {
                 Notation = (OrderCells.Breaks, "when it may begin and how long it lasts, such as 12:00-13:00 30min"),
             },
@@ -185,7 +188,8 @@ internal static class OrderTables
 
     private static string Ends(string words) => string.Join(' ', words.Split(' ').Select(end =>
         $"window_{end} time_window_{end} tw_{end} time_{end}? zeitfenster_{end} {end}_time_window {end}_window "
-        + $"{end}_1? drop_{end}? deliver_{end}? delivery_{end}? anlieferung_{end}?"));
+        + $"{end}_1? drop_{end}? deliver_{end}? delivery_{end}? anlieferung_{end}? uhrzeit_{end}? "
+        + $"arrival_window_{end}"));
 
     /// <summary>The two columns of a further period; <c>{0}</c> in the names stands for the word for each end.
     /// </summary>
@@ -211,6 +215,19 @@ internal static class OrderTables
         {
             ColumnReader half = table[rest.GetPropertyName()]!;
             half.Refuse(row, "both ends of a break, as times of day", half.LeaveOut);
+        }
+
+        foreach ((string both, string key) in new[] { (Window, ""), ("shift", ""), ("pickup.window", "pickup.") })
+        {
+            if (values[both] is JsonArray periods && Between(values, key) is { } ends
+                && !JsonNode.DeepEquals(periods, ends))
+            {
+                ColumnReader other = table[key + To] ?? table[key + From]!;
+                string drop = other.Peek(row)?.ToString().EndsWith(" 00:00:00", StringComparison.Ordinal) == true
+                    && both != "shift" ? table.Option(key + "date", other.Title)
+                    : $"{table.Option(key + From, "")} {table.Option(key + To, "")}";
+                other.Refuse(row, $"the times of {table[both]!.Title}", $"say {drop} or {table.Option(both, "")}");
+            }
         }
 
         // From 9 to 5 is as doubtful in two cells as in one.
@@ -251,7 +268,7 @@ internal static class OrderTables
     private static JsonObject SiteOf(JsonObject row, string key, JsonNode? periods)
     {
         var site = new JsonObject { ["at"] = PlaceIn(row, key) };
-        string? date = (string?)row["date"];
+        string? date = (string?)(row[key + "date"] ?? row["date"]);
         JsonArray open = periods is JsonArray { Count: > 0 } some ? some : date is null ? [] : new("00:00-24:00");
         JsonNode[] windows = [.. open.Select(period => OrderCells.OnDate(period!, date))];
         if (windows.Length > 0)

@@ -8,6 +8,9 @@ internal sealed class OrdersImporter : ITableImporter
     /// <summary>The largest capacity that a scenario can have.</summary>
     private const double Unlimited = 1_000_000_000;
 
+    private static readonly (string Load, string LoadUnit, string Key, string Unit)[] Imperial =
+        [("kg", "lb", "kg", "lb"), ("m3", "ft3", "m3", "ft3"), ("kg", "lb", "speed", "mph")];
+
     public string Name => "orders";
 
     public string Description => "a table of orders (CSV, Excel, JSON), with --vehicles for the fleet";
@@ -68,18 +71,20 @@ internal sealed class OrdersImporter : ITableImporter
         });
     }
 
-    /// <summary>Beside pounds or cubic feet, a number without a unit is hardly metric.</summary>
+    /// <summary>Beside pounds or cubic feet, a load or speed without a unit is hardly metric.</summary>
     private static IEnumerable<Problem> BareBesideImperial(List<TableReading> tables) =>
-        from usual in ((string Metric, string Imperial)[])[("kg", "lb"), ("m3", "ft3")]
-        let units = tables.ConvertAll(table => table[usual.Metric] is { } reader && reader.Cells.Any()
-            ? reader.StatedUnit ?? ColumnReader.Split(reader.Cells.First()).Unit
-            : null)
-        where units.Contains("") && units.Exists(unit => Quantity.SizeOf(unit ?? "", usual.Imperial) == 1)
-        let table = tables[units.IndexOf("")]
-        let bare = table[usual.Metric]!
+        from usual in Imperial
+        where tables.Exists(table => Quantity.SizeOf(UnitOf(table[usual.Load]) ?? "", usual.LoadUnit) == 1)
+        from table in tables
+        let bare = table[usual.Key]
+        where UnitOf(bare) == ""
         select new Problem(
-            table.Table.PlaceOf(0), bare.Title, $"no unit, while the other table has {usual.Imperial}", "a unit",
-            $"say {bare.With(usual.Imperial)} or {bare.With(usual.Metric)}");
+            table.Table.PlaceOf(0), bare!.Title, $"no unit, beside loads in {usual.LoadUnit}", "a unit",
+            $"say {bare.With(usual.Unit)} or {bare.With(bare.Column.Units[0])}");
+
+    /// <summary>Empty for bare numbers; null without any.</summary>
+    private static string? UnitOf(ColumnReader? reader) =>
+        reader?.Cells.FirstOrDefault() is { } cell ? reader.StatedUnit ?? ColumnReader.Split(cell).Unit : null;
 
     /// <summary>Such a load would ride without a limit, though it is often the same as a capacity of another name.
     /// </summary>
@@ -149,7 +154,7 @@ internal sealed class OrdersImporter : ITableImporter
         (string? From, string? To)[] windows =
         [
             .. from request in scenario.Requests
-               let site = request["delivery"] ?? request["pickup"]!
+               from site in new[] { request["delivery"], request["pickup"] }.OfType<JsonNode>()
                let window = (site["window"] ?? site["windows"]?[0]) as JsonArray
                select ((string?)window?[0], (string?)window?[1]),
         ];
@@ -163,9 +168,16 @@ internal sealed class OrdersImporter : ITableImporter
 
         if (dates.Length > 0)
         {
-            int days = (dates.Max() - dates.Min()).Days + 1;
+            // What is due before any shift begins belongs to the night shift of the evening before.
+            DateTime first = dates.Min();
+            TimeSpan?[][] shifts = [.. scenario.Vehicles.Select(
+                vehicle => Array.ConvertAll($"{vehicle["shift"] ?? "00:00"}".Split('-'), ClockTimes.ClockOf))];
+            bool isNight = shifts.Any(shift => shift[^1] < shift[0])
+                && windows.Min(w => OrderCells.DateOf(w.To)) < first + shifts.Min(shift => shift[0]);
+            first = first.AddDays(isNight ? -1 : 0);
+            int days = (dates.Max() - first).Days + 1;
             scenario.Head["duration"] = Invariant($"{(24 * days) + 12}h");
-            scenario.Head["start"] = Invariant($"{dates.Min():yyyy-MM-dd}");
+            scenario.Head["start"] = Invariant($"{first:yyyy-MM-dd}");
             scenario.Head["days"] = days;
         }
     }

@@ -35,6 +35,9 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData(Order, "vehicle;speed\nvan;0", "speed: 40km/h")]
     [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;Payload\nvan;10000", "{ kg: 4535.92")]
     [InlineData(Order, "vehicle,lat,lon,max_kg\nvan,48.1,11.5,1.200", "{ kg: 1200 }")]
+    [InlineData("lat;lon;window;Deadline\n48.1;11.5;8-18;09:00", Van, "window: 08:00-18:00")]
+    [InlineData("lat;lon;window;Due Date\n48.1;11.5;8-18;2026-03-02", Van, "\"2026-03-02 18:00\"")]
+    [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;speed\nvan;30", "speed: 48.28")]
     public void The_first_option_of_a_question_answers_it(string orders, string vehicles, string written)
     {
         Import(orders, vehicles).ShouldBe(ExitCode.Usage);
@@ -89,6 +92,10 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("From 1;To 1;From 2;To 2", "8:00;12:00;14:00;18:00", "type=", "[08:00-12:00, 14:00-18:00]")]
     [InlineData("service", "PT1H30M", "type=", "1h30m")]
     [InlineData("Status", "Cancelled", "type=", "Status says 'Cancelled'; to leave them out, delete 2")]
+    [InlineData("Open;Close", "00:00;00:00", "type=", "window: 00:00-24:00")]
+    [InlineData("Due (UTC)", "2026-03-02 12:00", "type=", "2026-03-02 12:00:00+00:00")]
+    [InlineData("Run Hrs/Pc", "2", "service=#3", "service: 2h")]
+    [InlineData("pickup lat;pickup lon;pickup date;date", "48;11;2026-03-16;2026-03-17", "type=", "days: 2")]
     public void Orders_are_read_as_offices_write_them(string titles, string cells, string column, string read)
     {
         Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;skills\nvan;liftgate/cooling", "--column", column)
@@ -113,12 +120,30 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Weight;UoM", "1,1;TO", "kg=Weight", "found '1,1 TO'; expected a known unit")]
     [InlineData("Weight (cwt)", "2", "kg=#3", "found the unit cwt; expected a mass")]
     [InlineData("kg", "2", "vehicles.costPerKm=Pence per mile", "found a price by the mile")]
+    [InlineData("Rate (pcs/hr)", "60", "service=#3", "found a rate")]
     public void A_strange_unit_is_not_taken_for_the_usual(string titles, string cells, string column, string message)
     {
         Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;Pence per mile\nvan;40", "--column", column)
             .ShouldBe(ExitCode.Usage);
 
         Said.ShouldContain(message);
+    }
+
+    [Fact]
+    public void Each_ticked_column_is_a_skill()
+    {
+        Import("lat;lon;Cool;Lift\n48.1;11.5;x;x", "vehicle;skills\nvan;cool,lift",
+            "--column", "requires=Cool", "--column", "requires=Lift").ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain("requires: [cool, lift]");
+    }
+
+    [Fact]
+    public void The_small_hours_of_a_date_lie_in_the_night_shift_before()
+    {
+        Import("lat;lon;date;window\n48.1;11.5;2026-03-03;01:00-05:00", "vehicle;shift\nvan;22:00-06:00");
+
+        Day.ShouldContain("start: \"2026-03-02\"");
     }
 
     [Fact]
