@@ -98,7 +98,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             Skills = _skills.BitsOf(task.Skills),
             IsCoalition = task.Team,
             Release = _opening + task.Release,
-            Due = task.Due is { } due ? _opening + due : SimTime.Never,
+            Due = task.DueToEnd() is { } due ? _opening + due : SimTime.Never,
             Deadline = task.Deadline is { } deadline ? _opening + deadline : SimTime.Never,
             LatestStart = task.LatestStart is { } latest ? _opening + latest : SimTime.Never,
             Priority = task.Priority,
@@ -130,7 +130,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Due times come first. The makespan says little about tasks that arrive one by one.</summary>
     private AllocationObjective DefaultObjective()
     {
-        (bool hasDue, bool decays) = (_tasks.Any(t => t.Due is not null), _tasks.Any(t => t.Decay > 0));
+        (bool hasDue, bool decays) = (_tasks.Any(t => t.DueToEnd() is not null), _tasks.Any(t => t.Decay > 0));
         bool hasArrivals = _tasks.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), _tasks.Count))
             .Any(t => t.Known > SimDuration.Zero);
         double time = hasDue ? 0.01 : 1;

@@ -54,6 +54,7 @@ internal sealed record TaskDeclaration(
     [Field("earliest start", Max = "3650d", Default = "0s")] SimDuration Release,
     [Field("time at which the dispatcher learns of it (default: during planning)", Max = "3650d")] SimDuration? Known,
     [Field("due time; later completion is tardy", Max = "3650d")] SimDuration? Due,
+    [Field("end of an arrival window; it is due its longest duration later", Max = "3650d")] SimDuration? ArriveBy,
     [Field("deadline; later completion has no value", Max = "3650d")] SimDuration? Deadline,
     [Field("latest start", Max = "3650d")] SimDuration? LatestStart,
     [Field("higher is more urgent", Min = -1000, Max = 1000, Default = 0)] int Priority,
@@ -61,7 +62,11 @@ internal sealed record TaskDeclaration(
     [Field(
         "decay rate: the value is multiplied by exp(-decay) per second of delay", Min = 0, Max = 1000, Default = 0)]
     double Decay,
-    [Field("customer and address, for route sheets")] string? Address);
+    [Field("customer and address, for route sheets")] string? Address)
+{
+    /// <summary>An appointment limits the arrival, but a task is late by its end.</summary>
+    public SimDuration? DueToEnd() => new[] { Due, ArriveBy + Duration.Value.Max() }.Min();
+}
 
 /// <summary>Whether the values under <c>cost</c> are costs or profits.</summary>
 internal enum Sense

@@ -14,6 +14,9 @@ internal static class TechnicianTables
         "skills", CellForm.Words, "skills skill skills_required skill_required requires",
         "qualifications qualification qualifikation qualifikationen trade trades gewerk");
 
+    private static readonly TableColumn ArriveBy =
+        new("arriveBy", CellForm.Clock, "arrive_by latest_arrival " + Arrival("end to until bis"));
+
     public static IReadOnlyList<TableLayout> All { get; } =
     [
         Of("agents", "technician", "budget",
@@ -35,7 +38,9 @@ internal static class TechnicianTables
             {
                 IfMissing = "jobs without a duration take 1s",
             },
-            new("release", CellForm.Clock, "release earliest earliest_start window_start window_from", "from von"),
+            new("release", CellForm.Clock, "release earliest earliest_start window_start window_from",
+                "earliest_arrival arrive_after " + Arrival("start begin from von"), "from von"),
+            ArriveBy,
             new("due", CellForm.Clock, "due due_by due_date due_time latest window_end window_to", "until to bis"),
             new("deadline", CellForm.Clock, "deadline"),
             Window("window", "window time_window service_window slot time_slot appointment? termin? zeitfenster"),
@@ -63,6 +68,12 @@ internal static class TechnicianTables
         Numbered = noun,
         Check = (table, _, values) =>
         {
+            // The user may have chosen the end of an arrival window for "to".
+            if (table["due"] is { } due && table.Titles[due.Place].Match(ArriveBy, Fillers) is not null)
+            {
+                values["due.isArrival"] = true;
+            }
+
             if (section == "agents" && table.Table.Names.SelectMany(name => TableColumn.Fold(name).Split('_'))
                 .Any(word => word is "shift" or "hours" or "time" or "break" or "schicht" or "arbeitszeit"))
             {
@@ -70,6 +81,12 @@ internal static class TechnicianTables
             }
         },
     };
+
+    private static string Arrival(string ends) => string.Join(' ',
+        from window in "arrival arrival_window arrival_time appointment_window start_window ankunft".Split(' ')
+        from end in ends.Split(' ')
+        from time in (string[])["", "_time"]
+        select $"{window}_{end}{time}");
 
     private static TableColumn Window(string key, string names) =>
         new(key, CellForm.Text, names) { Notation = (WindowsIn, "times such as 08:30-12:00 or 10:00") };
@@ -98,12 +115,10 @@ internal static class TechnicianTables
             TableSections.Note(row, $"only the first window counts; {AsFleet} all");
         }
 
-        // An appointment limits the arrival, but a task is late by its end.
-        if (window is [.., var last] && (window.Length == 1 || row["arrival"] is not null))
+        row[window is [_] || row["arrival"] is not null ? "arriveBy" : "due"] ??= window?[^1];
+        if (row["due.isArrival"] is not null)
         {
-            TimeSpan end = ClockTimes.ClockOf(last).GetValueOrDefault(TimeSpan.FromDays(1))
-                + TimeSpan.FromSeconds(TimeText.Parse($"{row["duration"]}")?.Seconds ?? 1);
-            window = [window[0], end.Days > 0 ? "24:00" : Invariant($"{end:hh\\:mm\\:ss}")];
+            (row["arriveBy"], row["due"]) = ((string?)row["due"], null);
         }
 
         string? date = (string?)row["date"];
@@ -113,8 +128,12 @@ internal static class TechnicianTables
         (row["at"], row["home"]) = (UsualColumns.PlaceIn(row, ""), UsualColumns.PlaceIn(row, "home."));
         row["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : isAgent ? UsualSpeed : null;
         row["release"] = Dated((string?)row["release"] ?? window?[0], "00:00");
-        row["due"] = Dated((string?)row["due"] ?? window?[^1], "23:59:59")
-            ?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+        foreach (string key in (string[])["due", "arriveBy"])
+        {
+            row[key] = row[key] is null && (key != "due" || row["arriveBy"] is not null) ? null
+                : Dated((string?)row[key], "23:59:59")?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+        }
+
         row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;
         row.Where(pair => pair.Value is null || pair.Key.Contains('.', StringComparison.Ordinal)
             || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "arrival" or "date")

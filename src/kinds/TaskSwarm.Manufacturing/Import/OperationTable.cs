@@ -17,9 +17,16 @@ internal static class OperationTable
             Label("step", "sequence seq op_seq opr_seq oper_seq operation_sequence", "step op oper opr vornr",
                 "operation operation_activity activity vorgang arbeitsgang ag task"),
             Label("assembly", "asm assembly assembly_seq baugruppe", "sub_operation sub_op split lot batch"),
+            Time("each", "time_per_piece time_per_unit run_time_per_unit run_time_per_piece cycle_time stuckzeit te",
+                Joined("|run|time|run_time|cycle_time|zeit|stuckzeit", "h|hr|hrs|hours|min|mins|minutes|s|sec|seconds",
+                    "|per|pro|je", "pc|piece|unit|ea|stk|stuck"),
+                Joined("run|time|run_time|zeit", "|per|pro|je", "pc|piece|stk|stuck")),
             Time("takes", "run_time processing_time process_time machine_time operation_time bearbeitungszeit laufzeit",
                 "run* processing* duration dauer takes", "time zeit minutes min hours hrs minuten stunden seconds"),
-            Time("each", "time_per_piece time_per_unit run_time_per_unit run_time_per_piece cycle_time stuckzeit te"),
+            new("rate", CellForm.Number,
+                Joined("|rate|run_rate|production_rate", "pcs|pieces|parts|units|stk|stuck", "|per|pro|je",
+                    "h|hr|hour|std|stunde|min|minute")),
+            new("base", CellForm.Number, "base_quantity base_qty basismenge bmsch"),
             Time("setup", "setup_time setup rustzeit tr"),
             new("quantity", CellForm.Number, "quantity qty lot_size menge losgroße stuckzahl",
                 "batch_size pieces pcs auftragsmenge vorgangsmenge sollmenge gesamtmenge", string.Join(' ',
@@ -48,6 +55,10 @@ internal static class OperationTable
            select equal.Replace(" ", ending + " ", StringComparison.Ordinal) + ending,
     ]);
 
+    /// <summary>All names that have one alternative of each part.</summary>
+    private static string Joined(params string[] parts) => parts.Aggregate("", (names, part) =>
+        string.Join(' ', names.Split(' ').SelectMany(name => part.Split('|').Select(word => $"{name}_{word}"))));
+
     /// <summary>Shops count in hours as often as in minutes.</summary>
     private static TableColumn Time(string key, params string[] names) =>
         new(key, CellForm.Time, names) { BareUnit = median => median is 0 or >= 10 ? "min" : null };
@@ -57,16 +68,28 @@ internal static class OperationTable
         string Any(string key) => table.Option(key, "COLUMN");
         bool isFirst = row == table.Rows[0];
         string? missing = table["name"] is null ? "name"
-            : table["each"] is not null && (table["takes"] ?? table["quantity"]) is null ? "quantity" : null;
+            : (table["each"] ?? table["rate"]) is not null && (table["takes"] ?? table["quantity"]) is null ? "quantity"
+            : null;
+        if (table["rate"] is { } rate && (double?)values["rate"] > 0)
+        {
+            values["pace"] = Quantity.SizeOf(table.Titles[rate.Place].Unit, "s") / (double?)values["rate"];
+        }
+
         if (isFirst && missing is not null)
         {
             table.Ask(missing, "no such column", $"one among {string.Join(", ", table.Table.Names)}",
                 $"say which, as in {Any(missing)}");
         }
-        else if (!table.Table.HasProblems && (values["takes"] ?? values["each"]) is null)
+        else if (!table.Table.HasProblems && (values["takes"] ?? values["each"] ?? values["pace"]) is null)
         {
-            table.Ask("takes", "no time", "that of the operation, or that of a piece and a quantity",
+            table.Ask("takes", "no time", "that of the operation, or a quantity and that of a piece or pcs/h",
                 $"say {Any("takes")} or {Any("each")}", row.Line);
+        }
+        else if (table["takes"] is { } standard && table["each"] is null && table["quantity"] is not null
+            && table["base"] is { } basis && (double?)values["base"] > 0)
+        {
+            values["isForBase"] = true;
+            TableSections.Note(values, $"{standard.Title} is the time for {basis.Title} pieces; {basis.LeaveOut}");
         }
         else if (table["takes"] is { } time && table["each"] is null && table["quantity"] is { } lot)
         {
@@ -133,6 +156,7 @@ internal static class OperationTable
         foreach ((SourcePlace place, JsonObject row) in rows)
         {
             double? Seconds(string key) => TimeText.Parse($"{row[key]}")?.Seconds;
+            double? whole = row["isForBase"] is null ? Seconds("takes") : null;
             JsonObject first = rows.First().Record;
             if (Array.Find(["assembly", "family", "quantity"],
                 key => row[key] is { } own && !JsonNode.DeepEquals(own, first[key])) is { } other)
@@ -140,7 +164,7 @@ internal static class OperationTable
                 problems.Add(new(place, "step", $"{row["step"]} again with another {other}", "alternatives or steps",
                     $"{InTurn}, and columns: {{ {other}: \"\" }} only one of these"));
             }
-            else if ((row["takes"] ?? row["quantity"]) is null)
+            else if (whole is null && row["quantity"] is null)
             {
                 problems.Add(new(place, "quantity", "nothing", "the number of pieces, as the time is that of one"));
             }
@@ -149,7 +173,9 @@ internal static class OperationTable
                 TableSections.Note(row, $"of an order's rows with one operation number, only one is run; {InTurn}");
             }
 
-            double work = Seconds("takes") ?? Seconds("each") * (double?)row["quantity"] ?? 0;
+            double basis = (double?)row["base"] is > 0 and var pieces ? pieces : 1;
+            double? each = (Seconds("each") ?? Seconds("takes")) / basis ?? (double?)row["pace"];
+            double work = whole ?? each * (double?)row["quantity"] ?? 0;
             foreach (string machine in $"{row["on"]}".Split([',', ';', '|'], StringSplitOptions.TrimEntries))
             {
                 if (!times.TryAdd(machine, ImportText.Seconds(work + (Seconds("setup") ?? 0))))

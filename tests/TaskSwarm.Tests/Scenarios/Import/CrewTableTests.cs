@@ -17,6 +17,12 @@ public sealed class CrewTableTests : DispatcherTest
     [InlineData("WO,Seq,Resource,Duration,Release\nA,1,SAW,0:30,2026-02-20\nA,2,LATHE-1,1h,\nA,2,LATHE-2,1h,")]
     [InlineData("name,operations\nA,\"[{ on: SAW, takes: 30min }, { on: LATHE, takes: 1h }]\"")]
     [InlineData("Order,Op,Machine,Input Quantity,Cycle Time (min)\nA,10,SAW,10,3\n,20,LATHE,,6")]
+    [InlineData("Auftrag;Arbeitsplatz;Menge;Stückzeit (min);Basismenge\nA;SAW;200;15;100\nA;LATHE;200;0,3;1")]
+    [InlineData("Order,Machine,Qty,Machine Time (min),Base Quantity\nA,SAW,200,15,100\nA,LATHE,200,3,10")]
+    [InlineData("Job,Machine,Qty,Run Hrs/Pc\nA,SAW,10,0.05\nA,LATHE,10,0.1")]
+    [InlineData("Job,Machine,Qty,Min/Pc\nA,SAW,10,3\nA,LATHE,10,6")]
+    [InlineData("Job,Machine,Qty,Run Rate (pcs/hr)\nA,SAW,7,14\nA,LATHE,7,7")]
+    [InlineData("Job,Machine,Qty,Pieces per Minute\nA,SAW,60,2\nA,LATHE,60,1")]
     public void Rows_of_operations_run_as_the_job_that_they_describe(string table) =>
         TextRuns.Run(Shop($"{{ table: '{Save("erp.csv", table)}' }}")).Digest.ShouldBe(TextRuns.Run(
             Shop("[{ name: A, operations: [{ on: SAW, takes: 30min }, { on: LATHE-*, takes: 1h }] }]")).Digest);
@@ -69,6 +75,21 @@ public sealed class CrewTableTests : DispatcherTest
 
         Said.ShouldContain(said);
         Sheet("vehicle what departure late_min").ShouldContain($"Ann visit 2026-03-02 11:30 {late}");
+    }
+
+    [Theory]
+    [InlineData("Arrival Window", "8:00-9:00", "")]
+    [InlineData("Arrival Window Start,Arrival Window End", "8:00 AM,9:00 AM", "")]
+    [InlineData("From,Arrival End", "2026-03-02 08:00,2026-03-02 09:00", ", columns: { to: Arrival End }")]
+    public void The_sheet_shows_an_arrival_window_as_it_was_given(string titles, string cells, string choice)
+    {
+        Save("techs.csv", "Technician,Lat,Lon\nAnn,48,11");
+        Save("jobs.csv", $"Job,Lat,Lon,Minutes,{titles}\nboiler,48.1,11,90,{cells}");
+        string day = Start + $"kind: assignment\nagents: {{ table: techs.csv }}\ntasks: {{ table: jobs.csv{choice} }}";
+
+        Do("run", Save("day.yaml", day), "--host", "sequential");
+
+        Sheet("window_from window_to late_min").ShouldContain("2026-03-02 08:00 2026-03-02 09:00 0.0");
     }
 
     /// <summary>A tenth of a degree north is 11.119 km here, or 22 min 14 s at 30 km/h.</summary>

@@ -14,7 +14,7 @@ situations:
       - { name: welder, skills: [weld, lift], at: [9, 1], home: [9, 9], speed: 1m/s, budget: 10 }
     tasks:
       - { name: unload, at: [5, 1], duration: 10s }
-      - { name: stack, at: [5, 5], duration: 10s, only: [lifter] }
+      - { name: stack, at: [5, 5], duration: 10s, only: [lifter], arriveBy: 20s }
       - { name: frame, skills: [lift, weld], team: true, at: [8, 2], duration: 10s, after: [unload] }
       - { name: seam, skills: [weld], at: [8, 4], duration: 5s, need: 2, cost: 3, known: 8s, release: 20s, due: 40s }
   - { <<: *base, name: worth, x-for: tasks...(value|decay), allocation: { heartbeat: 5s, objective: { worth: 1 } } }
