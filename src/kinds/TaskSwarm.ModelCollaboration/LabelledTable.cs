@@ -183,7 +183,8 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             to.Add((float)(scales ? (number - _numbers.Mean) / deviation : number));
         }
 
-        public bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null";
+        public bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null"
+            or "NULL" or "n/a" or "<NA>" or "#N/A" or "#NA" or "#NV" or "#N/D" or "#NAME?" or ['#', _, .., '!'];
 
         private string WordIn(TableRow row) => Slips.GetValueOrDefault(row.Cells[place], row.Cells[place]);
 

@@ -20,6 +20,7 @@ public sealed class LabelledTableTests
     [InlineData("x;y;label\n$1,234.50;45%;b\n$2;1%;b\n-$3,000;0.5 %;a\n$4;2%;a", false,
         new[] { 1234.5f, 45, -3000, 0.5f })]
     [InlineData("x,label\n1,Yes\n9,\n2,yes\n3,No\n4,No", false, new[] { 1f, 3 })]
+    [InlineData("x,label\n#N/A,b\n2,b\n#DIV/0!,a\n6,a\n4,#NV", false, new[] { 4f, 4 })]
     public void Rows_become_examples_with_their_classes_in_order(string text, bool scales, float[] inputs)
     {
         DataSet data = Read(text, null, scales).ShouldNotBeNull(string.Join('\n', _problems));
