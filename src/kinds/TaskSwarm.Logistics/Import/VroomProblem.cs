@@ -164,7 +164,9 @@ internal sealed class VroomProblem
     {
         JsonObject? Some(JsonPart amounts) =>
             Amounts(amounts) is var load && load.Any(amount => (double?)amount.Value > 0) ? load : null;
-        JsonObject? brought = Some(job["delivery"].Or(job["amount"])), fetched = Some(job["pickup"]);
+        bool hasOwn = job["delivery"].Exists || job["pickup"].Exists;
+        Note(hasOwn && job["amount"].Exists, job, "left out an amount beside a delivery or pickup, as VROOM does");
+        JsonObject? brought = Some(job[hasOwn ? "delivery" : "amount"]), fetched = Some(job["pickup"]);
         JsonObject site = SiteOf(job, "job", JobKeys), made = RequestOf("job-" + site["id"], job, brought ?? fetched);
         Set(made, "depot", brought is null ? null : "any");
         Set(made, "takeBack", brought is null ? null : fetched);

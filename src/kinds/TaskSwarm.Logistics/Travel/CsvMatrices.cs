@@ -26,9 +26,11 @@ internal static partial class CsvMatrices
             string[] head = Cells(first, separator);
             if (head.Count(cell => cell.Length > 0) > 1)
             {
-                return Find(head, Origins) is >= 0 and var from && Find(head, Destinations) is >= 0 and var to
-                    && from != to && Find(head, Times, SecondsIn) >= 0
-                    ? Pairs(text, separator, head, line)
+                bool hasEnds = OriginIn(head) is >= 0 and var from && Find(head, Destinations) is >= 0 and var to
+                    && from != to;
+                return hasEnds && Find(head, Times, SecondsIn) >= 0 ? Pairs(text, separator, head, line)
+                    : hasEnds && head[0] != "" && Find(head, [.. Lengths, "cost", "km"]) > 0
+                    ? throw new InvalidDataException("pairs of places without a column of times, such as duration_min")
                     : Square(text, separator, head, line, title);
             }
 
@@ -77,8 +79,10 @@ internal static partial class CsvMatrices
     private static MatrixFile Pairs(MatrixText text, char separator, string[] head, int line)
     {
         (int from, int to, int profile) =
-            (Find(head, Origins), Find(head, Destinations), Find(head, ["profile", "profil"]));
+            (OriginIn(head), Find(head, Destinations), Find(head, ["profile", "profil"]));
         (int time, int length) = (Find(head, Times, SecondsIn), Find(head, Lengths, MetresIn));
+        length = length == time ? -1 : length;
+        double? unit = SecondsIn(head[time]);
         List<(string Time, string Length)> sample = [];
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
         OrderedDictionary<string, List<Pair>> profiles = new(StringComparer.Ordinal);
@@ -93,9 +97,12 @@ internal static partial class CsvMatrices
                 ? throw new InvalidDataException(Invariant($"'{Cell(column)}' in row {line}: thousands or decimals"))
                 : MatrixText.Number(Cell(column), line, column + 1);
             sample.AddRange(separator != ',' && sample.Count < Sampled ? [(Cell(time), Cell(length))] : []);
+            float taken = Cell(time).Contains(':', StringComparison.Ordinal)
+                ? (float)(ClockSeconds(Cell(time), head[time], line) / (unit ??= 1))
+                : Value(time);
             profiles.TryAdd(Cell(profile), []);
             profiles[Cell(profile)]
-                .Add(new(line, NumberOf(Cell(from)), NumberOf(Cell(to)), Value(time), Value(length)));
+                .Add(new(line, NumberOf(Cell(from)), NumberOf(Cell(to)), taken, Value(length)));
         }
 
         RefuseThousands(sample.ConvertAll(cells => cells.Time), SecondsIn(head[time]));
@@ -114,10 +121,20 @@ internal static partial class CsvMatrices
             length < 0 ? null : Filled(places.Count, p.Value, pair => pair.Length)))])
         {
             Names = [.. places.Keys],
-            Seconds = SecondsIn(head[time]),
+            Seconds = unit,
             Metres = length < 0 ? null : MetresIn(head[length]),
         };
     }
+
+    /// <summary>Two parts are hours and minutes, unless the title casts doubt on that.</summary>
+    private static double ClockSeconds(string cell, string title, int line) =>
+        (cell.Count(':') > 1 || !(SecondsIn(title) < 3600 || Has(title, "ss")))
+        && TimeText.Parse($"{ClockCell.Duration(cell)}") is { } time
+            ? time.Seconds
+            : throw new InvalidDataException(Invariant($"'{cell}' in row {line}; write a number or h:mm:ss"));
+
+    /// <summary>QGIS calls it InputID.</summary>
+    private static int OriginIn(string[] head) => Find(head, Origins) is >= 0 and var at ? at : Find(head, ["input"]);
 
     /// <summary>Seconds or metres such as <c>1.250</c> beside <c>900</c> are likely thousands, unless another cell
     /// shows decimals, or thousands without a separator.</summary>

@@ -89,9 +89,27 @@ internal sealed class MatrixPlaces
         // Data frames number their rows if they have no names.
         bool isNumbered = file.Names.Index().All(n => n.Item == Invariant($"{n.Index}"));
         ILookup<string, int> byName = file.Names.Index().ToLookup(n => n.Item, n => n.Index, StringComparer.Ordinal);
-        if (!isNumbered || _places.Take(_depotsAndStops).All(p => byName.Contains(p.Name)))
+        (string Name, Vec3 At)[] lacking = [.. _places.Take(_depotsAndStops).Where(p => !byName.Contains(p.Name))];
+        List<(int Row, Vec3 At)> named =
+            [.. _places.Concat(_added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At))];
+        if (lacking is [var depot] && _scenario.Sections.Depots!.Any(d => d.Key == depot.Name)
+            && file.Names.Except(_places.Select(p => p.Name)).ToArray() is [var spare])
         {
-            return _places.Concat(_added).Select(p => (byName[p.Name].FirstOrDefault(-1), p.At));
+            if (!isNumbered)
+            {
+                _scenario.Note($"{name.Value}: the only spare row, {spare}, is taken for {depot.Name}");
+                named.Add((byName[spare].First(), depot.At));
+            }
+            else if (named.Take(_depotsAndStops).Where((m, i) => m.Row >= 0 && m.Row != i).Any())
+            {
+                _scenario.Note($"{name.Value}: its labels are taken for row numbers, not for the orders of those names"
+                    + $"; to match by name, write {depot.Name} for {spare} there");
+            }
+        }
+
+        if (!isNumbered || lacking is [])
+        {
+            return named;
         }
 
         _scenario.Note($"{name.Value} does not say where its rows are: they are taken in the order {Order}");

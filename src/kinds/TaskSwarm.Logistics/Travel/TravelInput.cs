@@ -65,22 +65,29 @@ internal sealed class TravelInput(ScenarioReading<LogisticsSections> scenario, W
             scenario.Note($"{path.Value} has no distances: they are estimated from travel time and speed");
         }
 
-        CheckUnits(rows, durations, Incredible, $"{path.Value}: the travel times", "timeUnit: 1min");
-        CheckUnits(rows, distances, 10, $"{lengths.Value}: the distances", "lengthUnit: 1km");
+        const string TooShort = "are too short for these places; for another unit say --set travel.";
+        CheckUnits(rows, durations, v => v > Incredible, $"{path.Value}: the travel times {TooShort}timeUnit=1min");
+        CheckUnits(rows, distances, v => v > 10, $"{lengths.Value}: the distances {TooShort}lengthUnit=1km");
+
+        // Metres read as seconds give 1 m/s at most, which only benchmarks on a plane mean.
+        CheckUnits(rows, scenario.Map is null ? null : durations, v => v < 1.01,
+            $"{path.Value}: the travel times are longer than on foot; if these are distances, give a file of times");
         return new RoadTimes(rows, PeriodsOf(profile, durations, at => Durations(at, name, file)), distances, chargers)
         {
             IsByCoordinates = Travel?.Places is not null || (file.Points.Length > 0 && scenario.Map is not null),
         };
     }
 
-    /// <summary>Warns if the ways from the first place are much too short for the straight lines.</summary>
-    private void CheckUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, double most, string what, string remedy)
+    /// <summary>Warns if most ways from the first place have an odd ratio of straight metres to their value. Zero is
+    /// the same in any unit.</summary>
+    private void CheckUnits(Dictionary<Vec3, int> rows, ScaledMatrix? matrix, Func<double, bool> isOdd, string note)
     {
         KeyValuePair<Vec3, int>[] places = rows.OrderBy(r => r.Value).Take(100).ToArray();
-        if (places.Count(p => 10 * p.Key.DistanceTo(places[0].Key) > most * matrix?.Tenths(places[0].Value, p.Value))
+        if (places.Count(p => matrix?.Tenths(places[0].Value, p.Value) is > 0 and var tenths
+            && p.Key.DistanceTo(places[0].Key) is > 2 and var metres && isOdd(10 * metres / tenths))
             > (places.Length - 1) / 2)
         {
-            scenario.Note($"{what} are too short for these places; for another unit write, under travel, {remedy}");
+            scenario.Note(note);
         }
     }
 

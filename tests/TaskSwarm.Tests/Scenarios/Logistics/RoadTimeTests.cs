@@ -42,6 +42,8 @@ public sealed class RoadTimeTests : DispatcherTest
     [InlineData(",0,1,2\n0,0,3600,600\n1,1800,0,3600\n2,3600,1200,0\n")]
     [InlineData("Monday;;;\r\n\r\nmin;b;\"a\";hub\r\nb;0;20,0;60\r\n\"a\";60;;30\r\nhub;10;60;0\r\n;;;\r\n")]
     [InlineData("from,to,duration_min\nhub,b,10\nb,a,20\na,hub,30\nb,hub,60\nhub,a,60\n")]
+    [InlineData("InputID,TargetID,Minutes\n0,b,10\nb,a,20\na,0,30\nb,0,60\n0,a,60\n")]
+    [InlineData("Von;Nach;Fahrzeit\nhub;b;0:10\nb;a;0:20:00\na;hub;0:30\nb;hub;1:00\nhub;a;1:00\n")]
     public void A_matrix_gives_the_same_day_in_every_form(string table)
     {
         Save("table", table);
@@ -64,6 +66,18 @@ public sealed class RoadTimeTests : DispatcherTest
         Do("fork", "last", "--at", "8h15min", "--set", "description=again");
 
         Sheet("arrival leg_km").ShouldBe(["0.0", "08:10 5.0", "08:30 6.0", "09:00 7.0"]);
+    }
+
+    [Fact]
+    public void Row_numbers_that_could_be_names_are_pointed_out_and_zeros_are_not()
+    {
+        Save("table", ",0,1,2\n0,0,0,0\n1,0,0,0\n2,0,0,0");
+
+        Run(OnRoads.Replace("name: a", "name: '2'", StringComparison.Ordinal)
+            .Replace("name: b", "name: '1'", StringComparison.Ordinal));
+
+        Said.ShouldContain("to match by name, write hub for 0");
+        Said.ShouldNotContain("too short");
     }
 
     /// <summary>From 8:20 to 8:50 at half the speed: the second half of 20 minutes takes 20, and of the last 30
@@ -127,7 +141,9 @@ public sealed class RoadTimeTests : DispatcherTest
 
     [Theory]
     [InlineData(",hub,b\nhub,0,600\nb,600,0", "table has no row for a")]
-    [InlineData("0,3,4\n3,0,5\n4,5,0", "timeUnit: 1min")]
+    [InlineData("0,3,4\n3,0,5\n4,5,0", "--set travel.timeUnit=1min")]
+    [InlineData("0,1400,1900\n1400,0,2300\n1900,2300,0", "longer than on foot")]
+    [InlineData("from,to,min\nyard,a,5\nyard,b,5\na,b,5", "the only spare row, yard, is taken for hub")]
     [InlineData(Times, "table has no distances")]
     [InlineData(Times, "they are taken in the order depots, stops")]
     public void What_is_guessed_is_said(string table, string note)

@@ -36,6 +36,11 @@ public sealed class VroomTests : DispatcherTest
     }
 
     [Fact]
+    public void An_amount_beside_a_pickup_is_no_delivery() => Steps(
+        Solve(Round + ", 'capacity': [5]", "'jobs': [{ 'id': 1, 'location_index': 1, 'amount': [2], 'pickup': [1] }]"),
+        "load").ShouldBe(["start [0]", "job [1]", "end [1]"]);
+
+    [Fact]
     public void Rows_with_equal_coordinates_come_back_with_them() => Steps(
         Solve(
             Round + ", 'start': [11.5, 48.123]",
