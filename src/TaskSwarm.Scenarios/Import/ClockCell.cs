@@ -74,11 +74,13 @@ public static partial class ClockCell
             <= 1440 when !areClocks => "min",
             <= 2400 when areClocks && all.All(x => x >= 400 && (x % 100 % 15 == 0 || x == 2359))
                 && all.Any(x => x % 15 != 0 || x > 1440) => AsClock,
+            < 60_000 when all.Min() > 40_000 && all.Max() - all.Min() < 366 && parts.Any(part => part > 0) => "d",
             _ => all.All(x => x is > 1e9 and < 4e9) ? "s" : null,
         };
     }
 
-    /// <summary>The time of a number that counts from midnight or, if it is that large, from 1970.</summary>
+    /// <summary>The time of a number that counts from midnight or, if it is that large, from 1970; days count as in
+    /// spreadsheets.</summary>
     internal static string? InUnit(string number, string unit)
     {
         double value = ColumnReader.Decimal(number) ?? 0, size = Quantity.SizeOf(unit, "s") ?? 0;
@@ -89,6 +91,8 @@ public static partial class ClockCell
             _ when unit == AsClock => Read(value % 1 > 0 ? Invariant($"{value:0.00#}") : number.Split('.', ',')[0]),
             <= 86_400 and var time => Read(Invariant($"{time / 3600}:{time / 60 % 60:00}:{time % 60:00}")),
             < 100_000_000 and var time => Invariant($"{time}s"),
+            < 6_000_000_000 and var time when size == 86_400 =>
+                Invariant($"{DateTime.FromOADate(0).AddSeconds(time):yyyy-MM-dd HH:mm:ss}"),
             < 4_000_000_000 and var time when size <= 1 => Invariant($"{DateTime.UnixEpoch.AddSeconds(time):u}"),
             _ => null,
         };

@@ -240,7 +240,13 @@ internal sealed class VroomProblem
     }
 
     private JsonObject Amounts(JsonPart amounts) => new(amounts.OptionalList(LoadVector.MaxDimensions).Select(
-        (a, i) => KeyValuePair.Create<string, JsonNode?>(Invariant($"amount-{i + 1}"), Number(a, 1e9) ?? 0)));
+        (a, i) => KeyValuePair.Create<string, JsonNode?>(Invariant($"amount-{i + 1}"), Number(a, 1e9) ?? None(a))));
+
+    private double None(JsonPart amount)
+    {
+        Note(true, amount, "an amount of null is taken as 0, which VROOM would refuse");
+        return 0;
+    }
 
     private static JsonArray Skills(JsonPart item) =>
         new([.. item["skills"].OptionalList(1000).Select(skill => JsonValue.Create("skill-" + skill.Word()))]);

@@ -96,6 +96,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Due (UTC)", "2026-03-02 12:00", "type=", "2026-03-02 12:00:00+00:00")]
     [InlineData("Run Hrs/Pc", "2", "service=#3", "service: 2h")]
     [InlineData("pickup lat;pickup lon;pickup date;date", "48;11;2026-03-16;2026-03-17", "type=", "days: 2")]
+    [InlineData("due", "46085,58333333", "type=", "2026-03-04 14:00:00")]
     public void Orders_are_read_as_offices_write_them(string titles, string cells, string column, string read)
     {
         Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;skills\nvan;liftgate/cooling", "--column", column)

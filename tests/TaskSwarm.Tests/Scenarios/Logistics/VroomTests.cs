@@ -85,6 +85,7 @@ public sealed class VroomTests : DispatcherTest
     [InlineData("'max_task': 2", "left out 'max_task' (first in line 2: vehicles[0].max_task)")]
     [InlineData("'costs': { 'per_task_hour': 9 }", "left out 'per_task_hour'")]
     [InlineData("'capacity': ['2']", "numbers in quotes are read as numbers")]
+    [InlineData("'capacity': [null]", "an amount of null is taken as 0")]
     [InlineData("'capacity': [true]", ":2:14: vehicles[0].capacity[0]: found 'true'")]
     [InlineData("'breaks': [{ 'id': 1 }, { 'id': 1 }]", "an id is repeated")]
     [InlineData("'time_window': [0, 900], 'breaks': [{ 'time_windows': [[950, 990]] }]", "left out a break outside")]
