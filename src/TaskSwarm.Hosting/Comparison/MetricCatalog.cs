@@ -1,6 +1,5 @@
 using System.IO.Enumeration;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Hosting.Comparison;
 

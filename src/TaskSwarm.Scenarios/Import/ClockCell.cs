@@ -126,7 +126,7 @@ public static partial class ClockCell
     private static partial Regex Clock();
 
     [GeneratedRegex(
-        @"\A(?:(?<n>[0-9]{1,2},[0-9]+)"
+        @"\A(?:(?<n>[0-9]{1,2},[0-9]+|[45][0-9]{4},[0-9]{6,})"
         + @"|[(\[]?(?<n>[0-9]+(?:\.[0-9]+)?)(?: ?[-–,] ?(?<n>[0-9]+(?:\.[0-9]+)?))?[)\]]?)\z")]
     private static partial Regex Numbers();
 
@@ -134,7 +134,8 @@ public static partial class ClockCell
         @"\A(?:before|by|until|till|bis|vor|<)\s*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Before();
 
-    [GeneratedRegex(@"\A(?:after|from|ab|nach|>)(.+)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\A(?:after|not before|from|ab|nach|>)(.+)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex After();
 
     [GeneratedRegex("[-–—~～〜]| to | bis ")]

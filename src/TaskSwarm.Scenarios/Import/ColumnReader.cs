@@ -210,6 +210,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             ?? Date(text, "yyyy-MM-dd HH:mm:ss" + (Zone().IsMatch(text) || table.Titles[place].IsInUtc ? "zzz" : ""),
                 "a time such as 08:30"),
         CellForm.Degrees => PlaceCell.Degrees(text) ?? Not("degrees, such as 48.15"),
+        CellForm.Time when Title.Contains("mm:ss", StringComparison.OrdinalIgnoreCase) && text.Count(':') == 1
+            && !Title.Contains(":mm", StringComparison.OrdinalIgnoreCase) =>
+            ClockCell.Duration("0:" + text.PadLeft(5, '0')) ?? Not("minutes and seconds, such as 05:30"),
         CellForm.Time when Split(text) is var (_, unit) && (unit == "" ? text.Contains(':', StringComparison.Ordinal)
             || text.Any(char.IsLetter) : column.SizeOf(unit) is null) =>
             ClockCell.Duration(text) ?? Not("a time such as 5min or 0:05"),
@@ -258,6 +261,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
             (CellForm.Time, double size) => ImportText.Number(Math.Round(value * size * 60, 6)) + "s",
             (CellForm.Metres, double size) when Math.Abs(value * size) > 1e6 && column.BareUnit is null =>
                 Not("metres within 1000 km, such as -12.5"),
+            _ when column.Units is ["eur"] && how is [] && Hundredths().IsMatch(Title) => value / 100,
             (_, double size) => value * size,
         };
     }
@@ -315,6 +319,10 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         @"(?:(?:pcs|pieces|units|stk) ?(?:/|per) ?(?:h|min)|(?:/|per) ?10)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Rate();
+
+    [GeneratedRegex(
+        @"(?<!\p{L})(?:ct|cents?|pence|100[ _]?km)(?!\p{L})", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Hundredths();
 
     [GeneratedRegex(
         @"\A(?:(x|y|yes|true|ja)|n|no|false|nein)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

@@ -249,7 +249,16 @@ internal sealed partial class TableReading
             if (Rows.FindAll(row => Withdrawn().IsMatch(row.Cells[place])) is [var first, ..] all)
             {
                 yield return $"rows count although {Table.Names[place]} says {InstanceText.Quoted(first.Cells[place])}"
-                    + $"; to leave them out, delete {Some(all.Select(row => row.Line))}";
+                    + $"; to leave them out, delete row {Some(all.Select(row => row.Line))}";
+            }
+        }
+
+        foreach (ColumnReader reader in _readers.Where(reader => reader.Column.HasClocks))
+        {
+            if (Rows.FindAll(row => SmallHour().IsMatch(reader.TextIn(row))) is [var first, ..] all)
+            {
+                yield return $"{reader.Title}: {InstanceText.Quoted(reader.TextIn(first))} is read as at night; "
+                    + $"for the afternoon, add pm in row {Some(all.Select(row => row.Line))}";
             }
         }
 
@@ -279,9 +288,13 @@ internal sealed partial class TableReading
     [GeneratedRegex(@"(?<![0-9]):|:(?![0-9]{2})")]
     private static partial Regex ColonOutsideTimes();
 
+    /// <summary>A first hour from 1 to 5, without a leading zero, am or pm: <c>1-4</c>, <c>after 2:30</c>.</summary>
+    [GeneratedRegex(@"\A(?:\p{L}+ )*[1-5](?::[0-9]{2})?(?: ?[-–] ?[1-9](?::[0-9]{2})?)?\z")]
+    private static partial Regex SmallHour();
+
     [GeneratedRegex(
         @"\A(?:cancell?ed|void|inactive|unavailable|out of service|workshop|maintenance|completed?|finished"
-        + @"|storniert|werkstatt|erledigt)\z",
+        + @"|in shop|storniert|werkstatt|erledigt)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Withdrawn();
 }

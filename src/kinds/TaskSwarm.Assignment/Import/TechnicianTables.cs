@@ -128,10 +128,10 @@ internal static class TechnicianTables
         (row["at"], row["home"]) = (UsualColumns.PlaceIn(row, ""), UsualColumns.PlaceIn(row, "home."));
         row["speed"] = row["speed"] is { } speed ? Invariant($"{(double)speed}km/h") : isAgent ? UsualSpeed : null;
         row["release"] = Dated((string?)row["release"] ?? window?[0], "00:00");
-        foreach (string key in (string[])["due", "arriveBy"])
+        foreach (string end in (string[])["due", "arriveBy"])
         {
-            row[key] = row[key] is null && (key != "due" || row["arriveBy"] is not null) ? null
-                : Dated((string?)row[key], "23:59:59")?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+            row[end] = row[end] is null && (end != "due" || row["arriveBy"] is not null) ? null
+                : Dated((string?)row[end], "23:59:59")?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
         }
 
         row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;

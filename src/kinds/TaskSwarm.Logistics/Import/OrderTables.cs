@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Scenarios.Import.UsualColumns;
 
 namespace TaskSwarm.Logistics.Import;
@@ -61,18 +60,18 @@ internal static class OrderTables
             Periods("pickup.window", "pickup_window abholfenster"),
             .. Pair("pickup.", "pickup_{0} pickup_window_{0} abholung_{0} collection_{0}"),
             .. Pair("second.", "{0}_2 window_{0}_2 window_2_{0} time_window_{0}_2 tw_2_{0}"),
-            new(From, CellForm.Clock, Ends("start from open begin early von"),
+            new(From, CellForm.Clock, Ends("start from open begin early von ab"),
                 "earliest earliest_time earliest_delivery",
                 "ready",
                 "ready_time", "open opens open_time opening_time", "fruhestens", "from? von? start_time? start?"),
-            new(To, CellForm.Clock, Ends("end to close until late bis"), "latest latest_time latest_delivery",
+            new(To, CellForm.Clock, Ends("end to close until late bis by"), "latest latest_time latest_delivery",
                 "due", "deadline",
                 "due_time", "due_date", "close closes close_time closing_time", "until", "spatestens",
                 "to? bis? end_time? end?"),
             new("pickup.date", CellForm.Date, "pickup_date? collection_date? abholdatum?"),
             new("date", CellForm.Date, "delivery_date lieferdatum liefertag", "date datum"),
             Time("service", "service_time service_duration stop_time stop_duration unload_time unloading_time "
-                + "dwell_time standzeit servicezeit entladezeit service*", "service?",
+                + "dwell_time standzeit servicezeit entladezeit abladezeit service*", "service?",
                 "duration? dauer? est_hours? est_duration? estimated_duration?"),
             Time("setup", "setup setup_time rustzeit", "parking?"),
             new("type", CellForm.Text, "order_type auftragsart", "type", "kind", "art", "typ")
@@ -127,7 +126,7 @@ internal static class OrderTables
             {
                 Notation = (OrderCells.Breaks, "when it may begin and how long it lasts, such as 12:00-13:00 30min"),
             },
-            Number("maxStops", "pcs", "max_stops max_stopps max_jobs"),
+            Number("maxStops", "pcs", "max_stops max_stopps max_jobs max_drops"),
             Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
             new("chargeTime", CellForm.Time, "charge_time charging_time") { BareUnit = x => x > 12 ? "min" : null },
             Time("turnaround", "turnaround reload reload_time"),
@@ -194,7 +193,7 @@ internal static class OrderTables
     /// <summary>The two columns of a further period; <c>{0}</c> in the names stands for the word for each end.
     /// </summary>
     private static IEnumerable<TableColumn> Pair(string key, string names) =>
-        from words in (string[][])[[From, "start", "von"], [To, "end", "bis"]]
+        from words in (string[][])[[From, "start", "von", "open"], [To, "end", "bis", "close"]]
         select new TableColumn(key + words[0], CellForm.Clock, [.. words.Select(word =>
             string.Format(CultureInfo.InvariantCulture, names, word)
                 .Replace(" ", "? ", StringComparison.Ordinal) + "?")]);

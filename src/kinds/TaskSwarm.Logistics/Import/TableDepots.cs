@@ -125,7 +125,7 @@ internal sealed partial class TableDepots(
     }
 
     [GeneratedRegex(
-        @"^(?:main |central )?d[eé]p[oôó](?:t|sito)[-_ ]?\d*$",
+        @"^(?:(?:main |central )?d[eé]p[oôó](?:t|sito)[-_ ]?\d*|(?:main|central) warehouse)$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex DepotName();
 }

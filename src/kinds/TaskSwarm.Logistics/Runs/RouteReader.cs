@@ -255,7 +255,8 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
             stop with { Arrived = from, Began = from, Served = until, Left = until };
         DiaryStop Break(DiaryStop at, int number, long begin) =>
             During(at, new(begin), new(begin + rules.Breaks![number].DurationMicros))
-                with { Kind = RouteStopKind.Break, Label = new StopLabel(number, null) };
+                with
+            { Kind = RouteStopKind.Break, Label = new StopLabel(number, null) };
         ILookup<bool, (int Index, DriverBreak)> byEarly = rules.Breaks!.Index()
             .Where(b => !_tours.SelectMany(t => t).Any(s => s.Kind == RouteStopKind.Break && s.Label.Id == b.Index))
             .ToLookup(b => (rules.RestedBy(null, first[0].Began.Micros) >> b.Index & 1) == 1);
@@ -274,7 +275,8 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
             if (last[^1] is { Kind: RouteStopKind.End } end && end.Arrived.Micros <= window.Due)
             {
                 last[^1] = Break(end, b, Math.Max(end.Arrived.Micros, window.Ready))
-                    with { Arrived = end.Arrived, Aboard = last[^2].Aboard };
+                    with
+                { Arrived = end.Arrived, Aboard = last[^2].Aboard };
                 last.Add(EndAt(last[^1].Served));
             }
         }

@@ -91,12 +91,15 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Liftgate", "Y", "requires=Liftgate", "requires: [liftgate]")]
     [InlineData("From 1;To 1;From 2;To 2", "8:00;12:00;14:00;18:00", "type=", "[08:00-12:00, 14:00-18:00]")]
     [InlineData("service", "PT1H30M", "type=", "1h30m")]
-    [InlineData("Status", "Cancelled", "type=", "Status says 'Cancelled'; to leave them out, delete 2")]
+    [InlineData("Status", "Cancelled", "type=", "Status says 'Cancelled'; to leave them out, delete row 2")]
     [InlineData("Open;Close", "00:00;00:00", "type=", "window: 00:00-24:00")]
     [InlineData("Due (UTC)", "2026-03-02 12:00", "type=", "2026-03-02 12:00:00+00:00")]
     [InlineData("Run Hrs/Pc", "2", "service=#3", "service: 2h")]
     [InlineData("pickup lat;pickup lon;pickup date;date", "48;11;2026-03-16;2026-03-17", "type=", "days: 2")]
     [InlineData("due", "46085,58333333", "type=", "2026-03-04 14:00:00")]
+    [InlineData("Stop (mm:ss)", "5:30", "service=#3", "service: 330s")]
+    [InlineData("window", "after 2", "type=", "'after 2' is read as at night; for the afternoon, add pm in row 2")]
+    [InlineData("Anlieferung ab;Anlieferung bis", "8:00;12:30", "type=", "window: 08:00-12:30")]
     public void Orders_are_read_as_offices_write_them(string titles, string cells, string column, string read)
     {
         Import($"lat;lon;{titles}\n48.1;11.5;{cells}", "vehicle;skills\nvan;liftgate/cooling", "--column", column)
@@ -128,6 +131,16 @@ public sealed partial class TableOptionTests : DispatcherTest
             .ShouldBe(ExitCode.Usage);
 
         Said.ShouldContain(message);
+    }
+
+    [Theory]
+    [InlineData("ct/km")]
+    [InlineData("Kosten pro 100 km")]
+    public void A_price_in_hundredths_is_converted(string title)
+    {
+        Import(Order, $"vehicle;{title}\nvan;85", "--column", "vehicles.costPerKm=#2").ShouldBe(ExitCode.Done, Said);
+
+        Day.ShouldContain("costPerKm: 0.85");
     }
 
     [Fact]
