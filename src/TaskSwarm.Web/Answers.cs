@@ -1,9 +1,9 @@
 using System.Text.Json;
-using TaskSwarm.Hosting.Comparison;
-using TaskSwarm.Hosting.Differences;
-using TaskSwarm.Hosting.Explain;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Reports.Differences;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Web;
 

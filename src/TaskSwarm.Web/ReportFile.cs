@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Web;
 

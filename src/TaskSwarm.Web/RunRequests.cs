@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Store;
 using TaskSwarm.Web.Start;
 

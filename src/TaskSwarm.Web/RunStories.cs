@@ -1,7 +1,7 @@
-using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Web;
 

@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Differences;
-using TaskSwarm.Hosting.Explain;
-using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
+using TaskSwarm.Reports.Differences;
+using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
 

@@ -35,13 +35,16 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm", "TaskSwarm.Actors TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Hosting", "TaskSwarm.Actors TaskSwarm.Kernel TaskSwarm.Scenarios TaskSwarm.Store")]
     [InlineData("TaskSwarm.Store", "")]
-    [InlineData("TaskSwarm.Cluster", "TaskSwarm.Hosting")]
-    [InlineData("TaskSwarm.Web", "TaskSwarm.Hosting")]
+    [InlineData("TaskSwarm.Experiments", "TaskSwarm.Hosting")]
+    [InlineData("TaskSwarm.Reports", "TaskSwarm.Hosting")]
+    [InlineData("TaskSwarm.Cluster", "TaskSwarm.Experiments")]
+    [InlineData("TaskSwarm.Web", "TaskSwarm.Reports")]
     [InlineData(
         "TaskSwarm.App",
         "TaskSwarm TaskSwarm.Allocation TaskSwarm.Assignment TaskSwarm.Cluster TaskSwarm.ContentDelivery "
-        + "TaskSwarm.Foraging TaskSwarm.FormationFlight TaskSwarm.Hosting TaskSwarm.Logistics TaskSwarm.Manufacturing "
-        + "TaskSwarm.ModelCollaboration TaskSwarm.Serving TaskSwarm.Traffic TaskSwarm.Web TaskSwarm.Workflow")]
+        + "TaskSwarm.Experiments TaskSwarm.Foraging TaskSwarm.FormationFlight TaskSwarm.Hosting TaskSwarm.Logistics "
+        + "TaskSwarm.Manufacturing TaskSwarm.ModelCollaboration TaskSwarm.Reports TaskSwarm.Serving TaskSwarm.Traffic "
+        + "TaskSwarm.Web TaskSwarm.Workflow")]
     [InlineData("TaskSwarm.Cli", "TaskSwarm.App")]
     public void Projects_reference_only_what_lies_below_them(string project, string allowed) =>
         References(project, "ProjectReference").Select(r => Path.GetFileNameWithoutExtension(r))
@@ -61,9 +64,10 @@ public sealed class DependencyTests
     [InlineData("Microsoft.Data.Sqlite", "TaskSwarm.Store")]
     [InlineData("Npgsql", "TaskSwarm.Store")]
     [InlineData("K4os.Compression.LZ4", "TaskSwarm.Store")]
-    [InlineData("Parquet.Net", "TaskSwarm.Hosting")]
+    [InlineData("Parquet.Net", "TaskSwarm.Reports")]
+    [InlineData("ScottPlot", "TaskSwarm.Reports")]
     [InlineData("OpenTelemetry", "TaskSwarm.Hosting TaskSwarm.Web")]
-    [InlineData("MathNet.Numerics", "TaskSwarm.Hosting TaskSwarm.Scenarios")]
+    [InlineData("MathNet.Numerics", "TaskSwarm.Experiments TaskSwarm.Scenarios")]
     [InlineData("YamlDotNet", "TaskSwarm.Scenarios")]
     [InlineData("CsvHelper", "TaskSwarm.Scenarios")]
     // The package TaskSwarm.App contains TaskSwarm.Web, so it must name the framework.
@@ -108,11 +112,11 @@ public sealed class DependencyTests
     public void Every_project_of_the_design_is_there_and_no_other() => Projects().ShouldBe(
     [
         "TaskSwarm", "TaskSwarm.Actors", "TaskSwarm.Allocation", "TaskSwarm.App", "TaskSwarm.Assignment",
-        "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.ContentDelivery", "TaskSwarm.Crews", "TaskSwarm.Foraging",
-        "TaskSwarm.FormationFlight",
+        "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.ContentDelivery", "TaskSwarm.Crews", "TaskSwarm.Experiments",
+        "TaskSwarm.Foraging", "TaskSwarm.FormationFlight",
         "TaskSwarm.Hosting", "TaskSwarm.Kernel", "TaskSwarm.Learning", "TaskSwarm.Logistics", "TaskSwarm.Manufacturing",
-        "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Scenarios", "TaskSwarm.Serving",
-        "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web", "TaskSwarm.Workflow",
+        "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Reports", "TaskSwarm.Scenarios",
+        "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web", "TaskSwarm.Workflow",
     ]);
 
     private static IEnumerable<string> Projects() => ProjectFiles.Keys.Order(StringComparer.Ordinal);

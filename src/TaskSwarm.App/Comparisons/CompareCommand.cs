@@ -1,7 +1,7 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 

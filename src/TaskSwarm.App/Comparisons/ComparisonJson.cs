@@ -1,6 +1,6 @@
 using TaskSwarm.App.Runs;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using static TaskSwarm.App.Comparisons.ComparisonReport;

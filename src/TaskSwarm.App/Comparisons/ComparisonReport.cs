@@ -1,11 +1,11 @@
 using System.Globalization;
 using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
-using TaskSwarm.Hosting.Export;
-using TaskSwarm.Hosting.Sweeps;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
 
 namespace TaskSwarm.App.Comparisons;
 

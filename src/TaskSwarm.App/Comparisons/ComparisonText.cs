@@ -1,8 +1,8 @@
 using System.Globalization;
 using Spectre.Console;
 using TaskSwarm.App.Output;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -5,7 +5,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;

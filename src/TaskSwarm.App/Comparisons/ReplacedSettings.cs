@@ -1,5 +1,5 @@
 using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;

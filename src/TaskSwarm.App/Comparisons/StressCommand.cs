@@ -1,12 +1,12 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Hosting.Stress;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
@@ -144,7 +144,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
             return null;
         }
 
-        PlotFile.Require(file);
+        OutputFile.RequirePlot(file);
         return file;
     }
 }

@@ -1,8 +1,8 @@
-using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Stress;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

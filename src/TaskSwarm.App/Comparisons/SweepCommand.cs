@@ -1,8 +1,7 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Pictures;
-using TaskSwarm.Hosting.Comparison;
-using TaskSwarm.Hosting.Sweeps;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
@@ -163,7 +162,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
                 : null;
         }
 
-        PlotFile.Require(file);
+        OutputFile.RequirePlot(file);
         string[] paths = [.. design.Parameters.Select(p => p.Path)];
         string over = parsed.GetValue(_over) ?? design.Parameters.OrderBy(p => p.IsFixed)
             .ThenByDescending(p => p is RangeParameter).First().Path;

@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Pictures;
-using TaskSwarm.Hosting.Comparison;
-using TaskSwarm.Hosting.Sweeps;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

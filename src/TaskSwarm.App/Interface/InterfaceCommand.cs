@@ -4,8 +4,8 @@ using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Export;
 using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Reports.Export;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Web;
 

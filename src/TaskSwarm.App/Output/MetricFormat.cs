@@ -1,5 +1,4 @@
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 
 namespace TaskSwarm.App.Output;
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Output;
 
@@ -25,6 +26,18 @@ internal static class OutputFile
         {
             throw new UsageException($"{(option.Length > 0 ? option + " " : "")}{path}: {objection}");
         }
+    }
+
+    /// <summary>Checks the value of <c>--plot</c> before the runs are made.</summary>
+    /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
+    public static void RequirePlot(string path)
+    {
+        if (!PlotFile.IsSupported(path))
+        {
+            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
+        }
+
+        Require(path, mayReplace: true, "--plot");
     }
 
     /// <summary>Writes a file atomically: first to a temporary file beside it, which is then renamed.</summary>

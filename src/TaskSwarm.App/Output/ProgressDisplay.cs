@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Differences;
-using TaskSwarm.Hosting.Explain;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Differences;
+using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
 using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Export;
-using TaskSwarm.Hosting.Export.Routes;
-using TaskSwarm.Hosting.Export.Trajectories;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Reports.Export.Trajectories;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;

@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;

@@ -8,6 +8,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;

@@ -2,11 +2,11 @@ using Spectre.Console;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+
 using Fact = (string Name, string Value);
 
 namespace TaskSwarm.App.Runs;

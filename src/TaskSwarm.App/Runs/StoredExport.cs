@@ -1,11 +1,11 @@
 using System.IO.Compression;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Export;
-using TaskSwarm.Hosting.Export.Routes;
-using TaskSwarm.Hosting.Export.Trajectories;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Reports.Export.Trajectories;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Serilog;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Members;

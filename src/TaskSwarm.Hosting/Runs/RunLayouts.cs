@@ -11,12 +11,7 @@ internal static class RunLayouts
 {
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Windows = new();
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Snapshots = new();
-
-    private static readonly Lazy<StoredLayout> Earliest = new(static () =>
-    {
-        using Stream text = typeof(RunLayouts).Assembly.GetManifestResourceStream("FirstLayout.txt")!;
-        return StoredLayout.Parse(new StreamReader(text).ReadToEnd());
-    });
+    private static readonly Lazy<StoredLayout> Earliest = new(() => StoredLayout.Parse(Resource("FirstLayout.txt")));
 
     /// <summary>The layout of the first released version, commit <c>edeebfbd</c>, whose runs do not name
     /// theirs.</summary>
@@ -27,17 +22,9 @@ internal static class RunLayouts
     /// <param name="kind">The run's kind.</param>
     /// <param name="hash">The hash of its event and message types that the run names instead. It is known for the kinds
     /// of that version only.</param>
-    public static bool MayBeFirst(string kind, string hash) => kind switch
-    {
-        "assignment" or "manufacturing" or "workflow" => hash == "5e9b7ce0102106aa",
-        "foraging" => hash == "ff2db6cc8124eea9",
-        "formation-flight" => hash == "d1dea33710f06013",
-        "logistics" => hash == "b50073cdd58ca884",
-        "model-collaboration" => hash == "ccdb17fa9bdd3460",
-        "serving" => hash == "d183956ec5a950f1",
-        "traffic" => hash == "c64aaf5a4bf3b5d1",
-        _ => true,
-    };
+    public static bool MayBeFirst(string kind, string hash) =>
+        Resource("FirstHashes.txt").Split('\n', StringSplitOptions.TrimEntries)
+            .Select(line => line.Split(' ')).All(known => known[0] != kind || known[1] == hash);
 
     /// <summary>This program's layout of windows and endings.</summary>
     public static StoredLayout OfWindows(Assembly kind) =>
@@ -66,5 +53,11 @@ internal static class RunLayouts
     {
         using var brotli = new BrotliStream(new MemoryStream(packed.ToArray()), CompressionMode.Decompress);
         return StoredLayout.Parse(new StreamReader(brotli).ReadToEnd());
+    }
+
+    private static string Resource(string name)
+    {
+        using var text = new StreamReader(typeof(RunLayouts).Assembly.GetManifestResourceStream(name)!);
+        return text.ReadToEnd();
     }
 }

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
 
 namespace TaskSwarm.Web.Start;
 

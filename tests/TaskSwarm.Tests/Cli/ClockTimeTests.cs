@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using Shouldly;
-using TaskSwarm.App.Pictures;
-using TaskSwarm.App.Pictures.Frames;
-using TaskSwarm.Hosting.Playback;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
+using TaskSwarm.Reports.Pictures;
+using TaskSwarm.Reports.Pictures.Frames;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Scenarios.Logistics;
 using Xunit;

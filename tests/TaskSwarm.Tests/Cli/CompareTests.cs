@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.App.Comparisons;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics;
 using Xunit;

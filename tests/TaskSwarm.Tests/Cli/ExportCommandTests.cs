@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Shouldly;
 using TaskSwarm.App;
-using TaskSwarm.Tests.Hosting.Export;
+using TaskSwarm.Tests.Reports.Export;
 using Xunit;
 
 namespace TaskSwarm.Tests.Cli;

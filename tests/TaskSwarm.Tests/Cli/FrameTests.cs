@@ -1,6 +1,6 @@
 using Shouldly;
 using SkiaSharp;
-using TaskSwarm.App.Pictures.Frames;
+using TaskSwarm.Reports.Pictures.Frames;
 using Xunit;
 
 namespace TaskSwarm.Tests.Cli;

@@ -1,8 +1,8 @@
 using Shouldly;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Pictures;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios.Format;
 using Xunit;
 

@@ -1,10 +1,10 @@
 using Shouldly;
 using SkiaSharp;
-using TaskSwarm.App.Pictures;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Pictures;
 using Xunit;
-using ActivityColours = TaskSwarm.Hosting.Playback.ActivityColours;
+using ActivityColours = TaskSwarm.Reports.Playback.ActivityColours;
 
 namespace TaskSwarm.Tests.Cli;
 

@@ -1,5 +1,5 @@
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.FormationFlight;
-using TaskSwarm.Hosting.Comparison;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Tests.Cli;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Tests.Hosting.Export.Routes;
+using TaskSwarm.Tests.Reports.Export.Routes;
 using TaskSwarm.Tests.Scenarios;
 using TaskSwarm.Tests.Scenarios.Logistics;
 using Xunit;

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Shouldly;
 using SkiaSharp;
-using TaskSwarm.App.Pictures;
-using TaskSwarm.App.Pictures.Frames;
-using TaskSwarm.Hosting.Playback;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Pictures;
+using TaskSwarm.Reports.Pictures.Frames;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Scenarios;
 using Xunit;

@@ -3,7 +3,7 @@ using TaskSwarm.App;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;

@@ -1,10 +1,11 @@
 using Shouldly;
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Runs;
-using TaskSwarm.Hosting.Comparison;
+using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Policies;
+using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
@@ -87,7 +88,7 @@ public sealed class ReaderCaptureTests
     private static IEnumerable<Type> Readers() =>
         new[] { typeof(IRunReader).Assembly, typeof(AwardLog).Assembly, typeof(ScenarioLoader).Assembly }
             .Concat(Shipped.Kinds.Select(k => k.GetType().Assembly)).Append(typeof(CrewPlan).Assembly)
-            .Append(typeof(LearningPlan).Assembly)
+            .Append(typeof(LearningPlan).Assembly).Append(typeof(EndingData).Assembly).Append(typeof(LateTasks).Assembly)
             .SelectMany(static a => a.GetTypes())
             .Where(static t => !t.IsAbstract && typeof(IRunReader).IsAssignableFrom(t)
                 && t.DeclaringType != typeof(EndingData));

@@ -1,5 +1,5 @@
 using Shouldly;
-using TaskSwarm.Hosting.Stress;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;

@@ -8,7 +8,7 @@ using Shouldly;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
-using TaskSwarm.Tests.Hosting.Export;
+using TaskSwarm.Tests.Reports.Export;
 using TaskSwarm.Web;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Shouldly;
-using TaskSwarm.Hosting.Explain;
+using TaskSwarm.Reports.Explain;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Web;
 using Xunit;

@@ -1,0 +1,195 @@
+using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Experiments.Comparison;
+
+/// <summary>A finished comparison.</summary>
+/// <param name="Plan">What was compared.</param>
+/// <param name="Runs">Every run, by column and seed.</param>
+/// <param name="Metrics">The requested metrics, or the default selection.</param>
+/// <param name="Divergences">Where each column diverges from the best one in the first metric that has a best.</param>
+internal sealed record ComparisonResult(
+    ComparisonPlan Plan, IReadOnlyList<IReadOnlyList<ComparedRun>> Runs, IReadOnlyList<MetricComparison> Metrics,
+    IReadOnlyList<Divergence> Divergences)
+{
+    public IReadOnlyList<ComparisonColumn> Columns => Plan.Columns;
+
+    public IReadOnlyList<ulong> Seeds => Plan.Seeds;
+
+    /// <summary>All runs, column by column.</summary>
+    public IEnumerable<ComparedRun> All => Runs.SelectMany(c => c);
+
+    /// <summary>The effects of the parameters of a sweep by Morris' design; empty for other comparisons.</summary>
+    public IReadOnlyList<ParameterEffect> Effects { get; } =
+        Plan.Design is { Method: DesignMethod.Morris } design ? ParameterEffect.Of(design, Metrics) : [];
+
+    /// <summary>Names of all metrics that any run has, in ordinal order.</summary>
+    public IReadOnlyList<string> MetricNames => NamesIn(All);
+
+    public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
+    {
+        runs = MarkIncomplete(runs);
+        var catalog = new MetricCatalog(runs.SelectMany(c => c).SelectMany(r => r.Goals).Distinct());
+        IReadOnlyList<string> names = plan.Metrics.Count > 0
+            ? plan.Metrics
+            : catalog.Choose(NamesIn(runs.SelectMany(c => c)));
+        MetricComparison[] metrics = [.. names.Select(n => MetricComparison.Of(n, runs, catalog))];
+        return new ComparisonResult(
+            plan, runs, metrics, DivergencesOf(runs, metrics.FirstOrDefault(m => m.Best is not null)?.Best ?? 0));
+    }
+
+    /// <summary>Marks runs that completed fewer tasks than another run with the same seed. If no run completed all
+    /// tasks, as with arrivals until the end, a difference of up to one percent is ignored.</summary>
+    private static ComparedRun[][] MarkIncomplete(IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
+    {
+        const double Tolerance = 0.01;
+        double LeastShare(int seed)
+        {
+            double most = runs.Select(column => column[seed]).Where(r => r.IsComplete).Select(r => r.ShareDone)
+                .DefaultIfEmpty().Max();
+            return most < 1 ? most - Tolerance : most;
+        }
+
+        double[] least = [.. Enumerable.Range(0, runs[0].Count).Select(LeastShare)];
+        return
+        [
+            .. runs.Select(column => column.Select(
+                (run, seed) => run with { LeftMoreUndone = run.IsComplete && run.ShareDone < least[seed] }).ToArray()),
+        ];
+    }
+
+    private static Divergence[] DivergencesOf(IReadOnlyList<IReadOnlyList<ComparedRun>> runs, int reference) =>
+        runs[reference][0].Awards is not { } there
+            ? []
+            :
+            [
+                .. runs.Select((column, c) => (Column: c, column[0].Awards))
+                    .Where(r => r.Column != reference && r.Awards is not null && there.Count + r.Awards.Count > 0)
+                    .Select(r => Divergence.Find(r.Column, r.Awards!, reference, there)),
+            ];
+
+    private static string[] NamesIn(IEnumerable<ComparedRun> runs) =>
+        [.. runs.SelectMany(r => r.Metrics.Keys).Distinct().Order(StringComparer.Ordinal)];
+}
+
+/// <summary>One metric in all columns.</summary>
+/// <param name="Metric">Its name.</param>
+/// <param name="Direction">Whether higher or lower values are better.</param>
+/// <param name="Estimates">Its mean in each column.</param>
+/// <param name="Best">The column with the best mean; null if the direction is unknown or all means are equal.</param>
+/// <param name="Differences">Every other column compared with the best; empty without a best.</param>
+internal sealed record MetricComparison(
+    string Metric, MetricDirection Direction, IReadOnlyList<Estimate> Estimates, int? Best,
+    IReadOnlyList<PairedDifference> Differences)
+{
+    /// <summary>Its values by column and seed; null for runs that do not count.</summary>
+    public required IReadOnlyList<IReadOnlyList<double?>> Values { get; init; }
+
+    public static MetricComparison Of(
+        string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricCatalog catalog)
+    {
+        MetricGoal? goal = catalog.Find(metric);
+        MetricComparison all = Of(metric, runs, goal, isComparable: goal is not { GainsByUndoneTasks: true });
+
+        // Whoever left more undone is not the best at anything: its value then says only how little it did.
+        return all.Best is int best && runs[best].Any(r => r.LeftMoreUndone)
+            ? Of(metric, runs, goal, isComparable: false)
+            : all;
+    }
+
+    /// <summary>Compares the columns.</summary>
+    /// <param name="metric">The metric.</param>
+    /// <param name="runs">Every run, by column and seed.</param>
+    /// <param name="goal">The metric's direction; null if unknown.</param>
+    /// <param name="isComparable">Whether runs count that left more undone than others.</param>
+    private static MetricComparison Of(
+        string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricGoal? goal, bool isComparable)
+    {
+        double? ValueOf(ComparedRun run) =>
+            run.IsComplete && (isComparable || !run.LeftMoreUndone)
+            && run.Metrics.TryGetValue(metric, out double value)
+                ? value
+                : null;
+        IReadOnlyList<IReadOnlyList<double?>> values =
+            [.. runs.Select(column => (IReadOnlyList<double?>)[.. column.Select(ValueOf)])];
+        Estimate[] estimates = [.. values.Select(v => Estimate.Of([.. v.OfType<double>()]))];
+        MetricDirection direction = goal?.Direction ?? MetricDirection.Unknown;
+        int? best = BestOf(direction, estimates);
+        return new MetricComparison(
+            metric, direction, estimates, best, best is int b ? PairedDifference.Against(b, values) : [])
+        {
+            Values = values,
+        };
+    }
+
+    /// <summary>A column's difference from the best; null for the best itself, or if there is no best.</summary>
+    public PairedDifference? DifferenceOf(int column) => Differences.FirstOrDefault(d => d.Column == column);
+
+    private static int? BestOf(MetricDirection direction, Estimate[] estimates)
+    {
+        int sign = direction == MetricDirection.Higher ? -1 : 1;
+        int[] known = [.. Enumerable.Range(0, estimates.Length).Where(c => estimates[c].Count > 0)];
+        bool isOpen = direction == MetricDirection.Unknown || known.Length < 2
+            || known.All(c => estimates[c].Mean == estimates[known[0]].Mean);
+        return isOpen ? null : known.OrderBy(c => sign * estimates[c].Mean).ThenBy(c => c).First();
+    }
+}
+
+/// <summary>One run of a comparison.</summary>
+/// <param name="Column">Index of its column.</param>
+/// <param name="Seed">Index of its seed.</param>
+internal sealed record ComparedRun(int Column, int Seed)
+{
+    /// <summary><c>completed</c>, <c>failed</c>, <c>interrupted</c>, or <c>not run</c>.</summary>
+    public string Outcome { get; init; } = "not run";
+
+    /// <summary>Why it did not complete, for display; empty if it completed.</summary>
+    public string Reason { get; init; } = "";
+
+    /// <summary>The run's digest; null if it has none.</summary>
+    public string? Digest { get; init; }
+
+    /// <summary>The metrics up to the run's end; only those of completed runs are compared.</summary>
+    public IReadOnlyDictionary<string, double> Metrics { get; init; } = new SortedDictionary<string, double>();
+
+    /// <summary>The directions of its kind's metrics.</summary>
+    public IReadOnlyList<MetricGoal> Goals { get; init; } = [];
+
+    /// <summary>The share of completed tasks; 1 without tasks.</summary>
+    public double ShareDone => Metrics.GetValueOrDefault("tasks.success.rate", 1);
+
+    /// <summary>Whether it completed fewer tasks than another run with the same seed. Its makespan, costs etc. are then
+    /// not comparable; see <see cref="MetricGoal.GainsByUndoneTasks"/>.</summary>
+    public bool LeftMoreUndone { get; init; }
+
+    /// <summary>The first award of each task, for the first seed; null for the others.</summary>
+    public IReadOnlyList<FirstAward>? Awards { get; init; }
+
+    /// <summary>Returns this run with its result.</summary>
+    /// <param name="result">Its result.</param>
+    /// <param name="awards">Returns the first awards; called only for completed runs; null if unknown.</param>
+    internal ComparedRun Ended(RunResult result, Func<IReadOnlyList<FirstAward>>? awards)
+    {
+        (string outcome, string reason) = result switch
+        {
+            { Failure: RunFailure f } => ("failed", $"{f.Agent} at {f.Time} on {f.Event}: {f.Message}"),
+            { Violations: [var first, ..] } => ("failed", first.ToText(result.AgentNames)),
+            { Outcome: RunOutcome.Interrupted } => ("interrupted", "interrupted"),
+            _ => ("completed", ""),
+        };
+        return this with
+        {
+            Outcome = outcome,
+            Reason = reason,
+            Digest = result.Digest,
+            Metrics = result.Metrics.Values,
+            Goals = result.Simulation.MetricGoals,
+            Awards = outcome == "completed" ? awards?.Invoke() : null,
+        };
+    }
+
+    /// <summary>Whether the run completed, so that its metrics count.</summary>
+    public bool IsComplete => Outcome == "completed";
+}

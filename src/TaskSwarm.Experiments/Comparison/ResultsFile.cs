@@ -1,0 +1,390 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Experiments.Comparison;
+
+/// <summary>
+/// The finished runs of a comparison: one JSON object a line, below a first line that describes the comparison. Runs
+/// are appended as they end, so that a comparison that was interrupted or killed continues where it stopped.
+/// </summary>
+internal sealed class ResultsFile : IDisposable
+{
+    // A killed process loses nothing that was written; a power failure loses at most the runs of this time.
+    private static readonly TimeSpan SyncInterval = TimeSpan.FromSeconds(1);
+
+    internal static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+    };
+
+    private readonly ComparisonPlan _plan;
+    private readonly string _version;
+    private readonly FileStream _file;
+    private readonly Action<string> _failed;
+    private readonly Lock _lock = new();
+    private readonly Stopwatch _sinceSync = Stopwatch.StartNew();
+    private string _headVersion;
+    private bool _isBroken;
+
+    private ResultsFile(ComparisonPlan plan, string version, FileStream file, Action<string> failed) =>
+        (_plan, _version, _headVersion, _file, _failed) = (plan, version, version, file, failed);
+
+    /// <summary>The runs that the file held when it was opened, each once.</summary>
+    public IReadOnlyList<ComparedRun> Runs { get; private set; } = [];
+
+    /// <summary>How many of <see cref="Runs"/> other builds of the program have made, in this version or another.
+    /// </summary>
+    public int RunsOfOtherBuilds { get; private set; }
+
+    /// <summary>Number of lines that are damaged; their runs have to be made again.</summary>
+    public int DamagedLines { get; private set; }
+
+    /// <summary>Opens a file, or creates it.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="plan">The comparison.</param>
+    /// <param name="version">The version and the build of the program. Runs of others are kept: an update, which need
+    /// not change the version, must not cost anyone the runs that were made before.</param>
+    /// <param name="failed">Called once, on any thread, if a run cannot be written; with the reason.</param>
+    /// <param name="objection">Why the file cannot be used; empty if it can. It is then unchanged.</param>
+    public static ResultsFile? Open(
+        string path, ComparisonPlan plan, string version, Action<string> failed, out string objection)
+    {
+        FileStream? file = null;
+        try
+        {
+            // Without a buffer each run is one write, which another process sees whole.
+            file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+            var results = new ResultsFile(plan, version, file, failed);
+            objection = results.Read(ResultsHeader.Of(plan, version));
+            if (objection.Length == 0)
+            {
+                return results;
+            }
+
+            objection += "; use another file or delete this one";
+        }
+        catch (IOException) when (file is null && File.Exists(path))
+        {
+            objection = "is in use by another process";
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
+        {
+            objection = $"cannot be opened ({Readable.FileError(e)})";
+        }
+
+        file?.Dispose();
+        return null;
+    }
+
+    /// <summary>Appends a run. Runs that were interrupted, or that the machine failed, are left out: they have no
+    /// result, and are made again. Thread-safe.</summary>
+    public void Add(ComparedRun run)
+    {
+        if (run.Digest is null || run.Outcome == "interrupted")
+        {
+            return;
+        }
+
+        byte[] line = LineOf(ResultsLine.Of(_plan, run, _version == _headVersion ? null : _version));
+        lock (_lock)
+        {
+            if (_isBroken)
+            {
+                return;
+            }
+
+            try
+            {
+                _file.Write(line);
+                if (_sinceSync.Elapsed > SyncInterval)
+                {
+                    _file.Flush(flushToDisk: true);
+                    _sinceSync.Restart();
+                }
+            }
+            catch (IOException e)
+            {
+                // More lines after half a line would be lost with it.
+                _isBroken = true;
+                _failed(Readable.FileError(e));
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        try
+        {
+            _file.Flush(flushToDisk: true);
+        }
+        catch (IOException e)
+        {
+            if (!_isBroken)
+            {
+                _failed(Readable.FileError(e));
+            }
+        }
+        finally
+        {
+            _file.Dispose();
+        }
+    }
+
+    private static byte[] LineOf<T>(T value) => [.. JsonSerializer.SerializeToUtf8Bytes(value, Json), (byte)'\n'];
+
+    /// <summary>Reads the file and leaves it ready to append.</summary>
+    /// <returns>Why the file cannot be used; empty if it can.</returns>
+    private string Read(ResultsHeader expected)
+    {
+        byte[] head = LineOf(expected);
+        long whole = EndOfLastLine();
+        if (whole == 0)
+        {
+            // Empty, or killed while the first line was written.
+            byte[] begun = new byte[Math.Min(_file.Length, head.Length)];
+            _file.Position = 0;
+            _file.ReadExactly(begun);
+            if (_file.Length >= head.Length || !head.AsSpan().StartsWith(begun))
+            {
+                return "is not a results file";
+            }
+
+            _file.SetLength(0);
+            _file.Write(head);
+            _file.Flush(flushToDisk: true);
+            return "";
+        }
+
+        string first = Lines().First();
+        if (Parse<ResultsFormat>(first) is { Format: > ResultsFormat.Newest, Version: string newer } format)
+        {
+            return $"contains results in format {format.Format} of version {newer}; this is {_version}, which reads "
+                + $"format {ResultsFormat.Newest}";
+        }
+
+        if (Parse<ResultsHeader>(first) is not { Columns: not null, Hash: not null, Version: string version } found)
+        {
+            return "is not a results file";
+        }
+
+        if (expected.DifferenceFrom(found, _plan.ColumnWord) is string difference)
+        {
+            return difference;
+        }
+
+        // Behind the last line feed is what a killed process had begun to write.
+        _file.SetLength(whole);
+        _headVersion = version;
+        Runs = ReadRuns();
+        _file.Position = whole;
+        return "";
+    }
+
+    private List<ComparedRun> ReadRuns()
+    {
+        var columns = _plan.Columns.Select((c, i) => (c.Name, i)).ToDictionary();
+        var seeds = _plan.Seeds.Select((s, i) => (s, i)).ToDictionary();
+        var known = new HashSet<(int Column, int Seed)>();
+        var runs = new List<ComparedRun>();
+        foreach (string line in Lines().Skip(1))
+        {
+            if (Parse<ResultsLine>(line) is not { IsWhole: true } result
+                || !columns.TryGetValue(result.Setting, out int column)
+                || !seeds.TryGetValue(result.Seed, out int seed))
+            {
+                DamagedLines++;
+            }
+            else if (known.Add((column, seed)))
+            {
+                runs.Add(result.ToRun(column, seed, _plan));
+                RunsOfOtherBuilds += (result.Version ?? _headVersion) == _version ? 0 : 1;
+            }
+        }
+
+        return runs;
+    }
+
+    private IEnumerable<string> Lines()
+    {
+        _file.Position = 0;
+        using var reader = new StreamReader(_file, Encoding.UTF8, false, 1 << 16, leaveOpen: true);
+        while (reader.ReadLine() is string line)
+        {
+            yield return line;
+        }
+    }
+
+    private static T? Parse<T>(string line) where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(line, Json);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Length of the file up to its last line feed; 0 without one.</summary>
+    private long EndOfLastLine()
+    {
+        byte[] chunk = new byte[1 << 16];
+        for (long end = _file.Length; end > 0;)
+        {
+            int length = (int)Math.Min(chunk.Length, end);
+            end -= length;
+            _file.Position = end;
+            _file.ReadExactly(chunk, 0, length);
+            int at = chunk.AsSpan(0, length).LastIndexOf((byte)'\n');
+            if (at >= 0)
+            {
+                return end + at + 1;
+            }
+        }
+
+        return 0;
+    }
+}
+
+/// <summary>What every format of a <see cref="ResultsFile"/> has in its first line, whatever else changes.</summary>
+/// <param name="Format">The number of the format; the first one may lack it.</param>
+/// <param name="Version">The version of the program that began the file.</param>
+internal sealed record ResultsFormat(int Format, string? Version)
+{
+    /// <summary>The newest format that this program reads, and the one that it writes.</summary>
+    public const int Newest = 1;
+}
+
+/// <summary>The first line of a <see cref="ResultsFile"/>: all that determines the results.</summary>
+/// <param name="Scenario">The scenario's name.</param>
+/// <param name="Hash">A hash of the scenario with the first column's changes and seed, and of the files that it
+/// names.</param>
+/// <param name="Version">The version of the program that made all runs whose lines name no other.</param>
+/// <param name="Seeds">The seeds, as on the command line.</param>
+/// <param name="Columns">What is compared, with all changes to the scenario.</param>
+internal sealed record ResultsHeader(
+    string Scenario, string Hash, string Version, string Seeds, IReadOnlyList<string> Columns)
+{
+    public int Format { get; init; } = ResultsFormat.Newest;
+
+    public static ResultsHeader Of(ComparisonPlan plan, string version)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(Encoding.UTF8.GetBytes(plan.Hash));
+        foreach ((string file, string text) in plan.Companions.OrderBy(c => c.Key, StringComparer.Ordinal))
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(string.Create(
+                CultureInfo.InvariantCulture, $"\n{file.Length} {file}\n{text.Length} {text}")));
+        }
+
+        return new ResultsHeader(
+            plan.Scenario, Convert.ToHexStringLower(hash.GetHashAndReset()), version, Ranges(plan.Seeds),
+            [.. plan.Columns.Select(Describe)]);
+    }
+
+    /// <summary>How the comparison of a file differs from this one, for the user; null if it does not.</summary>
+    public string? DifferenceFrom(ResultsHeader found, string columnWord)
+    {
+        int column = Enumerable.Range(0, Math.Min(Columns.Count, found.Columns.Count))
+            .FirstOrDefault(i => Columns[i] != found.Columns[i], -1);
+        return found.Scenario != Scenario ? $"contains results of the scenario {found.Scenario}, not of {Scenario}"
+            : found.Seeds != Seeds ? $"contains results of the seeds {found.Seeds}, not of {Seeds}"
+            : column >= 0 ? $"contains results of other runs: {columnWord} {column + 1} is {found.Columns[column]}, "
+                + $"not {Columns[column]}"
+            : found.Columns.Count != Columns.Count
+                ? $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}"
+            : found.Hash != Hash ? $"contains results of {Scenario} before it was changed"
+            : null;
+    }
+
+    private static string Describe(ComparisonColumn column) => string.Join(' ', (string[])
+    [
+        .. column.Overrides.Set,
+        .. column.Overrides.Strategy is string strategy ? (string[])[$"strategy={strategy}"] : [],
+        .. column.Overrides.Duration is string duration ? (string[])[$"duration={duration}"] : [],
+    ]);
+
+    /// <summary>Numbers as a list of ranges, such as <c>1..10,20</c>.</summary>
+    private static string Ranges(IReadOnlyList<ulong> numbers)
+    {
+        var ranges = new List<string>();
+        for (int first = 0, next; first < numbers.Count; first = next)
+        {
+            for (next = first + 1; next < numbers.Count && numbers[next] == numbers[next - 1] + 1; next++)
+            {
+            }
+
+            ranges.Add(next == first + 1
+                ? numbers[first].ToString(CultureInfo.InvariantCulture)
+                : string.Create(CultureInfo.InvariantCulture, $"{numbers[first]}..{numbers[next - 1]}"));
+        }
+
+        return string.Join(',', ranges);
+    }
+}
+
+/// <summary>One run in a <see cref="ResultsFile"/>.</summary>
+internal sealed record ResultsLine(
+    string Setting, ulong Seed, string Outcome, string Reason, string? Digest, SortedDictionary<string, double> Metrics,
+    IReadOnlyList<ResultsAward>? Awards)
+{
+    /// <summary>The version of the program that made the run; null if it is that of the first line.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Version { get; init; }
+
+    /// <summary>A checksum of the other fields.</summary>
+    public string Check { get; init; } = "";
+
+    /// <summary>Whether nothing has changed since the run ended.</summary>
+    [JsonIgnore]
+    public bool IsWhole => Check == Checksum();
+
+    public static ResultsLine Of(ComparisonPlan plan, ComparedRun run, string? version = null)
+    {
+        var line = new ResultsLine(
+            plan.Columns[run.Column].Name, plan.Seeds[run.Seed], run.Outcome, run.Reason, run.Digest,
+            new SortedDictionary<string, double>(run.Metrics.ToDictionary(), StringComparer.Ordinal),
+            run.Awards?.Select(ResultsAward.Of).ToArray())
+        { Version = version };
+        return line with { Check = line.Checksum() };
+    }
+
+    private string Checksum() => StableHash.Of((this with { Check = "" }).ToJson())
+        .ToString("x16", CultureInfo.InvariantCulture);
+
+    public string ToJson() => JsonSerializer.Serialize(this, ResultsFile.Json);
+
+    public static ResultsLine Read(string json) => JsonSerializer.Deserialize<ResultsLine>(json, ResultsFile.Json)!;
+
+    public ComparedRun ToRun(int column, int seed, ComparisonPlan plan) => new(column, seed)
+    {
+        Outcome = Outcome,
+        Reason = Reason,
+        Digest = Digest,
+        Metrics = new SortedDictionary<string, double>(Metrics, StringComparer.Ordinal),
+        Goals = plan.Goals,
+        Awards = Awards?.Select(a => a.ToAward()).ToArray(),
+    };
+}
+
+/// <summary>A <see cref="FirstAward"/> with its times in microseconds.</summary>
+internal sealed record ResultsAward(
+    string Task, long At, string Agent, double Cost, long Start, long End, long Due, string State)
+{
+    public static ResultsAward Of(FirstAward award) => new(
+        award.Task, award.At.Micros, award.Agent, award.Cost, award.Start.Micros, award.End.Micros, award.Due.Micros,
+        award.State);
+
+    public FirstAward ToAward() => new(
+        Task, new SimTime(At), Agent, Cost, new SimTime(Start), new SimTime(End), new SimTime(Due), State);
+}

@@ -1,0 +1,162 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace TaskSwarm.Experiments.Sweeps;
+
+/// <summary>A setting of the scenario that a sweep varies.</summary>
+/// <param name="Path">The setting, such as <c>faults[0].at</c>.</param>
+internal abstract record SweepParameter(string Path)
+{
+    public virtual bool IsFixed => false;
+
+    /// <summary>The value at a position in [0, 1). Equal intervals hold equally many values.</summary>
+    public abstract string At(decimal position);
+
+    /// <summary>The value at a level in [0, 1], from the first or lowest value to the last or highest.</summary>
+    public abstract string AtLevel(decimal level);
+
+    /// <summary>The level of a value; the inverse of <see cref="AtLevel"/>.</summary>
+    public abstract double LevelOf(string value);
+
+    /// <summary>The values in a grid.</summary>
+    /// <param name="steps">Number of values of a range, at least 2.</param>
+    public abstract IReadOnlyList<string> Grid(int steps);
+}
+
+/// <summary>A parameter with listed values.</summary>
+/// <param name="Path">The setting.</param>
+/// <param name="Values">Its values, at least one, each once.</param>
+internal sealed record ListedParameter(string Path, IReadOnlyList<string> Values) : SweepParameter(Path)
+{
+    public override bool IsFixed => Values.Count == 1;
+
+    /// <summary>Parses <c>path=a,b,c</c>. Commas inside brackets, braces and quotes do not separate values.</summary>
+    /// <returns>The parameter; null if there is no equals sign.</returns>
+    public static ListedParameter? Parse(string assignment)
+    {
+        int equals = assignment.IndexOf('=', StringComparison.Ordinal);
+        if (equals < 1)
+        {
+            return null;
+        }
+
+        var values = new List<string>();
+        (int from, int depth, char quote) = (equals + 1, 0, '\0');
+        for (int i = equals + 1; i < assignment.Length; i++)
+        {
+            char c = assignment[i];
+            if (quote != '\0')
+            {
+                quote = c == quote ? '\0' : quote;
+                continue;
+            }
+
+            quote = c is '"' or '\'' ? c : '\0';
+            depth += c is '[' or '{' ? 1 : c is ']' or '}' ? -1 : 0;
+            if (c == ',' && depth == 0)
+            {
+                values.Add(assignment[from..i]);
+                from = i + 1;
+            }
+        }
+
+        values.Add(assignment[from..]);
+        return new ListedParameter(assignment[..equals], [.. values.Select(v => v.Trim()).Distinct()]);
+    }
+
+    public override string At(decimal position) => Values[(int)(position * Values.Count)];
+
+    public override string AtLevel(decimal level) => Values[(int)decimal.Round(level * (Values.Count - 1))];
+
+    public override double LevelOf(string value) =>
+        Enumerable.Range(0, Values.Count).First(i => Values[i] == value) / (double)Math.Max(1, Values.Count - 1);
+
+    public override IReadOnlyList<string> Grid(int steps) => Values;
+}
+
+/// <summary>A parameter that takes any number from a range.</summary>
+/// <param name="Path">The setting.</param>
+/// <param name="Low">The lowest value.</param>
+/// <param name="High">The highest value, above <paramref name="Low"/>.</param>
+/// <param name="Unit">The unit of all values; empty for none.</param>
+/// <param name="IsWhole">Whether only whole numbers are valid.</param>
+internal sealed partial record RangeParameter(string Path, decimal Low, decimal High, string Unit, bool IsWhole)
+    : SweepParameter(Path)
+{
+    /// <summary>A description of valid texts.</summary>
+    public const string Expected =
+        "path=LOW..HIGH, LOW below HIGH and both in the same unit, such as faults[0].at=10s..90s";
+
+    /// <summary>Maximum number of decimal places. Times and bytes are counted in whole microseconds and bytes, of which
+    /// the last place must be a multiple.</summary>
+    private static readonly SortedDictionary<string, int> MostDecimals = new(StringComparer.Ordinal)
+    {
+        ["us"] = 0,
+        ["ms"] = 3,
+        ["s"] = 6,
+        ["min"] = 7,
+        ["m"] = 7,
+        ["h"] = 8,
+        ["d"] = 8,
+        ["B"] = 0,
+        ["kB"] = 3,
+        ["MB"] = 6,
+        ["GB"] = 9,
+    };
+
+    /// <summary>Values are rounded to the first decimal place whose unit is at most this part of the range.</summary>
+    private const decimal Resolution = 0.0001m;
+
+    /// <summary>Units whose quantities are counted in whole numbers.</summary>
+    private static readonly string[] WholeUnits = ["", "us", "B"];
+
+    private decimal Span => High - Low;
+
+    /// <summary>Parses <c>path=10s..90s</c>. A range between whole numbers without unit, as in <c>count=5..50</c>, has
+    /// only whole values; <c>5.0..50</c> has all.</summary>
+    /// <returns>The parameter; null if the text is invalid.</returns>
+    public static RangeParameter? Parse(string assignment)
+    {
+        Match match = Pattern().Match(assignment);
+        string unit = match.Groups["unit"].Value.Trim(), lowUnit = match.Groups["lowUnit"].Value.Trim();
+        (string low, string high) = (match.Groups["low"].Value, match.Groups["high"].Value);
+        if (!match.Success || (lowUnit.Length > 0 && lowUnit != unit))
+        {
+            return null;
+        }
+
+        var parameter = new RangeParameter(
+            match.Groups["path"].Value, decimal.Parse(low, CultureInfo.InvariantCulture),
+            decimal.Parse(high, CultureInfo.InvariantCulture), unit,
+            WholeUnits.Contains(unit) && !(low + high).Contains('.', StringComparison.Ordinal));
+        return parameter.Low < parameter.High ? parameter : null;
+    }
+
+    public override string At(decimal position) =>
+        Write(IsWhole ? Low + decimal.Floor(position * (Span + 1)) : Low + (position * Span));
+
+    public override string AtLevel(decimal level) => Write(Low + (level * Span));
+
+    public override double LevelOf(string value) => (double)((decimal.Parse(
+        value[..^Unit.Length], CultureInfo.InvariantCulture) - Low) / Span);
+
+    public override IReadOnlyList<string> Grid(int steps) =>
+        [.. Enumerable.Range(0, steps).Select(i => AtLevel(i / (steps - 1m))).Distinct()];
+
+    private string Write(decimal value)
+    {
+        int decimals = 0, most = IsWhole ? 0 : MostDecimals.GetValueOrDefault(Unit, 12);
+        for (decimal place = 1; place > Span * Resolution && decimals < most; place /= 10)
+        {
+            decimals++;
+        }
+
+        return Math.Clamp(decimal.Round(value, decimals), Low, High)
+            .ToString("0.############", CultureInfo.InvariantCulture) + Unit;
+    }
+
+    [GeneratedRegex(
+        @"\A(?<path>[^=]+)=\s*(?<low>-?[0-9]{1,15}(?:\.[0-9]{1,12})?)(?<lowUnit>[^.]*?)"
+        + @"\.\.\s*(?<high>-?[0-9]{1,15}(?:\.[0-9]{1,12})?)(?<unit>[^.]*)\z")]
+    private static partial Regex Pattern();
+}

@@ -1,0 +1,187 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
+namespace TaskSwarm.Reports.Differences;
+
+/// <summary>Finds the first event that differs between two runs.</summary>
+internal sealed class EventComparison(RunFacts first, RunFacts second)
+{
+    private readonly Queue<(long Window, EventRecord Record)>[] _events = [new(), new()];
+
+    /// <summary>The first difference; null while all events are equal.</summary>
+    public EventDifference? Difference { get; private set; }
+
+    /// <summary>Adds the events of a window of the first run (0) or the second (1).</summary>
+    public void Add(int run, WindowRecord window)
+    {
+        foreach (EventRecord record in Difference is null ? window.Events : [])
+        {
+            _events[run].Enqueue((window.Window.Number, record));
+        }
+    }
+
+    /// <summary>Compares the events added so far.</summary>
+    /// <param name="next">For each run, a time before which all of its events have been added.</param>
+    public void Compare(SimTime[] next)
+    {
+        while (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) one)
+            && _events[1].TryPeek(out (long Window, EventRecord Record) other))
+        {
+            if (AreEqual(one.Record, other.Record))
+            {
+                _events[0].Dequeue();
+                _events[1].Dequeue();
+            }
+            else
+            {
+                Differ(one, other);
+            }
+        }
+
+        if (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) left)
+            && left.Record.Time < next[1])
+        {
+            Differ(left, null);
+        }
+        else if (Difference is null && _events[1].TryPeek(out (long Window, EventRecord Record) right)
+            && right.Record.Time < next[0])
+        {
+            Differ(null, right);
+        }
+    }
+
+    private void Differ((long Window, EventRecord Record)? one, (long Window, EventRecord Record)? other)
+    {
+        // 0 for two events of the same agent at the same time: they are compared with each other.
+        int order = one is null ? 1 : other is null ? -1
+            : (one.Value.Record.Time, one.Value.Record.Agent).CompareTo(
+                (other.Value.Record.Time, other.Value.Record.Agent));
+        EventRecord earlier = order <= 0 ? one!.Value.Record : other!.Value.Record;
+        Difference = new EventDifference(
+            earlier.Time, earlier.Agent,
+            order <= 0 ? Describe(first, one!.Value) : null, order >= 0 ? Describe(second, other!.Value) : null,
+            order == 0 ? [.. Fields(one!.Value.Record.Event, other!.Value.Record.Event)] : []);
+    }
+
+    private IEnumerable<FieldDifference> Fields(DomainEvent one, DomainEvent other)
+    {
+        (EventText here, EventText there) = (new EventText(first), new EventText(second));
+        return FormerRecord.NameOf(one) != FormerRecord.NameOf(other) ? [] : RecordProperty.Of(one)
+            .Select(p => new FieldDifference(
+                p.Name, here.ValueOf(p.Value(one)), there.ValueOf(RecordProperty.Find(other, p.Name))))
+            .Where(f => f.First != f.Second);
+    }
+
+    private static CommittedEvent Describe(RunFacts facts, (long Window, EventRecord Record) found) => new(
+        found.Window, found.Record.Time, facts.NameOf(found.Record.Agent),
+        new EventText(facts).Exactly(found.Record.Event), new EventSentences(facts).Of(found.Record));
+
+    private static bool AreEqual(in EventRecord a, in EventRecord b) =>
+        a.Time == b.Time && a.Agent == b.Agent && a.Ordinal == b.Ordinal
+        && (a.Event.Equals(b.Event) || Mismatch.HaveSameContent(a.Event, b.Event));
+}
+
+/// <summary>Compares the positions of two runs' bodies at the times at which both were sampled.</summary>
+internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
+{
+    private readonly Queue<WindowRecord>[] _samples = [new(), new()];
+    private readonly SortedDictionary<AgentId, Separation> _separations = [];
+
+    /// <summary>Adds the samples of a window of the first run (0) or the second (1), if it has any.</summary>
+    public void Add(int run, WindowRecord window)
+    {
+        if (window.Bodies.Count > 0)
+        {
+            _samples[run].Enqueue(window with { Events = [], Messages = [] });
+        }
+    }
+
+    /// <summary>Compares the samples added so far. Samples without a counterpart are dropped once the other run has
+    /// passed their time.</summary>
+    public void Compare()
+    {
+        while (_samples[0].TryPeek(out WindowRecord? one) && _samples[1].TryPeek(out WindowRecord? other))
+        {
+            if (one.BodiesAt == other.BodiesAt)
+            {
+                Compare(one, other);
+            }
+
+            if (one.BodiesAt <= other.BodiesAt)
+            {
+                _samples[0].Dequeue();
+            }
+
+            if (one.BodiesAt >= other.BodiesAt)
+            {
+                _samples[1].Dequeue();
+            }
+        }
+
+        // One run has ended or was sampled less often: keep only the newest unmatched sample.
+        foreach (Queue<WindowRecord> waiting in _samples)
+        {
+            while (waiting.Count > 1)
+            {
+                waiting.Dequeue();
+            }
+        }
+    }
+
+    /// <summary>The bodies whose trajectories differ.</summary>
+    public IReadOnlyList<TrajectoryDifference> Differences() =>
+    [
+        .. _separations.Where(s => s.Value.FirstApart < SimTime.Never || s.Value.IsInFirst != s.Value.IsInSecond)
+            .Select(s => new TrajectoryDifference(
+                (s.Value.IsInFirst ? first : second).NameOf(s.Key), s.Value.FirstApart, s.Value.Largest,
+                s.Value.LargestAt,
+                s.Value.IsInFirst == s.Value.IsInSecond ? null : (s.Value.IsInFirst ? first : second).Name)),
+    ];
+
+    private void Compare(WindowRecord one, WindowRecord other)
+    {
+        var there = other.Bodies.ToDictionary(b => b.Agent, b => b.Position);
+        foreach (BodySample here in one.Bodies)
+        {
+            Separation separation = SeparationOf(here.Agent);
+            separation.IsInFirst = true;
+            if (there.Remove(here.Agent, out Vec3 position))
+            {
+                separation.IsInSecond = true;
+                separation.Add(one.BodiesAt, (position - here.Position).Length);
+            }
+        }
+
+        foreach (AgentId agent in there.Keys)
+        {
+            SeparationOf(agent).IsInSecond = true;
+        }
+    }
+
+    private Separation SeparationOf(AgentId agent) => _separations.GetOrAdd(agent, static _ => new Separation());
+
+    /// <summary>The distance between a body's positions in the two runs, in metres.</summary>
+    private sealed class Separation
+    {
+        public bool IsInFirst { get; set; }
+        public bool IsInSecond { get; set; }
+        public SimTime FirstApart { get; private set; } = SimTime.Never;
+        public double Largest { get; private set; } = double.NaN;
+        public SimTime LargestAt { get; private set; } = SimTime.Never;
+
+        public void Add(SimTime at, double distance)
+        {
+            FirstApart = distance > RunDifference.Apart ? SimTime.Min(FirstApart, at) : FirstApart;
+            if (!(distance <= Largest))
+            {
+                (Largest, LargestAt) = (distance, at);
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+using System.Globalization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Differences;
+
+/// <summary>How two runs differ.</summary>
+/// <param name="First">The first run.</param>
+/// <param name="Second">The second run.</param>
+/// <param name="Event">The first event that differs; null if all are equal.</param>
+/// <param name="Trajectories">The bodies whose trajectories differ, by agent number.</param>
+/// <param name="Metrics">The metrics that differ, by name.</param>
+internal sealed record RunDifference(
+    RunFacts First, RunFacts Second, EventDifference? Event, IReadOnlyList<TrajectoryDifference> Trajectories,
+    IReadOnlyList<MetricDifference> Metrics)
+{
+    /// <summary>Tolerance: bodies at most this far apart are at the same position, m.</summary>
+    public const double Apart = 0.001;
+
+    private RunFacts[] Runs => [First, Second];
+
+    /// <summary>The runs of the two that are forks, of each other or of a third run.</summary>
+    public IEnumerable<RunFacts> Forks => Runs.Where(r => r.Fork is not null);
+
+    /// <summary>Whether both runs committed the same events.</summary>
+    public bool AreEqual => First.HasEvents && Second.HasEvents
+        ? Event is null && Trajectories.Count == 0 && Metrics.Count == 0
+        : First.Digest.Length > 0 && First.Digest == Second.Digest;
+
+    /// <summary>Compares what two runs committed, reading both once, in parallel by simulated time. Memory is bounded:
+    /// a few windows, and a few numbers for each body.</summary>
+    public static RunDifference Between(IRunHistory first, IRunHistory second)
+    {
+        (RunFacts one, RunFacts other) = (first.Facts, second.Facts);
+        var events = new EventComparison(one, other);
+        var bodies = new TrajectoryComparison(one, other);
+        if (one.HasEvents && other.HasEvents)
+        {
+            Compare(first, second, events, bodies);
+        }
+
+        static double? ValueOf(RunFacts run, string name) => run.Metrics.TryGetValue(name, out double v) ? v : null;
+        return new RunDifference(one, other, events.Difference, bodies.Differences(),
+        [
+            .. one.Metrics.Keys.Union(other.Metrics.Keys).Order(StringComparer.Ordinal)
+                .Select(name => new MetricDifference(name, ValueOf(one, name), ValueOf(other, name)))
+                .Where(m => m.First != m.Second),
+        ]);
+    }
+
+    private static void Compare(
+        IRunHistory first, IRunHistory second, EventComparison events, TrajectoryComparison bodies)
+    {
+        static SimTime StartOfNext(IEnumerator<WindowRecord> run) => run.MoveNext()
+            ? run.Current.Window.Start
+            : SimTime.Never;
+
+        using IEnumerator<WindowRecord> one = first.Windows(SimTime.Zero, SimTime.Never).GetEnumerator();
+        using IEnumerator<WindowRecord> other = second.Windows(SimTime.Zero, SimTime.Never).GetEnumerator();
+        IEnumerator<WindowRecord>[] runs = [one, other];
+        SimTime[] next = [StartOfNext(one), StartOfNext(other)];
+        for (SimTime at = next.Min(); at < SimTime.Never; at = next.Min())
+        {
+            for (int run = 0; run < runs.Length; run++)
+            {
+                if (next[run] == at)
+                {
+                    events.Add(run, runs[run].Current);
+                    bodies.Add(run, runs[run].Current);
+                    next[run] = StartOfNext(runs[run]);
+                }
+            }
+
+            events.Compare(next);
+            bodies.Compare();
+        }
+    }
+
+    /// <summary>The differences as text, in order of time, with a final line break.</summary>
+    public string ToText() => string.Concat(Lines().Select(line => line + "\n"));
+
+    private IEnumerable<string> Lines()
+    {
+        foreach (RunFacts run in Forks)
+        {
+            RunFork fork = run.Fork!;
+            string changes = fork.Changes.Count == 0 ? "no change" : string.Join(", ", fork.Changes.Select(
+                c => $"{c.Path}={c.Before ?? "unset"} -> {c.After ?? "unset"}"));
+            yield return $"{run.Name} was forked from {fork.Parent} at {fork.At} with {changes}";
+        }
+
+        IEnumerable<string> rest = AreEqual
+            ? ["the runs are identical"]
+            : [.. EventLines(), .. Trajectories.Select(t => t.ToText()), .. Metrics.Select(MetricLine)];
+        foreach (string line in rest)
+        {
+            yield return line;
+        }
+    }
+
+    private IEnumerable<string> EventLines()
+    {
+        string[] without = [.. Runs.Where(r => !r.HasEvents).Select(r => r.Name).Distinct()];
+        if (without.Length > 0 || Event is null)
+        {
+            string were = without.Length == 1 ? "was" : "were";
+            return without.Length == 0
+                ? ["no event differs"]
+                : [$"first difference unknown: {string.Join(" and ", without)} {were} stored without events"];
+        }
+
+        return
+        [
+            $"first different event at {Event.At}, agent {(Event.First ?? Event.Second)!.Agent}",
+            .. Runs.Zip([Event.First, Event.Second], (run, e) =>
+                $"  {run.Name}: {(e is null ? "nothing" : $"{e.Text} (window {e.Window})")}"),
+            .. Event.Fields.Select(f => $"  {f.Name}: {f.First} and {f.Second}"),
+        ];
+    }
+
+    private string MetricLine(MetricDifference metric)
+    {
+        // All digits, so that different values never look equal.
+        static string Write(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "none";
+        string by = metric.Second - metric.First is double d
+            ? string.Create(CultureInfo.InvariantCulture, $" ({(d > 0 ? "+" : "")}{d:G6})")
+            : "";
+        return $"metric {metric.Name}: {First.Name} {Write(metric.First)}, {Second.Name} {Write(metric.Second)}{by}";
+    }
+}
+
+/// <summary>The first event that differs between two runs.</summary>
+/// <param name="At">The time of the earlier of the two events.</param>
+/// <param name="Agent">The agent of the earlier of the two events.</param>
+/// <param name="First">The first run's event; null if it has none there.</param>
+/// <param name="Second">The second run's event; null if it has none there.</param>
+/// <param name="Fields">The fields that differ if agent, time and type are equal; empty otherwise.</param>
+internal sealed record EventDifference(
+    SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
+
+/// <summary>An event with all its fields and as a sentence, and the window in which it was committed.</summary>
+internal sealed record CommittedEvent(long Window, SimTime At, string Agent, string Text, string Sentence);
+
+/// <summary>A field of an event with its value in each run.</summary>
+internal sealed record FieldDifference(string Name, string First, string Second);
+
+/// <summary>The difference between a body's trajectories.</summary>
+/// <param name="Agent">Its agent's name.</param>
+/// <param name="FirstApart">The first sample with a distance above <see cref="RunDifference.Apart"/>;
+/// <see cref="SimTime.Never"/> if only one run has the body.</param>
+/// <param name="Largest">The largest distance, m; NaN if only one run has the body.</param>
+/// <param name="LargestAt">The time of the largest distance.</param>
+/// <param name="OnlyIn">The name of the only run that has the body; null if both have it.</param>
+internal sealed record TrajectoryDifference(
+    string Agent, SimTime FirstApart, double Largest, SimTime LargestAt, string? OnlyIn)
+{
+    public string ToText() => $"trajectory of {Agent}: " + (OnlyIn is not null ? $"only in {OnlyIn}" : string.Create(
+        CultureInfo.InvariantCulture, $"differs from {FirstApart} on, by at most {Largest:0.###} m at {LargestAt}"));
+}
+
+/// <summary>A metric with its value in each run; null for a run without it.</summary>
+internal sealed record MetricDifference(string Name, double? First, double? Second);

@@ -1,0 +1,132 @@
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Linq.Expressions;
+using System.Reflection;
+using System.Text;
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports;
+
+/// <summary>Formats domain events for display, with names of agents and fields.</summary>
+/// <param name="facts">Provides the agents' names.</param>
+/// <param name="clock">Shows the instants among rounded fields; null for seconds since the start of the run.</param>
+internal sealed class EventText(RunFacts facts, RunClock? clock = null)
+{
+    /// <summary>The event's agent, name and fields, with rounded numbers.</summary>
+    public string Of(in EventRecord record) => $"{facts.NameOf(record.Agent)}  {Briefly(record.Event)}";
+
+    /// <summary>The event's name and fields, with rounded numbers.</summary>
+    public string Briefly(DomainEvent e)
+    {
+        StringBuilder text = new StringBuilder(96).Append(FormerRecord.NameOf(e));
+        string separator = "  ";
+        foreach (RecordProperty property in RecordProperty.Of(e))
+        {
+            text.Append(separator).Append(property.Words).Append(' ').Append(Short(property.Value(e)));
+            separator = ", ";
+        }
+
+        return text.ToString();
+    }
+
+    /// <summary>The event's name and fields, with all digits.</summary>
+    public string Exactly(DomainEvent e) => string.Join(
+        ' ', [FormerRecord.NameOf(e), .. RecordProperty.Of(e).Select(p => $"{p.Name}={ValueOf(p.Value(e))}")]);
+
+    /// <summary>A field's value with all digits, so that different values never look equal.</summary>
+    public string ValueOf(object? value) => value switch
+    {
+        null => "none",
+        string text => text,
+        AgentId agent => facts.NameOf(agent),
+        TaskId task => facts.NameOf(task),
+        IEnumerable items => $"[{string.Join(", ", items.Cast<object?>().Select(ValueOf))}]",
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+    };
+
+    private string Short(object? value) => value switch
+    {
+        null => "-",
+        string text => text,
+        AgentId agent => facts.NameOf(agent),
+        TaskId task => facts.NameOf(task),
+        TaskSpec task => task.Name,
+        SimTime time when clock is not null && RunClock.HasDate(time) => clock.TextOf(time),
+        double number => number.ToString("0.######", CultureInfo.InvariantCulture),
+        IEnumerable items => $"[{string.Join(' ', items.Cast<object?>().Select(Short))}]",
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+    };
+}
+
+/// <summary>A property of an event, a message or a nested record. Constructor parameters come first, in their
+/// order.</summary>
+/// <param name="Name">Its name in code.</param>
+/// <param name="Words">Its display name: <c>lost work</c>.</param>
+/// <param name="Value">Reads its value from a record.</param>
+internal sealed record RecordProperty(string Name, string Words, Func<object, object?> Value)
+{
+    private static readonly ConcurrentDictionary<Type, IReadOnlyList<RecordProperty>> Known = new();
+
+    /// <summary>Its name in JSON; a time <c>CompletedAt</c> becomes <c>completed_at_s</c>.</summary>
+    public required string JsonName { get; init; }
+
+    /// <summary>The properties of a record; of one that another version stored, those that it had.</summary>
+    public static IReadOnlyList<RecordProperty> Of(object record) =>
+        (record as FormerRecord ?? FormerRecord.Of(record)) is FormerRecord former
+            ? [.. former.Fields.Select(static f => Of(f.Name, f.IsTime, _ => f.Value))]
+            : Of(record.GetType());
+
+    /// <summary>The properties of a type, without computed ones.</summary>
+    public static IReadOnlyList<RecordProperty> Of(Type type) => Known.GetOrAdd(type, static t => [.. Find(t)]);
+
+    /// <summary>The value of a property by name; null if there is no such property.</summary>
+    public static object? Find(object record, string name) =>
+        Of(record).FirstOrDefault(p => p.Name == name)?.Value(record);
+
+    private static IEnumerable<RecordProperty> Find(Type type)
+    {
+        PropertyInfo[] properties =
+        [
+            .. type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
+                .Where(p => p.GetIndexParameters().Length == 0)
+                .OrderBy(p => p.Name, StringComparer.Ordinal),
+        ];
+        ParameterInfo[] parameters = type.GetConstructors()
+            .OrderByDescending(c => c.GetParameters().Length)
+            .FirstOrDefault()?.GetParameters() ?? [];
+        PropertyInfo[] first =
+        [
+            .. parameters.SelectMany(parameter => properties.Where(p => p.PropertyType == parameter.ParameterType
+                && string.Equals(p.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))),
+        ];
+        return first.Concat(properties.Where(p => p.SetMethod is not null && !first.Contains(p))).Select(Of);
+    }
+
+    private static RecordProperty Of(PropertyInfo property)
+    {
+        Type type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
+
+        // Compiled, since a long run has a hundred million events.
+        ParameterExpression record = Expression.Parameter(typeof(object));
+        return Of(
+            property.Name, type == typeof(SimTime) || type == typeof(SimDuration),
+            Expression.Lambda<Func<object, object?>>(
+                Expression.Convert(
+                    Expression.Property(Expression.Convert(record, property.DeclaringType!), property), typeof(object)),
+                record).Compile());
+    }
+
+    private static RecordProperty Of(string name, bool isTime, Func<object, object?> value) =>
+        new(name, Readable.Words(name), value)
+        {
+            JsonName = JsonNamingPolicy.SnakeCaseLower.ConvertName(name) + (isTime ? "_s" : ""),
+        };
+}

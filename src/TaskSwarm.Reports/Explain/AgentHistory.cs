@@ -1,0 +1,231 @@
+using System.Globalization;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>Explains what one agent did: its replies to calls, its awards, its work and its failures.</summary>
+internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent)
+{
+    private readonly SortedDictionary<int, TaskLife> _tasks = [];
+    private readonly Timeline _timeline = new();
+
+    /// <summary>Adds a task for which the agent was called, or that it was awarded.</summary>
+    public void Add(TaskLife task) => _tasks.TryAdd(task.Id.Number, task);
+
+    /// <summary>Adds what an event of the agent says of a task.</summary>
+    public void Add(SimTime at, EventExplanation told, string task) =>
+        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {PlainWords.Within(told.Text, facts.NameOf(agent))}");
+
+    /// <summary>The entry kind for an event's own explanation.</summary>
+    public static EntryKind EntryOf(ExplanationKind kind) => kind switch
+    {
+        ExplanationKind.Plan => EntryKind.Plan,
+        ExplanationKind.Split => EntryKind.Release,
+        ExplanationKind.Failure => EntryKind.Failure,
+        _ => EntryKind.Work,
+    };
+
+    public Explanation Explain()
+    {
+        AgentPart[] parts =
+        [
+            .. _tasks.Values.Select(
+                task => new AgentTaskTimeline(facts, agent, task, times.Outages).AddTo(_timeline)),
+        ];
+        foreach (Outage outage in times.Outages.Find(agent))
+        {
+            _timeline.Add(outage.From, EntryKind.Failure, agent, outage.ToText());
+        }
+
+        return new Explanation(facts.NameOf(agent), Shorten(_timeline.Entries), Conclude(parts));
+    }
+
+    private Conclusion Conclude(AgentPart[] parts)
+    {
+        SimDuration down = new(times.Outages.Find(agent).Sum(
+            o => (SimTime.Min(o.Until, facts.SimulatedTime) - o.From).Micros));
+        double span = Math.Max(1, facts.SimulatedTime.Micros);
+        double busy = times.WorkedBy(agent).Micros / span;
+        double idle = Math.Max(0, 1 - busy - (down.Micros / span));
+        int done = _tasks.Values.Count(t => t.End is TaskCompleted completed && completed.By == agent);
+        string text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), "task")}, bid for "
+            + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did {done:N0}; it worked "
+            + $"{busy:P0} of the time and was idle {idle:P0}");
+        text += down.Micros > 0
+            ? string.Create(CultureInfo.InvariantCulture, $", down {down.Micros / span:P0}")
+            : "";
+        KeyValuePair<Cause, int>[] lost =
+        [
+            .. parts.Select(p => p.Lost).Where(c => c != Cause.None).CountBy(c => c)
+                .OrderByDescending(c => c.Value).ThenBy(c => c.Key),
+        ];
+        string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({Readable.Count(c.Value)})"));
+        return new Conclusion(
+            ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
+            text + (why.Length > 0 ? $". What it did not get: {why}." : "."));
+    }
+
+    /// <summary>Merges consecutive refusals for the same reason into one entry.</summary>
+    private static List<HistoryEntry> Shorten(IReadOnlyList<HistoryEntry> entries)
+    {
+        var shortened = new List<HistoryEntry>();
+        int run = 1;
+        foreach (HistoryEntry entry in entries)
+        {
+            if (entry.Refusal is string reason && shortened is [.., HistoryEntry last] && last.Refusal == reason)
+            {
+                shortened[^1] = last with { Text = $"refuses {++run} calls until {entry.At}: {reason}" };
+                continue;
+            }
+
+            run = 1;
+            shortened.Add(entry);
+        }
+
+        return shortened;
+    }
+}
+
+/// <summary>What came of a task for an agent.</summary>
+/// <param name="IsAsked">Whether it was called for the task.</param>
+/// <param name="HasBid">Whether it bid.</param>
+/// <param name="HasWon">Whether it was awarded the task.</param>
+/// <param name="Lost">Why it was not, although it was called; none otherwise.</param>
+internal readonly record struct AgentPart(bool IsAsked, bool HasBid, bool HasWon, Cause Lost);
+
+/// <summary>One agent's part in the history of one task.</summary>
+internal sealed class AgentTaskTimeline(
+    RunFacts facts, AgentId agent, TaskLife history, Outages outages)
+{
+    private readonly string _name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
+
+    public AgentPart AddTo(Timeline timeline)
+    {
+        bool isAsked = false, hasBid = false;
+        Cause? lost = null;
+        foreach (Exchange exchange in history.Rounds.Where(r => r.Initiator != agent).Select(r => r.Find(agent))
+            .OfType<Exchange>().Where(e => e.Call.SentAt < SimTime.Never))
+        {
+            isAsked = true;
+            hasBid |= exchange.Answer is { IsBid: true };
+            lost = AddExchange(timeline, exchange) ?? lost;
+        }
+
+        AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
+        foreach (AwardRecord award in won)
+        {
+            AddAward(timeline, award);
+        }
+
+        return new AgentPart(
+            isAsked, hasBid, won.Length > 0, isAsked && won.Length == 0 ? lost ?? Cause.Other : Cause.None);
+    }
+
+    private Cause? AddExchange(Timeline timeline, Exchange exchange)
+    {
+        if (exchange.Call.IsLost)
+        {
+            Diagnosis call = outages.FateOf(
+                facts, $"is called for {_name}, but the call", exchange.Round.Initiator, agent, exchange.Call.SentAt);
+            timeline.Add(exchange.Call.SentAt, EntryKind.Loss, agent, call.Text);
+            return call.Cause;
+        }
+
+        if (exchange.Answer is not Reply answer)
+        {
+            return null;
+        }
+
+        if (!answer.IsBid)
+        {
+            string refusal = Refusal(answer);
+            timeline.Add(exchange.Answered.SentAt, EntryKind.Refusal, agent, $"refuses {_name}: {refusal}", refusal);
+            return answer.Cause;
+        }
+
+        timeline.Add(exchange.Answered.SentAt, EntryKind.Bid, agent,
+            $"bids {Number(answer.Cost)} for {_name}{Terms(answer)}");
+        if (exchange.Answered.IsLost)
+        {
+            Diagnosis bid = outages.FateOf(
+                facts, $"its bid for {_name}", agent, exchange.Round.Initiator, exchange.Answered.SentAt);
+            timeline.Add(exchange.Answered.SentAt, EntryKind.Loss, agent, bid.Text);
+            return bid.Cause;
+        }
+
+        if (exchange.IsLate)
+        {
+            timeline.Add(exchange.Answered.HeardAt, EntryKind.Loss, agent,
+                $"its bid for {_name} comes too late: answers counted until {exchange.Round.ReplyBy}");
+            return Cause.BidTooLate;
+        }
+
+        return AddDefeat(timeline, exchange);
+    }
+
+    private Cause? AddDefeat(Timeline timeline, Exchange exchange)
+    {
+        AwardRecord? award = history.Awards.FirstOrDefault(a => a.At >= exchange.Answered.HeardAt);
+        if (award is null || award.Winner == agent || exchange.Rejection == RejectionReason.Joined)
+        {
+            return null;
+        }
+
+        if (exchange.Round.Market.Length == 0 && exchange.Answer!.Cost < award.Cost)
+        {
+            timeline.Add(award.At, EntryKind.Defeat, agent,
+                $"does not get {_name}: it goes to {facts.NameOf(award.Winner)} at {Number(award.Cost)}, "
+                + $"though {Number(exchange.Answer.Cost)} is less; it was decided together with others");
+            return Cause.Plan;
+        }
+
+        bool isOutbid = exchange.Round.Market.Length > 0 || exchange.Rejection is RejectionReason.Outbid or null;
+        timeline.Add(award.At, EntryKind.Defeat, agent, isOutbid
+            ? $"loses {_name} to {facts.NameOf(award.Winner)}: {Number(exchange.Answer!.Cost)} against "
+                + Number(award.Cost)
+            : $"does not get {_name}: no bid was taken in that round");
+        return isOutbid ? Cause.Outbid : Cause.Other;
+    }
+
+    private void AddAward(Timeline timeline, AwardRecord award)
+    {
+        timeline.Add(award.At, EntryKind.Award, agent,
+            award.IsDirect ? $"is assigned {_name}" : $"wins {_name} for {Number(award.Cost)}");
+        if (award.Message.IsLost)
+        {
+            timeline.Add(award.Message.SentAt, EntryKind.Loss, agent, outages.FateOf(
+                facts, "is not told so: the assignment", award.Initiator, agent, award.Message.SentAt).Text);
+        }
+
+        if (award.StartedAt < SimTime.Never)
+        {
+            timeline.Add(award.StartedAt, EntryKind.Work, agent, $"begins {_name}");
+        }
+
+        if (award.GivenUp is Reason reason)
+        {
+            timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
+                $"cannot do {_name} after all: {PlainWords.Of(reason, "it")}");
+        }
+        else if (award.Reason is Reason taken)
+        {
+            timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
+                $"{_name} is taken back: {PlainWords.Of(taken, facts.NameOf(agent))}");
+        }
+
+        if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)
+        {
+            string late = history.Late.Micros > 0 ? $", {history.Late} late" : "";
+            timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {_name}{late}");
+        }
+    }
+}

@@ -1,0 +1,156 @@
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>One round of calls for a task.</summary>
+internal sealed class CallRound(string market, int announcement, int number, AgentId initiator)
+{
+    private readonly SortedDictionary<int, Exchange> _exchanges = [];
+
+    /// <summary>The type of market; empty for a contract net.</summary>
+    public string Market { get; } = market;
+
+    /// <summary>The task's announcement to which the round belongs; 0 in markets other than contract nets.</summary>
+    public int Announcement { get; } = announcement;
+
+    public int Number { get; } = number;
+    public AgentId Initiator { get; } = initiator;
+
+    /// <summary>Whether bids are scores, of which the highest wins; otherwise they are costs.</summary>
+    public bool HighestWins { get; set; }
+
+    public SimTime At { get; set; } = SimTime.Never;
+    public SimTime ReplyBy { get; set; } = SimTime.Never;
+
+    /// <summary>The exchange with each agent, by agent number.</summary>
+    public IReadOnlyCollection<Exchange> Exchanges => _exchanges.Values;
+
+    /// <summary>The bids that arrived in time, best first.</summary>
+    public IReadOnlyList<Exchange> Bids =>
+    [
+        .. Exchanges.Where(e => e.Counts)
+            .OrderBy(e => HighestWins ? -e.Answer!.Cost : e.Answer!.Cost)
+            .ThenBy(e => e.Agent.Index),
+    ];
+
+    /// <summary>The exchange with an agent; null if there was none.</summary>
+    public Exchange? Find(AgentId agent) => _exchanges.GetValueOrDefault(agent.Index);
+
+    /// <summary>The exchange with an agent; a new one if there was none.</summary>
+    public Exchange With(AgentId agent) => _exchanges.GetOrAdd(agent.Index, _ => new Exchange(this, agent));
+
+    public void OnCall(in MessageRecord record, AgentId agent, SimTime replyBy)
+    {
+        ReplyBy = replyBy;
+        With(agent).Call.Add(record);
+        At = SimTime.Min(At, With(agent).Call.SentAt);
+    }
+}
+
+/// <summary>The times of a message, which its receiver recognises by its conversation.</summary>
+internal sealed class Passage
+{
+    /// <summary>When it was first sent; <see cref="SimTime.Never"/> if it was not.</summary>
+    public SimTime SentAt { get; private set; } = SimTime.Never;
+
+    /// <summary>When it was first received.</summary>
+    public SimTime HeardAt { get; private set; } = SimTime.Never;
+
+    /// <summary>Whether it was sent but never received.</summary>
+    public bool IsLost => SentAt < SimTime.Never && HeardAt == SimTime.Never;
+
+    public void Add(in MessageRecord record) => (SentAt, HeardAt) = record.IsSent
+        ? (SimTime.Min(SentAt, record.Time), HeardAt)
+        : (SentAt, SimTime.Min(HeardAt, record.Time));
+}
+
+/// <summary>A call to one agent, and its reply.</summary>
+internal sealed class Exchange(CallRound round, AgentId agent)
+{
+    public CallRound Round { get; } = round;
+    public AgentId Agent { get; } = agent;
+    public Passage Call { get; } = new();
+
+    /// <summary>The last reply; null if there is none.</summary>
+    public Reply? Answer { get; set; }
+
+    /// <summary>The times of that reply.</summary>
+    public Passage Answered { get; private set; } = new();
+
+    public RejectionReason? Rejection { get; set; }
+
+    /// <summary>Whether a bid arrived after the round was decided.</summary>
+    public bool IsLate => Answer is { IsBid: true } && Answered.HeardAt < SimTime.Never
+        && (Rejection == RejectionReason.Late || Answered.HeardAt > Round.ReplyBy);
+
+    /// <summary>Whether a bid arrived in time for the decision.</summary>
+    public bool Counts => Answer is { IsBid: true } && Answered.HeardAt < SimTime.Never && !IsLate;
+
+    public void OnAnswer(in MessageRecord record, Reply answer)
+    {
+        if (record.IsSent)
+        {
+            (Answer, Answered) = (answer, new Passage());
+        }
+
+        Answered.Add(record);
+    }
+}
+
+/// <summary>An agent's reply to a call.</summary>
+/// <param name="Cost">The bid; NaN for a refusal.</param>
+/// <param name="Together">Number of tasks in the bid.</param>
+/// <param name="Terms">The components of the bid.</param>
+/// <param name="Refusal">The reason for a refusal; null for a bid.</param>
+internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string? Refusal = null)
+{
+    /// <summary>The constraint that prevents a bid, if known.</summary>
+    public UnmetConstraint? UnmetConstraint { get; init; }
+
+    /// <summary>Whether the agent does not bid because other agents' scores are higher.</summary>
+    public bool IsOutbid { get; init; }
+
+    public Cause Cause => UnmetConstraint is { Obstacle: not Obstacle.Other } shortfall
+        ? CallDiagnosis.CauseOf(shortfall.Obstacle)
+        : IsOutbid ? Cause.Outbid : Cause.Other;
+
+    public bool IsBid => Refusal is null;
+}
+
+/// <summary>One award of a task, and its outcome.</summary>
+internal sealed class AwardRecord(int attempt, SimTime at, AgentId winner, double cost)
+{
+    public int Attempt { get; } = attempt;
+    public SimTime At { get; } = at;
+    public AgentId Winner { get; } = winner;
+    public double Cost { get; } = cost;
+
+    /// <summary>The agent that sent the award.</summary>
+    public AgentId Initiator { get; set; } = AgentId.None;
+
+    /// <summary>Whether the award was made without bids: by a plan or a re-auction.</summary>
+    public bool IsDirect { get; set; }
+
+    /// <summary>The message with the award; none outside a contract net.</summary>
+    public Passage Message { get; } = new();
+
+    public SimTime StartedAt { get; set; } = SimTime.Never;
+
+    /// <summary>The winner's report of completion.</summary>
+    public Passage Report { get; } = new();
+
+    /// <summary>Why the winner gave the task up; null if it did not.</summary>
+    public Reason? GivenUp { get; set; }
+
+    /// <summary>When the task was announced again, passed on or ended; <see cref="SimTime.Never"/> if the award was
+    /// valid until the end of the run.</summary>
+    public SimTime OverAt { get; set; } = SimTime.Never;
+
+    /// <summary>Why the task was announced again; null if it was not.</summary>
+    public Reason? Reason { get; set; }
+}

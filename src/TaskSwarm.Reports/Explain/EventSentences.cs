@@ -1,0 +1,146 @@
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Reflection;
+using System.Text.RegularExpressions;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>Tells any event in a sentence. Times are written as in explanations, in seconds such as <c>12.5s</c>.
+/// </summary>
+/// <param name="facts">Provides the names of agents and tasks.</param>
+/// <param name="ledger">Provides the names of tasks that the scenario does not know; null for none.</param>
+internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger = null)
+{
+    private static readonly ConcurrentDictionary<Assembly, EventWordingAttribute?> Wordings = new();
+
+    /// <summary>The last detected failure: the events that take its tasks back follow it, and name no agent.</summary>
+    private (SimTime At, AgentId By, AgentId Failed) _detected = (SimTime.Never, AgentId.None, AgentId.None);
+
+    /// <summary>The sentence for the next event, without a full stop.</summary>
+    public string Of(in EventRecord record)
+    {
+        if (record.Event is FailureDetected detected)
+        {
+            _detected = (record.Time, record.Agent, detected.Failed);
+        }
+
+        string agent = facts.NameOf(record.Agent);
+        return OfTask(record) is FormattableString step
+            ? Write(step)
+            : PlainWords.Within($"{agent} {Predicate(record.Agent, record.Event)}", "it");
+    }
+
+    private FormattableString? OfTask(in EventRecord record) => record.Event switch
+    {
+        TaskAnnounced e => $"{e.TaskName} is announced{ExplanationText.Times(record.Time, e.Release, e.Due)}",
+        TaskAwarded e when e.Winner == record.Agent => $"{e.Winner} takes on {NameOf(e.Task, e.Winner)}",
+        TaskAwarded e => $"{record.Agent} assigns {e.Task} to {e.Winner}",
+        TaskStarted e => $"{record.Agent} begins {NameOf(e.Task, record.Agent)}",
+        TaskReannounced e when PlainWords.ConcernsHolder(e.Reason) =>
+            $"{e.Task} is taken back: {Why(record, e.Reason)}",
+        TaskReannounced e => $"{e.Task} is offered again: {Why(record, e.Reason)}",
+        TaskCompleted e => $"{e.By} has done {NameOf(e.Task, e.By)}",
+        TaskFailed e => $"{e.Task} is given up: {Why(record, e.Reason)}",
+        TaskExpired e => $"{e.Task} is given up: the deadline passed",
+        TaskCancelled e => $"{e.Task} is cancelled: {Why(record, e.Reason)}",
+        _ => null,
+    };
+
+    private static FormattableString? OfKernel(DomainEvent domainEvent) => domainEvent switch
+    {
+        AgentCrashed e when e.UpAt < SimTime.Never =>
+            $"crashes{PlainWords.Aside(e.Cause)} and is down until {e.UpAt}",
+        AgentCrashed e => $"crashes{PlainWords.Aside(e.Cause)} and does not come back",
+        AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
+        AgentRestarted => $"is back",
+        RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
+        AgentStopped e => $"leaves the run{PlainWords.Aside(e.Reason)}",
+        FailureDetected e => $"notices that {e.Failed} has failed",
+        FailureRecovered e => $"has dealt with all tasks of {e.Failed}",
+        InputReceived e => $"gets “{Readable.Words(FormerRecord.NameOf(e.Message))}” from outside the run",
+        _ => null,
+    };
+
+    private string NameOf(TaskId task, AgentId agent) => IsOwn(task, agent) ? "its task" : Word(task);
+
+    /// <summary>Whether a task has the name of its agent, as the trip of a vehicle may.</summary>
+    private bool IsOwn(TaskId task, AgentId agent) => Word(task) == Word(agent);
+
+    private string Why(in EventRecord record, Reason reason) => PlainWords.Of(
+        reason,
+        reason.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
+            && (_detected.At, _detected.By) == (record.Time, record.Agent)
+            ? facts.NameOf(_detected.Failed)
+            : null);
+
+    private string Predicate(AgentId agent, DomainEvent e)
+    {
+        EventWordingAttribute? wording = Wordings.GetOrAdd(
+            e.GetType().Assembly, static assembly => assembly.GetCustomAttribute<EventWordingAttribute>());
+        if ((OfKernel(e) ?? wording?.Tell(e)) is FormattableString text)
+        {
+            return Write(text);
+        }
+
+        return (e as IExplainedEvent)?.Explain() is EventExplanation told ? About(agent, told.Text, told.Task, null)
+            : (e as INotableEvent)?.Note is EventNote note ? About(agent, note.Text, note.Task, note.Other)
+            : Report(e);
+    }
+
+    /// <summary>Explanations and notes stand in the history of their task, and so call it "it".</summary>
+    private string About(AgentId agent, string text, TaskId? task, AgentId? other)
+    {
+        task = task is TaskId own && IsOwn(own, agent) ? null : task;
+        bool isNamed = task is not null && It().IsMatch(text);
+        object[] aside = [.. new object?[] { isNamed ? null : task, other }.OfType<object>()];
+        return (isNamed ? It().Replace(text, _ => Word(task), 1) : text)
+            + (aside.Length == 0 ? "" : $" ({string.Join(", ", aside.Select(Word))})");
+    }
+
+    /// <summary>An event of which only name and fields are known: <c>reports “door opened”: floor 3</c>.</summary>
+    private string Report(DomainEvent e)
+    {
+        string[] fields = [.. RecordProperty.Of(e).Select(p => Field(p.Words, p.Value(e))).OfType<string>()];
+        return $"reports “{Readable.Words(FormerRecord.NameOf(e))}”"
+            + (fields.Length == 0 ? "" : $": {string.Join(", ", fields)}");
+    }
+
+    private string? Field(string name, object? value) => value switch
+    {
+        null => null,
+        bool isSo => $"{(isSo ? "" : "not ")}{(name.StartsWith("is ", StringComparison.Ordinal) ? name[3..] : name)}",
+        SimTime when name.Split(' ')[^1] is not ("at" or "until" or "since" or "from") => $"{name} at {value}",
+        _ => $"{name} {Word(value)}",
+    };
+
+    private string Write(FormattableString text) =>
+        string.Format(CultureInfo.InvariantCulture, text.Format, [.. text.GetArguments().Select(Word)]);
+
+    private string Word(object? value) => value switch
+    {
+        null => "none",
+        string text => text,
+        AgentId agent => facts.NameOf(agent),
+        TaskId task => ledger?.Find(task)?.Name ?? facts.NameOf(task),
+        TaskSpec task => task.Name,
+        Enum member => Readable.Words(member.ToString()),
+        int or long => Readable.Count(Convert.ToInt64(value, CultureInfo.InvariantCulture)),
+        float or double => Readable.Digits(Convert.ToDouble(value, CultureInfo.InvariantCulture)),
+        IEnumerable items => items.Cast<object?>().Select(Word).ToArray() is [_, ..] words
+            ? ExplanationText.Enumerate(words)
+            : "none",
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+    };
+
+    [GeneratedRegex("(?<=^[^:,]* )it(?=$|[ ,:])")]
+    private static partial Regex It();
+}

@@ -1,0 +1,294 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>
+/// Explains the outcomes of tasks, and what agents did, using only committed events. Reads the run once, whatever the
+/// number of explanations.
+/// </summary>
+internal sealed class Explainer
+{
+    private readonly RunFacts _facts;
+    private readonly RunAccount _account;
+    private readonly RunTimes _times;
+    private readonly HashSet<TaskId> _tasks;
+    private readonly Dictionary<AgentId, AgentHistory> _agents;
+
+    /// <summary>The tasks called in a round of an auction: an answer concerns them all, since it may leave some
+    /// out.</summary>
+    private readonly Dictionary<(string Market, int Round), HashSet<TaskId>> _auctions = [];
+    private HistoryEntry? _plan;
+
+    /// <summary>Reads a run.</summary>
+    /// <param name="run">The committed run, with its messages.</param>
+    /// <param name="tasks">The tasks that can be explained.</param>
+    /// <param name="agents">The agents that can be explained.</param>
+    /// <param name="name">The name of one more task, whose number is known once it is announced.</param>
+    public Explainer(
+        IRunHistory run, IEnumerable<TaskId> tasks, IEnumerable<AgentId> agents, string? name = null)
+    {
+        (_facts, _tasks) = (run.Facts, [.. tasks]);
+        _account = new RunAccount(_facts.Simulation.Facts);
+        _times = new RunTimes(_facts, _account);
+        _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
+        foreach (WindowRecord window in run.Windows(SimTime.Zero, SimTime.Never))
+        {
+            foreach (EventRecord record in window.Events)
+            {
+                if (record.Event is TaskAnnounced announced && announced.TaskName == name)
+                {
+                    _tasks.Add(announced.Task);
+                }
+
+                OnEvent(record);
+            }
+
+            foreach (MessageRecord record in window.Messages)
+            {
+                OnMessage(record);
+            }
+        }
+
+        foreach (TaskLife life in _account.Lives.Values)
+        {
+            life.Complete(_facts.Simulation.Facts);
+        }
+    }
+
+    public Outages Outages => _account.Outages;
+
+    public static Explanation Task(IRunHistory run, string task)
+    {
+        var explainer = new Explainer(
+            run, run.Facts.Simulation.Facts?.Find(task) is TaskId known ? [known] : [], [], task);
+        return explainer._tasks.Count > 0
+            ? explainer.Explain(explainer._tasks.First(), task)
+            : run.Facts.Simulation.Facts?.Find(task + "/1") is not null
+            ? Unknown(run.Facts, "explains a job by its tasks, such as", task + "/1")
+            : Unknown(run.Facts, "has no announced task", task);
+    }
+
+    public static Explanation Agent(IRunHistory run, string agent)
+    {
+        int index = run.Facts.AgentNames.ToList().IndexOf(agent);
+        return index < 0
+            ? Unknown(run.Facts, "has no agent", agent)
+            : new Explainer(run, [], [new AgentId(index)]).Explain(new AgentId(index));
+    }
+
+    /// <summary>The explanation of one of the agents; can be had once.</summary>
+    public Explanation Explain(AgentId agent) => _agents[agent].Explain();
+
+    public Explanation Explain(TaskId task, string name)
+    {
+        TaskLife life = _account.Of(task);
+        return life.Name is null
+            ? new Explanation(name, life.Notes, Unannounced(name, life.Parts))
+            : new Explanation(
+                name, new TaskTimeline(_facts, life, Outages).Entries(),
+                new TaskDiagnosis(_facts, _times).Conclude(life));
+    }
+
+    private void OnEvent(in EventRecord record)
+    {
+        if (record.Event is TaskEvent step and not (TaskAnnounced or TaskStarted))
+        {
+            // A plan appears with the tasks that it has affected.
+            Note(step.Task, _plan);
+        }
+
+        _account.OnEvent(record);
+        _times.OnEvent(record);
+        switch (record.Event)
+        {
+            case TaskAwarded awarded:
+                _agents.GetValueOrDefault(awarded.Winner)?.Add(_account.Of(awarded.Task));
+                break;
+            case WorkWasRedundant redundant:
+                Note(redundant.Task, new HistoryEntry(
+                    record.Time, EntryKind.Work, record.Agent, "hears that it was done once more, in vain"));
+                break;
+            case IExplainedEvent explained when explained.Explain() is EventExplanation told:
+                var entry = new HistoryEntry(record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, told.Text);
+                if (told.Task is not TaskId task)
+                {
+                    _plan = entry;
+                    break;
+                }
+
+                Note(task, entry);
+                _account.Of(task).OnNote(told);
+                _agents.GetValueOrDefault(record.Agent)?.Add(record.Time, told, _times.NameOf(task));
+                break;
+            default:
+                break;
+        }
+    }
+
+    private void Note(TaskId task, HistoryEntry? entry)
+    {
+        if (entry is not null && _tasks.Contains(task) && !_account.Of(task).Notes.Contains(entry))
+        {
+            _account.Of(task).Notes.Add(entry);
+        }
+    }
+
+    private void OnMessage(in MessageRecord record)
+    {
+        if (record.Message is ContractNetMessage message)
+        {
+            AgentId participant = record.Agent == message.Conversation.Initiator ? record.Peer : record.Agent;
+            Find(message.Conversation.Task, participant)?.OnMessage(record, message, participant);
+        }
+        else if (record.Message is IAuctionMessage auction)
+        {
+            AuctionContent talk = auction.Tell();
+            AgentId participant = record.IsSent == talk.IsCall ? record.Peer : record.Agent;
+            HashSet<TaskId> called = _auctions.GetOrAdd((talk.Market, talk.Round), static _ => []);
+            foreach (TaskLife life in (talk.IsCall ? talk.Offers.Select(o => o.Task).Distinct() : called)
+                .Select(task => Find(task, participant)).OfType<TaskLife>().ToArray())
+            {
+                life.OnMessage(record, talk, participant);
+                called.Add(life.Id);
+            }
+        }
+    }
+
+    /// <summary>The life of a task for which an agent is called, if either can be explained.</summary>
+    private TaskLife? Find(TaskId task, AgentId participant)
+    {
+        AgentHistory? agent = _agents.GetValueOrDefault(participant);
+        if (agent is null && !_tasks.Contains(task))
+        {
+            return null;
+        }
+
+        TaskLife life = _account.Of(task);
+        agent?.Add(life);
+        return life;
+    }
+
+    /// <summary>What is said of an unknown task or agent.</summary>
+    internal static Explanation Unknown(RunFacts facts, string has, string subject) => new(
+        subject, [],
+        new Conclusion(ExplanationOutcome.Unknown, Cause.None, $"Run {facts.Name} {has} {subject}."));
+
+    private Conclusion Unannounced(string task, int parts) => parts > 0
+        ? new Conclusion(
+            ExplanationOutcome.Unknown, Cause.None,
+            $"{task} was split into {Readable.Of(parts, "part")}; "
+            + $"the parts {task}/1 to {task}/{parts} are explained one by one.")
+        : new Conclusion(
+            ExplanationOutcome.NotDone, Cause.RunEnded,
+            $"Why not done: {task} was never announced before the run ended at {_facts.SimulatedTime}: it was not "
+            + "released, or what it needs was not there.");
+}
+
+/// <summary>
+/// Explains the outcome of a task or an agent from the task ledger alone, for runs stored without events. The ledger
+/// contains no calls, bids or refusals, so these explanations name no cause.
+/// </summary>
+internal static class LedgerExplainer
+{
+    /// <summary>The explanation of a task.</summary>
+    /// <param name="facts">The run's metadata.</param>
+    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
+    /// <param name="task">The task's name.</param>
+    public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
+    {
+        if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
+        {
+            return Explainer.Unknown(facts, "has no announced task", task);
+        }
+
+        var timeline = new Timeline();
+        timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
+            "announced" + Times(record.AnnouncedAt, record.Release, record.Due));
+        string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
+        if (record.FirstAwardAt < SimTime.Never)
+        {
+            timeline.Add(record.FirstAwardAt, EntryKind.Award, AgentId.None,
+                record.Attempts == 1 && holder is not null ? $"assigned to {holder}" : "assigned for the first time");
+        }
+
+        if (record.StartedAt < SimTime.Never)
+        {
+            timeline.Add(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
+        }
+
+        timeline.Add(
+            SimTime.Min(record.EndedAt, facts.SimulatedTime), EntryKind.End, record.Holder, End(facts, record, holder));
+        return new Explanation(task, timeline.Entries, Conclude(facts, record));
+    }
+
+    /// <summary>The explanation of an agent: the tasks that it completed, or held at the end.</summary>
+    /// <param name="facts">The run's metadata.</param>
+    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
+    /// <param name="agent">The agent's name.</param>
+    public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
+    {
+        if (!facts.AgentNames.Contains(agent))
+        {
+            return Explainer.Unknown(facts, "has no agent", agent);
+        }
+
+        var timeline = new Timeline();
+        TaskRecord[] tasks =
+            [.. ledger.Tasks.Where(t => t.Holder != AgentId.None && facts.NameOf(t.Holder) == agent)];
+        foreach (TaskRecord task in tasks)
+        {
+            if (task.StartedAt < SimTime.Never)
+            {
+                timeline.Add(task.StartedAt, EntryKind.Work, task.Holder, $"begins {task.Name}");
+            }
+
+            timeline.Add(
+                SimTime.Min(task.EndedAt, facts.SimulatedTime), EntryKind.End, task.Holder,
+                $"{task.Name}: {End(facts, task, agent)}");
+        }
+
+        int done = tasks.Count(t => t.State == TaskState.Done);
+        return new Explanation(agent, timeline.Entries, new Conclusion(
+            ExplanationOutcome.Agent, Cause.None,
+            $"{agent} did {Readable.Of(done, "task")} and held {tasks.Length - done} more at the end."));
+    }
+
+    private static string End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
+    {
+        TaskState.Done => $"done by {holder}",
+        TaskState.Failed => $"not done: {PlainWords.Within(task.Reason ?? "", holder)}",
+        TaskState.Expired => "not done: the deadline passed",
+        TaskState.Cancelled => $"cancelled: {PlainWords.Within(task.Reason ?? "", holder)}",
+        _ => $"not done yet ({facts.EndReason})",
+    };
+
+    private static Conclusion Conclude(RunFacts facts, TaskRecord task)
+    {
+        string again = task.Reannouncements == 0
+            ? ""
+            : $"; it was announced {task.Reannouncements + 1} times, the last time because {task.Reason}";
+        if (task.State != TaskState.Done)
+        {
+            return new Conclusion(
+                ExplanationOutcome.NotDone, Cause.None,
+                $"{task.Name} was not done when the run stood at {facts.SimulatedTime}{again}.");
+        }
+
+        bool isLate = task.EndedAt > task.Due;
+        string time = isLate ? $"{task.EndedAt - task.Due} late"
+            : facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0
+                ? $"{task.EndedAt - task.Release} after its release; only events tell if it kept its limits on the way"
+            : InTime(task.EndedAt, task.Release, task.Due);
+        return new Conclusion(
+            isLate ? ExplanationOutcome.Late : ExplanationOutcome.Done, Cause.None,
+            $"{task.Name} was done by {facts.NameOf(task.Holder)} at {task.EndedAt}, {time}{again}.");
+    }
+}

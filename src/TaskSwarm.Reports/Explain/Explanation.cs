@@ -1,0 +1,184 @@
+using System.Text;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
+internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
+{
+    /// <summary>The explanation as text: one line per entry, then the conclusion.</summary>
+    /// <param name="clock">Shows instants; null for seconds since the start of the run.</param>
+    public string ToText(RunClock? clock = null)
+    {
+        string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
+        StringBuilder text = new StringBuilder(Subject).Append('\n');
+        int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
+        foreach (HistoryEntry line in Lines)
+        {
+            string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
+            text.Append("  ").Append(time).Append("  ").Append(line.Text).Append('\n');
+        }
+
+        string all = text.Append(Conclusion.Text).Append('\n').ToString();
+        return clock?.Reword(all) ?? all;
+    }
+}
+
+/// <summary>One entry of a history.</summary>
+/// <param name="At">Its time.</param>
+/// <param name="Kind">Its kind.</param>
+/// <param name="Agent">The agent that acted or is affected; <see cref="AgentId.None"/> for none.</param>
+/// <param name="Text">Its description.</param>
+internal sealed record HistoryEntry(SimTime At, EntryKind Kind, AgentId Agent, string Text)
+{
+    /// <summary>The reason for a refusal; null if the entry is not an agent's own refusal.</summary>
+    public string? Refusal { get; init; }
+}
+
+/// <summary>The kinds of entries. Entries with equal times are shown in this order.</summary>
+internal enum EntryKind
+{
+    /// <summary>A task became known.</summary>
+    Release,
+
+    /// <summary>An agent crashed, restarted or left.</summary>
+    Failure,
+
+    /// <summary>A task was announced again.</summary>
+    Reannouncement,
+
+    /// <summary>A plan was made.</summary>
+    Plan,
+
+    /// <summary>An agent was called for a proposal.</summary>
+    Call,
+
+    /// <summary>A bid.</summary>
+    Bid,
+
+    /// <summary>A refusal.</summary>
+    Refusal,
+
+    /// <summary>A message was lost or arrived too late.</summary>
+    Loss,
+
+    /// <summary>An award.</summary>
+    Award,
+
+    /// <summary>A bid did not win.</summary>
+    Defeat,
+
+    /// <summary>Work started, continued or ended.</summary>
+    Work,
+
+    /// <summary>A task reached its end.</summary>
+    End,
+}
+
+/// <summary>Why a task was late or not completed, or a summary of an agent's work.</summary>
+internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, string Text);
+
+/// <summary>The outcome of a task.</summary>
+internal enum ExplanationOutcome
+{
+    /// <summary>The task was completed, before its deadline if it had one.</summary>
+    Done,
+
+    /// <summary>The task was completed late.</summary>
+    Late,
+
+    /// <summary>The task was not completed.</summary>
+    NotDone,
+
+    /// <summary>The run has no such task or agent.</summary>
+    Unknown,
+
+    /// <summary>The explanation is about an agent.</summary>
+    Agent,
+}
+
+/// <summary>Causes for the outcome of a task or a bid.</summary>
+internal enum Cause
+{
+    /// <summary>No problem occurred.</summary>
+    None,
+
+    /// <summary>The task is out of the agents' range.</summary>
+    OutOfRange,
+
+    /// <summary>Agents lack a skill, or are not permitted to do the task.</summary>
+    NoSkill,
+
+    /// <summary>Agents have no capacity or budget left.</summary>
+    Full,
+
+    /// <summary>The task could not be completed within its time window.</summary>
+    TooLate,
+
+    /// <summary>A message was lost.</summary>
+    MessageLost,
+
+    /// <summary>A bid arrived after the round was decided.</summary>
+    BidTooLate,
+
+    /// <summary>An agent crashed.</summary>
+    Crash,
+
+    /// <summary>Another agent's bid was better.</summary>
+    Outbid,
+
+    /// <summary>No agent was called.</summary>
+    NobodyCalled,
+
+    /// <summary>A central plan omitted the task or scheduled it late.</summary>
+    Plan,
+
+    /// <summary>The task waited for a predecessor.</summary>
+    Input,
+
+    /// <summary>The holder did other tasks first.</summary>
+    Queue,
+
+    /// <summary>The duration of the work itself.</summary>
+    Work,
+
+    /// <summary>The time window of the task was not open.</summary>
+    Window,
+
+    /// <summary>The way of the holder.</summary>
+    Travel,
+
+    /// <summary>Traffic held the holder up.</summary>
+    Traffic,
+
+    /// <summary>The holder had to be set up.</summary>
+    SetUp,
+
+    /// <summary>Data or parts were on their way to the holder.</summary>
+    Transfer,
+
+    /// <summary>The holder's shift was closed.</summary>
+    Shift,
+
+    /// <summary>The task was cancelled.</summary>
+    Cancelled,
+
+    /// <summary>The run ended first.</summary>
+    RunEnded,
+
+    /// <summary>None of these.</summary>
+    Other,
+}
+
+/// <summary>Sorts entries by time, then by <see cref="EntryKind"/>, then by insertion.</summary>
+internal sealed class Timeline
+{
+    private readonly List<HistoryEntry> _entries = [];
+
+    public IReadOnlyList<HistoryEntry> Entries => [.. _entries.OrderBy(e => e.At).ThenBy(e => e.Kind)];
+
+    public void Add(SimTime at, EntryKind kind, AgentId agent, string text, string? refusal = null) =>
+        _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
+}

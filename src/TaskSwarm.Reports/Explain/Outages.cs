@@ -1,0 +1,100 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>An interval during which an agent was down.</summary>
+/// <param name="From">Its start.</param>
+/// <param name="Start">The crash, or the agent's departure from the run.</param>
+internal sealed record Outage(SimTime From, DomainEvent Start)
+{
+    public string Cause => Start is AgentCrashed crash ? crash.Cause : ((AgentStopped)Start).Reason;
+
+    /// <summary>When the agent was up again; <see cref="SimTime.Never"/> if it never was.</summary>
+    public SimTime Until { get; set; } = SimTime.Never;
+
+    public string ToText() =>
+        $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and "
+        + (Until < SimTime.Never ? $"is down until {Until}" : "does not come back");
+}
+
+/// <summary>The outages of all agents.</summary>
+internal sealed class Outages
+{
+    private readonly SortedDictionary<AgentId, List<Outage>> _byAgent = [];
+
+    /// <summary>The outages by agent, in order of the agents' numbers.</summary>
+    public IEnumerable<(AgentId Agent, Outage Outage)> All =>
+        _byAgent.SelectMany(own => own.Value.Select(o => (own.Key, o)));
+
+    public int Down { get; private set; }
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case AgentRestarted when Current(record.Agent) is Outage outage:
+                outage.Until = record.Time;
+                Down--;
+                break;
+            case AgentCrashed or AgentStopped when Current(record.Agent) is null:
+                _byAgent.GetOrAdd(record.Agent, static _ => []).Add(new Outage(record.Time, record.Event));
+                Down++;
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// <summary>An agent's outages, in order.</summary>
+    public IReadOnlyList<Outage> Find(AgentId agent) => _byAgent.GetValueOrDefault(agent) ?? [];
+
+    /// <summary>The outage of an agent that is down; null if it is up.</summary>
+    private Outage? Current(AgentId agent) =>
+        Find(agent) is [.., Outage last] && last.Until == SimTime.Never ? last : null;
+
+    /// <summary>The agent's first outage that overlaps an interval; null if it was up all the time.</summary>
+    public Outage? Within(AgentId agent, SimTime from, SimTime to) =>
+        Find(agent).FirstOrDefault(o => o.From <= to && o.Until > from);
+
+    /// <summary>Why a message was never received, as a clause that starts with the message.</summary>
+    public Diagnosis FateOf(RunFacts facts, string what, AgentId from, AgentId to, SimTime sentAt)
+    {
+        Diagnosis fate = FateOf(facts, from, to, sentAt);
+        return fate with { Text = $"{what} was {fate.Text}" };
+    }
+
+    /// <summary>Why a message was never received, as a clause that continues <c>was</c>.</summary>
+    public Diagnosis FateOf(RunFacts facts, AgentId from, AgentId to, SimTime sentAt)
+    {
+        if (facts.Simulation.Faults.OfType<Fault.Silence>().Any(
+            s => s.Agent == from && s.At <= sentAt && sentAt < s.Until))
+        {
+            return new Diagnosis(Cause.MessageLost, $"lost, since {facts.NameOf(from)} was silent");
+        }
+
+        if (facts.Simulation.Network.Cuts.Any(c => c.Stops(from, to, sentAt)))
+        {
+            return new Diagnosis(Cause.MessageLost, "lost, since the link was cut");
+        }
+
+        LinkSpec link = facts.Simulation.Network.Link(GroupOf(facts, from), GroupOf(facts, to));
+        SimTime arrival = sentAt + link.Latency + link.Jitter;
+        if (Within(to, sentAt, arrival) is Outage outage)
+        {
+            return new Diagnosis(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down ({outage.Cause})");
+        }
+
+        return arrival >= facts.SimulatedTime
+            ? new Diagnosis(Cause.RunEnded, "on its way when the run ended")
+            : new Diagnosis(Cause.MessageLost, "lost on the way");
+    }
+
+    private static int GroupOf(RunFacts facts, AgentId agent) =>
+        facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.NetworkGroup ?? 0;
+}

@@ -1,0 +1,107 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>How the agents of a run spent their time, and when tasks were done.</summary>
+/// <param name="facts">The run's metadata.</param>
+/// <param name="account">The account of the run; it reads each event first.</param>
+internal sealed class RunTimes(RunFacts facts, RunAccount account)
+{
+    private readonly Dictionary<AgentId, List<TimeSpent>> _times = [];
+
+    /// <summary>From when on the events of an agent say when it works.</summary>
+    private readonly Dictionary<AgentId, SimTime> _stated = [];
+    private ILookup<string, SimTime>? _done;
+    private ILookup<AgentId, TimeSpent>? _work;
+    private ILookup<AgentId, TimeSpent>? _begun;
+
+    public Outages Outages => account.Outages;
+
+    /// <summary>Work on tasks from their start to their end, where the events of the agent do not say when it
+    /// works.</summary>
+    private ILookup<AgentId, TimeSpent> Work => _work ??= Begun
+        .SelectMany(own => own, (own, time) => (Agent: own.Key, Time: time))
+        .Where(w => w.Time.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
+        .ToLookup(w => w.Agent, w => w.Time);
+
+    /// <summary>The tasks of each agent from their start to their end.</summary>
+    private ILookup<AgentId, TimeSpent> Begun => _begun ??= account.Lives.Values
+        .SelectMany(task => task.Work(Outages).Select(w => (w.Agent, w.From, w.Until, task.Id)))
+        .ToLookup(w => w.Agent, w => new TimeSpent(TimeUse.Work, w.From, w.Until, w.Id));
+
+    /// <summary>When tasks were done, by name. A split task is also done with its parts: NAME/1, NAME/2 ...</summary>
+    private ILookup<string, SimTime> Done => _done ??= account.Lives.Values.Where(t => t.End is TaskCompleted)
+        .SelectMany(t => new[] { t.Name!, t.Name![..Math.Max(0, t.Name!.LastIndexOf('/'))] }, (t, name) => (name, t))
+        .ToLookup(d => d.name, d => d.t.EndedAt);
+
+    /// <summary>Reads the next event; the other members need all events.</summary>
+    public void OnEvent(in EventRecord record)
+    {
+        TimeSpent[] told = [.. facts.Simulation.Facts?.TimesOf(record) ?? []];
+        foreach (TimeSpent time in told)
+        {
+            Add(record, record.Agent, time);
+        }
+
+        if (told.Length == 0 && record.Event is IExplainedEvent explained && explained.Work() is WorkInterval work)
+        {
+            TimeUse use = work.Activity == "drive" ? TimeUse.Travel : TimeUse.Work;
+            foreach (AgentId agent in work.Agents ?? [record.Agent])
+            {
+                Add(record, agent, new TimeSpent(use, work.From, work.Until ?? record.Time, work.Task));
+            }
+        }
+    }
+
+    /// <summary>What an agent did between two instants, besides waiting.</summary>
+    public IEnumerable<TimeSpent> TimesOf(AgentId agent, SimTime from, SimTime until) =>
+        _times.GetValueOrDefault(agent, []).Concat(Work[agent])
+            .Concat(Outages.Find(agent).Select(o => new TimeSpent(TimeUse.Repair, o.From, o.Until)))
+            .Concat(facts.Simulation.Facts?.Absences(agent, from, until) ?? [])
+            .Where(t => t.From < until && t.Until > from);
+
+    /// <summary>How long an agent worked or was on its way; times that overlap count once.</summary>
+    public SimDuration WorkedBy(AgentId agent)
+    {
+        long micros = 0;
+        SimTime until = SimTime.Zero;
+        foreach (TimeSpent time in TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
+            .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic).OrderBy(t => t.From))
+        {
+            var end = SimTime.Min(time.Until, facts.SimulatedTime);
+            micros += Math.Max(0, (end - SimTime.Max(time.From, until)).Micros);
+            until = SimTime.Max(until, end);
+        }
+
+        return new SimDuration(micros);
+    }
+
+    /// <summary>When a task was done, or the last of its parts; null if it was not.</summary>
+    public SimTime? DoneAt(TaskId task) => Done[NameOf(task)].Select(at => (SimTime?)at).Max();
+
+    /// <summary>The tasks that an agent had under way between two instants, the earliest first.</summary>
+    public IEnumerable<TaskId> UnderWay(AgentId agent, SimTime from, SimTime until) => Begun[agent]
+        .Where(t => t.From < until && t.Until > from).OrderBy(t => t.From).Select(t => t.Task!.Value).Distinct();
+
+    public SimTime DueOf(TaskId task) => account.Find(task)?.Due ?? SimTime.Never;
+
+    public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);
+
+    private void Add(in EventRecord record, AgentId agent, in TimeSpent time)
+    {
+        if (time.Use is TimeUse.Work or TimeUse.Travel)
+        {
+            _stated.TryAdd(agent, record.Time);
+        }
+
+        if (time.Until > time.From)
+        {
+            _times.GetOrAdd(agent, static _ => []).Add(time);
+        }
+    }
+}

@@ -1,0 +1,295 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>Finds why a task was late or not completed.</summary>
+internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
+{
+    private readonly CallDiagnosis _calls = new(facts, times.Outages);
+    private readonly AwardDiagnosis _awards = new(facts, times.Outages);
+
+    public Conclusion Conclude(TaskLife task)
+    {
+        if (task.End is TaskCompleted completed)
+        {
+            return Done(task, completed);
+        }
+
+        Diagnosis diagnosis = NotDone(task);
+        string how = task.End switch
+        {
+            TaskFailed => $"was given up at {task.EndedAt}",
+            TaskExpired => $"expired at {task.EndedAt}",
+            TaskCancelled => $"was cancelled at {task.EndedAt}",
+            _ when facts.IsRunning => $"is not done yet at {facts.SimulatedTime}",
+            _ => $"was not done when the run ended at {facts.SimulatedTime}",
+        };
+        return new Conclusion(
+            ExplanationOutcome.NotDone, diagnosis.Cause,
+            facts.Audit?.CauseOf(task.Id) is string cause
+                ? $"Why not done: {task.Name} {how}; {cause}."
+                : $"Why not done: {task.Name} {how} because {diagnosis.Text}.");
+    }
+
+    private Conclusion Done(TaskLife task, TaskCompleted completed)
+    {
+        SimDuration late = task.Late;
+        string by = $"{task.Name} was done by {facts.NameOf(completed.By)} at {task.EndedAt}";
+        if (late.Micros > 0)
+        {
+            Diagnosis diagnosis = Delayed(task);
+            string how = task.Missed is { } missed ? $"but {missed.Text}" : $"{late} late";
+            return new Conclusion(
+                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Text}. "
+                + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).ToText()}.");
+        }
+
+        string time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
+        if (task.Reannouncements.Count == 0)
+        {
+            return new Conclusion(ExplanationOutcome.Done, Cause.None, $"{by}, {time}.");
+        }
+
+        Diagnosis again = Reannounced(task);
+        return new Conclusion(
+            ExplanationOutcome.Done, again.Cause,
+            $"{by}, {time}; it was announced {task.Reannouncements.Count + 1} times because {again.Text}.");
+    }
+
+    private Diagnosis NotDone(TaskLife task)
+    {
+        Reason? reason = (task.End as TaskFailed)?.Reason;
+        if (task.End is TaskCancelled cancelled)
+        {
+            return new Diagnosis(Cause.Cancelled, $"it was no longer wanted: {cancelled.Reason}");
+        }
+
+        if (reason is { Code: ReasonCode.InputNotDone, Detail: string input })
+        {
+            return new Diagnosis(Cause.Input, $"{input}, whose output it needs, was not done");
+        }
+
+        if (task.LastAward is AwardRecord award)
+        {
+            return AfterAward(task, award);
+        }
+
+        Diagnosis diagnosis = _calls.Of(task, task.Rounds, reason ?? LastReason(task));
+        return diagnosis.Cause is Cause.NobodyCalled or Cause.Other && task.End is TaskExpired
+            ? new Diagnosis(Cause.TooLate, $"its deadline passed before anybody had it: {diagnosis.Text}")
+            : diagnosis;
+    }
+
+    private Diagnosis AfterAward(TaskLife task, AwardRecord award)
+    {
+        Diagnosis diagnosis = _awards.Of(award);
+        if (diagnosis.Cause is Cause.Queue or Cause.Work)
+        {
+            return task.End is TaskExpired
+                ? new Diagnosis(Cause.TooLate, $"its deadline passed while {diagnosis.Text}")
+                : new Diagnosis(Cause.RunEnded, diagnosis.Text + Unfinished(task));
+        }
+
+        CallRound[] after = [.. task.Rounds.Where(r => r.At > award.At)];
+        return after.Length == 0
+            ? diagnosis
+            : diagnosis with
+            {
+                Text = $"{diagnosis.Text}, and afterwards {_calls.Of(task, after, LastReason(task)).Text}",
+            };
+    }
+
+    /// <summary>Why the task was last announced again; null if it was not.</summary>
+    private static Reason? LastReason(TaskLife task, SimTime? until = null) =>
+        task.Reannouncements.Where(r => r.At <= (until ?? SimTime.Never))
+            .Select(r => (Reason?)r.Reason).LastOrDefault();
+
+    /// <summary>The time of a task by what passed.</summary>
+    private TimeDivision Divide(TaskLife task) => new(task, times, facts, _awards);
+
+    /// <summary>The main delay of a completed task: the longest part of its time beyond the plan.</summary>
+    private Diagnosis Delayed(TaskLife task)
+    {
+        if (task.LastAward is not AwardRecord last)
+        {
+            return new Diagnosis(Cause.Other, "nothing is known of who held it");
+        }
+
+        // A better bid was lost: that bidder might have been on time.
+        if (LostBetterBid(task, last) is Diagnosis lost)
+        {
+            return lost;
+        }
+
+        if (task.Missed is { } missed)
+        {
+            return BelowLevel(task, last, missed);
+        }
+
+        TimeDivision time = Divide(task);
+        return Blame(task, last, time, MainUse(task, last, time));
+    }
+
+    /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>
+    private Diagnosis BelowLevel(TaskLife task, AwardRecord last, MissedLevel missed)
+    {
+        var time = new TimeDivision(task, times, facts, _awards, missed.FirstOutput);
+        TimeUse use = missed.FirstOutput is not null && time.Parts is [var longest, ..] ? longest.Use : TimeUse.Work;
+        TaskId[] beside = [.. times.UnderWay(last.Winner, last.StartedAt, time.Until).Where(other => other != task.Id)];
+        return use == TimeUse.Work && beside.Length > 0
+            ? new Diagnosis(Cause.Queue, $"{facts.NameOf(last.Winner)} was at {List(beside)} at the same time")
+            : Blame(task, last, time, use);
+    }
+
+    /// <summary>The cause behind a part of a task's time, and how long it took.</summary>
+    private Diagnosis Blame(TaskLife task, AwardRecord last, TimeDivision time, TimeUse use)
+    {
+        QueueWait? queue = use is TimeUse.Shift or TimeUse.Planned or TimeUse.Input
+            ? QueueWait.Of(task, last, time, times)
+            : null;
+        if (queue is not null && queue.Outweighs(use, time, task))
+        {
+            return new Diagnosis(
+                Cause.Queue, $"it was ready, but stood behind {List(queue.Ahead)} in the queue of "
+                + $"{facts.NameOf(last.Winner)}, which was open for {queue.Open} meanwhile and busy for {queue.Busy}: "
+                + $"that took {queue.Open + queue.Closed}");
+        }
+
+        Diagnosis diagnosis = Why(task, last, time, use);
+        string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
+        return diagnosis with { Text = $"{ahead}{diagnosis.Text}: that took {time.Of(use)}" };
+    }
+
+    private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);
+
+    /// <summary>Why the holder of an open task has not finished it, as the end of a clause; empty if unknown.</summary>
+    private string Unfinished(TaskLife task)
+    {
+        TimeDivision time = Divide(task);
+        TimeUse use = time.Parts.Select(p => p.Use).FirstOrDefault(TimeUse.Planned);
+        return task.LastAward is not AwardRecord last || use is TimeUse.Planned or TimeUse.Work
+            ? ""
+            : $"; {Blame(task, last, time, use).Text}";
+    }
+
+    /// <summary>Why a completed task was announced more than once.</summary>
+    private Diagnosis Reannounced(TaskLife task)
+    {
+        (SimDuration Took, Diagnosis Why)[] failed =
+        [
+            .. Failed(task).Select(a => (a.Next - _awards.LostFrom(a.Award), _awards.Of(a.Award))),
+            .. task.Awards is [var first, ..] && IsInVain(task, first)
+                ? (ReadOnlySpan<(SimDuration, Diagnosis)>)[(first.At - task.AnnouncedAt, BeforeAward(task))]
+                : [],
+        ];
+        return failed.Where(f => f.Took.Micros > 0).OrderByDescending(f => f.Took).Select(f => f.Why)
+            .Append(new Diagnosis(Cause.Other, task.Reannouncements[^1].Reason.Text)).First();
+    }
+
+    /// <summary>The longest part beyond the plan, if it matters for the delay; else the longest part of all, since the
+    /// plan itself was late.</summary>
+    private static TimeUse MainUse(TaskLife task, AwardRecord last, TimeDivision time)
+    {
+        const int LeastShare = 10;
+        BidTerms? plan = task.RoundOf(last)?.With(last.Winner).Answer?.Terms;
+        long planned = plan is { Start: SimTime start, End: SimTime end } && end <= task.Due
+            ? Math.Max(0, (start - last.At).Micros)
+            : 0;
+        long Beyond((TimeUse Use, SimDuration Took) part) => part.Use switch
+        {
+            TimeUse.Planned or TimeUse.Travel or TimeUse.Release => 0,
+            TimeUse.Work => task.Spec is { Duration: { Micros: > 0 } work } ? (part.Took - work).Micros : 0,
+            TimeUse.Window => time.Spans(TimeUse.Window).Any(s => s.Until > task.Due) ? part.Took.Micros : 0,
+            TimeUse.Busy => part.Took.Micros - planned,
+            _ => part.Took.Micros,
+        };
+        (TimeUse Use, SimDuration Took) main = time.Parts.MaxBy(Beyond);
+        return Beyond(main) * LeastShare >= task.Late.Micros ? main.Use : time.Parts[0].Use;
+    }
+
+    private Diagnosis Why(TaskLife task, AwardRecord last, TimeDivision time, TimeUse use)
+    {
+        TimeSpent longest = time.Spans(use).OrderByDescending(s => s.Until - s.From).FirstOrDefault();
+
+        // The time may have passed with an earlier holder.
+        AwardRecord then = use is TimeUse.Work or TimeUse.Planned
+            ? last
+            : task.Awards.LastOrDefault(a => a.At <= longest.From, last);
+        string name = facts.NameOf(then.Winner);
+        string other = longest.Task is TaskId about ? times.NameOf(about) : "";
+        return use switch
+        {
+            TimeUse.Lost => Failed(task).OrderByDescending(a => a.Next - _awards.LostFrom(a.Award))
+                .Select(a => _awards.Of(a.Award)).First(),
+            TimeUse.Release => new(Cause.Window, $"it was released only at {longest.Until}"),
+            TimeUse.Window => new(Cause.Window, $"its window opened only at {longest.Until}"),
+            TimeUse.Work => new(Cause.Work, $"the work itself, begun by {name} at {last.StartedAt}, is so long"),
+            TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
+            TimeUse.Repair => new(Cause.Crash, times.Outages.Within(then.Winner, longest.From, longest.Until) is
+                Outage outage ? $"{name} was down ({outage.Cause})" : $"{name} was maintained"),
+            TimeUse.Busy => new(Cause.Queue, $"{name} was at {List(time.Spans(use).SelectMany(
+                s => s.Task is TaskId own ? [own] : times.UnderWay(then.Winner, s.From, s.Until)))} first"),
+            TimeUse.Travel => new(Cause.Travel, $"the way of {name} is so long"),
+            TimeUse.Traffic => new(Cause.Traffic, $"traffic held {name} up"),
+            TimeUse.Break => new(Cause.Shift, $"the driver of {name} had a break until {longest.Until}"),
+            TimeUse.Charging => new(Cause.SetUp, $"{name} had to charge until {longest.Until}"),
+            TimeUse.SetUp => new(Cause.SetUp, $"{name} had to be set up for it"),
+            TimeUse.Transfer => new(Cause.Transfer, $"the output of {other} was on its way to {name}"),
+            TimeUse.Shift => new(Cause.Shift, $"the shift of {name} was closed until {longest.Until}"),
+            TimeUse.Unplaced => BeforeAward(task),
+            _ => new(Cause.Plan, $"{name} was to begin it only at {longest.Until}"),
+        };
+    }
+
+    private Diagnosis? LostBetterBid(TaskLife task, AwardRecord last)
+    {
+        if (task.RoundOf(last) is not CallRound round)
+        {
+            return null;
+        }
+
+        double won = round.With(last.Winner).Answer?.Cost ?? last.Cost;
+        Exchange? best = round.Exchanges
+            .Where(e => e.Answer is { IsBid: true } && e.Agent != last.Winner && !e.Counts)
+            .Where(e => round.HighestWins ? e.Answer!.Cost > won : e.Answer!.Cost < won)
+            .OrderBy(e => e.Answer!.Cost).FirstOrDefault();
+        if (best is null)
+        {
+            return null;
+        }
+
+        string bid = $"the better bid of {facts.NameOf(best.Agent)} ({Number(best.Answer!.Cost)} against "
+            + $"{Number(won)})";
+        if (best.IsLate)
+        {
+            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {round.ReplyBy}");
+        }
+
+        return times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
+    }
+
+    /// <summary>The awards that came to nothing, each with the time of the next.</summary>
+    private static IEnumerable<(AwardRecord Award, SimTime Next)> Failed(TaskLife task) =>
+        task.Awards.Zip(task.Awards.Skip(1), (award, next) => (award, next.At))
+            .Where(a => a.award.Reason is not null || a.award.GivenUp is not null);
+
+    private static bool IsInVain(TaskLife task, AwardRecord first) =>
+        InVain(task, first).Length > 0 || task.Reannouncements.Any(r => r.At <= first.At);
+
+    private static CallRound[] InVain(TaskLife task, AwardRecord first) =>
+        [.. task.Rounds.Where(r => r.At < first.At && r != task.RoundOf(first))];
+
+    /// <summary>Why nobody had the task before its first award.</summary>
+    private Diagnosis BeforeAward(TaskLife task)
+    {
+        AwardRecord first = task.Awards[0];
+        return IsInVain(task, first)
+            ? _calls.Of(task, InVain(task, first), LastReason(task, first.At))
+            : new Diagnosis(
+                first.IsDirect ? Cause.Plan : Cause.NobodyCalled, $"it was awarded only at {first.At}");
+    }
+}

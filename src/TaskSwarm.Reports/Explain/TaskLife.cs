@@ -1,0 +1,177 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>A change of a task's state.</summary>
+/// <param name="At">Its time.</param>
+/// <param name="Kind">The new state.</param>
+/// <param name="Agent">The agent that holds, does or has done the task; <see cref="AgentId.None"/> for none.</param>
+internal readonly record struct TaskChange(SimTime At, TaskChangeKind Kind, AgentId Agent);
+
+/// <summary>Kinds of changes, in the order of the words in the file of a playback.</summary>
+internal enum TaskChangeKind : byte
+{
+    Announced,
+    Awarded,
+    Started,
+    Completed,
+    Failed,
+    Expired,
+    Cancelled,
+    Reannounced,
+}
+
+/// <summary>The life of one task as its events tell it, and the negotiations for it as its messages do.</summary>
+internal sealed partial class TaskLife(TaskId id)
+{
+    private Dictionary<AgentId, MissedLevel>? _misses;
+
+    public TaskId Id { get; } = id;
+
+    /// <summary>Its name; null until it is announced.</summary>
+    public string? Name { get; private set; }
+
+    public SimTime AnnouncedAt { get; private set; } = SimTime.Never;
+    public SimTime Release { get; private set; }
+    public SimTime Due { get; private set; } = SimTime.Never;
+
+    /// <summary>All changes of its state, in order of time. A start that became known only after the award had been
+    /// withdrawn is not among them.</summary>
+    public List<TaskChange> Changes { get; } = [];
+
+    public List<AwardRecord> Awards { get; } = [];
+
+    public List<(SimTime At, Reason Reason)> Reannouncements { get; } = [];
+
+    /// <summary>The event that ended it; null while it is open.</summary>
+    public TaskEvent? End { get; private set; }
+
+    /// <summary>When the task ended; for a completed task, when the work ended.</summary>
+    public SimTime EndedAt { get; private set; } = SimTime.Never;
+
+    /// <summary>The tardiness at a stop with a time window.</summary>
+    public SimDuration LateAtStop { get; private set; }
+
+    /// <summary>The limits that the agent which completed it has missed; null for none.</summary>
+    public MissedLevel? Missed => End is TaskCompleted completed ? _misses?.GetValueOrDefault(completed.By) : null;
+
+    /// <summary>The task's tardiness.</summary>
+    public SimDuration Late => Missed?.Late ?? (EndedAt > Due ? EndedAt - Due : LateAtStop);
+
+    /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
+    public int Parts { get; private set; }
+
+    /// <summary>The current or last award; null if there was none.</summary>
+    public AwardRecord? LastAward => Awards.Count == 0 ? null : Awards[^1];
+
+    /// <summary>An award by its number; null if it is unknown.</summary>
+    public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
+
+    /// <summary>Peers that do not hear each other can take a task under the same number.</summary>
+    private AwardRecord? Find(int attempt, AgentId holder) =>
+        Awards.FindLast(a => a.Attempt == attempt && a.Winner == holder) ?? Find(attempt);
+
+    /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
+    /// <param name="at">The instant.</param>
+    /// <param name="reason">Why the task was announced again; null if it ended.</param>
+    public AgentId? LostBy(SimTime at, Reason? reason) =>
+        Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
+
+    /// <summary>When agents held the task: from each award to the next change, but for starts.</summary>
+    public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Held => Since(TaskChangeKind.Awarded);
+
+    /// <summary>When agents were at the task: from each start on, for as long as they held it and were up.</summary>
+    public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Work(Outages outages) =>
+        Since(TaskChangeKind.Started).Select(
+            w => w with { Until = outages.Within(w.Agent, w.From, w.Until)?.From ?? w.Until });
+
+    /// <summary>Reads the next event of the task.</summary>
+    public void OnStep(in EventRecord record, TaskEvent step)
+    {
+        switch (step)
+        {
+            case TaskAnnounced changed when Name is not null:
+                // A fork has changed its times; whoever holds it keeps it.
+                (Release, Due) = (changed.Release, changed.Due);
+                break;
+            case TaskAnnounced announced:
+                (Name, Release, Due, AnnouncedAt) =
+                    (announced.TaskName, announced.Release, announced.Due, record.Time);
+                Change(record.Time, TaskChangeKind.Announced);
+                break;
+            case TaskAwarded or TaskReannounced when End is not null:
+                // By a peer that has not heard of the end.
+                break;
+            case TaskAwarded awarded:
+                CloseAward(record.Time, null);
+                Awards.Add(new AwardRecord(awarded.Attempt, record.Time, awarded.Winner, awarded.Cost)
+                {
+                    Initiator = record.Agent,
+                });
+                Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
+                break;
+            case TaskStarted started when Find(started.Attempt, record.Agent) is AwardRecord award:
+                award.StartedAt = SimTime.Min(award.StartedAt, record.Time);
+                if (award.OverAt == SimTime.Never)
+                {
+                    Change(record.Time, TaskChangeKind.Started, record.Agent);
+                }
+
+                break;
+            case TaskStarted:
+                break;
+            case TaskReannounced again:
+                CloseAward(record.Time, again.Reason);
+                Reannouncements.Add((record.Time, again.Reason));
+                Change(record.Time, TaskChangeKind.Reannounced);
+                break;
+            case TaskCompleted completed:
+                CloseAward(record.Time, null);
+                (End, EndedAt) = (step, completed.CompletedAt);
+                Change(
+                    SimTime.Max(SimTime.Min(EndedAt, record.Time), Changes.LastOrDefault().At),
+                    TaskChangeKind.Completed, completed.By);
+                break;
+            default:
+                CloseAward(record.Time, null);
+                (End, EndedAt) = (step, record.Time);
+                Change(record.Time, step switch
+                {
+                    TaskFailed => TaskChangeKind.Failed,
+                    TaskExpired => TaskChangeKind.Expired,
+                    _ => TaskChangeKind.Cancelled,
+                });
+                break;
+        }
+    }
+
+    /// <summary>Reads what an event of a kind says of the task.</summary>
+    public void OnNote(EventExplanation told)
+    {
+        Parts = Math.Max(Parts, told.Parts);
+        LateAtStop = told.Late > LateAtStop ? told.Late : LateAtStop;
+    }
+
+    /// <summary>Notes that the work of an agent has missed the task's service level.</summary>
+    public void OnMiss(AgentId agent, MissedLevel missed) => (_misses ??= [])[agent] = missed;
+
+    /// <summary>The spans from each change of a kind to the next one that is no start.</summary>
+    private IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Since(TaskChangeKind kind) =>
+        Changes.Index().Where(c => c.Item.Kind == kind).Select(c => (
+            c.Item.Agent, c.Item.At, Changes.Skip(c.Index + 1).Where(n => n.Kind != TaskChangeKind.Started)
+                .Select(n => n.At).FirstOrDefault(SimTime.Never)));
+
+    private void Change(SimTime at, TaskChangeKind kind, AgentId? agent = null) =>
+        Changes.Add(new TaskChange(at, kind, agent ?? AgentId.None));
+
+    private void CloseAward(SimTime at, Reason? reason)
+    {
+        if (LastAward is AwardRecord { OverAt: var over } last && over == SimTime.Never)
+        {
+            (last.OverAt, last.Reason) = (at, reason);
+        }
+    }
+}

@@ -1,0 +1,240 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>The history of one task: calls, replies, awards, failures and its end.</summary>
+internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outages)
+{
+    // For a call to thousands of agents, list only the best bids and count the others.
+    private const int MostBids = 12;
+
+    private readonly Timeline _timeline = new();
+
+    public IReadOnlyList<HistoryEntry> Entries()
+    {
+        if (task.AnnouncedAt < SimTime.Never)
+        {
+            _timeline.Add(task.AnnouncedAt, EntryKind.Release, AgentId.None, "announced" + TimesOfTask());
+        }
+
+        foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is EntryKind.Plan or EntryKind.Release))
+        {
+            Note(note);
+        }
+
+        foreach (CallRound round in task.Rounds)
+        {
+            AddCalls(round);
+            AddAnswers(round);
+        }
+
+        foreach (AwardRecord award in task.Awards)
+        {
+            AddAward(award);
+        }
+
+        foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is not (EntryKind.Plan or EntryKind.Release)))
+        {
+            Note(note);
+        }
+
+        foreach ((SimTime at, Reason reason) in task.Reannouncements)
+        {
+            string? holder = NameOf(task.LostBy(at, reason));
+            _timeline.Add(at, EntryKind.Reannouncement, AgentId.None,
+                $"{(holder is null ? "still waiting" : "taken back")}: {PlainWords.Of(reason, holder)}");
+        }
+
+        AddEnd();
+        return _timeline.Entries;
+    }
+
+    private string? NameOf(AgentId? agent) => agent is AgentId known ? facts.NameOf(known) : null;
+
+    private void Note(HistoryEntry note) => _timeline.Add(
+        note.At, note.Kind, note.Agent, PlainWords.Within($"{NameOf(note.Agent)} {note.Text}", "it"));
+
+    private string TimesOfTask() => Times(task.AnnouncedAt, task.Release, task.Due)
+        + (task.Spec is { Deadline: var deadline } && deadline < SimTime.Never ? $", worthless after {deadline}" : "");
+
+    private void AddCalls(CallRound round)
+    {
+        AgentId[] called = [.. round.Exchanges.Where(e => e.Call.SentAt < SimTime.Never).Select(e => e.Agent)];
+        string until = round.ReplyBy < SimTime.Never ? $", answers until {round.ReplyBy}" : "";
+        string what = round.Market.Length > 0
+            ? $" ({round.Market} {round.Number})"
+            : round.Number > 1 ? $" (round {round.Number})" : "";
+        _timeline.Add(round.At, EntryKind.Call, round.Initiator, called.Length == 0
+            ? $"{facts.NameOf(round.Initiator)} has nobody to call{what}"
+            : $"{facts.NameOf(round.Initiator)} calls {Names(facts, called)} for bids{what}{until}");
+        foreach (IGrouping<string, Exchange> lost in round.Exchanges.Where(e => e.Call.IsLost)
+            .GroupBy(e => outages.FateOf(facts, round.Initiator, e.Agent, e.Call.SentAt).Text))
+        {
+            AgentId[] agents = [.. lost.Select(e => e.Agent)];
+            _timeline.Add(lost.First().Call.SentAt, EntryKind.Loss, agents[0],
+                $"the {(agents.Length == 1 ? "call" : "calls")} to {Names(facts, agents)} "
+                + $"{(agents.Length == 1 ? "was" : "were")} {lost.Key}");
+        }
+    }
+
+    private void AddAnswers(CallRound round)
+    {
+        Exchange[] bidders = [.. round.Exchanges.Where(e => e.Answer is { IsBid: true })];
+        IEnumerable<Exchange> told = bidders.OrderBy(e => e.Answer!.Cost).ThenBy(e => e.Agent.Index).Take(MostBids);
+        foreach (Exchange bid in told)
+        {
+            string name = facts.NameOf(bid.Agent);
+            string score = round.HighestWins ? "claims it with a score of" : "bids";
+            _timeline.Add(bid.Answered.SentAt, EntryKind.Bid, bid.Agent,
+                $"{name} {score} {Number(bid.Answer!.Cost)}{Terms(bid.Answer)}");
+            if (bid.Answered.IsLost)
+            {
+                AddLoss($"the bid of {name}", bid.Agent, round.Initiator, bid.Answered.SentAt);
+            }
+            else if (bid.IsLate)
+            {
+                _timeline.Add(bid.Answered.HeardAt, EntryKind.Loss, bid.Agent,
+                    $"the bid of {name} comes too late: answers counted until {round.ReplyBy}");
+            }
+        }
+
+        if (bidders.Length > MostBids)
+        {
+            _timeline.Add(
+                bidders.Max(b => b.Answered.SentAt), EntryKind.Bid, AgentId.None,
+                $"and {Readable.Of(bidders.Length - MostBids, "worse bid")}");
+        }
+
+        foreach (IGrouping<string, Exchange> refusals in round.Exchanges
+            .Where(e => e.Answer is { IsBid: false }).GroupBy(e => Refusal(e.Answer!)))
+        {
+            AgentId[] agents = [.. refusals.Select(e => e.Agent)];
+            string verb = agents.Length > 1 ? "refuse" : "refuses";
+            _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0], round.Market.Length > 0
+                ? $"{Names(facts, agents)}: {refusals.Key}"
+                : $"{Names(facts, agents)} {verb}: {refusals.Key}");
+            foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MostNames))
+            {
+                AddLoss($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered.SentAt);
+            }
+        }
+    }
+
+    private void AddLoss(string what, AgentId from, AgentId to, SimTime sentAt, AgentId? concerned = null) =>
+        _timeline.Add(sentAt, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, sentAt).Text);
+
+    private void AddAward(AwardRecord award)
+    {
+        CallRound? round = task.RoundOf(award);
+        string name = facts.NameOf(award.Winner);
+        AwardRecord? before = task.Awards.TakeWhile(a => a != award).LastOrDefault();
+        string what = award.IsDirect && before is { Reason: null, GivenUp: null }
+            ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
+            : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
+        _timeline.Add(award.At, EntryKind.Award, award.Winner, what + Margin(award, round));
+        if (round is not null)
+        {
+            AddDefeats(award, round);
+        }
+
+        if (award.Message.IsLost)
+        {
+            AddLoss($"the assignment to {name}", award.Initiator, award.Winner, award.Message.SentAt, award.Winner);
+        }
+
+        if (award.StartedAt < SimTime.Never)
+        {
+            _timeline.Add(award.StartedAt, EntryKind.Work, award.Winner, $"{name} begins");
+        }
+
+        AddOutages(award, name);
+        if (award.GivenUp is Reason reason)
+        {
+            _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, award.Winner,
+                $"{name} cannot do it after all: {PlainWords.Of(reason, "it")}");
+        }
+
+        if (award.Report.IsLost)
+        {
+            AddLoss($"{name} reports it done; the report", award.Winner, award.Initiator, award.Report.SentAt);
+        }
+    }
+
+    private static string Margin(AwardRecord award, CallRound? round)
+    {
+        if (round is null)
+        {
+            return award.IsDirect ? ", without a call" : "";
+        }
+
+        IReadOnlyList<Exchange> bids = round.Bids;
+        int rank = bids.TakeWhile(b => b.Agent != award.Winner).Count() + 1;
+        if (rank > bids.Count)
+        {
+            return "";
+        }
+
+        string place = rank == 1
+            ? bids.Count == 1 ? ": the only bid" : $": the best of {Readable.Of(bids.Count, "bid")}"
+            : $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken";
+        if (rank > 1 || bids.Count == 1)
+        {
+            return place;
+        }
+
+        double ahead = Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost);
+        return place + (ahead > 0
+            ? $", ahead by {Number(ahead)}"
+            : ", level with the next, which has a higher number");
+    }
+
+    private void AddDefeats(AwardRecord award, CallRound round)
+    {
+        IReadOnlyList<Exchange> bids = round.Bids;
+        double won = round.With(award.Winner).Answer?.Cost ?? award.Cost;
+        for (int rank = 0; rank < Math.Min(bids.Count, MostBids); rank++)
+        {
+            Exchange bid = bids[rank];
+            if (bid.Agent == award.Winner)
+            {
+                continue;
+            }
+
+            string text = bid.Rejection == RejectionReason.Joined
+                ? $"{facts.NameOf(bid.Agent)} joins the team"
+                : $"{facts.NameOf(bid.Agent)} loses: its {Number(bid.Answer!.Cost)} is number {rank + 1} of "
+                    + $"{bids.Count}, {Number(Math.Abs(bid.Answer.Cost - won))} from the winner's";
+            _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, text);
+        }
+    }
+
+    private void AddOutages(AwardRecord award, string name)
+    {
+        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
+        foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
+        {
+            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.ToText()}");
+        }
+    }
+
+    private void AddEnd()
+    {
+        string late = task.Late.Micros > 0 ? $", {task.Late} late" : "";
+        string? holder = NameOf(task.LostBy(task.EndedAt, null));
+        (AgentId by, string how) = task.End switch
+        {
+            TaskCompleted completed => (completed.By, $"done by {facts.NameOf(completed.By)}{late}"),
+            TaskFailed failed => (AgentId.None, $"not done: {PlainWords.Of(failed.Reason, holder)}"),
+            TaskExpired => (AgentId.None, "not done: the deadline passed"),
+            TaskCancelled cancelled => (AgentId.None, $"cancelled: {PlainWords.Of(cancelled.Reason, holder)}"),
+            _ => (AgentId.None, facts.IsRunning ? "the run goes on" : $"the run ends ({facts.EndReason})"),
+        };
+        _timeline.Add(task.End is null ? facts.SimulatedTime : task.EndedAt, EntryKind.End, by, how);
+    }
+}

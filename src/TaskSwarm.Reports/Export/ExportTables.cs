@@ -1,0 +1,162 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Export;
+
+/// <summary>The exported tables: the only place that defines their columns.</summary>
+internal static class ExportTables
+{
+    private const string TaskIs = "Number of the task concerned, if any.";
+    private const string TaskNameIs = "Name of that task.";
+    private const string NumberIs = "The agent's number.";
+    private const string AllFields = "All fields, as a JSON object.";
+
+    /// <summary>Every table, in display order.</summary>
+    public static IReadOnlyList<TableSchema> All => [Events, Messages, Trajectories, Metrics, Agents, Tasks];
+
+    public static ExportTable<ExportRow<EventRecord>> Events { get; } =
+        new ExportTable<ExportRow<EventRecord>>("events", "One row per domain event, in run order.")
+            .Column("time_s", "Simulated time of the event.", r => r.Value.Time.Seconds, "s")
+            .Column("window", "Number of the window in which it was committed.", r => r.Window.Number)
+            .Column("agent", "Name of the event's agent.", r => r.Run.NameOf(r.Value.Agent))
+            .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
+            .Column("ordinal", "Index among the agent's events, from 0.", r => r.Value.Ordinal)
+            .Column("event", "Event type, such as TaskAwarded.", r => FormerRecord.NameOf(r.Value.Event))
+            .Optional("task", TaskIs, r => ExportedRun.SubjectOf(r.Value.Event)?.Number)
+            .Optional("task_name", TaskNameIs, r => r.Run.NameOf(ExportedRun.SubjectOf(r.Value.Event)))
+            .Column("data", AllFields, r => r.Run.JsonOf(r.Value.Event));
+
+    public static ExportTable<ExportRow<MessageRecord>> Messages { get; } =
+        new ExportTable<ExportRow<MessageRecord>>(
+            "messages", "One row per negotiation message sent, and one per message received: a delivered message has "
+            + "two rows, a lost message has one.")
+            .Column("time_s", "Simulated time at which it was sent or handled.", r => r.Value.Time.Seconds, "s")
+            .Column("window", "Number of the window of that time.", r => r.Window.Number)
+            .Column("agent", "The agent that sent or received it.", r => r.Run.NameOf(r.Value.Agent))
+            .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
+            .Column("direction", "sent or received.", r => r.Value.IsSent ? "sent" : "received")
+            .Column(
+                "peer", "The receiver of a sent message, or the sender of a received one.",
+                r => r.Run.NameOf(r.Value.Peer))
+            .Column("peer_id", "The peer's number.", r => r.Value.Peer.Index)
+            .Column("message", "Message type, such as Propose.", r => FormerRecord.NameOf(r.Value.Message))
+            .Optional("task", TaskIs, r => ExportedRun.ConversationOf(r.Value)?.Task.Number)
+            .Optional("task_name", TaskNameIs, r => r.Run.NameOf(ExportedRun.ConversationOf(r.Value)?.Task))
+            .Optional(
+                "conversation", "Conversation id: the number of the initiator, the number of the task, and that of "
+                + "the announcement.", r => ExportedRun.ConversationOf(r.Value)?.ToString())
+            .Optional(
+                "round", "Round of the conversation or auction.",
+                r => RecordProperty.Find(r.Value.Message, "Round") as int?)
+            .Column("data", AllFields, r => r.Run.JsonOf(r.Value.Message));
+
+    public static ExportTable<ExportRow<BodySample>> Trajectories { get; } =
+        new ExportTable<ExportRow<BodySample>>("trajectories", "One row per sampled position of an agent.")
+            .Column("time_s", "Simulated time.", r => r.Window.End.Seconds, "s")
+            .Column("agent", "The agent.", r => r.Run.NameOf(r.Value.Agent))
+            .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
+            .Column("x_m", "Position along x, to the millimetre.", r => r.Value.Position.X, "m")
+            .Column("y_m", "Position along y, to the millimetre.", r => r.Value.Position.Y, "m")
+            .Column("z_m", "Position along z, to the millimetre.", r => r.Value.Position.Z, "m");
+
+    public static ExportTable<ExportRow<KeyValuePair<string, double>>> Metrics { get; } =
+        new ExportTable<ExportRow<KeyValuePair<string, double>>>("metrics", "One row per metric of the run.")
+            .Column("name", "Metric name, such as tasks.response.seconds.p95.", r => r.Value.Key)
+            .Column("value", "Value, in the unit of the next column.", r => r.Value.Value)
+            .Optional(
+                "unit", "Unit; 1 for fractions; missing for counts and for values in the scenario's own unit.",
+                r => MetricUnit.Of(r.Value.Key));
+
+    public static ExportTable<ExportRow<AgentId>> Agents { get; } =
+        new ExportTable<ExportRow<AgentId>>("agents", "One row per agent that existed during the run.")
+            .Column("agent_id", "Agent number, from 0.", r => r.Value.Index)
+            .Column("agent", "Agent name, unique in the run.", r => r.Run.NameOf(r.Value))
+            .Optional(
+                "squad", "The squad that supervises it; missing for spawned agents.",
+                r => r.Run.SquadOf(r.Value));
+
+    public static ExportTable<ExportRow<TaskRecord>> Tasks { get; } =
+        new ExportTable<ExportRow<TaskRecord>>("tasks", "One row per announced task, with its state at the end.")
+            .Column("task", "Task number.", r => r.Value.Id.Number)
+            .Column("task_name", "Task name, unique in the run.", r => r.Value.Name)
+            .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.State.Word())
+            .Column("release_s", "When it became known.", r => r.Value.Release.Seconds, "s")
+            .Column("announced_s", "When it was first announced.", r => r.Value.AnnouncedAt.Seconds, "s")
+            .Optional("awarded_s", "When it was first awarded.", r => Seconds(r.Value.FirstAwardAt), "s")
+            .Optional("started_s", "When the last attempt began.", r => Seconds(r.Value.StartedAt), "s")
+            .Optional(
+                "ended_s", "When it reached a final state; for a done task, when the work ended.",
+                r => Seconds(r.Value.EndedAt), "s")
+            .Optional("due_s", "Due time.", r => Seconds(r.Value.Due), "s")
+            .Optional(
+                "agent", "The agent that did it, or held it at the end.",
+                r => r.Value.Holder == AgentId.None ? null : r.Run.NameOf(r.Value.Holder))
+            .Optional("agent_id", NumberIs, r => r.Value.Holder == AgentId.None ? null : (int?)r.Value.Holder.Index)
+            .Column("attempts", "Number of awards.", r => r.Value.Attempts)
+            .Column("reannouncements", "Number of re-announcements.", r => r.Value.Reannouncements)
+            .Optional(
+                "reason", "Why the last attempt or the task did not succeed; for a done task, why an earlier attempt "
+                + "did not.", r => r.Value.Reason);
+
+    private static string States() => string.Join(", ", Enum.GetValues<TaskState>().Select(s => s.Word()));
+
+    private static double? Seconds(SimTime time) => time < SimTime.Never ? time.Seconds : null;
+}
+
+/// <summary>The source of a table's row.</summary>
+/// <param name="Run">Provides the names.</param>
+/// <param name="Window">The window in which the value was committed; default for rows of the whole run.</param>
+/// <param name="Value">The exported value.</param>
+internal readonly record struct ExportRow<T>(ExportedRun Run, Kernel.Runs.Window Window, T Value);
+
+/// <summary>The schema of an exported table.</summary>
+/// <param name="name">Its name, also the file name without extension.</param>
+/// <param name="description">What a row contains, for display.</param>
+internal abstract class TableSchema(string name, string description)
+{
+    public string Name { get; } = name;
+
+    public string Description { get; } = description;
+
+    public abstract IReadOnlyList<ExportColumn> Columns { get; }
+}
+
+/// <summary>A column of an exported table.</summary>
+/// <param name="Name">Lower-case words with underscores; ends with the unit if there is one.</param>
+/// <param name="Type">double, int, long or string.</param>
+/// <param name="IsOptional">Whether the value may be missing.</param>
+/// <param name="Unit">The unit, such as <c>s</c>; empty for counts, ids and text.</param>
+/// <param name="Description">What it contains, for display.</param>
+internal sealed record ExportColumn(string Name, Type Type, bool IsOptional, string Unit, string Description);
+
+/// <summary>A table with the functions that compute its columns from a row's source.</summary>
+/// <typeparam name="TRow">The source of a row.</typeparam>
+internal sealed class ExportTable<TRow>(string name, string description) : TableSchema(name, description)
+{
+    private readonly List<ExportColumn> _columns = [];
+    private readonly List<Func<TRow, object?>> _values = [];
+
+    public override IReadOnlyList<ExportColumn> Columns => _columns;
+
+    public object?[] ValuesOf(TRow row) => [.. _values.Select(value => value(row))];
+
+    public ExportTable<TRow> Column<T>(string column, string description, Func<TRow, T> value, string unit = "") =>
+        Add(new ExportColumn(column, typeof(T), false, unit, description), row => value(row));
+
+    public ExportTable<TRow> Optional<T>(string column, string description, Func<TRow, T?> value, string unit = "") =>
+        Add(
+            new ExportColumn(column, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), true, unit, description),
+            row => value(row));
+
+    private ExportTable<TRow> Add(ExportColumn column, Func<TRow, object?> value)
+    {
+        _columns.Add(column);
+        _values.Add(value);
+        return this;
+    }
+}

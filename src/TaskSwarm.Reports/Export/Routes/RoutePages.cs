@@ -1,0 +1,139 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Export.Routes;
+
+/// <summary>Writes route sheets as a document to print: a page for each vehicle, and one of the orders that were not
+/// done.</summary>
+internal static class RoutePages
+{
+    private const string Head = """
+        <style>
+        body { font: 10pt/1.35 system-ui, sans-serif; margin: 1.5em; }
+        section { break-after: page; }
+        section:last-child { break-after: auto; }
+        table { border-collapse: collapse; width: 100%; }
+        th, td { border-bottom: 1px solid #bbb; padding: .3em .6em .3em 0; text-align: left; vertical-align: top; }
+        td.number, th.number { text-align: right; }
+        td:nth-child(5) { white-space: nowrap; }
+        tr { break-inside: avoid; }
+        thead { display: table-header-group; }
+        </style>
+        </head>
+        <body>
+
+        """;
+
+    /// <summary>Writes the document. It has no scripts, and needs no other files.</summary>
+    public static void Write(RouteSheet sheet, Stream stream)
+    {
+        var text = new StringBuilder("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
+        text.Append("<meta name=\"viewport\" content=\"width=device-width\">\n");
+        text.Append(CultureInfo.InvariantCulture, $"<title>{Escape(sheet.Name)}: routes</title>\n").Append(Head);
+        if (sheet.Findings.Count > 0)
+        {
+            text.Append("<section>\n<h1>Audit findings</h1>\n")
+                .AppendJoin("", sheet.Findings.Select(finding => $"<p>{Escape(finding)}</p>\n")).Append("</section>\n");
+        }
+
+        foreach (IGrouping<string, DrivenTour> vehicle in sheet.Vehicles)
+        {
+            WriteVehicle(text, sheet, vehicle.Key, [.. RouteTable.StopsOf(vehicle)]);
+        }
+
+        if (sheet.Undone.Count > 0)
+        {
+            WriteHeading(text, "Not done", Readable.Of(sheet.Undone.Count, "order"));
+            WriteRow(text, "th", [("Order", false), ("Reason", false)]);
+            text.Append("</thead>\n<tbody>\n");
+            foreach (UndoneOrder undone in sheet.Undone)
+            {
+                WriteRow(text, "td", [(undone.Order.Name, false), (undone.Reason, false)]);
+            }
+
+            text.Append("</tbody>\n</table>\n</section>\n");
+        }
+
+        stream.Write(Encoding.UTF8.GetBytes(text.Append("</body>\n</html>\n").ToString()));
+    }
+
+    private static void WriteVehicle(StringBuilder text, RouteSheet sheet, string vehicle, RouteRow[] rows)
+    {
+        string first = sheet.Clock.TextOf(rows[0].Stop!.Arrived);
+        string date = sheet.Clock.HasDates ? first[..first.IndexOf(' ', StringComparison.Ordinal)] : "";
+        int served = rows.Count(r => r.IsServed);
+        string way = Kilometres(rows[^1].Metres!.Value);
+        WriteHeading(
+            text, vehicle,
+            $"{sheet.Name}{(date.Length > 0 ? ", " + date : "")}: {Readable.Of(served, "stop")}, {way} km");
+        WriteRow(text, "th",
+        [
+            ("", true), ("Arrival", false), ("Departure", false), ("What", false), ("Order", false), ("Window", false),
+            .. sheet.Routes.Dimensions.Select(d => ("Load " + d, true)), ("km", true), ("Place", false),
+        ]);
+        text.Append("</thead>\n<tbody>\n");
+
+        // Only a time on another day than that of the heading has its date.
+        string Time(SimTime? time) => time is SimTime at
+            ? sheet.Clock.TextOf(at) is var full && date.Length > 0 && full.StartsWith(date, StringComparison.Ordinal)
+                ? full[(date.Length + 1)..]
+                : full
+            : "";
+        foreach (RouteRow row in rows)
+        {
+            RouteStop stop = row.Stop!;
+            string window = stop.Opens is null && stop.Closes is null
+                ? ""
+                : $"{Time(stop.Opens)} – {Time(stop.Closes)}";
+            string? address = stop.TakenFrom is null ? row.Address : $"{row.Address}: {PlaceOf(sheet, stop)}";
+            string late = row.LateMinutes > 0 ? $", {Readable.Time(stop.Late.Seconds)} late" : "";
+            WriteRow(text, "td",
+            [
+                ($"{row.Number}", true), (Time(row.Arrival), false),
+                (Time(stop.Left), false), (row.What, false), (row.Order?.Name ?? "", false), (window + late, false),
+                .. stop.Aboard.Select(amount => (Readable.Digits(amount), true)),
+                (Kilometres(stop.Metres), true), (address ?? PlaceOf(sheet, stop), false),
+            ]);
+        }
+
+        text.Append("</tbody>\n</table>\n</section>\n");
+    }
+
+    private static void WriteHeading(StringBuilder text, string title, string line) => text.Append(
+        CultureInfo.InvariantCulture,
+        $"<section>\n<h1>{Escape(title)}</h1>\n<p>{Escape(line)}</p>\n<table>\n<thead>\n");
+
+    private static void WriteRow(
+        StringBuilder text, string element, IEnumerable<(string Text, bool IsNumber)> cells)
+    {
+        text.Append("<tr>");
+        foreach ((string cell, bool isNumber) in cells)
+        {
+            string style = isNumber ? " class=\"number\"" : "";
+            text.Append(CultureInfo.InvariantCulture, $"<{element}{style}>{Escape(cell)}</{element}>");
+        }
+
+        text.Append("</tr>\n");
+    }
+
+    private static string PlaceOf(RouteSheet sheet, RouteStop stop)
+    {
+        if (sheet.Map is null)
+        {
+            return FormattableString.Invariant($"{stop.Place.X:0}, {stop.Place.Y:0} m");
+        }
+
+        GeoPoint point = RouteTable.OnEarth(sheet.Map, stop.Place);
+        return FormattableString.Invariant($"{point.Latitude:0.00000}, {point.Longitude:0.00000}");
+    }
+
+    private static string Kilometres(double metres) =>
+        (metres / 1000).ToString("0.0", CultureInfo.InvariantCulture);
+
+    private static string Escape(string text) => WebUtility.HtmlEncode(text);
+}

@@ -1,0 +1,122 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Export.Routes;
+
+/// <summary>The route sheet as a table: a row for each finding of the audit, each stop, and each order that was not
+/// done.</summary>
+internal static class RouteTable
+{
+    private const string Undone = "not done";
+
+    private const int MetreDigits = 3;
+
+    /// <summary>A ten-millionth of a degree is a centimetre.</summary>
+    private const int DegreeDigits = 7;
+
+    /// <summary>The columns. Instants have the type <see cref="SimTime"/>.</summary>
+    /// <param name="dimensions">The dimensions of the loads.</param>
+    /// <param name="map">Where on the Earth the positions are; null: positions are in metres.</param>
+    public static ExportTable<RouteRow> Of(IReadOnlyList<string> dimensions, MapProjection? map)
+    {
+        ExportTable<RouteRow> table = new ExportTable<RouteRow>("routes", "One row per stop or unserved order.")
+            .Optional("vehicle", "The vehicle.", r => r.Tour?.Vehicle)
+            .Optional("tour", "Number of the vehicle's tour, from 1.", r => r.Tour?.Tour)
+            .Optional("stop", "Number of the stop in the tour; the start is 0.", r => r.Number)
+            .Column("what", $"start, pickup, delivery, visit, break, charge, end, {Undone}, or finding.", r => r.What)
+            .Optional("order", "The order's name.", r => r.Order?.Name)
+            .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
+            .Optional("begin", "When service began.", r => r.IsServed ? r.Stop?.Began : null)
+            .Optional("departure", "When the vehicle left.", r => r.Stop?.Left)
+            .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
+            .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
+            .Optional("late_min", "Lateness of the start of service.", r => r.LateMinutes, "min");
+        for (int d = 0; d < dimensions.Count; d++)
+        {
+            int dimension = d;
+            table.Optional(
+                "load_" + dimensions[d], "Load aboard after the stop; one column per load dimension.",
+                r => r.Stop?.Aboard[dimension]);
+        }
+
+        table.Optional("leg_km", "Distance from the previous stop.", r => Kilometres(r.Stop?.Metres), "km")
+            .Optional("total_km", "Distance driven by the vehicle so far.", r => Kilometres(r.Metres), "km");
+        return (map is null
+            ? table.Column("x_m", "Position: metres east.", r => Math.Round(r.Place.X, MetreDigits), "m")
+                .Column("y_m", "Position: metres north.", r => Math.Round(r.Place.Y, MetreDigits), "m")
+            : table.Column("latitude", "Position: degrees north.", r => OnEarth(map, r.Place).Latitude, "deg")
+                .Column("longitude", "Position: degrees east.", r => OnEarth(map, r.Place).Longitude, "deg"))
+            .Optional("reason", "Why the order was not done, or the finding.", r => r.Finding ?? r.Undone?.Reason)
+            .Optional("address", "Customer and address, or the charger.", r => r.Address);
+    }
+
+    public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
+    [
+        .. sheet.Findings.Select(finding => new RouteRow(null, null, null, null, null) { Finding = finding }),
+        .. sheet.Vehicles.SelectMany(StopsOf), .. sheet.Undone.Select(u => new RouteRow(null, null, null, null, u)),
+    ];
+
+    /// <summary>A row's cells by the names of their columns, with instants as a format shows them.</summary>
+    public static Dictionary<string, object?> CellsOf(
+        this ExportTable<RouteRow> table, RouteRow row, Func<SimTime, object> show) =>
+        table.Columns.Zip(table.ValuesOf(row))
+            .ToDictionary(cell => cell.First.Name, cell => cell.Second is SimTime time ? show(time) : cell.Second);
+
+    /// <summary>A position in degrees, by default to the centimetre.</summary>
+    public static GeoPoint OnEarth(MapProjection map, Vec3 place, int digits = DegreeDigits)
+    {
+        GeoPoint point = map.ToEarth(place);
+        return new GeoPoint(Math.Round(point.Latitude, digits), Math.Round(point.Longitude, digits));
+    }
+
+    public static string WordFor(RouteStopKind? kind) => kind?.Word() ?? Undone;
+
+    public static IEnumerable<RouteRow> StopsOf(IEnumerable<DrivenTour> tours)
+    {
+        double metres = 0;
+        foreach (DrivenTour tour in tours)
+        {
+            for (int i = 0; i < tour.Stops.Count; i++)
+            {
+                metres += tour.Stops[i].Metres;
+                yield return new RouteRow(tour, i, tour.Stops[i], metres, null);
+            }
+        }
+    }
+
+    public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;
+}
+
+/// <summary>A row: a stop of a tour, or an order that was not done.</summary>
+/// <param name="Tour">The tour; null, as are the next three, for an order.</param>
+/// <param name="Number">The stop's number in the tour.</param>
+/// <param name="Stop">The stop.</param>
+/// <param name="Metres">Way of the vehicle until then.</param>
+/// <param name="Undone">The order; null for a stop.</param>
+internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, double? Metres, UndoneOrder? Undone)
+{
+    private const double MinuteMicros = 60e6;
+
+    /// <summary>A finding of the audit. Its row has nothing else, and the origin for a place.</summary>
+    public string? Finding { get; init; }
+
+    public string What => Finding is null ? RouteTable.WordFor(Stop?.Kind) : "finding";
+
+    public RouteOrder? Order => Undone?.Order ?? Stop?.Order;
+
+    public string? Address => Stop?.TakenFrom is string vehicle
+        ? $"from {vehicle}, where it broke down"
+        : (Stop?.Label ?? Undone?.Order.DeliveryLabel)?.Address;
+
+    public Vec3 Place => Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
+
+    public SimTime? Arrival => Stop is null or { Kind: RouteStopKind.Start } ? null : Stop.Arrived;
+
+    /// <summary>Whether something was fetched or brought.</summary>
+    public bool IsServed => Stop?.Order is not null;
+
+    /// <summary>Minutes, to the second.</summary>
+    public double? LateMinutes => IsServed ? Math.Round(Stop!.Late.Micros / MinuteMicros, 2) : null;
+}

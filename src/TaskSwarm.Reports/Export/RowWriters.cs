@@ -1,0 +1,181 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using Parquet;
+using Parquet.Schema;
+using TaskSwarm.Kernel.Metrics;
+
+namespace TaskSwarm.Reports.Export;
+
+/// <summary>Writes rows of one table in one format, with bounded memory.</summary>
+internal interface IRowWriter
+{
+    /// <summary>Writes a row.</summary>
+    /// <param name="row">A double, int, long or string for each column; null for a missing value.</param>
+    /// <param name="cancellation">Cancels the export.</param>
+    ValueTask WriteAsync(object?[] row, CancellationToken cancellation);
+
+    /// <summary>Writes the remaining rows. The stream stays open.</summary>
+    ValueTask CompleteAsync(CancellationToken cancellation) => ValueTask.CompletedTask;
+}
+
+/// <summary>
+/// Comma-separated values (RFC 4180): lines end in CR LF, and fields with a comma, a quote or a line break are quoted.
+/// A missing value is an empty field, an empty text a quoted one.
+/// </summary>
+internal sealed class CsvWriter : IRowWriter
+{
+    private readonly Stream _stream;
+
+    /// <summary>Writes the header.</summary>
+    public CsvWriter(TableSchema table, Stream stream)
+    {
+        _stream = stream;
+        Write(table.Columns.Select(c => c.Name));
+    }
+
+    public ValueTask WriteAsync(object?[] row, CancellationToken cancellation)
+    {
+        Write(row);
+        return ValueTask.CompletedTask;
+    }
+
+    /// <summary>A line of a table without a schema, with its line break. Numbers have all digits.</summary>
+    public static string Line(params IEnumerable<object?> cells) =>
+        string.Join(',', cells.Select(c => CsvField.Quote(FormattableString.Invariant($"{c}")))) + "\r\n";
+
+    public void Write(IEnumerable<object?> values) =>
+        _stream.Write(Encoding.UTF8.GetBytes(string.Join(',', values.Select(Field)) + "\r\n"));
+
+    private static string Field(object? value) => value switch
+    {
+        double number => double.IsFinite(number) ? RealText.Of(number) : "",
+        string text => text.Length == 0 ? "\"\"" : CsvField.Quote(text),
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+    };
+}
+
+/// <summary>JSON Lines: one object per row with every column, null for a missing value.</summary>
+internal sealed class JsonLinesWriter(TableSchema table, Stream stream) : IRowWriter
+{
+    public ValueTask WriteAsync(object?[] row, CancellationToken cancellation)
+    {
+        using (var json = new Utf8JsonWriter(stream, PlainJson.Streamed))
+        {
+            json.WriteStartObject();
+            for (int i = 0; i < row.Length; i++)
+            {
+                json.WritePropertyName(table.Columns[i].Name);
+                if (row[i] is double number && double.IsFinite(number))
+                {
+                    json.WriteRawValue(RealText.Of(number), skipInputValidation: true);
+                }
+                else
+                {
+                    JsonSerializer.Serialize(json, row[i] is double ? null : row[i]);
+                }
+            }
+
+            json.WriteEndObject();
+        }
+
+        stream.Write("\n"u8);
+        return ValueTask.CompletedTask;
+    }
+}
+
+/// <summary>
+/// Formats doubles so that they can be read back exactly, always with a decimal point or an exponent: readers that
+/// infer types from the first rows would otherwise treat a column that starts with 0 as integers.
+/// </summary>
+internal static class RealText
+{
+    private static readonly SearchValues<char> OfWholeNumbers = SearchValues.Create("-0123456789");
+
+    public static string Of(double number)
+    {
+        string text = number.ToString("R", CultureInfo.InvariantCulture);
+        return text.AsSpan().ContainsAnyExcept(OfWholeNumbers) ? text : text + ".0";
+    }
+}
+
+/// <summary>Apache Parquet. A row group is written when it reaches its maximum number of rows or characters, so memory
+/// does not grow with the table.</summary>
+internal sealed class ParquetRowWriter : IRowWriter
+{
+    /// <summary>Maximum number of rows in a row group.</summary>
+    public const int MostRows = 50_000;
+
+    /// <summary>Maximum number of characters in a row group, not counting its last row.</summary>
+    public const int MostCharacters = 16_000_000;
+
+    private readonly DataField[] _fields;
+    private readonly ParquetWriter _writer;
+    private readonly List<object?[]> _rows = [];
+    private long _characters;
+
+    private ParquetRowWriter(DataField[] fields, ParquetWriter writer) => (_fields, _writer) = (fields, writer);
+
+    /// <summary>Starts a file.</summary>
+    /// <param name="table">The table's schema.</param>
+    /// <param name="stream">The output; must support <c>Position</c>.</param>
+    /// <param name="metadata">The file's metadata.</param>
+    /// <param name="cancellation">Cancels the export.</param>
+    public static async Task<ParquetRowWriter> OpenAsync(
+        TableSchema table, Stream stream, IEnumerable<KeyValuePair<string, string>> metadata,
+        CancellationToken cancellation)
+    {
+        DataField[] fields = [.. table.Columns.Select(c => new DataField(c.Name, c.Type, isNullable: c.IsOptional))];
+        ParquetWriter writer = await ParquetWriter.CreateAsync(
+            new ParquetSchema(fields), stream, new ParquetOptions { CompressionMethod = CompressionMethod.Snappy },
+            cancellationToken: cancellation);
+        writer.CustomMetadata = new Dictionary<string, string>(metadata);
+        return new ParquetRowWriter(fields, writer);
+    }
+
+    public ValueTask WriteAsync(object?[] row, CancellationToken cancellation)
+    {
+        _rows.Add(row);
+        _characters += row.Sum(value => (long)((value as string)?.Length ?? 0));
+        return _rows.Count < MostRows && _characters < MostCharacters
+            ? ValueTask.CompletedTask
+            : FlushAsync(cancellation);
+    }
+
+    public async ValueTask CompleteAsync(CancellationToken cancellation)
+    {
+        if (_rows.Count > 0)
+        {
+            await FlushAsync(cancellation);
+        }
+
+        await _writer.DisposeAsync();
+    }
+
+    private async ValueTask FlushAsync(CancellationToken cancellation)
+    {
+        using ParquetRowGroupWriter group = _writer.CreateRowGroup();
+        for (int column = 0; column < _fields.Length; column++)
+        {
+            Type type = _fields[column].ClrType;
+            await (type == typeof(double) ? WriteNumbersAsync<double>(group, column, cancellation)
+                : type == typeof(int) ? WriteNumbersAsync<int>(group, column, cancellation)
+                : type == typeof(long) ? WriteNumbersAsync<long>(group, column, cancellation)
+                : group.WriteAsync(_fields[column], _rows.Select(row => (string?)row[column]).ToArray()!));
+        }
+
+        group.CompleteValidate();
+        _rows.Clear();
+        _characters = 0;
+    }
+
+    private Task WriteNumbersAsync<T>(ParquetRowGroupWriter group, int column, CancellationToken cancellation)
+        where T : struct => _fields[column].IsNullable
+            ? group.WriteAsync<T>(
+                _fields[column], _rows.Select(row => (T?)row[column]).ToArray().AsMemory(),
+                cancellationToken: cancellation)
+            : group.WriteAsync<T>(
+                _fields[column], _rows.Select(row => (T)row[column]!).ToArray().AsMemory(),
+                cancellationToken: cancellation);
+}

@@ -1,0 +1,341 @@
+using System.Globalization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
+
+namespace TaskSwarm.Reports.Export;
+
+/// <summary>The options of an export.</summary>
+/// <param name="Format">The format of all files.</param>
+/// <param name="Folder">The output folder; created if missing.</param>
+internal sealed record ExportRequest(ExportFormat Format, string Folder)
+{
+    /// <summary>Whether to replace files of an earlier export.</summary>
+    public bool Force { get; init; }
+
+    /// <summary>Start of the exported events, messages and positions.</summary>
+    public SimTime From { get; init; } = SimTime.Zero;
+
+    /// <summary>End of the exported events, messages and positions, inclusive.</summary>
+    public SimTime To { get; init; } = SimTime.Never;
+
+    public bool Includes(SimTime time) => time >= From && time <= To;
+}
+
+/// <summary>The format of an exported table.</summary>
+internal enum ExportFormat
+{
+    /// <summary>Apache Parquet: typed columns in row groups, compressed with Snappy.</summary>
+    Parquet,
+
+    /// <summary>Comma-separated values (RFC 4180) in UTF-8, with a header.</summary>
+    Csv,
+
+    /// <summary>JSON Lines: one object per row, in UTF-8.</summary>
+    JsonLines,
+}
+
+/// <summary>The result of an export.</summary>
+/// <param name="Files">The files, in the order of <see cref="ExportTables.All"/>.</param>
+/// <param name="Notes">What was omitted, and why; sentences for users.</param>
+internal sealed record ExportResult(IReadOnlyList<ExportedFile> Files, IReadOnlyList<string> Notes);
+
+/// <summary>An exported file with its number of rows.</summary>
+internal sealed record ExportedFile(TableSchema Table, string Path, long Rows);
+
+/// <summary>Exports a persisted run, one file per table.</summary>
+internal sealed class RunExporter(RunArchive archive, PersistedRun run)
+{
+    /// <summary>Writes the tables. Data that the run does not contain are omitted and reported in the notes. If the
+    /// export fails, no file is written or replaced.</summary>
+    /// <exception cref="RunArchiveException">The request is invalid, or this version cannot read the run.</exception>
+    /// <exception cref="StoreException">The stored data cannot be read.</exception>
+    /// <exception cref="IOException">A file cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">Permission to write a file is missing.</exception>
+    /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
+    public async Task<ExportResult> ExportAsync(ExportRequest request, CancellationToken cancellation = default)
+    {
+        if (request.From > request.To)
+        {
+            throw new RunArchiveException($"--from {request.From} is after --to {request.To}.");
+        }
+
+        RunResult? result = run.Ending is StoredEnding ending ? ending.Result : null;
+        var facts = RunFacts.Of(run);
+        var names = new ExportedRun(facts, result?.Ledger);
+        using var folder = new ExportFolder(request, run.Record, cancellation);
+        if (run.Record.Keep == RunKeep.Events)
+        {
+            await WriteHistoryAsync(request, names, folder, cancellation);
+        }
+
+        ExportRow<T> Row<T>(T value) => new(names, default, value);
+        if (result is not null)
+        {
+            await folder.WriteAsync(ExportTables.Metrics, result.Metrics.Values.Select(Row));
+        }
+
+        await folder.WriteAsync(ExportTables.Agents, facts.AgentNames.Select((_, i) => Row(new AgentId(i))));
+        if (result is not null)
+        {
+            await folder.WriteAsync(
+                ExportTables.Tasks, result.Ledger.Tasks.Where(static t => t.AnnouncedAt < SimTime.Never).Select(Row));
+        }
+
+        cancellation.ThrowIfCancellationRequested();
+        folder.Commit();
+        return new ExportResult(folder.Files, [.. Notes(hasEnded: result is not null)]);
+    }
+
+    private async Task WriteHistoryAsync(
+        ExportRequest request, ExportedRun names, ExportFolder folder, CancellationToken cancellation)
+    {
+        await using TableWriter<ExportRow<EventRecord>> events = await folder.OpenAsync(ExportTables.Events);
+        await using TableWriter<ExportRow<MessageRecord>> messages = await folder.OpenAsync(ExportTables.Messages);
+        await using TableWriter<ExportRow<BodySample>> positions = await folder.OpenAsync(ExportTables.Trajectories);
+
+        // Without a ledger, tasks get their names from earlier announcements, so read from the start. The window that
+        // ends at the first instant is needed for its positions only.
+        SimTime from = run.Ending is null || request.From == SimTime.Zero
+            ? SimTime.Zero
+            : request.From - new SimDuration(1);
+        await foreach (WindowRecord window in archive.WindowsAsync(run, from, request.To, cancellation))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            ExportRow<T> Row<T>(T value) => new(names, window.Window, value);
+            foreach (TaskAnnounced announced in window.Events.Select(e => e.Event).OfType<TaskAnnounced>())
+            {
+                names.Add(announced);
+            }
+
+            await events.WriteAsync(window.Events.Where(e => request.Includes(e.Time)).Select(Row));
+            await messages.WriteAsync(window.Messages.Where(m => request.Includes(m.Time)).Select(Row));
+            await positions.WriteAsync(request.Includes(window.Window.End) ? window.Bodies.Select(Row) : []);
+        }
+
+        await events.CompleteAsync();
+        await messages.CompleteAsync();
+        await positions.CompleteAsync();
+    }
+
+    private IEnumerable<string> Notes(bool hasEnded)
+    {
+        if (run.Gap is string gap)
+        {
+            yield return $"{gap} Events, messages and trajectories are not exported.";
+        }
+
+        if (!hasEnded)
+        {
+            yield return $"Run {run.Record.Id} has not finished; metrics and tasks are not exported.";
+        }
+    }
+}
+
+/// <summary>Provides names for the rows of a run, and records as JSON.</summary>
+/// <param name="facts">The run's metadata.</param>
+/// <param name="ledger">The task ledger of a run that has ended; if null, tasks have no names before their
+/// announcement.</param>
+internal sealed class ExportedRun(RunFacts facts, TaskLedger? ledger)
+{
+    private readonly RecordJson _json = new(facts);
+    private readonly Dictionary<TaskId, string> _announced = [];
+
+    public void Add(TaskAnnounced announced) => _announced.TryAdd(announced.Task, announced.TaskName);
+
+    public string NameOf(AgentId agent) => facts.NameOf(agent);
+
+    public string? NameOf(TaskId? task) => task is not { } id ? null
+        : ledger is null ? _announced.GetValueOrDefault(id)
+        : ledger.Find(id)?.Name;
+
+    public string? SquadOf(AgentId agent) => facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.Squad;
+
+    public string JsonOf(object record) => _json.Of(record);
+
+    public static TaskId? TaskOf(DomainEvent e) =>
+        e is TaskEvent about ? about.Task : RecordProperty.Find(e, "Task") as TaskId?;
+
+    /// <summary>The task that an event is about, also where the event names it otherwise, such as by the number of a
+    /// request.</summary>
+    public static TaskId? SubjectOf(DomainEvent e) =>
+        TaskOf(e) ?? (e is IExplainedEvent told ? told.Work()?.Task ?? told.Explain()?.Task : null);
+
+    public static ConversationId? ConversationOf(MessageRecord record) =>
+        (record.Message as ContractNetMessage)?.Conversation
+        ?? (record.Message is FormerMessage former
+            ? RecordProperty.Find(former, "Conversation") as ConversationId?
+            : null);
+}
+
+/// <summary>
+/// The folder of an export. Files are written under temporary names and renamed when all are complete; until then,
+/// existing files are kept.
+/// </summary>
+internal sealed class ExportFolder : IDisposable
+{
+    private readonly ExportRequest _request;
+    private readonly RunRecord _run;
+    private readonly CancellationToken _cancellation;
+    private readonly string? _made;
+    private readonly List<(string Draft, string Place)> _drafts = [];
+
+    /// <summary>Creates the folder if it is missing.</summary>
+    /// <exception cref="RunArchiveException">The path is not a folder, or files of an earlier export may not be
+    /// replaced.</exception>
+    public ExportFolder(ExportRequest request, RunRecord run, CancellationToken cancellation)
+    {
+        (_request, _run, _cancellation) = (request, run, cancellation);
+        string path = request.Folder;
+        if (path.Length == 0 || File.Exists(path))
+        {
+            throw new RunArchiveException($"\"{path}\" is not a folder path.");
+        }
+
+        if (!request.Force && Earlier().FirstOrDefault() is string there)
+        {
+            throw new RunArchiveException(
+                $"{there} already exists; use --force to overwrite the earlier export.");
+        }
+
+        _made = Directory.Exists(path) ? null : path;
+        Directory.CreateDirectory(path);
+    }
+
+    /// <summary>The completed tables.</summary>
+    public List<ExportedFile> Files { get; } = [];
+
+    public static string EndingOf(ExportFormat format) => format switch
+    {
+        ExportFormat.Parquet => ".parquet",
+        ExportFormat.Csv => ".csv",
+        _ => ".jsonl",
+    };
+
+    /// <summary>Starts a table's file.</summary>
+    public async Task<TableWriter<TRow>> OpenAsync<TRow>(ExportTable<TRow> table)
+    {
+        string ending = EndingOf(_request.Format);
+        string draft = Path.Combine(_request.Folder, $".{Environment.ProcessId}-draft-{table.Name}{ending}");
+        _drafts.Add((draft, PlaceOf(table)));
+        var stream = new FileStream(draft, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 1 << 16);
+        try
+        {
+            IRowWriter rows = _request.Format switch
+            {
+                ExportFormat.Parquet => await ParquetRowWriter.OpenAsync(
+                    table, stream, MetadataOf(table), _cancellation),
+                ExportFormat.Csv => new CsvWriter(table, stream),
+                _ => new JsonLinesWriter(table, stream),
+            };
+            return new TableWriter<TRow>(
+                table, stream, rows, count => Files.Add(new ExportedFile(table, PlaceOf(table), count)), _cancellation);
+        }
+        catch
+        {
+            await stream.DisposeAsync();
+            throw;
+        }
+    }
+
+    public async Task WriteAsync<TRow>(ExportTable<TRow> table, IEnumerable<TRow> rows)
+    {
+        await using TableWriter<TRow> writer = await OpenAsync(table);
+        await writer.WriteAsync(rows);
+        await writer.CompleteAsync();
+    }
+
+    /// <summary>Renames all files to their final names. Deletes tables of an earlier export that this one does not
+    /// contain.</summary>
+    public void Commit()
+    {
+        foreach (string file in Earlier().Where(f => _drafts.All(d => d.Place != f)))
+        {
+            File.Delete(file);
+        }
+
+        foreach ((string draft, string place) in _drafts)
+        {
+            File.Move(draft, place, overwrite: true);
+        }
+
+        _drafts.Clear();
+    }
+
+    /// <summary>Deletes uncommitted files.</summary>
+    public void Dispose()
+    {
+        try
+        {
+            foreach ((string draft, _) in _drafts)
+            {
+                File.Delete(draft);
+            }
+
+            if (_made is not null && !Directory.EnumerateFileSystemEntries(_made).Any())
+            {
+                Directory.Delete(_made);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Report only the original error, not the temporary files that remain.
+        }
+    }
+
+    private string PlaceOf(TableSchema table) =>
+        Path.Combine(_request.Folder, table.Name + EndingOf(_request.Format));
+
+    private string[] Earlier() => [.. ExportTables.All.Select(PlaceOf).Where(File.Exists)];
+
+    private IEnumerable<KeyValuePair<string, string>> MetadataOf(TableSchema table) =>
+    [
+        new("taskswarm.run", _run.Id),
+        new("taskswarm.scenario", _run.Scenario),
+        new("taskswarm.kind", _run.Kind),
+        new("taskswarm.strategy", _run.Strategy),
+        new("taskswarm.seed", _run.Seed.ToString(CultureInfo.InvariantCulture)),
+        new("taskswarm.scenario.hash", _run.ScenarioHash),
+        new("taskswarm.version", _run.Version),
+        new("taskswarm.digest", _run.Digest),
+        .. table.Columns.Where(c => c.Unit.Length > 0)
+            .Select(c => KeyValuePair.Create("taskswarm.unit." + c.Name, c.Unit)),
+    ];
+}
+
+/// <summary>Writes and counts the rows of one table.</summary>
+/// <param name="table">The table.</param>
+/// <param name="stream">Its file.</param>
+/// <param name="writer">Its format.</param>
+/// <param name="completed">Receives the number of rows at the end.</param>
+/// <param name="cancellation">Cancels the export.</param>
+internal sealed class TableWriter<TRow>(
+    ExportTable<TRow> table, FileStream stream, IRowWriter writer, Action<long> completed,
+    CancellationToken cancellation) : IAsyncDisposable
+{
+    private long _rows;
+
+    public async Task WriteAsync(IEnumerable<TRow> rows)
+    {
+        foreach (TRow row in rows)
+        {
+            await writer.WriteAsync(table.ValuesOf(row), cancellation);
+            _rows++;
+        }
+    }
+
+    public async Task CompleteAsync()
+    {
+        await writer.CompleteAsync(cancellation);
+        await stream.FlushAsync(cancellation);
+        completed(_rows);
+    }
+
+    public ValueTask DisposeAsync() => stream.DisposeAsync();
+}

@@ -1,0 +1,284 @@
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
+
+namespace TaskSwarm.Reports.Export;
+
+/// <summary>
+/// Writes a run as a trace: work, tasks and outages as slices on the tracks of their agents, messages as arrows, all
+/// other events as instants, open tasks as a counter. Reads the run once; memory holds only what is not over yet.
+/// </summary>
+internal sealed class RunTrace(IRunHistory history)
+{
+    /// <summary>Writes the trace.</summary>
+    /// <param name="output">The output; not closed.</param>
+    /// <param name="from">Start of the interval to be written.</param>
+    /// <param name="to">End of the interval, inclusive.</param>
+    /// <param name="cancellation">Cancels the export between two windows.</param>
+    /// <exception cref="RunArchiveException">The run was stored without its events.</exception>
+    /// <exception cref="Store.StoreException">The stored data cannot be read.</exception>
+    /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
+    public void Write(Stream output, SimTime from, SimTime to, CancellationToken cancellation = default)
+    {
+        var end = SimTime.Min(to, history.Facts.SimulatedTime);
+        RunFacts facts = history.Facts with { SimulatedTime = end };
+        var run = new ExportedRun(facts, ledger: null);
+        using var writer = new TraceWriter(output, from, end);
+        var tracks = new TraceTracks(run, writer);
+        var account = new RunAccount(facts.Simulation.Facts);
+        var work = new TracedWork(account, run, tracks, writer);
+        var messages = new TracedMessages(facts, run, account.Outages, tracks, writer);
+        writer.Begin();
+        writer.NameProcess(TraceTracks.WholeRun, $"{facts.Simulation.Name} ({facts.Name})");
+        work.AddFaults(facts.Simulation);
+
+        // What is open at the start of the interval follows from the events before it.
+        foreach (WindowRecord window in history.Windows(SimTime.Zero, end))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            foreach (EventRecord record in window.Events)
+            {
+                work.OnEvent(record);
+            }
+
+            messages.OnWindow(window);
+        }
+
+        work.Complete(end);
+        messages.Complete();
+        writer.Complete();
+    }
+}
+
+/// <summary>Writes the events of a run: as slices if they take time, else as instants.</summary>
+/// <param name="account">The account of the run, of which tasks that have ended are forgotten.</param>
+/// <param name="run">Provides names.</param>
+/// <param name="tracks">Where to write.</param>
+/// <param name="writer">Writes.</param>
+internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTracks tracks, TraceWriter writer)
+{
+    /// <summary>The work that goes on.</summary>
+    private readonly List<Attempt> _begun = [];
+    private SimTime _countedAt;
+    private (int Open, int Begun, int Down) _counted;
+
+    /// <summary>Writes the faults of the scenario that are no events: slow agents, silence, cut links.</summary>
+    public void AddFaults(Simulation simulation)
+    {
+        foreach (Fault fault in simulation.Faults)
+        {
+            (string What, SimTime At, SimTime Until)? shown = fault switch
+            {
+                Fault.SlowDown f => ($"{run.NameOf(f.Agent)} slowed down", f.At, f.Until),
+                Fault.Silence f => ($"{run.NameOf(f.Agent)} silent", f.At, f.Until),
+                Fault.Lie f => ($"{run.NameOf(f.Agent)} lies", f.At, f.Until),
+                _ => null,
+            };
+            if (shown is var (what, at, until))
+            {
+                WriteSlice(AgentId.None, what, at, until, run.JsonOf(fault));
+            }
+        }
+
+        foreach (LinkCut cut in simulation.Network.Cuts)
+        {
+            WriteSlice(
+                AgentId.None, "links cut", cut.From, cut.Until,
+                JsonSerializer.Serialize(new { agents = cut.SideA.Count, from = cut.SideB?.Count }));
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        AgentId agent = record.Agent;
+        Count(record.Time);
+        account.OnEvent(record);
+        switch (record.Event)
+        {
+            case TaskEvent step:
+                OnStep(record, step);
+                break;
+            case AgentCrashed or AgentStopped:
+                End(a => a.Agent == agent, record.Time, "interrupted by a crash");
+                Mark(record, $"{run.NameOf(agent)} {(record.Event is AgentCrashed ? "crashed" : "stopped")}");
+                break;
+            case AgentRestarted:
+                if (account.Outages.Find(agent) is [.., Outage outage])
+                {
+                    WriteOutage(agent, outage, record.Time);
+                }
+
+                break;
+            case IExplainedEvent explained when explained.Work() is WorkInterval interval:
+                OnWork(record, interval);
+                break;
+            default:
+                WriteInstant(record);
+                break;
+        }
+    }
+
+    /// <summary>Writes what is still going on at the end.</summary>
+    public void Complete(SimTime end)
+    {
+        Count(end);
+        End(static _ => true, end, "not ended");
+        foreach ((AgentId agent, Outage outage) in account.Outages.All.Where(o => o.Outage.Until == SimTime.Never))
+        {
+            WriteOutage(agent, outage, end);
+        }
+    }
+
+    private void OnStep(in EventRecord record, TaskEvent step)
+    {
+        if (step is TaskAnnounced announced)
+        {
+            run.Add(announced);
+        }
+
+        if (account.Find(step.Task) is not TaskLife task)
+        {
+            WriteInstant(record);
+            return;
+        }
+
+        switch (step)
+        {
+            case TaskStarted started:
+                _begun.Add(new Attempt(step.Task, started.Attempt, record.Agent, record.Time));
+                break;
+            case TaskCompleted completed:
+                OnCompleted(task, completed);
+                break;
+            case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced:
+                End(a => a.Task == task.Id, record.Time, Words(step));
+                Mark(record, $"{run.NameOf(step.Task)} {Words(step)}");
+                break;
+            default:
+                WriteInstant(record);
+                break;
+        }
+
+        if (task.End is not null)
+        {
+            account.Forget(task.Id);
+        }
+    }
+
+    private void OnCompleted(TaskLife task, TaskCompleted completed)
+    {
+        Attempt? attempt = _begun.Find(
+            a => a.Task == task.Id && a.Number == completed.Attempt && a.Agent == completed.By);
+        if (attempt is null)
+        {
+            // It had begun the task before a crash, or under an earlier award.
+            SimTime up = account.Outages.Find(completed.By).Select(o => o.Until).LastOrDefault(t => t < SimTime.Never);
+            var since = SimTime.Max(task.LastAward?.At ?? SimTime.Zero, up);
+            attempt = new Attempt(
+                task.Id, completed.Attempt, completed.By, SimTime.Min(since, completed.CompletedAt));
+        }
+
+        End(attempt, completed.CompletedAt, "done", task.Late);
+        End(a => a.Task == task.Id, completed.CompletedAt, "done by another agent");
+    }
+
+    private void OnWork(in EventRecord record, WorkInterval interval)
+    {
+        TaskId? about = ExportedRun.TaskOf(record.Event);
+        if (((IExplainedEvent)record.Event).Explain() is { Task: TaskId noted } told)
+        {
+            account.Find(noted)?.OnNote(told);
+        }
+
+        foreach (AgentId agent in interval.Agents ?? [record.Agent])
+        {
+            // The slice of the task itself shows the work of the agent that holds it.
+            if (!_begun.Exists(a => a.Task == about && a.Agent == agent))
+            {
+                WriteSlice(
+                    agent, run.NameOf(about) ?? Words(record.Event), interval.From, interval.Until ?? record.Time,
+                    run.JsonOf(record.Event));
+            }
+        }
+    }
+
+    private void WriteOutage(AgentId agent, Outage outage, SimTime end) =>
+        WriteSlice(agent, "down", outage.From, end, run.JsonOf(outage.Start));
+
+    /// <summary>Ends some of the work that goes on.</summary>
+    private void End(Func<Attempt, bool> which, SimTime at, string result)
+    {
+        foreach (Attempt attempt in _begun.Where(which).OrderBy(a => a.Task).ToArray())
+        {
+            End(attempt, at, result, SimDuration.Zero);
+        }
+    }
+
+    private void End(Attempt attempt, SimTime at, string result, SimDuration late)
+    {
+        _begun.Remove(attempt);
+        at = SimTime.Max(attempt.Since, at);
+        TraceTrack track = tracks.For(attempt.Agent, TrackContent.Tasks, attempt.Since, at);
+        string name = run.NameOf(attempt.Task)! + (late > SimDuration.Zero ? " (late)" : "");
+        writer.WriteSlice(track, name, attempt.Since, at, JsonSerializer.Serialize(new
+        {
+            task = attempt.Task.Number,
+            attempt = attempt.Number,
+            result,
+            late_s = late.Seconds,
+        }));
+    }
+
+    private void WriteSlice(AgentId agent, string name, SimTime start, SimTime end, string arguments)
+    {
+        end = SimTime.Max(start, end);
+        writer.WriteSlice(tracks.For(agent, TrackContent.Work, start, end), name, start, end, arguments);
+    }
+
+    private void WriteInstant(in EventRecord record) => writer.WriteInstant(
+        tracks.First(record.Agent, TrackContent.Work), run.NameOf(ExportedRun.TaskOf(record.Event)) is string task
+            ? $"{task} {Words(record.Event)}"
+            : Words(record.Event),
+        record.Time, run.JsonOf(record.Event));
+
+    private void Mark(in EventRecord record, string what) =>
+        writer.WriteInstant(
+            tracks.First(AgentId.None, TrackContent.Work), what, record.Time, run.JsonOf(record.Event));
+
+    /// <summary>Writes the counters as they stood before an instant, if they have changed.</summary>
+    private void Count(SimTime now)
+    {
+        if (now <= _countedAt)
+        {
+            return;
+        }
+
+        (int, int, int) counted = (account.Lives.Count, _begun.Count, account.Outages.Down);
+        if (counted != _counted)
+        {
+            _counted = counted;
+            writer.WriteCounter("open tasks", _countedAt, _counted.Open);
+            writer.WriteCounter("tasks begun", _countedAt, _counted.Begun);
+            writer.WriteCounter("agents down", _countedAt, _counted.Down);
+        }
+
+        _countedAt = now;
+    }
+
+    private static string Words(DomainEvent e)
+    {
+        string words = Readable.Words(e.Name);
+        return e is TaskEvent && words.StartsWith("task ", StringComparison.Ordinal) ? words[5..] : words;
+    }
+
+    /// <summary>Work on a task under one award.</summary>
+    private sealed record Attempt(TaskId Task, int Number, AgentId Agent, SimTime Since);
+}

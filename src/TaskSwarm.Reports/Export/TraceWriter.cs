@@ -1,0 +1,246 @@
+using System.Text.Json;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Export;
+
+/// <summary>A row of a trace: a thread of a process in the format's terms.</summary>
+internal readonly record struct TraceTrack(int Process, int Thread);
+
+/// <summary>
+/// Writes a trace in the JSON of the Trace Event Format, which ui.perfetto.dev and chrome://tracing open. Its unit of
+/// time is the microsecond, as in the simulation. What lies outside an interval is left out or cut off.
+/// </summary>
+/// <param name="output">The output; not closed.</param>
+/// <param name="from">Start of the interval.</param>
+/// <param name="to">End of the interval, inclusive.</param>
+internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDisposable
+{
+    private const int BufferSize = 1 << 16;
+
+    private readonly Utf8JsonWriter _json = new(output, PlainJson.Streamed);
+    private long _flows;
+
+    public void Begin()
+    {
+        _json.WriteStartObject();
+        _json.WriteString("displayTimeUnit", "ms");
+        _json.WriteStartArray("traceEvents");
+    }
+
+    /// <summary>Names a process; processes are shown in the order of their numbers.</summary>
+    public void NameProcess(int process, string name)
+    {
+        WriteMetadata("process_name", new TraceTrack(process, process), "name", name);
+        WriteMetadata("process_sort_index", new TraceTrack(process, process), "sort_index", process);
+    }
+
+    /// <summary>Names a track, and says where in its process it is shown.</summary>
+    public void NameTrack(TraceTrack track, string name, int order)
+    {
+        WriteMetadata("thread_name", track, "name", name);
+        WriteMetadata("thread_sort_index", track, "sort_index", order);
+    }
+
+    /// <summary>Writes a slice. Slices of one track must be nested or disjoint: viewers drop others.</summary>
+    /// <param name="track">Its track.</param>
+    /// <param name="name">Slices with the same name have the same colour.</param>
+    /// <param name="start">Start.</param>
+    /// <param name="end">End.</param>
+    /// <param name="arguments">A JSON object.</param>
+    public void WriteSlice(TraceTrack track, string name, SimTime start, SimTime end, string arguments)
+    {
+        if (end < from || start > to)
+        {
+            return;
+        }
+
+        var shown = SimTime.Max(start, from);
+        Begin("X", track, name, shown);
+        _json.WriteNumber("dur", (SimTime.Min(end, to) - shown).Micros);
+        End(arguments);
+    }
+
+    /// <summary>Writes something that takes no time.</summary>
+    public void WriteInstant(TraceTrack track, string name, SimTime at, string arguments)
+    {
+        if (at >= from && at <= to)
+        {
+            Begin("i", track, name, at);
+            _json.WriteString("s", "t");
+            End(arguments);
+        }
+    }
+
+    /// <summary>Writes the value of a counter of the whole run from a time on.</summary>
+    public void WriteCounter(string name, SimTime at, int value)
+    {
+        if (at <= to)
+        {
+            Begin("C", new TraceTrack(TraceTracks.WholeRun, TraceTracks.WholeRun), name, SimTime.Max(at, from));
+            End($"{{\"value\":{value}}}");
+        }
+    }
+
+    /// <summary>Writes an arrow between two slices that are written already.</summary>
+    public void WriteArrow(string name, TraceTrack sender, SimTime sent, TraceTrack receiver, SimTime received)
+    {
+        if (sent < from || received > to)
+        {
+            return;
+        }
+
+        _flows++;
+        WriteArrowEnd("s", name, sender, sent);
+        WriteArrowEnd("f", name, receiver, received);
+    }
+
+    public void Complete()
+    {
+        _json.WriteEndArray();
+        _json.WriteEndObject();
+        _json.Flush();
+    }
+
+    public void Dispose() => _json.Dispose();
+
+    private void WriteArrowEnd(string phase, string name, TraceTrack track, SimTime at)
+    {
+        Begin(phase, track, name, at);
+        _json.WriteString("cat", "message");
+        _json.WriteNumber("id", _flows);
+        if (phase == "f")
+        {
+            // Binds the arrow to the slice around its end; without it, to the next one.
+            _json.WriteString("bp", "e");
+        }
+
+        End(null);
+    }
+
+    private void WriteMetadata<T>(string what, TraceTrack track, string property, T value)
+    {
+        Begin("M", track, what, SimTime.Zero);
+        End($"{{\"{property}\":{JsonSerializer.Serialize(value)}}}");
+    }
+
+    private void Begin(string phase, TraceTrack track, string name, SimTime at)
+    {
+        _json.WriteStartObject();
+        _json.WriteString("ph", phase);
+        _json.WriteNumber("pid", track.Process);
+        _json.WriteNumber("tid", track.Thread);
+        _json.WriteNumber("ts", at.Micros);
+        _json.WriteString("name", name);
+    }
+
+    private void End(string? arguments)
+    {
+        if (arguments is not null)
+        {
+            _json.WritePropertyName("args");
+            _json.WriteRawValue(arguments, skipInputValidation: true);
+        }
+
+        _json.WriteEndObject();
+        if (_json.BytesPending > BufferSize)
+        {
+            _json.Flush();
+        }
+    }
+}
+
+/// <summary>What a track shows of an agent.</summary>
+internal enum TrackContent
+{
+    /// <summary>Work, outages, and events that take no time.</summary>
+    Work,
+
+    /// <summary>The tasks that it has begun.</summary>
+    Tasks,
+
+    /// <summary>Its negotiations.</summary>
+    Messages,
+}
+
+/// <summary>The tracks of a trace: agents as threads of their squads. Slices that overlap get tracks of their own.
+/// </summary>
+/// <param name="run">Provides the names.</param>
+/// <param name="writer">Receives the names of tracks when they are used first.</param>
+internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
+{
+    /// <summary>The process of the run as a whole.</summary>
+    public const int WholeRun = 1;
+
+    // Threads and processes share no numbers: a thread with its process's number counts as its main thread.
+    private const int FirstThread = 1 << 24;
+    private const int MostInOrder = 100;
+
+    private readonly Dictionary<string, int> _processes = [];
+    private readonly Dictionary<(int Agent, TrackContent Content), List<(TraceTrack Track, SimTime FreeFrom)>> _tracks =
+        [];
+
+    private int _threads = FirstThread;
+
+    /// <summary>The first of an agent's tracks with a content.</summary>
+    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
+    /// <param name="content">The content.</param>
+    public TraceTrack First(AgentId agent, TrackContent content) => AllOf(agent, content)[0].Track;
+
+    /// <summary>The track for a slice: of those that are free, the one used last, so that rows do not change more than
+    /// needed.</summary>
+    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
+    /// <param name="content">The content.</param>
+    /// <param name="start">Start of the slice.</param>
+    /// <param name="end">End of the slice, best in ascending order.</param>
+    public TraceTrack For(AgentId agent, TrackContent content, SimTime start, SimTime end)
+    {
+        List<(TraceTrack Track, SimTime FreeFrom)> tracks = AllOf(agent, content);
+        int best = -1;
+        for (int i = 0; i < tracks.Count; i++)
+        {
+            if (tracks[i].FreeFrom <= start && (best < 0 || tracks[i].FreeFrom > tracks[best].FreeFrom))
+            {
+                best = i;
+            }
+        }
+
+        if (best < 0)
+        {
+            best = tracks.Count;
+            tracks.Add((Add(agent, content, best), SimTime.Zero));
+        }
+
+        tracks[best] = (tracks[best].Track, end);
+        return tracks[best].Track;
+    }
+
+    private List<(TraceTrack Track, SimTime FreeFrom)> AllOf(AgentId agent, TrackContent content) =>
+        _tracks.GetOrAdd((agent.Index, content), _ => [(Add(agent, content, 0), SimTime.Zero)]);
+
+    private TraceTrack Add(AgentId agent, TrackContent content, int number)
+    {
+        bool isOfRun = agent == AgentId.None;
+        string name = isOfRun ? "faults and losses" : run.NameOf(agent);
+        string what = content switch
+        {
+            TrackContent.Tasks => " tasks",
+            TrackContent.Messages => " messages",
+            _ => "",
+        };
+        var track = new TraceTrack(isOfRun ? WholeRun : ProcessOf(agent), ++_threads);
+        int order = (3 * (isOfRun ? 0 : agent.Index + 1)) + (int)content;
+        writer.NameTrack(
+            track, name + what + (number > 0 ? $" ({number + 1})" : ""),
+            (order * MostInOrder) + Math.Min(number, MostInOrder - 1));
+        return track;
+    }
+
+    private int ProcessOf(AgentId agent) => _processes.GetOrAdd(run.SquadOf(agent) ?? "spawned agents", squad =>
+    {
+        int process = WholeRun + 1 + _processes.Count;
+        writer.NameProcess(process, squad);
+        return process;
+    });
+}

@@ -1,0 +1,51 @@
+using System.Text.Json;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Export.Routes;
+using static System.FormattableString;
+
+namespace TaskSwarm.Reports.Export.Trajectories;
+
+/// <summary>Writes trajectories as GeoJSON (RFC 7946): a line for each agent, with a time and a light for each of its
+/// positions.</summary>
+internal static class TrajectoryMap
+{
+    /// <summary>Decimals of a degree: about a millimetre.</summary>
+    private const int DegreeDigits = 8;
+
+    public static void Write(TrajectorySet set, Stream stream, CancellationToken cancellation)
+    {
+        MapProjection map = set.Map!;
+        using var json = new Utf8JsonWriter(stream);
+        json.WriteStartObject();
+        json.WriteString("type", "FeatureCollection");
+        json.WritePropertyName("origin");
+        JsonSerializer.Serialize(json, PositionOf(map, Vec3.Zero)[..(map.Altitude is null ? 2 : 3)]);
+        json.WriteStartArray("features");
+        foreach (FlightPath agent in set.Agents)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            IEnumerable<TrajectoryPoint> points = set.PointsOf(agent);
+            IEnumerable<double[]> coordinates = points.Select(p => PositionOf(map, p.Body.Position));
+            JsonSerializer.Serialize(json, RouteMap.Feature("LineString", coordinates, new
+            {
+                name = agent.Name,
+                times_s = points.Select(p => p.Seconds),
+                lights = points.Select(p => Invariant($"#{p.Rgb:x6}")),
+            }));
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    /// <summary>The place of a position, to about a millimetre.</summary>
+    public static GeoPoint OnEarth(MapProjection map, Vec3 at) => RouteTable.OnEarth(map, at, DegreeDigits);
+
+    /// <summary>Longitude, latitude, and metres above sea level, or above the ground if its altitude is unknown.
+    /// </summary>
+    private static double[] PositionOf(MapProjection map, Vec3 at)
+    {
+        GeoPoint point = OnEarth(map, at);
+        return [point.Longitude, point.Latitude, Math.Round(at.Z + (map.Altitude ?? 0), 3)];
+    }
+}

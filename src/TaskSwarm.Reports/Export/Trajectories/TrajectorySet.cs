@@ -1,0 +1,99 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.Reports.Export.Trajectories;
+
+/// <summary>What is asked of the trajectories of a run.</summary>
+/// <param name="From">The time that becomes 0.</param>
+/// <param name="To">The last time.</param>
+/// <param name="Rate">Points a second; null for as many as the run has recorded.</param>
+/// <param name="Map">Where on the Earth the run is to be; null for where its scenario has it.</param>
+internal sealed record TrajectoryRequest(SimTime From, SimTime To, double? Rate = null, MapProjection? Map = null);
+
+/// <summary>The trajectories of all agents of a run that emit <see cref="ITrajectoryEvent"/>, on one time grid.
+/// </summary>
+internal sealed class TrajectorySet
+{
+    /// <summary>Times are whole milliseconds.</summary>
+    public const double HighestRate = 1000;
+
+    private readonly TrajectoryRequest _request;
+
+    private TrajectorySet(IReadOnlyList<FlightPath> agents, TrajectoryRequest request, MapProjection? map)
+    {
+        (Agents, _request, Map) = (agents, request, request.Map ?? map);
+        Rate = request.Rate ?? Math.Min(HighestRate, Math.Round(1 / agents.Min(agent => agent.Step), 6));
+        Millis = (long)Math.Round(1000 * (Math.Min(agents.Max(a => a.End), request.To.Seconds) - request.From.Seconds));
+    }
+
+    public IReadOnlyList<FlightPath> Agents { get; }
+
+    /// <summary>Where on the Earth they are; null if nobody has said.</summary>
+    public MapProjection? Map { get; }
+
+    /// <summary>Points a second.</summary>
+    public double Rate { get; }
+
+    /// <summary>Whether the user has chosen the rate.</summary>
+    public bool HasOwnRate => _request.Rate is not null;
+
+    /// <summary>The duration in milliseconds.</summary>
+    public long Millis { get; }
+
+    /// <summary>Reads the trajectories of a run.</summary>
+    /// <exception cref="RunArchiveException">The run has none in the time that is asked for.</exception>
+    public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
+    {
+        var agents = new SortedDictionary<int, FlightPath>();
+        foreach (EventRecord record in run.Windows(SimTime.Zero, SimTime.Never).SelectMany(window => window.Events))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            if (record.Event is ITrajectoryEvent { Body: var body })
+            {
+                FlightPath trajectory = TrajectoryOf(record);
+                if (trajectory.IsEmpty
+                    && run.Facts.Simulation.Agents.ElementAtOrDefault(record.Agent.Index)?.Body is { } start)
+                {
+                    trajectory.Add(0, start);
+                }
+
+                trajectory.Add(record.Time.Seconds, body);
+            }
+
+            if (record.Event is ILightEvent light)
+            {
+                TrajectoryOf(record).AddLight(record.Time.Seconds, light.Rgb);
+            }
+        }
+
+        FlightPath[] moving = [.. agents.Values.Where(agent => !agent.IsEmpty)];
+        if (moving.Length == 0)
+        {
+            throw new RunArchiveException(
+                $"Trajectories require recorded positions and velocities, as in flights; {run.Facts.Name} of kind "
+                + $"{run.Facts.Simulation.Kind} has none. Use --format csv for its positions.");
+        }
+
+        var set = new TrajectorySet(moving, request, run.Facts.Simulation.Map);
+        return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
+            $"The time range is empty: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));
+
+        FlightPath TrajectoryOf(EventRecord record) =>
+            agents.GetOrAdd(record.Agent.Index, _ => new FlightPath(run.Facts.NameOf(record.Agent)));
+    }
+
+    /// <summary>The points of an agent at the rate, from 0 to the end; at least two.</summary>
+    public IEnumerable<TrajectoryPoint> PointsOf(FlightPath agent)
+    {
+        for (long k = 0, millis = -1; millis < Millis; k++)
+        {
+            millis = (long)Math.Min(Millis, Math.Round(k * 1000 / Rate));
+            double seconds = _request.From.Seconds + (millis / 1000.0);
+            yield return new TrajectoryPoint(millis, agent.At(seconds), agent.LightAt(seconds));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using System.Globalization;
+using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports;
+
+/// <summary>A part of a run in which clocks are not changed: what axes of time need of a calendar.</summary>
+/// <param name="From">Its begin, simulated seconds.</param>
+/// <param name="Offset">Added to simulated seconds, it gives the local time in seconds since 1970.</param>
+internal sealed record ClockPeriod(double From, double Offset)
+{
+    /// <summary>Whether the run has no date. Whole days since 1970 then number its days, from 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUndated { get; init; }
+}
+
+/// <summary>The local time of a run with clock times, for axes and animations; <c>clock.ts</c> is the page's
+/// counterpart.</summary>
+/// <param name="periods">The periods in order; the first begins with the run.</param>
+internal sealed class LocalClock(IReadOnlyList<ClockPeriod> periods)
+{
+    private const long SecondMicros = 1_000_000;
+    private const long Day = 86_400;
+
+    /// <summary>A hundred years in seconds: later changes of clocks are not searched for.</summary>
+    private const long Horizon = 36_525 * Day;
+
+    /// <summary>The periods in order.</summary>
+    public IReadOnlyList<ClockPeriod> Periods => periods;
+
+    public bool HasDates => !periods[0].IsUndated;
+
+    /// <summary>The clock of a run up to an instant; null if it has no clock times, or is too long for them.</summary>
+    public static LocalClock? Of(Simulation simulation, SimTime end) =>
+        simulation.Midnight is { } midnight && end.Seconds <= Horizon
+            ? new LocalClock([new ClockPeriod(0, Day - midnight.Seconds) { IsUndated = true }])
+            : Of(simulation.Calendar, end);
+
+    /// <summary>The clock of a run up to an instant; null if the run has no date, or is too long for one.</summary>
+    public static LocalClock? Of(RunCalendar? calendar, SimTime end)
+    {
+        if (calendar is null || end.Seconds > Horizon)
+        {
+            return null;
+        }
+
+        double OffsetAt(long second) =>
+            (calendar.At(new SimTime(second * SecondMicros)).AddSeconds(-second) - DateTime.UnixEpoch).TotalSeconds;
+        List<ClockPeriod> periods = [new(0, OffsetAt(0))];
+
+        // No time zone changes its clocks twice a day, so a day's ends show a change, and bisection finds its second.
+        for (long day = 0; day < end.Seconds; day += Day)
+        {
+            (long before, long after) = (day, day + Day);
+            if (OffsetAt(after) == periods[^1].Offset)
+            {
+                continue;
+            }
+
+            while (after - before > 1)
+            {
+                long middle = (before + after) / 2;
+                (before, after) = OffsetAt(middle) == periods[^1].Offset ? (middle, after) : (before, middle);
+            }
+
+            periods.Add(new ClockPeriod(after, OffsetAt(after)));
+        }
+
+        return new LocalClock(periods);
+    }
+
+    /// <summary>The local time at simulated seconds, in a format of <see cref="DateTime"/>.</summary>
+    public string TextOf(double seconds, string format)
+    {
+        double local = seconds + (periods.LastOrDefault(p => p.From <= seconds) ?? periods[0]).Offset;
+        return DateTime.UnixEpoch.AddTicks((long)Math.Round(1000 * local) * TimeSpan.TicksPerMillisecond)
+            .ToString(format, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>The day at simulated seconds: <c>3 Mar</c>, or <c>day 2</c>.</summary>
+    public string DayOf(double seconds) => HasDates
+        ? TextOf(seconds, "d MMM")
+        : FormattableString.Invariant($"day {Math.Floor((seconds + periods[0].Offset) / Day)}");
+
+    /// <summary>The simulated seconds between two instants at which the local time is a multiple of a step in
+    /// seconds.</summary>
+    public IEnumerable<double> Ticks(double from, double to, double step)
+    {
+        for (int i = 0; i < periods.Count; i++)
+        {
+            double phase = periods[i].Offset % step;
+            double next = i + 1 < periods.Count ? periods[i + 1].From : double.PositiveInfinity;
+            double number = Math.Ceiling((Math.Max(from, periods[i].From) + phase) / step);
+            for (; (number * step) - phase is var tick && tick <= to && tick < next; number++)
+            {
+                yield return tick;
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using SkiaSharp;
+using TaskSwarm.Reports.Playback;
+using static TaskSwarm.Reports.Pictures.Frames.Frame;
+
+namespace TaskSwarm.Reports.Pictures.Frames;
+
+/// <summary>Draws the agents of a frame, with their trails and names.</summary>
+internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposable
+{
+    private const int MostNames = 40;
+    private const int MostTrails = 3000;
+
+    /// <summary>How long a trail lasts, in seconds of the video.</summary>
+    private const double TrailLasts = 2.5;
+
+    private static readonly SKColor[] Colours =
+    [
+        new(0x56, 0xb4, 0xe9), new(0x2b, 0xbf, 0x95), new(0xdd, 0x92, 0xba), new(0xf0, 0xe4, 0x42),
+        new(0x3a, 0x9f, 0xe0), new(0xf0, 0xb4, 0x29),
+    ];
+
+    private readonly SKFont _small = new(EmbeddedFont.Typeface, 14);
+    private readonly ushort[] _squads = run.Column<ushort>("squad");
+    private readonly List<SKRect> _names = [];
+
+    public void DrawTrails(Frame frame)
+    {
+        // In a graph agents jump from task to task.
+        if (run.Header.Space == "graph" || frame.Places.Length > MostTrails)
+        {
+            return;
+        }
+
+        double length = frame.TicksIn(TrailLasts);
+        double start = Math.Max(0, frame.Tick - length);
+        float width = frame.Places.Length <= MostNames ? 2.5f : 1.5f;
+        for (int agent = 0; agent < frame.Places.Length; agent++)
+        {
+            (double Tick, SKPoint At)? before = null;
+            foreach ((double time, SKPoint3 place) in run.PathOf(agent, start, frame.Tick))
+            {
+                SKPoint at = camera.Show(place);
+                if (before is var (earlier, from) && time > earlier && from != at)
+                {
+                    double age = (frame.Tick - ((time + earlier) / 2)) / length;
+                    byte alpha = (byte)((run.HasLights ? 70 : 170) * (1 - age));
+                    frame.Line(from, at, ColourOf(agent, time).WithAlpha(alpha), width);
+                }
+
+                before = (time, at);
+            }
+        }
+    }
+
+    public void DrawAgents(Frame frame)
+    {
+        _names.Clear();
+        _names.AddRange(frame.Places.OfType<SKPoint>().Take(MostNames).Select(p => Square(p, 7)));
+        float radius = frame.Places.Length switch
+        {
+            <= MostNames => 7,
+            <= 400 => 4,
+            <= 5000 => 2.5f,
+            _ => 1.2f,
+        };
+        for (int agent = 0; agent < frame.Places.Length; agent++)
+        {
+            if (frame.Places[agent] is not SKPoint at)
+            {
+                continue;
+            }
+
+            (PlaybackStatus status, int held) = run.StatusAt(agent, frame.Tick);
+            if (status >= PlaybackStatus.Down)
+            {
+                frame.Cross(at, radius * 0.8f, status == PlaybackStatus.Down ? Bad : Bad.WithAlpha(110), 3);
+            }
+            else if (run.HasLights)
+            {
+                DrawLight(frame, at, radius, run.LightAt(agent, frame.Tick));
+            }
+            else
+            {
+                frame.Circle(at, radius + 2, Paper);
+                frame.Circle(at, radius, ColourOf(agent, frame.Tick));
+                if (status == PlaybackStatus.Idle && run.Header.Tasks.Count > 0)
+                {
+                    frame.Circle(at, radius - 2.5f, Paper);
+                }
+            }
+
+            if (frame.Places.Length <= MostNames && run.Header.Agents.Count > agent)
+            {
+                WriteBeside(frame, at, run.Header.Agents[agent], held, status >= PlaybackStatus.Down ? Bad : Ink);
+            }
+        }
+
+        foreach (PlaybackMark mark in run.Header.Marks.Take(MostNames))
+        {
+            WriteBeside(frame, camera.Show(mark), mark.Name, 0, Faint);
+        }
+    }
+
+    public void Dispose() => _small.Dispose();
+
+    /// <summary>A light with its glow; a dark one is small and grey.</summary>
+    private static void DrawLight(Frame frame, SKPoint at, float radius, SKColor? light)
+    {
+        frame.Circle(at, 1.8f * radius, light?.WithAlpha(50) ?? SKColors.Transparent);
+        frame.Circle(at, light is null ? 0.6f * radius : radius, light ?? Faint);
+    }
+
+    /// <summary>Writes a name, with the number of tasks held, where no other name is; if there is no room, not at
+    /// all.</summary>
+    private void WriteBeside(Frame frame, SKPoint at, string name, int held, SKColor colour)
+    {
+        const float Away = 13, Height = 17;
+        string count = held > 0 ? $"  {held}" : "";
+        float wide = _small.MeasureText(name), width = wide + _small.MeasureText(count);
+        foreach ((float x, float y) in (ReadOnlySpan<(float, float)>)
+        [
+            (Away, 5), (-Away - width, 5), (-width / 2, -Away), (-width / 2, Away + 10),
+        ])
+        {
+            var room = SKRect.Create(at.X + x, at.Y + y - Height + 4, width, Height);
+            if (room.Left > 0 && room.Right < VideoFile.Width && !_names.Exists(room.IntersectsWith))
+            {
+                _names.Add(room);
+                frame.Text(name, at.X + x, at.Y + y, _small, colour);
+                frame.Text(count, at.X + x + wide, at.Y + y, _small, Faint);
+                return;
+            }
+        }
+    }
+
+    private SKColor ColourOf(int agent, double tick)
+    {
+        int number = run.Header.Squads.Count > 1 ? _squads[agent] : run.Header.AgentCount <= MostNames ? agent : 0;
+        return run.HasLights ? run.LightAt(agent, tick) ?? Faint : Colours[number % Colours.Length];
+    }
+}

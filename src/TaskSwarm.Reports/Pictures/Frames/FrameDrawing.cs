@@ -1,0 +1,175 @@
+using System.Globalization;
+using SkiaSharp;
+using TaskSwarm.Reports.Playback;
+using static TaskSwarm.Reports.Pictures.Frames.Frame;
+
+namespace TaskSwarm.Reports.Pictures.Frames;
+
+/// <summary>Draws the frames of a video: the world and its agents, below a clock, above the incidents.</summary>
+internal sealed class FrameDrawing : IDisposable
+{
+    private const float Margin = 48;
+    private const float Above = 84;
+    private const float Below = 96;
+
+    /// <summary>How long a flash and a caption last, in seconds of the video.</summary>
+    private const double FlashLasts = 1.2;
+    private const double CaptionLasts = 4;
+
+    /// <summary>Where the world is in a frame.</summary>
+    public static readonly SKRect Area = new(Margin, Above, VideoFile.Width - Margin, VideoFile.Height - Below);
+
+    /// <summary>The moments that are incidents; others, such as awards, are too many.</summary>
+    private static readonly string[] IncidentKinds = ["crash", "stop", "recovery", "loss", "fault", "late"];
+
+    private readonly PlaybackReader _run;
+    private readonly PlaybackHeader _header;
+    private readonly Camera _camera;
+    private readonly WorldDrawing _world;
+    private readonly AgentDrawing _agents;
+    private readonly double _firstTick;
+    private readonly double _ticks;
+    private readonly double _ticksPerSecond;
+    private readonly SKFont _text = new(EmbeddedFont.Typeface, 17);
+    private readonly SKFont _title = new(EmbeddedFont.Typeface, 26);
+    private readonly Incident[] _incidents;
+    private readonly SKPoint?[] _places;
+
+    /// <summary>Prepares the frames of a video that lasts some seconds.</summary>
+    public FrameDrawing(PlaybackReader run, double seconds)
+    {
+        (_run, _header) = (run, run.Header);
+        _camera = new Camera(_header, Area);
+        (_world, _agents) = (new WorldDrawing(run, _camera), new AgentDrawing(run, _camera));
+        (_firstTick, _ticks) = (_header.Begin / _header.Tick, (_header.End - _header.Begin) / _header.Tick);
+        _ticksPerSecond = _ticks / seconds;
+        _places = new SKPoint?[_header.AgentCount];
+        _incidents = ReadIncidents(run);
+    }
+
+    /// <summary>Draws the frame at a part of the video, from 0 to 1.</summary>
+    public void Draw(SKCanvas canvas, double part)
+    {
+        double tick = _firstTick + (part * _ticks);
+        canvas.Clear(Paper);
+        for (int agent = 0; agent < _places.Length; agent++)
+        {
+            _places[agent] = !_run.IsAbsent(agent, tick) && _run.PositionAt(agent, tick) is SKPoint3 at
+                ? _camera.Show(at) : null;
+        }
+
+        using var frame = new Frame(canvas, tick, _ticksPerSecond, _places);
+        _world.DrawGround(frame);
+        _world.DrawTasks(frame);
+        _agents.DrawTrails(frame);
+        _world.DrawMessages(frame);
+        _agents.DrawAgents(frame);
+        DrawFlashes(frame);
+        DrawTexts(frame);
+        DrawTimeBar(frame, part);
+    }
+
+    public void Dispose()
+    {
+        _agents.Dispose();
+        _text.Dispose();
+        _title.Dispose();
+    }
+
+    private static Incident[] ReadIncidents(PlaybackReader run)
+    {
+        (uint[] times, byte[] kinds) = (run.Column<uint>("moment.time"), run.Column<byte>("moment.kind"));
+        (int[] agents, int[] tasks) = (run.Column<int>("moment.agent"), run.Column<int>("moment.task"));
+        uint[] texts = run.Column<uint>("moment.text");
+        string Caption(int i)
+        {
+            string who = tasks[i] >= 0 ? run.Header.Tasks[tasks[i]]
+                : agents[i] >= 0 && agents[i] < run.Header.Agents.Count ? run.Header.Agents[agents[i]]
+                : "somebody";
+            string text = run.Header.Texts[(int)texts[i]];
+            return run.Header.MomentKinds[kinds[i]] switch
+            {
+                "crash" => $"{who} crashes: {text}",
+                "recovery" => $"{who} is up again",
+                "stop" => $"{who} does not come back",
+                "late" => $"{who} is late by {text}",
+                _ => $"{who}: {text}",
+            };
+        }
+
+        return
+        [
+            .. times.Select((time, i) => (time, Kind: run.Header.MomentKinds[kinds[i]], i))
+                .Where(m => IncidentKinds.Contains(m.Kind))
+                .Select(m => new Incident(m.time, m.Kind == "recovery" ? Good : Bad, agents[m.i], Caption(m.i))),
+        ];
+    }
+
+    private void DrawFlashes(Frame frame)
+    {
+        foreach (Incident incident in Recent(frame, FlashLasts))
+        {
+            if (incident.Agent >= 0 && frame.Places[incident.Agent] is SKPoint at)
+            {
+                float age = (float)((frame.Tick - incident.Tick) / frame.TicksIn(FlashLasts));
+                frame.Circle(at, 10 + (40 * age), incident.Colour.WithAlpha((byte)(255 * (1 - age))), 3);
+            }
+        }
+    }
+
+    private void DrawTexts(Frame frame)
+    {
+        frame.Text(_header.Run.Name, Margin, 46, _title, Ink);
+        frame.Text($"{_header.Run.Kind}, {_header.Run.Strategy}", Margin, 70, _text, Faint);
+        frame.Text(Clock(frame.Tick), VideoFile.Width - Margin, 46, _title, Ink, SKTextAlign.Right);
+        if (_header.Tasks.Count is > 0 and int tasks)
+        {
+            int done = Enumerable.Range(0, tasks).Count(t => _run.ChangeOf(t, frame.Tick) == "completed");
+            frame.Text(
+                string.Create(CultureInfo.InvariantCulture, $"{done:N0} of {tasks:N0} tasks done"),
+                VideoFile.Width - Margin, 70, _text, Faint, SKTextAlign.Right);
+        }
+
+        float line = VideoFile.Height - 40;
+        foreach (Incident incident in Recent(frame, CaptionLasts).TakeLast(2).Reverse())
+        {
+            frame.Text($"{Clock(incident.Tick)}  {incident.Text}", Margin, line, _text, incident.Colour);
+            line -= 24;
+        }
+    }
+
+    private void DrawTimeBar(Frame frame, double part)
+    {
+        (float left, float right, float y) = (Margin, VideoFile.Width - Margin, VideoFile.Height - 20);
+        frame.Rectangle(new SKRect(left, y, right, y + 4), Grid);
+        frame.Rectangle(new SKRect(left, y, left + ((right - left) * (float)part), y + 4), Faint);
+        foreach (Incident incident in _incidents)
+        {
+            float x = left + (float)((right - left) * Math.Max(0, incident.Tick - _firstTick) / _ticks);
+            frame.Rectangle(new SKRect(x - 1, y - 4, x + 1, y + 8), incident.Colour);
+        }
+    }
+
+    private IEnumerable<Incident> Recent(Frame frame, double seconds) =>
+        _incidents.Where(m => m.Tick <= frame.Tick && m.Tick > frame.Tick - frame.TicksIn(seconds));
+
+    private string Clock(double tick)
+    {
+        double seconds = tick * _header.Tick;
+        if (_header.Clock is { } periods)
+        {
+            var clock = new LocalClock(periods);
+            return _header.End < 86_400
+                ? clock.TextOf(seconds, _header.End < 120 ? "HH:mm:ss.f" : "HH:mm:ss")
+                : $"{clock.DayOf(seconds)} {clock.TextOf(seconds, "HH:mm")}";
+        }
+
+        var time = TimeSpan.FromSeconds(seconds);
+        return _header.End < 120 ? string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0} s")
+            : _header.End < 86_400 ? time.ToString(@"h\:mm\:ss", CultureInfo.InvariantCulture)
+            : string.Create(CultureInfo.InvariantCulture, $"day {time.Days + 1}, {time:hh\\:mm}");
+    }
+
+    /// <summary>A fault, a loss or a recovery.</summary>
+    private readonly record struct Incident(uint Tick, SKColor Colour, int Agent, string Text);
+}

@@ -1,0 +1,169 @@
+using ScottPlot;
+using SkiaSharp;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export;
+using TaskSwarm.Reports.Playback;
+
+namespace TaskSwarm.Reports.Pictures;
+
+/// <summary>Writes plots to image files.</summary>
+internal static class PlotFile
+{
+    public const int Width = 1200;
+
+    private const int TitleHeight = 48;
+    private const float TitleSize = 20;
+
+    public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
+
+    /// <summary>Draws a plot to a file; the extension selects the format.</summary>
+    /// <param name="picture">The plot.</param>
+    /// <param name="path">The file.</param>
+    /// <param name="clock">Labels the axes of time; null for the time since the start of the run.</param>
+    public static void Save(RunPlot picture, string path, LocalClock? clock = null)
+    {
+        if (IsTable(path))
+        {
+            CurveTable.Save(picture, path);
+            return;
+        }
+
+        EmbeddedFont.Use();
+        var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, clock))];
+        int height = TitleHeight + panels.Sum(p => p.Height);
+        if (IsPng(path))
+        {
+            using var surface = SKSurface.Create(new SKImageInfo(Width, height));
+            Draw(surface.Canvas, picture.Title, panels);
+            using SKImage image = surface.Snapshot();
+            using SKData data = image.Encode(SKEncodedImageFormat.Png, 100);
+            using FileStream file = File.Create(path);
+            data.SaveTo(file);
+        }
+        else
+        {
+            // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
+            using var memory = new MemoryStream();
+            using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height), memory))
+            {
+                Draw(canvas, picture.Title, panels);
+            }
+
+            File.WriteAllBytes(path, memory.ToArray());
+        }
+    }
+
+    private static void Draw(SKCanvas canvas, string title, IEnumerable<(Plot Plot, int Height)> panels)
+    {
+        canvas.Clear(SKColors.White);
+        using var font = new SKFont(EmbeddedFont.Typeface, TitleSize);
+        using var ink = new SKPaint { Color = SKColors.Black, IsAntialias = true };
+        canvas.DrawText(title, Width / 2f, TitleHeight * 0.66f, SKTextAlign.Center, font, ink);
+        int top = TitleHeight;
+        foreach ((Plot plot, int height) in panels)
+        {
+            plot.Render(canvas, new PixelRect(0, Width, top + height, top));
+            top += height;
+        }
+    }
+
+    private static bool IsTable(string path) => HasEnding(path, ".csv");
+
+    private static bool IsPng(string path) => HasEnding(path, ".png");
+
+    private static bool HasEnding(string path, string ending) =>
+        path.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
+}
+
+/// <summary>
+/// The embedded font of all plots. Without it, a machine without fonts would draw no text, and plots would differ
+/// between machines.
+/// </summary>
+internal sealed class EmbeddedFont : IFontResolver
+{
+    private const string Name = "DejaVu Sans";
+
+    private static readonly Lazy<SKTypeface> Loaded = new(static () =>
+    {
+        using Stream font = typeof(EmbeddedFont).Assembly.GetManifestResourceStream("DejaVuSans.ttf")!;
+        return SKTypeface.FromStream(font);
+    });
+
+    private static readonly Lazy<bool> Registered = new(static () =>
+    {
+        ScottPlot.Fonts.FontResolvers.Insert(0, new EmbeddedFont());
+        ScottPlot.Fonts.Default = Name;
+        ScottPlot.Fonts.Sans = Name;
+        return true;
+    });
+
+    public static SKTypeface Typeface => Loaded.Value;
+
+    /// <summary>Registers the font as the default of all plots.</summary>
+    public static void Use() => _ = Registered.Value;
+
+    public SKTypeface? CreateTypeface(string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) =>
+        fontName == Name ? Typeface : null;
+
+    public SKTypeface? CreateTypeface(string fontName, bool bold, bool italic) =>
+        fontName == Name ? Typeface : null;
+}
+
+/// <summary>The curves of a plot as a table (RFC 4180), for other plotting tools.</summary>
+internal static class CurveTable
+{
+    /// <summary>Writes one row per point with all digits: panel, series, simulated seconds and value; or for a sweep
+    /// panel, series, the setting's value, and the mean with its confidence interval. Other panels, such as maps, are
+    /// omitted.</summary>
+    public static void Save(RunPlot picture, string path)
+    {
+        using var writer = new StreamWriter(path);
+        foreach (string line in picture.Panels.Any(p => p is BandPanel) ? Bands(picture) : Curves(picture))
+        {
+            writer.Write(line);
+        }
+    }
+
+    private static IEnumerable<string> Curves(RunPlot picture) => (
+        from panel in picture.Panels.OfType<SeriesPanel>()
+        from series in panel.Series
+        from point in series.Seconds.Zip(series.Values)
+        select CsvWriter.Line($"{panel.Title}, {panel.YLabel}", series.Name, point.First, point.Second))
+        .Prepend(CsvWriter.Line("panel", "series", "seconds", "value"));
+
+    private static IEnumerable<string> Bands(RunPlot picture) => (
+        from panel in picture.Panels.OfType<BandPanel>()
+        from band in panel.Bands
+        from point in band.Points
+        let x = panel.Categories.Count > 0 ? panel.Categories[(int)point.X] : (object)point.X
+        select CsvWriter.Line(panel.Title, band.Name, x, point.Mean, point.Low, point.High))
+        .Prepend(CsvWriter.Line("panel", "series", "x", "mean", "low", "high"));
+}
+
+/// <summary>The default plot for kinds without their own: a Gantt chart of tasks by agent.</summary>
+internal static class TaskChart
+{
+    /// <summary>The chart of a run, from its task ledger.</summary>
+    public static RunPlot Of(RunResult result)
+    {
+        TaskRecord[] tasks =
+            [.. result.Ledger.Tasks.Where(t => t.StartedAt < SimTime.Never && t.Holder != AgentId.None)];
+        int[] agents = [.. tasks.Select(t => t.Holder.Index).Distinct().Order()];
+        return new RunPlot("Tasks",
+        [
+            new GanttPanel(
+                "Who did what when", [.. agents.Select(a => result.AgentNames[a])],
+                [
+                    .. tasks.Select(t => new GanttBar(
+                        Array.IndexOf(agents, t.Holder.Index), t.StartedAt.Seconds,
+                        SimTime.Min(t.EndedAt, result.SimulatedTime).Seconds,
+                        t.State == TaskState.Done ? "done" : "not done", t.Name)),
+                ],
+                []),
+        ]);
+    }
+}

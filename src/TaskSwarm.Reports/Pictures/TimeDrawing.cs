@@ -1,0 +1,207 @@
+using ScottPlot;
+using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.Reports.Pictures.PanelDrawing;
+
+namespace TaskSwarm.Reports.Pictures;
+
+/// <summary>Draws time series.</summary>
+internal static class SeriesDrawing
+{
+    private const int DataHeight = 200;
+    private const double LabelHeight = 16;
+
+    public static int Draw(Plot plot, SeriesPanel panel, LocalClock? clock)
+    {
+        var time = TimeAxis.Of(
+            panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)), clock);
+        for (int i = 0; i < panel.Series.Count; i++)
+        {
+            AddLine(plot, time.PointsOf(panel.Series[i]), i);
+        }
+
+        double[] values = [.. panel.Series.SelectMany(s => s.Values).Where(double.IsFinite)];
+        double low = values.Append(0).Min(), high = values.Append(low).Max();
+        high = high > low ? high : low + 1;
+        double heads = time.LevelsOf(panel.Moments) * LabelHeight;
+
+        // Reserve space above the highest value for the labels of moments.
+        double perPixel = (high - low) / (DataHeight - heads - 8);
+        double top = high + (perPixel * (heads + 6));
+        plot.Axes.SetLimits(time.From, time.To, low, top);
+        time.Draw(plot, panel.Moments, top, perPixel * LabelHeight);
+        time.Label(plot, clock);
+        plot.YLabel(panel.YLabel);
+        int legend = ShowLines(plot, [.. panel.Series.Select(s => s.Name)]);
+        return Math.Max(DataHeight, legend);
+    }
+}
+
+/// <summary>Draws time-space diagrams: thin lines for vehicles, red bars for signals.</summary>
+internal static class TimeSpaceDrawing
+{
+    private const int DataHeight = 420;
+    private const float BarHeight = 5;
+
+    public static int Draw(Plot plot, TimeSpacePanel panel, LocalClock? clock)
+    {
+        var time = TimeAxis.Of(panel.Paths.SelectMany(p => p.Seconds), clock);
+        foreach (Series path in panel.Paths)
+        {
+            ScottPlot.Plottables.Scatter line = AddLine(plot, time.PointsOf(path), 0);
+            line.Color = line.Color.WithAlpha(0.6);
+            line.LineWidth = 0.8f;
+        }
+
+        foreach (StopLine signal in panel.StopLines)
+        {
+            foreach ((double from, double to) in signal.Reds)
+            {
+                ScottPlot.Plottables.LinePlot red = plot.Add.Line(
+                    time.Scale(from), signal.Metres, time.Scale(to), signal.Metres);
+                red.Color = Palette.Alarm;
+                red.LineWidth = BarHeight;
+            }
+
+            AddLabel(plot, Shorten(signal.Name, 28), new(time.From, signal.Metres), Alignment.LowerLeft, 3, -3)
+                .LabelBackgroundColor = Colors.White.WithAlpha(0.7);
+        }
+
+        double end = panel.Paths.SelectMany(p => p.Values).DefaultIfEmpty(1).Max();
+        plot.Axes.SetLimits(time.From, time.To, 0, end);
+        time.Label(plot, clock);
+        plot.YLabel("along the road (m)");
+        ShowLegend(plot, []);
+        return DataHeight;
+    }
+}
+
+/// <summary>The axis of simulated time, in seconds, minutes, hours or clock times, with vertical lines at
+/// moments.</summary>
+internal sealed class TimeAxis
+{
+    private const int MostLabels = 24;
+    private const int Levels = 3;
+    private const int MostTicks = 12;
+    private const double Day = 86_400;
+
+    /// <summary>Seconds between clock times on which people count.</summary>
+    private static readonly double[] Steps =
+    [
+        0.001, 0.01, 0.05, 0.1, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600,
+        43_200,
+    ];
+
+    private readonly double _unit;
+    private readonly string _name;
+
+    private TimeAxis(double from, double to)
+    {
+        (_unit, _name) = (to - from) switch
+        {
+            <= 900 => (1, "s"),
+            <= 4 * 3600 => (60, "min"),
+            _ => (3600.0, "h"),
+        };
+        From = from / _unit;
+        To = Math.Max(to, from + 1e-6) / _unit;
+    }
+
+    /// <summary>Start of the axis, in its unit.</summary>
+    public double From { get; }
+
+    /// <summary>End of the axis, in its unit.</summary>
+    public double To { get; }
+
+    /// <summary>Creates an axis that contains some times in seconds. It begins with the run, but by a clock with the
+    /// first of them: such a run may begin at midnight, hours before its work.</summary>
+    public static TimeAxis Of(IEnumerable<double> seconds, LocalClock? clock = null)
+    {
+        double[] all = [.. seconds];
+        (double first, double last) = all.Length == 0 ? (0, 1) : (all.Min(), all.Max());
+        return new TimeAxis(clock is null || first == last ? Math.Min(first, 0) : first, last);
+    }
+
+    /// <summary>A series' points in the axis' unit.</summary>
+    public IEnumerable<Coordinates> PointsOf(Series series) =>
+        series.Seconds.Zip(series.Values, (seconds, value) => new Coordinates(Scale(seconds), value));
+
+    /// <summary>Converts seconds to the axis' unit.</summary>
+    public double Scale(double seconds) => seconds / _unit;
+
+    /// <summary>Labels the axis, with local times if there is a clock.</summary>
+    public void Label(Plot plot, LocalClock? clock, bool showsDurations = false)
+    {
+        if (clock is null)
+        {
+            plot.XLabel($"{(showsDurations ? "duration" : "simulated time")} ({_name})");
+            return;
+        }
+
+        var ticks = new ScottPlot.TickGenerators.NumericManual();
+        foreach ((double seconds, string label) in ClockTicks(clock))
+        {
+            ticks.AddMajor(Scale(seconds), label);
+        }
+
+        plot.Axes.Bottom.TickGenerator = ticks;
+        plot.XLabel(
+            clock.HasDates ? $"local time, from {clock.TextOf(From * _unit, "yyyy-MM-dd HH:mm")}" : "time of day");
+    }
+
+    /// <summary>Round local times on the axis, in simulated seconds; midnight is labelled with its date.</summary>
+    public IEnumerable<(double Seconds, string Label)> ClockTicks(LocalClock clock)
+    {
+        double least = (To - From) * _unit / MostTicks;
+        double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
+        string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
+        string LabelOf(double seconds) =>
+            clock.TextOf(seconds, format) is not "00:00" and var time ? time : clock.DayOf(seconds);
+        return clock.Ticks(From * _unit, To * _unit, step).Select(seconds => (seconds, LabelOf(seconds)));
+    }
+
+    /// <summary>Number of label rows for some moments, from 0 to 3.</summary>
+    public int LevelsOf(IReadOnlyList<Moment> moments) =>
+        moments.Count is 0 or > MostLabels ? 0 : Place(moments).Max(p => p.Level) + 1;
+
+    /// <summary>Draws moments as vertical lines, with labels in rows. <paramref name="top"/> and the distance of rows
+    /// are on the other axis; the distance is negative if that points down.</summary>
+    public void Draw(Plot plot, IReadOnlyList<Moment> moments, double top, double row)
+    {
+        foreach ((Moment moment, int level) in Place(moments))
+        {
+            ScottPlot.Plottables.VerticalLine line = plot.Add.VerticalLine(Scale(moment.Seconds));
+            line.Color = Palette.Alarm.WithAlpha(0.8);
+            line.LinePattern = LinePattern.Dashed;
+            line.LineWidth = 1.3f;
+            if (moments.Count <= MostLabels && moment.Label.Length > 0)
+            {
+                AddLabel(
+                    plot, Shorten(moment.Label, 28), new Coordinates(Scale(moment.Seconds), top - (level * row)),
+                    IsLate(moment) ? Alignment.UpperRight : Alignment.UpperLeft, IsLate(moment) ? -3 : 3, 4);
+            }
+        }
+    }
+
+    // Each label goes to the first row with free space at its position, or else to the last row.
+    private IEnumerable<(Moment Moment, int Level)> Place(IReadOnlyList<Moment> moments)
+    {
+        double[] free = new double[Levels];
+        foreach (Moment moment in moments.OrderBy(m => m.Seconds))
+        {
+            double x = Pixel(moment);
+            double width = WidthOf(moment);
+            double start = IsLate(moment) ? x - width : x;
+            int level = Array.FindIndex(free, f => f <= start);
+            level = level < 0 ? Levels - 1 : level;
+            free[level] = start + width + 8;
+            yield return (moment, level);
+        }
+    }
+
+    private double Pixel(Moment moment) => (Scale(moment.Seconds) - From) / (To - From) * DataWidth;
+
+    // Labels near the right edge are drawn to the left of their line.
+    private bool IsLate(Moment moment) => Pixel(moment) + WidthOf(moment) > DataWidth;
+
+    private static double WidthOf(Moment moment) => Math.Min(moment.Label.Length, 28) * CharacterWidth;
+}

@@ -1,0 +1,110 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using SkiaSharp;
+using TaskSwarm.Reports.Pictures.Frames;
+
+namespace TaskSwarm.Reports.Pictures;
+
+/// <summary>Writes videos of runs, with ffmpeg.</summary>
+internal static class VideoFile
+{
+    public const int Width = 1280;
+    public const int Height = 720;
+    public const int FramesPerSecond = 30;
+
+    private const string Encoder = "ffmpeg";
+
+    // Browsers and phones show only 4:2:0. A GIF has 256 colours, best chosen for each frame.
+    private static readonly Dictionary<string, string> Formats = new(StringComparer.OrdinalIgnoreCase)
+    {
+        [".mp4"] = "-c:v libx264 -preset veryfast -crf 20 -pix_fmt yuv420p -movflags +faststart",
+        [".webm"] = "-c:v libvpx-vp9 -crf 32 -b:v 0 -deadline realtime -cpu-used 6 -row-mt 1 -pix_fmt yuv420p",
+        [".gif"] = "-filter_complex fps=15,scale=960:-1:flags=area,split[a][b];"
+            + "[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
+    };
+
+    /// <summary>Why no video can be written to a path; null if one can.</summary>
+    public static string? Objection(string path) =>
+        !Formats.ContainsKey(Path.GetExtension(path)) ? "expected a name that ends in .mp4, .webm or .gif"
+        : !IsInstalled() ? $"videos need {Encoder}, which was not found; install it with 'apt install ffmpeg', "
+            + "'brew install ffmpeg' or 'winget install ffmpeg'"
+        : null;
+
+    /// <summary>Draws a run into a video.</summary>
+    /// <param name="playback">The run's playback.</param>
+    /// <param name="path">The file; its extension selects the format.</param>
+    /// <param name="seconds">Length of the video.</param>
+    /// <param name="cancellation">Cancels between two frames.</param>
+    /// <exception cref="IOException">The video could not be encoded or written.</exception>
+    public static void Save(byte[] playback, string path, double seconds, CancellationToken cancellation = default)
+    {
+        using var drawing = new FrameDrawing(new PlaybackReader(playback), seconds);
+        using var surface = SKSurface.Create(new SKImageInfo(Width, Height, SKColorType.Bgra8888));
+        using SKPixmap pixels = surface.PeekPixels();
+        using Process encoder = Start(path);
+        Task<string> errors = encoder.StandardError.ReadToEndAsync(CancellationToken.None);
+        try
+        {
+            int frames = (int)Math.Ceiling(seconds * FramesPerSecond);
+            for (int i = 0; i < frames; i++)
+            {
+                cancellation.ThrowIfCancellationRequested();
+                drawing.Draw(surface.Canvas, i / (double)Math.Max(1, frames - 1));
+                encoder.StandardInput.BaseStream.Write(pixels.GetPixelSpan());
+            }
+
+            encoder.StandardInput.Close();
+        }
+        catch (IOException)
+        {
+            // The encoder has ended: its own message says why.
+        }
+        catch
+        {
+            encoder.Kill();
+            encoder.WaitForExit();
+            throw;
+        }
+
+        encoder.WaitForExit();
+        if (encoder.ExitCode != 0)
+        {
+            string reason = errors.GetAwaiter().GetResult().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .LastOrDefault($"exit code {encoder.ExitCode}");
+            throw new IOException($"{Encoder}: {reason}");
+        }
+    }
+
+    private static Process Start(string path)
+    {
+        string input = string.Create(
+            CultureInfo.InvariantCulture,
+            $"-loglevel error -y -f rawvideo -pix_fmt bgra -s {Width}x{Height} -r {FramesPerSecond} -i -");
+        var start = new ProcessStartInfo(
+            Encoder, [.. input.Split(' '), .. Formats[Path.GetExtension(path)].Split(' '), $"file:{path}"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardError = true,
+        };
+        return Process.Start(start)!;
+    }
+
+    private static bool IsInstalled()
+    {
+        try
+        {
+            using Process process = Process.Start(new ProcessStartInfo(Encoder, ["-version"])
+            {
+                RedirectStandardOutput = true,
+            })!;
+            process.StandardOutput.ReadToEnd();
+            process.WaitForExit();
+            return process.ExitCode == 0;
+        }
+        catch (Win32Exception)
+        {
+            return false;
+        }
+    }
+}

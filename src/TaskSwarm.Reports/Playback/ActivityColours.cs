@@ -1,0 +1,104 @@
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>What an activity means for its agent.</summary>
+internal enum ActivityRole
+{
+    /// <summary>Work that the events of the run state.</summary>
+    Work,
+
+    /// <summary>Work that was in vain.</summary>
+    Waste,
+
+    /// <summary>Waiting or preparing.</summary>
+    Pause,
+
+    /// <summary>Being down.</summary>
+    Down,
+
+    /// <summary>Being outside its shifts.</summary>
+    Closed,
+}
+
+/// <summary>How a bar is filled.</summary>
+internal enum ActivityPattern
+{
+    /// <summary>With its colour.</summary>
+    Solid,
+
+    /// <summary>With stripes of its colour.</summary>
+    Hatched,
+
+    /// <summary>With its colour and dots.</summary>
+    Dotted,
+}
+
+/// <summary>How the bars of one activity look.</summary>
+/// <param name="Name">Its name in the legend; empty if the colour only tells neighbours apart.</param>
+/// <param name="Colour">As <c>#rrggbb</c>, on a light and on a dark background.</param>
+/// <param name="Role">What it means.</param>
+/// <param name="Pattern">How it is filled.</param>
+internal sealed record ActivityLook(
+    string Name, (string Light, string Dark) Colour, ActivityRole Role = ActivityRole.Work,
+    ActivityPattern Pattern = ActivityPattern.Solid);
+
+/// <summary>
+/// The colours of Gantt charts, in plots and on the page: those of Okabe and Ito (2008), with Tol's indigo and wine. A
+/// state has the same look in every chart; other names, such as products, get colours in the order of their first bars.
+/// </summary>
+internal sealed class ActivityColours
+{
+    /// <summary>The state of an agent outside its shifts.</summary>
+    public const string Closed = "shift closed";
+
+    private static readonly (string, string) Blue = ("#0072b2", "#3a9fe0"), Orange = ("#e69f00", "#f0b429"),
+        Green = ("#009e73", "#2bbf95"), Pink = ("#cc79a7", "#dd92ba"), Sky = ("#56b4e9", "#8fd0f5"),
+        Yellow = ("#e6d82e", "#f0e442"), Indigo = ("#332288", "#7563d8"), Wine = ("#882255", "#b8436f"),
+        Red = ("#d55e00", "#ff7a33"), Slate = ("#4d535b", "#c4c9d0"), Silver = ("#bfc4cb", "#565d67");
+
+    // Red and the greys are kept for the states that stand beside such names. Blue, which says "busy", comes late.
+    private static readonly (string, string)[] Free = [Sky, Orange, Green, Pink, Indigo, Yellow, Wine, Blue];
+
+    private static readonly ActivityLook[] States =
+    [
+        new("work", Blue), new("busy", Blue), new("done", Blue), new("driving", Blue), new("service", Orange),
+        new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
+        new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
+        new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
+        new("standing", Silver, ActivityRole.Pause), new("starved", Silver, ActivityRole.Pause),
+        new("not done", Red, ActivityRole.Waste), new("lost", Red, ActivityRole.Waste),
+        new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),
+        new("maintenance", Slate, ActivityRole.Pause, ActivityPattern.Hatched),
+        new("down", Red, ActivityRole.Down, ActivityPattern.Hatched),
+        new(Closed, ("#e1e4e9", "#0c0e11"), ActivityRole.Closed),
+    ];
+
+    private readonly Dictionary<string, ActivityLook> _looks = States.ToDictionary(s => s.Name, StringComparer.Ordinal);
+
+    /// <summary>Gives colours to the activities of all bars that are seen together.</summary>
+    public ActivityColours(IEnumerable<GanttBar> bars)
+    {
+        string[] names =
+        [
+            .. bars.Where(b => !_looks.ContainsKey(b.What)).GroupBy(b => b.What, StringComparer.Ordinal)
+                .OrderBy(same => same.Min(b => b.FromSeconds)).ThenBy(same => same.Key, StringComparer.Ordinal)
+                .Select(same => same.Key),
+        ];
+        bool areNamed = names.Length <= 2 * Free.Length;
+        foreach ((int i, string name) in names.Index())
+        {
+            _looks[name] = new ActivityLook(
+                areNamed ? name : "", Free[i % Free.Length],
+                Pattern: areNamed && i >= Free.Length ? ActivityPattern.Dotted : ActivityPattern.Solid);
+        }
+
+        All = [.. names.Select(name => _looks[name]).Distinct(), .. States];
+    }
+
+    /// <summary>All looks, in the order of a legend; fewer than 256.</summary>
+    public IReadOnlyList<ActivityLook> All { get; }
+
+    /// <summary>The look of a state, or of the activity of one of the bars.</summary>
+    public ActivityLook Of(string activity) => _looks[activity];
+}

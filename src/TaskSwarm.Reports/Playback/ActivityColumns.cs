@@ -1,0 +1,137 @@
+using System.Text.Json;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>
+/// Writes the page's Gantt chart with the meaning of the kind's plot: bars of work (<c>bar.*</c>), bars for states that
+/// are no work (<c>state.*</c>), and how each activity looks (<c>activity.looks</c>, JSON in UTF-8).
+/// </summary>
+internal sealed class ActivityColumns
+{
+    private readonly PlaybackBuilder _run;
+    private readonly GanttBar[] _described;
+    private readonly ILookup<(int Agent, double From), GanttBar> _byStart;
+    private readonly HashSet<GanttBar> _stated = [];
+    private readonly ActivityColours _colours;
+    private readonly Dictionary<ActivityLook, byte> _numbers;
+
+    private ActivityColumns(PlaybackBuilder run)
+    {
+        _run = run;
+
+        // A task on several cores of one agent has a bar for each.
+        _described = [.. run.Curves.Activities().Where(b => b.Row >= 0 && b.Row < run.AgentCount).Distinct()];
+        _byStart = _described.ToLookup(b => (b.Row, b.FromSeconds));
+        _colours = new ActivityColours(_described.Length > 0
+            ? _described
+            : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
+        _numbers = _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
+    }
+
+    /// <summary>Writes the columns.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="run">What was collected.</param>
+    /// <param name="bars">The bars that the file has, by agent and start.</param>
+    /// <param name="now">The end of the run so far.</param>
+    /// <param name="numberOf">The number of a task in the file; -1 if it is not there.</param>
+    /// <param name="limit">The largest number of bars for states.</param>
+    public static void Write(
+        PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
+    {
+        var columns = new ActivityColumns(run);
+        void WriteBars(string name, WorkBar[] all, string kindColumn)
+        {
+            file.Add($"{name}.agent", all.Select(b => b.Agent));
+            file.Add($"{name}.from", all.Select(b => run.Clock.Of(b.From)));
+            file.Add($"{name}.to", all.Select(b => run.Clock.Of(b.To)));
+            file.Add($"{name}.task", all.Select(b => numberOf(b.Task)));
+            file.Add($"{name}.{kindColumn}", all.Select(b => b.Kind));
+        }
+
+        WriteBars("bar", bars, "kind");
+        file.Add("bar.activity", columns.ActivitiesOf(bars));
+        WorkBar[] states = BarMerger.Merge(
+            [
+                .. columns.States().Concat(columns.ClosedShifts(now).Take(limit)).Where(s => s.To > s.From)
+                    .OrderBy(s => s.Agent).ThenBy(s => s.From),
+            ],
+            now, limit);
+        WriteBars("state", states, "activity");
+        file.Add("activity.looks", JsonSerializer.SerializeToUtf8Bytes(columns._colours.All.Select(look => new
+        {
+            name = look.Name,
+            light = look.Colour.Light,
+            dark = look.Colour.Dark,
+            role = look.Role.Word(),
+            pattern = look.Pattern.Word(),
+        })));
+    }
+
+    private byte[] ActivitiesOf(WorkBar[] bars)
+    {
+        byte[] activities = new byte[bars.Length];
+        GanttBar? last = null;
+        foreach ((int i, WorkBar bar) in bars.Index())
+        {
+            // A kind may describe many short pieces of work without a task by one bar.
+            bool goesOn = bar.Task < 0 && last?.Row == bar.Agent && bar.From.Seconds < last.ToSeconds;
+            GanttBar? found = bar.Kind == WorkLog.Down ? null : Find(bar) ?? (goesOn ? last : null);
+            last = found ?? last;
+            activities[i] = NumberOf(found?.What ?? (
+                _described.Length == 0 || bar.Kind == WorkLog.Down ? NounFor(_run.Work.Kinds[bar.Kind]) : "work"));
+        }
+
+        return activities;
+    }
+
+    /// <summary>The kind's bar for some work: it begins at the same instant, and may carry the task's name.</summary>
+    private GanttBar? Find(WorkBar bar)
+    {
+        string? task = bar.Task < 0 ? null : _run.Account.Find(new TaskId(bar.Task))?.Name;
+        GanttBar? found = _byStart[(bar.Agent, bar.From.Seconds)]
+            .Where(b => b.ToSeconds == bar.To.Seconds || _colours.Of(b.What).Role == ActivityRole.Work)
+            .MaxBy(b => (b.Label == task, b.ToSeconds == bar.To.Seconds));
+        if (found is not null)
+        {
+            _stated.Add(found);
+        }
+
+        return found;
+    }
+
+    /// <summary>The kind's bars that no work accounts for. Times down are left out: every run has those.</summary>
+    private IEnumerable<WorkBar> States()
+    {
+        ILookup<string?, int> tasks = _run.Account.Lives.ToLookup(task => task.Value.Name, task => task.Key);
+        return _described.Except(_stated)
+            .Where(b => _colours.Of(b.What).Role is not (ActivityRole.Work or ActivityRole.Down))
+            .Select(b => new WorkBar(
+                b.Row, InstantOf(b.FromSeconds), InstantOf(b.ToSeconds), tasks[b.Label].FirstOrDefault(-1),
+                NumberOf(b.What)));
+    }
+
+    private IEnumerable<WorkBar> ClosedShifts(SimTime now) =>
+        from agent in Enumerable.Range(0, _run.AgentCount)
+        from time in _run.Simulation.Facts?.Absences(new AgentId(agent), SimTime.Zero, now) ?? []
+        where time.Use == TimeUse.Shift && time.From < SimTime.Min(time.Until, now)
+        select new WorkBar(agent, time.From, SimTime.Min(time.Until, now), -1, NumberOf(ActivityColours.Closed));
+
+    private byte NumberOf(string activity) => _numbers[_colours.Of(activity)];
+
+    private static SimTime InstantOf(double seconds) => new((long)Math.Round(seconds * 1e6));
+
+    /// <summary>Events name activities by verbs, legends by nouns.</summary>
+    private static string NounFor(string verb) => verb switch
+    {
+        "drive" => "driving",
+        "serve" => "service",
+        "charge" => "charging",
+        "lift" => "lifting",
+        _ => verb,
+    };
+}

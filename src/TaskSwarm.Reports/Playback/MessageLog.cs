@@ -1,0 +1,125 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>A selection of the messages of a run: awards, losses, and others.</summary>
+/// <param name="network">The network, for the time that a message can take.</param>
+internal sealed class MessageLog(NetworkModel network)
+{
+    private const int MostKept = 60_000;
+    private const int FirstSweep = 20_000;
+
+    // Beyond this number, only the messages of every second interval are read, then of every third...
+    private const long ManyMessages = 1_000_000;
+    private const int LatenciesPerInterval = 50;
+
+    private readonly WordTable _kinds = new(byte.MaxValue);
+    private readonly Dictionary<string, string> _names = [];
+    private readonly MessageMatcher _open = new(network);
+    private readonly Thinned<MatchedMessage> _awards = new(MostKept);
+    private readonly Thinned<MatchedMessage> _lost = new(MostKept);
+    private readonly Thinned<MatchedMessage> _others = new(MostKept);
+    private int _sweepAt = FirstSweep;
+    private long _skipped;
+    private bool _isSkipping;
+
+    /// <summary>Names of the messages' types, and what was transferred, by <see cref="MatchedMessage.Kind"/>.</summary>
+    public IReadOnlyList<string> Kinds => _kinds.Words;
+
+    public long Total => _awards.Total + _others.Total + _skipped;
+
+    /// <summary>Whether the messages of the next window are needed: a file shows only a small part of very
+    /// many.</summary>
+    public bool Wants(SimTime start) =>
+        start.Micros / (LatenciesPerInterval * _open.Slowest.Micros) % (1 + (Total / ManyMessages)) == 0;
+
+    /// <summary>Leaves out some messages, sent and received. What is on its way by then has an unknown fate.</summary>
+    public void Skip(int messages, SimTime start)
+    {
+        _skipped += messages / 2;
+        if (!_isSkipping)
+        {
+            SetLostAside(start);
+            _open.Clear();
+            _isSkipping = true;
+        }
+    }
+
+    public void OnMessage(in MessageRecord record)
+    {
+        _isSkipping = false;
+        if (record.IsSent)
+        {
+            (record.Message is AcceptProposal ? _awards : _others).Add(_open.Send(record, KindOf(record.Message)));
+        }
+        else
+        {
+            _open.Receive(record);
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is ITransferEvent passing && passing.Transfer is Transfer transfer)
+        {
+            byte kind = (byte)_kinds.Of(transfer.Content);
+            _others.Add(new MatchedMessage(
+                transfer.Sent ?? record.Time, transfer.From, transfer.To ?? record.Agent, kind,
+                transfer.Task?.Number ?? -1)
+            {
+                Received = transfer.Received ?? record.Time,
+            });
+        }
+    }
+
+    /// <summary>Sets aside the messages that can no longer arrive.</summary>
+    /// <param name="now">The end of the last window.</param>
+    public void Sweep(SimTime now)
+    {
+        if (_open.Open < _sweepAt)
+        {
+            return;
+        }
+
+        SetLostAside(now);
+        _sweepAt = Math.Max(FirstSweep, 2 * _open.Open);
+    }
+
+    /// <summary>Lost messages, in the order of sending.</summary>
+    public IEnumerable<MatchedMessage> Lost(SimTime now, int limit)
+    {
+        var lost = new Thinned<MatchedMessage>(Math.Max(1, limit));
+        lost.AddRange(_lost.Kept.Concat(_open.Lost(now, forget: false)));
+        return lost.Kept;
+    }
+
+    /// <summary>A selection of all messages in the order of sending: first awards and losses, then as many others as a
+    /// limit allows. Messages on their way are left out.</summary>
+    public MatchedMessage[] Take(SimTime now, int limit)
+    {
+        MatchedMessage[] first =
+        [
+            .. _awards.Take(limit / 3).Where(m => m.Received < SimTime.Never), .. Lost(now, limit / 3),
+        ];
+        return
+        [
+            .. first.Concat(_others.Take(limit - first.Length).Where(m => m.Received < SimTime.Never))
+                .OrderBy(m => m.Sent).ThenBy(m => m.From),
+        ];
+    }
+
+    private void SetLostAside(SimTime now)
+    {
+        _lost.AddRange(_open.Lost(now, forget: true));
+    }
+
+    private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data
+        ? data.Content
+        : _names.GetOrAdd(FormerRecord.NameOf(message), Readable.Words));
+}

@@ -1,0 +1,125 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>The metrics of a run at some instants.</summary>
+internal sealed class MetricCurves(Simulation simulation)
+{
+    /// <summary>The column with the ticks of all curves.</summary>
+    public const string Times = "curve.time";
+
+    private const int MostPoints = 256;
+    private const int FewPoints = 64;
+    private const int FirstPeriods = 1 << 17;
+
+    // A report sorts everything that was measured so far, so its cost grows with the run. Counted in events, all
+    // reports together may cost this much, and this much more for each event.
+    private const long FreeCost = 4_000_000;
+    private const long CostPerEvent = 20;
+
+    private readonly MetricReplay _replay = new(simulation);
+    private readonly MetricCatalog _catalog = new(simulation.MetricGoals);
+    private readonly List<(SimTime At, IReadOnlyDictionary<string, double> Metrics)> _points = [];
+    private long _period = Math.Max(simulation.Network.Lookahead.Micros, simulation.End.Micros / FirstPeriods);
+    private long _events;
+    private long _cost;
+    private SimTime _now;
+
+    public bool NeedMessages => _replay.ReadsMessages;
+
+    /// <summary>What agents did so far, according to the readers that compute the metrics.</summary>
+    public IEnumerable<GanttBar> Activities() => _replay.Activities();
+
+    public void Add(WindowRecord window)
+    {
+        foreach (EventRecord record in window.Events)
+        {
+            _replay.OnEvent(record);
+        }
+
+        if (NeedMessages)
+        {
+            foreach (MessageRecord message in window.Messages)
+            {
+                _replay.OnMessage(message);
+            }
+        }
+
+        foreach (BodySample body in window.Bodies)
+        {
+            _replay.Place(body.Agent, body.Position);
+        }
+
+        _replay.OnWindow(window.Window);
+        _events += window.Events.Count;
+        SimTime end = window.Window.End;
+        if (end.Micros / _period > _now.Micros / _period)
+        {
+            bool isAffordable = _cost + _events <= FreeCost + (CostPerEvent * _events);
+            if (isAffordable)
+            {
+                _cost += _events;
+                _points.Add((end, _replay.Report().Values));
+            }
+
+            if (_points.Count > (isAffordable ? MostPoints : FewPoints))
+            {
+                DoublePeriod();
+            }
+        }
+
+        _now = end;
+    }
+
+    /// <summary>Writes the curves, which end with the metrics of now.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="clock">The clock of the file.</param>
+    /// <param name="last">The result's metrics, if the run has ended, and its end.</param>
+    /// <param name="limit">The largest number of metrics.</param>
+    public PlaybackMetric[] Write(
+        PlaybackFile file, PlaybackClock clock, (SimTime At, IReadOnlyDictionary<string, double> Metrics) last,
+        int limit)
+    {
+        if (last.Metrics.Count == 0)
+        {
+            last = (_now, _replay.Report().Values);
+        }
+
+        (SimTime At, IReadOnlyDictionary<string, double> Metrics)[] points =
+            [.. _points.Where(p => p.At < last.At), last];
+        string[] names =
+        [
+            .. points.SelectMany(p => p.Metrics.Keys).Distinct(StringComparer.Ordinal)
+                .OrderBy(n => simulation.KeyFigures.All(figure => figure.Metric != n))
+                .ThenBy(n => _catalog.Find(n) is null).ThenBy(n => n, StringComparer.Ordinal)
+                .Take(limit).Order(StringComparer.Ordinal),
+        ];
+        file.Add(Times, points.Select(p => clock.Of(p.At)));
+        return
+        [
+            .. names.Select((name, i) =>
+            {
+                string column = FormattableString.Invariant($"curve.{i}");
+                file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
+                return new PlaybackMetric(name, MetricUnit.Of(name) ?? "", column);
+            }),
+        ];
+    }
+
+    /// <summary>Keeps the first point of each of the longer periods.</summary>
+    private void DoublePeriod()
+    {
+        _period *= 2;
+        long last = -1;
+        _points.RemoveAll(point =>
+        {
+            long before = last;
+            last = point.At.Micros / _period;
+            return last == before;
+        });
+    }
+}

@@ -1,0 +1,86 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>An event that is marked on the bar of time.</summary>
+/// <param name="At">Its time.</param>
+/// <param name="Kind">Its kind, as a word. A task is taken back from its agent (<c>return</c>), finds none
+/// (<c>wait</c>), or is given up (<c>loss</c>).</param>
+/// <param name="Agent">The agent's number; -1 for none.</param>
+/// <param name="Task">The task; null for none.</param>
+/// <param name="Text">The cause, the delay of a late task, or a note that continues the agent's name; empty for
+/// none.</param>
+internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? Task, string Text);
+
+/// <summary>Faults, losses, late tasks, awards, and what a kind finds notable.</summary>
+/// <param name="account">The account of the run; it reads each event first.</param>
+internal sealed class MomentLog(RunAccount account)
+{
+    private const int MostKept = 100_000;
+
+    private readonly Thinned<TimelineMark> _awards = new(MostKept);
+    private readonly Thinned<TimelineMark> _notes = new(MostKept);
+    private readonly Thinned<TimelineMark> _faults = new(MostKept);
+
+    public void OnEvent(in EventRecord record)
+    {
+        (SimTime at, int agent) = (record.Time, record.Agent.Index);
+        switch (record.Event)
+        {
+            case TaskAwarded awarded:
+                _awards.Add(new TimelineMark(at, "award", awarded.Winner.Index, awarded.Task, ""));
+                break;
+            case AgentCrashed crashed:
+                _faults.Add(new TimelineMark(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)));
+                break;
+            case AgentRestarted:
+                _faults.Add(new TimelineMark(at, "recovery", agent, null, ""));
+                break;
+            case RoleTakenOver taken:
+                _notes.Add(new TimelineMark(at, "note", taken.Holder.Index, null, "takes over the lead"));
+                break;
+            case AgentStopped stopped:
+                _faults.Add(new TimelineMark(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
+                break;
+            case FailureDetected detected:
+                _faults.Add(new TimelineMark(at, "detection", detected.Failed.Index, null, ""));
+                break;
+            case TaskReannounced again:
+                AgentId? holder = account.Find(again.Task)?.LostBy(at, again.Reason);
+                AddSetback(at, holder is null ? "wait" : "return", again.Task, again.Reason, holder);
+                break;
+            case TaskFailed failed:
+                AddSetback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null));
+                break;
+            case TaskExpired expired:
+                AddSetback(at, "loss", expired.Task, "deadline passed", null);
+                break;
+            case TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late:
+                _faults.Add(new TimelineMark(
+                    late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)));
+                break;
+            case INotableEvent notable when notable.Note is EventNote note:
+                (note.IsFault ? _faults : _notes).Add(new TimelineMark(
+                    at, note.IsFault ? "fault" : "note", agent, note.Task, Readable.Spans(note.Text)));
+                break;
+            default:
+                break;
+        }
+    }
+
+    /// <summary>The moments in order of time; some awards and notes among them are left out.</summary>
+    public IEnumerable<TimelineMark> Take(PlaybackLimits limits) => _awards.Take(limits.Awards)
+        .Concat(_notes.Take(limits.Awards)).Concat(_faults.Take(limits.Faults)).OrderBy(m => m.At);
+
+    /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
+    /// their names while the run goes on.</summary>
+    private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
+        _faults.Add(new TimelineMark(
+            at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
+}

@@ -1,0 +1,238 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>A position at an instant; between two waypoints an agent moves in a straight line.</summary>
+/// <param name="At">The instant.</param>
+/// <param name="Position">The position.</param>
+/// <param name="IsDeparture">Whether an event states the movement to the next waypoint.</param>
+internal readonly record struct Keyframe(SimTime At, Vec3 Position, bool IsDeparture = false);
+
+/// <summary>Where agents were: movements stated by events, and sampled bodies where no event states any.</summary>
+internal sealed class MovementLog
+{
+    private const int MostWaypoints = 4_000_000;
+
+    /// <summary>So many samples between two stated positions show more than a straight line would.</summary>
+    private const int ManySamples = 4;
+
+    private readonly List<SampledGroup> _groups = [];
+    private readonly SortedDictionary<int, List<Keyframe>> _stated = [];
+    private readonly List<Keyframe> _samples = [];
+    private long _waypoints;
+    private double _tolerance = 1.0 / 4096;
+
+    public Extent Extent { get; private set; } = Extent.Empty;
+
+    /// <summary>The instants of all samples.</summary>
+    public IEnumerable<SimTime> SampledAt => _groups.SelectMany(g => g.Times);
+
+    /// <summary>Adds a sample of all bodies, ordered by agent.</summary>
+    public void OnBodies(SimTime at, IReadOnlyList<BodySample> bodies)
+    {
+        if (bodies.Count == 0)
+        {
+            return;
+        }
+
+        if (_groups is not [.., SampledGroup group] || !group.Has(bodies))
+        {
+            _groups.Add(group = new SampledGroup([.. bodies.Select(b => b.Agent.Index)]));
+        }
+
+        group.Add(at, bodies);
+        foreach (BodySample body in bodies)
+        {
+            Extent = Extent.With(body.Position);
+        }
+    }
+
+    /// <summary>Adds the movement of an event. It replaces what earlier ones said about the time after its
+    /// departure.</summary>
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is not IMovementEvent { Movement: var movement })
+        {
+            return;
+        }
+
+        List<Keyframe> path = _stated.GetOrAdd(record.Agent.Index, static _ => []);
+        SimTime departure = movement.Departure ?? record.Time;
+        var arrival = SimTime.Max(departure, movement.Arrival ?? record.Time);
+        int before = path.Count;
+        while (path is [.., Keyframe last] && last.At > departure)
+        {
+            path.RemoveAt(path.Count - 1);
+        }
+
+        bool isLeg = arrival > departure || movement.To != movement.From;
+        path.Add(new Keyframe(departure, movement.From, isLeg));
+        if (isLeg)
+        {
+            path.Add(new Keyframe(arrival, movement.To));
+        }
+
+        Extent = Extent.With(movement.From).With(movement.To);
+        _waypoints += path.Count - before;
+        if (_waypoints > MostWaypoints)
+        {
+            Simplify();
+        }
+    }
+
+    /// <summary>Whether an agent has ever had a position.</summary>
+    public bool Has(int agent) => _stated.ContainsKey(agent) || _groups.Exists(g => g.Has(agent));
+
+    /// <summary>Adds the positions of an agent to an empty path, in order.</summary>
+    public void Read(int agent, List<Keyframe> path)
+    {
+        if (!_stated.TryGetValue(agent, out List<Keyframe>? stated))
+        {
+            ReadSamples(agent, path);
+            return;
+        }
+
+        _samples.Clear();
+        ReadSamples(agent, _samples);
+        int next = 0;
+        for (int i = 0; i < stated.Count; i++)
+        {
+            int from = next;
+            while (next < _samples.Count && _samples[next].At < stated[i].At)
+            {
+                next++;
+            }
+
+            if (i == 0 || (next - from >= ManySamples && IsUnexplained(stated[i - 1], stated[i])))
+            {
+                path.AddRange(_samples[from..next]);
+            }
+
+            path.Add(stated[i]);
+        }
+
+        path.AddRange(_samples.Skip(next).Where(s => s.At > stated[^1].At));
+    }
+
+    /// <summary>Whether an agent moved, but no event says how: it broke down on its way, for example.</summary>
+    private static bool IsUnexplained(in Keyframe from, in Keyframe to) =>
+        !from.IsDeparture && from.Position != to.Position;
+
+    private void ReadSamples(int agent, List<Keyframe> path)
+    {
+        foreach (SampledGroup group in _groups)
+        {
+            group.Read(agent, path);
+        }
+    }
+
+    /// <summary>Keeps the memory of a long run within bounds, at the cost of details that cannot be seen.</summary>
+    private void Simplify()
+    {
+        Vec3 size = Extent.Max - Extent.Min;
+        double metres = Math.Max(size.X, size.Y) * _tolerance;
+        _tolerance *= 2;
+        _waypoints = 0;
+        foreach (List<Keyframe> path in _stated.Values)
+        {
+            Simplify(path, new Vec3(metres, metres, metres));
+            _waypoints += path.Count;
+        }
+    }
+
+    private static void Simplify(List<Keyframe> path, Vec3 tolerance)
+    {
+        var line = new SwingFilter(tolerance);
+        line.Begin(path[0].At.Seconds, path[0].Position);
+        path[0] = path[0] with { IsDeparture = path.Count > 1 };
+        (int kept, int last) = (1, 0);
+        void Keep(int i)
+        {
+            if (i > last)
+            {
+                path[kept++] = path[i] with { IsDeparture = i < path.Count - 1 };
+                last = i;
+            }
+        }
+
+        for (int i = 1; i < path.Count; i++)
+        {
+            if (path[i].At == path[i - 1].At)
+            {
+                Keep(i - 1);
+                Keep(i);
+                line.Begin(path[i].At.Seconds, path[i].Position);
+            }
+            else if (!line.Extend(path[i].At.Seconds, path[i].Position))
+            {
+                Keep(i - 1);
+            }
+        }
+
+        Keep(path.Count - 1);
+        path.RemoveRange(kept, path.Count - kept);
+    }
+}
+
+/// <summary>Consecutive samples of the bodies of the same agents.</summary>
+internal sealed class SampledGroup(int[] agents)
+{
+    private readonly List<(SimTime At, float[] Coordinates)> _samples = [];
+
+    public IEnumerable<SimTime> Times => _samples.Select(s => s.At);
+
+    /// <summary>Whether it is a group of the same agents.</summary>
+    public bool Has(IReadOnlyList<BodySample> bodies) =>
+        bodies.Count == agents.Length && bodies.Select(static body => body.Agent.Index).SequenceEqual(agents);
+
+    public bool Has(int agent) => Array.BinarySearch(agents, agent) >= 0;
+
+    public void Add(SimTime at, IReadOnlyList<BodySample> bodies)
+    {
+        float[] coordinates = new float[3 * agents.Length];
+        for (int i = 0; i < agents.Length; i++)
+        {
+            (double x, double y, double z) = bodies[i].Position;
+            (coordinates[3 * i], coordinates[(3 * i) + 1], coordinates[(3 * i) + 2]) = ((float)x, (float)y, (float)z);
+        }
+
+        _samples.Add((at, coordinates));
+    }
+
+    /// <summary>Adds the positions of an agent to a path.</summary>
+    public void Read(int agent, List<Keyframe> path)
+    {
+        int i = 3 * Array.BinarySearch(agents, agent);
+        if (i >= 0)
+        {
+            foreach ((SimTime at, float[] from) in _samples)
+            {
+                path.Add(new Keyframe(at, new Vec3(from[i], from[i + 1], from[i + 2])));
+            }
+        }
+    }
+}
+
+/// <summary>The smallest box around some points.</summary>
+internal readonly record struct Extent(Vec3 Min, Vec3 Max)
+{
+    private const double Infinity = double.PositiveInfinity;
+
+    public static readonly Extent Empty = new(
+        new Vec3(Infinity, Infinity, Infinity), new Vec3(-Infinity, -Infinity, -Infinity));
+
+    public bool IsEmpty => Min.X > Max.X;
+
+    /// <summary>Two opposite corners; none if it is empty.</summary>
+    public IEnumerable<Vec3> Corners => IsEmpty ? [] : [Min, Max];
+
+    public Extent With(Vec3 point) => !point.IsFinite ? this : new Extent(
+        new Vec3(Math.Min(Min.X, point.X), Math.Min(Min.Y, point.Y), Math.Min(Min.Z, point.Z)),
+        new Vec3(Math.Max(Max.X, point.X), Math.Max(Max.Y, point.Y), Math.Max(Max.Z, point.Z)));
+
+    public Extent With(IEnumerable<Vec3> points) => points.Aggregate(this, static (extent, p) => extent.With(p));
+}

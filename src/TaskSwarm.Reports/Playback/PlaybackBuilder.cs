@@ -1,0 +1,134 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>
+/// Collects from the windows of a run what can be seen of it. It takes one window after another, and can be written at
+/// any time, so that a run can be followed.
+/// </summary>
+internal sealed class PlaybackBuilder
+{
+    private const int MostInstants = 200_000;
+
+    private readonly HashSet<AgentId> _coordinators;
+    private long _lastInstant = -1;
+
+    public PlaybackBuilder(Simulation simulation)
+    {
+        Simulation = simulation;
+        Scene = simulation.Scene();
+        Clock = new PlaybackClock(simulation.End);
+        Changes = new SceneLog(Scene, Clock);
+        Account = new RunAccount(simulation.Facts);
+        Work = new WorkLog(Account);
+        Moments = new MomentLog(Account);
+        Messages = new MessageLog(simulation.Network);
+        Curves = new MetricCurves(simulation);
+        AgentCount = simulation.Agents.Count;
+        Movement.OnBodies(SimTime.Zero,
+        [
+            .. simulation.Agents.Select((a, i) => (a.Body, Agent: new AgentId(i))).Where(a => a.Body is not null)
+                .Select(a => new BodySample(a.Agent, a.Body!.Value.Position)),
+        ]);
+        bool isMap = !Movement.Extent.IsEmpty || Scene.Agents.Count + Scene.Marks.Count + Scene.Areas.Count > 0;
+        Tasks = new TaskLog(Scene, Account, isMap);
+        _coordinators =
+        [
+            .. Scene.Coordinators ?? (simulation.Facts is { Workers.Count: > 0 } facts
+                ? Enumerable.Range(0, AgentCount).Select(a => new AgentId(a)).Except(facts.Workers)
+                : []),
+        ];
+    }
+
+    public Simulation Simulation { get; }
+
+    public Scene Scene { get; }
+
+    public PlaybackClock Clock { get; }
+
+    public MovementLog Movement { get; } = new();
+
+    public SceneLog Changes { get; }
+
+    public RunAccount Account { get; }
+
+    public WorkLog Work { get; }
+
+    public MomentLog Moments { get; }
+
+    public TaskLog Tasks { get; }
+
+    public MessageLog Messages { get; }
+
+    public MetricCurves Curves { get; }
+
+    /// <summary>The number of agents, with those spawned so far.</summary>
+    public int AgentCount { get; private set; }
+
+    /// <summary>The end of the last window.</summary>
+    public SimTime Now { get; private set; }
+
+    /// <summary>The ticks at which events occurred; null if there are too many to step from one to the next.</summary>
+    public List<uint>? Instants { get; private set; } = [];
+
+    /// <summary>Whether an agent only directs others, as a dispatcher does.</summary>
+    public bool Coordinates(int agent) => _coordinators.Contains(new AgentId(agent));
+
+    /// <summary>Adds the next window as it was stored, and decodes only what is needed of it.</summary>
+    public void Add(PersistedRun run, ReadOnlyMemory<byte> window) => Add(run.Read(
+        window, Curves.NeedMessages || Messages.Wants(WindowCodec.ReadBounds(window).Start)));
+
+    public void Add(WindowRecord window)
+    {
+        foreach (EventRecord record in window.Events)
+        {
+            AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
+            AddInstant(record.Time);
+            Movement.OnEvent(record);
+            Changes.OnEvent(record);
+            Account.OnEvent(record);
+            Work.OnEvent(record);
+            Moments.OnEvent(record);
+            Messages.OnEvent(record);
+            Tasks.OnEvent(record);
+        }
+
+        if (window.SkippedMessages > 0)
+        {
+            Messages.Skip(window.SkippedMessages, window.Window.Start);
+        }
+
+        foreach (MessageRecord message in window.Messages)
+        {
+            Messages.OnMessage(message);
+            Changes.OnMessage(message);
+            Tasks.OnMessage(message.Message);
+        }
+
+        Now = SimTime.Max(Now, window.Window.End);
+        Movement.OnBodies(window.BodiesAt, window.Bodies);
+        Messages.Sweep(Now);
+        Curves.Add(window);
+    }
+
+    private void AddInstant(SimTime at)
+    {
+        uint tick = Clock.Of(at);
+        if (tick == _lastInstant || Instants is null)
+        {
+            return;
+        }
+
+        _lastInstant = tick;
+        Instants.Add(tick);
+        if (Instants.Count > MostInstants)
+        {
+            Instants = null;
+        }
+    }
+}

@@ -1,0 +1,236 @@
+using System.IO.Compression;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>
+/// The binary file from which the page plays a run: a JSON header and typed columns. <c>playback.ts</c> reads it, and
+/// describes its contents.
+/// </summary>
+internal sealed class PlaybackFile
+{
+    private const uint Version = 1;
+    private const int Start = 12;
+    private const int Alignment = 8;
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
+
+    private readonly List<(string Name, string Type, int Length, byte[] Bytes)> _columns = [];
+
+    /// <summary>Adds a column of whole numbers or floats.</summary>
+    public void Add<T>(string name, IEnumerable<T> values)
+        where T : unmanaged
+    {
+        T[] column = values as T[] ?? [.. values];
+        _columns.Add((name, TypeOf<T>(), column.Length, MemoryMarshal.AsBytes<T>(column).ToArray()));
+    }
+
+    public byte[] ToBytes(PlaybackHeader header)
+    {
+        // The offsets are part of the header, on whose length they depend.
+        int at = 0;
+        byte[] json = Serialize(header, at);
+        while (at < Aligned(Start + json.Length))
+        {
+            at = Aligned(Start + json.Length);
+            json = Serialize(header, at);
+        }
+
+        byte[] file = new byte[at + _columns.Sum(c => Aligned(c.Bytes.Length))];
+        "TSPB"u8.CopyTo(file);
+        BitConverter.TryWriteBytes(file.AsSpan(4), Version);
+        BitConverter.TryWriteBytes(file.AsSpan(8), json.Length);
+        json.CopyTo(file, Start);
+        foreach ((_, _, _, byte[] bytes) in _columns)
+        {
+            bytes.CopyTo(file, at);
+            at += Aligned(bytes.Length);
+        }
+
+        return file;
+    }
+
+    /// <summary>The header of a file, as JSON in UTF-8.</summary>
+    public static ReadOnlyMemory<byte> HeaderOf(byte[] file) => file.AsMemory(Start, BitConverter.ToInt32(file, 8));
+
+    /// <summary>A file as text within a page: gzip, then base64.</summary>
+    public static string Pack(byte[] file)
+    {
+        using var packed = new MemoryStream();
+        using (var zip = new GZipStream(packed, CompressionLevel.SmallestSize, leaveOpen: true))
+        {
+            zip.Write(file);
+        }
+
+        return Convert.ToBase64String(packed.GetBuffer(), 0, (int)packed.Length);
+    }
+
+    private byte[] Serialize(PlaybackHeader header, int offset)
+    {
+        var columns = new Dictionary<string, PlaybackColumn>(_columns.Count, StringComparer.Ordinal);
+        foreach ((string name, string type, int length, byte[] bytes) in _columns)
+        {
+            columns.Add(name, new PlaybackColumn(type, offset, length));
+            offset = checked(offset + Aligned(bytes.Length));
+        }
+
+        return JsonSerializer.SerializeToUtf8Bytes(header with { Columns = columns }, Json);
+    }
+
+    private static int Aligned(int length) => (length + Alignment - 1) / Alignment * Alignment;
+
+    private static string TypeOf<T>() => typeof(T) == typeof(byte) ? "u8"
+        : typeof(T) == typeof(ushort) ? "u16"
+        : typeof(T) == typeof(uint) ? "u32"
+        : typeof(T) == typeof(int) ? "i32"
+        : typeof(T) == typeof(float) ? "f32"
+        : throw new NotSupportedException($"A playback has no columns of {typeof(T).Name}.");
+}
+
+/// <summary>The header of a playback; its fields are those of <c>Header</c> in <c>playback.ts</c>.</summary>
+internal sealed record PlaybackHeader
+{
+    public required PlaybackRun Run { get; init; }
+
+    public required double Tick { get; init; }
+
+    public double Begin { get; init; }
+
+    public required double End { get; init; }
+
+    public required double Planned { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ClockPeriod>? Clock { get; init; }
+
+    public required string Space { get; init; }
+
+    public required PlaybackBox Box { get; init; }
+
+    public IReadOnlyList<PlaybackMark> Marks { get; init; } = [];
+
+    public IReadOnlyList<PlaybackArea> Areas { get; init; } = [];
+
+    public PlaybackScenery? Scenery { get; init; }
+
+    public required int AgentCount { get; init; }
+
+    public IReadOnlyList<string> Agents { get; init; } = [];
+
+    public IReadOnlyList<string> Squads { get; init; } = [];
+
+    public IReadOnlyList<string> Tasks { get; init; } = [];
+
+    public IReadOnlyList<string> ChangeKinds { get; init; } = [];
+
+    public IReadOnlyList<string> BarKinds { get; init; } = [];
+
+    public IReadOnlyList<string> MomentKinds { get; init; } = [];
+
+    public IReadOnlyList<string> MessageKinds { get; init; } = [];
+
+    public IReadOnlyList<string> Texts { get; init; } = [];
+
+    public long MessageTotal { get; init; }
+
+    public IReadOnlyList<PlaybackMetric> Metrics { get; init; } = [];
+
+    public IReadOnlyList<PlaybackFigure> Figures { get; init; } = [];
+
+    public PlaybackDensity? Density { get; init; }
+
+    public IReadOnlyDictionary<string, PlaybackColumn> Columns { get; init; } =
+        new Dictionary<string, PlaybackColumn>();
+}
+
+/// <summary>A run's identity and state.</summary>
+internal sealed record PlaybackRun(
+    string Id, string Name, string Kind, string Strategy, string Seed, string State, string EndReason, string Reproduce,
+    PlaybackFork? Fork)
+{
+    /// <summary>What the scenario is about; empty if it does not say.</summary>
+    public string Description { get; init; } = "";
+
+    /// <summary>What it did not achieve, in a few words; empty if it did everything, or still runs.</summary>
+    public string Shortfall { get; init; } = "";
+
+    /// <summary>The first findings of the audit, a sentence each.</summary>
+    public IReadOnlyList<string> Findings { get; init; } = [];
+
+    /// <summary>Why tasks are not done.</summary>
+    public IReadOnlyList<PlaybackUndone> Undone { get; init; } = [];
+}
+
+/// <summary>A number of tasks that are not done for the same reason.</summary>
+internal sealed record PlaybackUndone(string Reason, int Count);
+
+internal sealed record PlaybackFork(string Parent, double At, IReadOnlyList<ForkChange> Changes);
+
+/// <summary>Corners of the world: stored coordinates go from 0 at the first to 65,535 at the second.</summary>
+internal sealed record PlaybackBox(double[] Min, double[] Max);
+
+internal sealed record PlaybackMark(string Name, string Kind, double[] At, double Radius);
+
+internal sealed record PlaybackArea(string Name, string Form, double[] Low, double[] High, bool IsObstacle)
+{
+    /// <summary>East and north of each corner of a polygon; null for other forms.</summary>
+    public double[][]? Corners { get; init; }
+
+    /// <summary>From and until when it is there, s; null for always.</summary>
+    public double[]? During { get; init; }
+
+    /// <summary>Whether the area is there at a time, in seconds.</summary>
+    public bool HoldsAt(double seconds) => During is not [var from, var until] || (from <= seconds && seconds < until);
+
+    public bool IsWalled { get; init; }
+}
+
+internal sealed record PlaybackMetric(string Name, string Unit, string Column);
+
+internal sealed record PlaybackDensity(int Width, int Height, int Most);
+
+internal sealed record PlaybackColumn(string Type, int Offset, int Length);
+
+/// <summary>Converts simulated time into the ticks of a playback.</summary>
+/// <param name="planned">The time at which the scenario ends at the latest, so that ticks never change during a
+/// run.</param>
+internal readonly struct PlaybackClock(SimTime planned)
+{
+    public const uint Never = uint.MaxValue;
+
+    private const double MostTicks = 4e9;
+
+    /// <summary>Seconds in one tick: a power of two, so that converting ticks to seconds and back is exact.</summary>
+    public double Tick { get; } = Math.Pow(2, Math.Ceiling(Math.Log2(Math.Max(planned.Seconds, 1e-6) / MostTicks)));
+
+    /// <summary>The tick of an instant; instants far beyond the planned end share the last one.</summary>
+    public uint Of(SimTime at) =>
+        at == SimTime.Never ? Never : (uint)Math.Clamp(Math.Floor(at.Seconds / Tick), 0, Never - 1);
+}
+
+/// <summary>Numbers words in the order of their first use.</summary>
+/// <param name="most">The largest number of words; others are replaced by the first.</param>
+/// <param name="first">The first words.</param>
+internal sealed class WordTable(int most, params string[] first)
+{
+    private readonly Dictionary<string, int> _numbers =
+        first.Index().ToDictionary(w => w.Item, w => w.Index, StringComparer.Ordinal);
+    private readonly List<string> _words = [.. first];
+
+    public IReadOnlyList<string> Words => _words;
+
+    public int Of(string word)
+    {
+        if (!_numbers.TryGetValue(word, out int number) && _words.Count < most)
+        {
+            _numbers.Add(word, number = _words.Count);
+            _words.Add(word);
+        }
+
+        return number;
+    }
+}

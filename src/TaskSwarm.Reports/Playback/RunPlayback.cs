@@ -1,0 +1,107 @@
+using System.Diagnostics;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Store;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>
+/// The playback of a stored run, which may still go on. Safe for concurrent callers. While the run goes on, it takes
+/// little of the processor that the run may need: what it cannot read in that time follows later.
+/// </summary>
+internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
+{
+    /// <summary>The largest part of a processor for a run that goes on, after <see cref="Free"/>.</summary>
+    private const double Share = 0.03;
+
+    private static readonly TimeSpan Free = TimeSpan.FromSeconds(0.5);
+
+    private readonly SemaphoreSlim _gate = new(1);
+    private readonly long _opened = Stopwatch.GetTimestamp();
+    private readonly Dictionary<PlaybackLimits, byte[]> _files = [];
+    private TimeSpan _spent;
+    private PlaybackBuilder? _builder;
+    private RunFacts? _facts;
+    private PlaybackState? _state;
+    private long _epoch;
+
+    private bool HasTimeLeft => _spent < Free + (Share * Stopwatch.GetElapsedTime(_opened));
+
+    /// <summary>Reads what was stored since the last call, and returns the run so far as a file.</summary>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
+    /// <exception cref="RunArchiveException">The run was stored without its events, or by another version.</exception>
+    public async Task<byte[]> ReadAsync(PlaybackLimits limits, CancellationToken cancellation = default)
+    {
+        await _gate.WaitAsync(cancellation);
+        try
+        {
+            await UpdateAsync(cancellation);
+            return Write(limits);
+        }
+        finally
+        {
+            _gate.Release();
+        }
+    }
+
+    public void Dispose() => _gate.Dispose();
+
+    private async Task UpdateAsync(CancellationToken cancellation)
+    {
+        PersistedRun run = await archive.FindAsync(id, cancellation);
+        if (run.Gap is string gap)
+        {
+            throw new RunArchiveException($"{gap} It cannot be played back.");
+        }
+
+        bool isGoingOn = run.Record.State == RunState.Running;
+        bool isKnown = _epoch == run.Record.Epochs && _state?.Word == run.Record.State.Word();
+        if (isKnown || (isGoingOn && _state is not null && !HasTimeLeft))
+        {
+            return;
+        }
+
+        _builder ??= new PlaybackBuilder(run.Simulation);
+        await ReadAsync(_builder, run, isGoingOn, cancellation);
+        _facts = new StoredHistory(archive, run).Facts;
+        _state = isGoingOn
+            ? new PlaybackState(run.Record.State.Word(), "", "")
+            : new PlaybackState(run.Record.State.Word(), _facts.EndReason, run.Ending?.Reproduce ?? "")
+            {
+                Shortfall = run.Ending is StoredEnding ending ? Shortfall.Of(ending.Result) : null,
+            };
+        _files.Clear();
+    }
+
+    private byte[] Write(PlaybackLimits limits)
+    {
+        if (!_files.TryGetValue(limits, out byte[]? file))
+        {
+            long begun = Stopwatch.GetTimestamp();
+            _files[limits] = file = PlaybackWriter.Write(_builder!, _facts!, _state!, limits);
+            _spent += Stopwatch.GetElapsedTime(begun);
+        }
+
+        return file;
+    }
+
+    private async Task ReadAsync(
+        PlaybackBuilder builder, PersistedRun run, bool isGoingOn, CancellationToken cancellation)
+    {
+        await foreach (EpochBlock epoch in archive.Store.ReadEpochsAsync(run.Record.Id, _epoch + 1, cancellation))
+        {
+            long begun = Stopwatch.GetTimestamp();
+            foreach (ReadOnlyMemory<byte> window in WindowCodec.Split(epoch))
+            {
+                builder.Add(run, window);
+            }
+
+            _epoch = epoch.Number;
+            _spent += Stopwatch.GetElapsedTime(begun);
+            if (isGoingOn && !HasTimeLeft)
+            {
+                return;
+            }
+        }
+    }
+}

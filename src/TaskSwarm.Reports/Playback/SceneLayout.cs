@@ -1,0 +1,175 @@
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>
+/// Places for agents that have none: group by group, or around a hub to which all others are linked, or in the rings of
+/// a tree, or in the order of a ring, else on a circle or, if they are many, in a grid. If anything else has a place,
+/// they stand below it.
+/// </summary>
+internal sealed class SceneLayout
+{
+    private const int MostOnCircle = 60;
+    private const double Margin = 0.12;
+    private const double Aspect = 1.8;
+
+    /// <summary>The free border of a group, and the distance between two, by the distance between agents.</summary>
+    private const double Border = 0.4;
+
+    private SceneLayout()
+    {
+    }
+
+    /// <summary>The places of the agents, by number.</summary>
+    public Dictionary<int, Vec3> Places { get; } = [];
+
+    public List<SceneArea> Areas { get; } = [];
+
+    /// <summary>Places for some agents.</summary>
+    /// <param name="agents">Their numbers.</param>
+    /// <param name="scene">The scene, for its groups and links.</param>
+    /// <param name="taken">The extent of everything that has a place.</param>
+    public static SceneLayout Of(IReadOnlyList<int> agents, Scene scene, Extent taken)
+    {
+        var layout = new SceneLayout();
+        if (!taken.IsEmpty)
+        {
+            layout.StandBelow(agents, taken);
+        }
+        else if (scene.Groups.Count > 0)
+        {
+            layout.FillShelves(agents.ToHashSet(), scene.Groups);
+            int[] others = [.. agents.Where(a => !layout.Places.ContainsKey(a))];
+            layout.StandBelow(others, Extent.Empty.With(layout.Areas.SelectMany(a => new[] { a.Low, a.High })));
+        }
+        else
+        {
+            layout.FollowLinks(agents, scene.Links);
+        }
+
+        return layout;
+    }
+
+    private void FollowLinks(IReadOnlyList<int> agents, IReadOnlyList<AgentLink> links)
+    {
+        ILookup<int, int> neighbours = Neighbours(agents, links);
+        int[] hubs =
+        [
+            .. neighbours.Where(n => n.Count() > 2 && n.Count() == agents.Count - 1).Select(n => n.Key).Take(2),
+        ];
+        if (hubs is [int hub])
+        {
+            Places.Add(hub, Vec3.Zero);
+            int[] others = [.. agents.Where(a => a != hub)];
+            FillCircle(Walk(others, Neighbours(others, links)));
+        }
+        else if (TreeLayout.Place(agents.Count, neighbours) is { } tree)
+        {
+            foreach ((int agent, Vec3 at) in tree)
+            {
+                Places.Add(agent, at);
+            }
+        }
+        else if (neighbours.Count > 0 || agents.Count <= MostOnCircle)
+        {
+            FillCircle(Walk(agents, neighbours));
+        }
+        else
+        {
+            FillGrid(agents, Aspect, new Vec3(0, 1, 0), 1);
+        }
+    }
+
+    private static ILookup<int, int> Neighbours(IReadOnlyList<int> agents, IReadOnlyList<AgentLink> links)
+    {
+        var known = agents.ToHashSet();
+        return links.Where(l => l.First != l.Second && known.Contains(l.First.Index) && known.Contains(l.Second.Index))
+            .SelectMany(l => new[] { (l.First.Index, l.Second.Index), (l.Second.Index, l.First.Index) })
+            .Distinct().Order().ToLookup(l => l.Item1, l => l.Item2);
+    }
+
+    /// <summary>Agents in the order of a walk along their links (depth first), so that a ring becomes a
+    /// circle.</summary>
+    private static List<int> Walk(IReadOnlyList<int> agents, ILookup<int, int> neighbours)
+    {
+        var order = new List<int>(agents.Count);
+        var seen = new HashSet<int>();
+        var open = new Stack<int>();
+        foreach (int start in agents)
+        {
+            open.Push(start);
+            while (open.TryPop(out int agent))
+            {
+                if (seen.Add(agent))
+                {
+                    order.Add(agent);
+                    foreach (int next in neighbours[agent].Reverse())
+                    {
+                        open.Push(next);
+                    }
+                }
+            }
+        }
+
+        return order;
+    }
+
+    private void FillCircle(List<int> agents)
+    {
+        for (int i = 0; i < agents.Count; i++)
+        {
+            // Clockwise from the top.
+            (double sine, double cosine) = Math.SinCos(2 * Math.PI * i / agents.Count);
+            Places.Add(agents[i], new Vec3(sine, cosine, 0));
+        }
+    }
+
+    /// <summary>Places groups side by side, as books on shelves.</summary>
+    private void FillShelves(HashSet<int> agents, IReadOnlyList<AgentGroup> groups)
+    {
+        (AgentGroup Group, int[] Members, int Columns, int Rows)[] boxes =
+        [
+            .. groups.Select(g => (g, Members: (int[])[.. g.Agents.Select(a => a.Index).Where(agents.Contains)]))
+                .Where(g => g.Members.Length > 0)
+                .Select(g => (g.g, g.Members, Columns: (int)Math.Ceiling(Math.Sqrt(g.Members.Length))))
+                .Select(g => (g.g, g.Members, g.Columns, (g.Members.Length + g.Columns - 1) / g.Columns)),
+        ];
+        double width = Math.Sqrt(Aspect * boxes.Sum(b => (b.Columns + (3 * Border)) * (b.Rows + (3 * Border))));
+        (double x, double y, double height) = (0, 0, 0);
+        foreach ((AgentGroup group, int[] members, int columns, int rows) in boxes)
+        {
+            if (x > 0 && x + columns > width)
+            {
+                (x, y, height) = (0, y - height - Border, 0);
+            }
+
+            var low = new Vec3(x, y - rows - (2 * Border), 0);
+            var high = new Vec3(x + columns + (2 * Border), y, 0);
+            Areas.Add(new SceneArea(group.Name, AreaForm.Box, low, high));
+            FillGrid(members, (double)columns / rows, new Vec3(x + Border, y - Border - 0.5, 0), rows);
+            (x, height) = (high.X + Border, Math.Max(height, y - low.Y));
+        }
+    }
+
+    private void StandBelow(IReadOnlyList<int> agents, Extent taken)
+    {
+        double size = Math.Max(Math.Max(taken.Max.X - taken.Min.X, taken.Max.Y - taken.Min.Y), 1e-3);
+        double width = Math.Max(taken.Max.X - taken.Min.X, size / 2);
+        double left = ((taken.Min.X + taken.Max.X) / 2) - (width / 2);
+        double height = Math.Min(size / 3, Margin * size * Math.Ceiling(agents.Count / 20.0));
+        FillGrid(agents, width / height, new Vec3(left, taken.Min.Y - (Margin * size), 0), height);
+    }
+
+    /// <summary>Fills a rectangle row by row; the first row is at the top of it.</summary>
+    private void FillGrid(IReadOnlyList<int> agents, double aspect, Vec3 corner, double height)
+    {
+        int rows = Math.Max(1, (int)Math.Round(Math.Sqrt(agents.Count / aspect)));
+        int columns = (agents.Count + rows - 1) / rows;
+        double step = aspect * height / Math.Max(1, columns);
+        for (int i = 0; i < agents.Count; i++)
+        {
+            Places.Add(agents[i], corner + new Vec3(((i % columns) + 0.5) * step, -(i / columns) * height / rows, 0));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+
+namespace TaskSwarm.Reports.Playback;
+
+/// <summary>A bar of the Gantt chart.</summary>
+/// <param name="Agent">The agent's number.</param>
+/// <param name="From">Start.</param>
+/// <param name="To">End.</param>
+/// <param name="Task">The task's number; -1 for none.</param>
+/// <param name="Kind">The activity's number among <see cref="WorkLog.Kinds"/>.</param>
+internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int Task, byte Kind);
+
+/// <summary>
+/// When agents work, are down or have left. Working times are those that a kind's events state
+/// (<see cref="IExplainedEvent.Work"/>), or else last from the start of a task to its end.
+/// </summary>
+internal sealed class WorkLog(RunAccount account)
+{
+    public const byte Down = 1;
+
+    private readonly WordTable _kinds = new(byte.MaxValue, "work", "down");
+    private readonly List<WorkBar> _stated = [];
+
+    /// <summary>The activities, by their numbers.</summary>
+    public IReadOnlyList<string> Kinds => _kinds.Words;
+
+    /// <summary>When agents left the run.</summary>
+    public SortedDictionary<int, SimTime> Gone { get; } = [];
+
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is AgentStopped)
+        {
+            Gone.TryAdd(record.Agent.Index, record.Time);
+        }
+        else if (record.Event is IExplainedEvent explained && explained.Work() is WorkInterval work)
+        {
+            byte kind = (byte)_kinds.Of(work.Activity);
+            SimTime until = work.Until ?? record.Time;
+            foreach (AgentId agent in until > work.From ? work.Agents ?? [record.Agent] : [])
+            {
+                _stated.Add(new WorkBar(agent.Index, work.From, until, work.Task?.Number ?? -1, kind));
+            }
+        }
+    }
+
+    /// <summary>All bars so far, by agent and start.</summary>
+    public WorkBar[] Bars(SimTime now)
+    {
+        IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated : account.Lives.Values.SelectMany(
+            task => task.Work(account.Outages).Select(
+                w => new WorkBar(w.Agent.Index, w.From, SimTime.Min(w.Until, now), task.Id.Number, 0)));
+        WorkBar[] bars =
+        [
+            .. work, .. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed).Select(o => new WorkBar(
+                o.Agent.Index, o.Outage.From,
+                SimTime.Min(o.Outage.Until, Gone.GetValueOrDefault(o.Agent.Index, now)), -1, Down)),
+        ];
+        Array.Sort(bars, static (a, b) => (a.Agent, a.From, a.To, a.Task).CompareTo((b.Agent, b.From, b.To, b.Task)));
+        return bars;
+    }
+}

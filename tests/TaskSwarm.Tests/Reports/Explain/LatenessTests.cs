@@ -1,0 +1,122 @@
+using Shouldly;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Reports.Pictures.Frames;
+using TaskSwarm.Reports.Playback;
+using TaskSwarm.Store;
+using TaskSwarm.Tests.Scenarios.Logistics;
+using TaskSwarm.Web.Start;
+using Xunit;
+
+namespace TaskSwarm.Tests.Reports.Explain;
+
+/// <summary>What is late, why, and that it is counted alike everywhere.</summary>
+public sealed class LatenessTests : DispatcherTest
+{
+    /// <summary>A prompt takes about 0.3 s, and the last of 8 waits for the others; all are due after 100 s.</summary>
+    [Fact]
+    public async Task A_request_with_a_late_first_token_is_late_although_it_ends_before_it_is_due()
+    {
+        Serve(8, "firstToken: 100ms, perToken: 1s");
+
+        Explain("q-8").ShouldMatch(@"first token came after \S+ \(limit 0.1s\), because g was at q-1, .* first");
+        await ShouldCountAsync(8);
+    }
+
+    [Theory]
+    [InlineData(1, "because the work itself")]
+    [InlineData(2, "because g was at q-2 at the same time")]
+    public async Task A_request_with_slow_tokens_is_late_although_it_ends_before_it_is_due(int requests, string cause)
+    {
+        Serve(requests, "firstToken: 1min, perToken: 1ms");
+
+        Explain("q-1").ShouldContain($"per token (limit 0.001s), {cause}");
+        await ShouldCountAsync(requests);
+    }
+
+    [Fact]
+    public async Task A_request_within_both_limits_is_in_time()
+    {
+        Serve(2, "firstToken: 1min, perToken: 1s");
+
+        Explain("q-2").ShouldContain("in time");
+        await ShouldCountAsync(0);
+    }
+
+    /// <summary>The shift of two hours goes to two jobs that have days; the urgent one then waits 22 hours.</summary>
+    [Fact]
+    public async Task The_order_of_the_queue_is_blamed_and_not_the_night_that_follows()
+    {
+        RunKind("""
+            kind: manufacturing
+            duration: 3d
+            allocation: { strategy: fifo }
+            machines: [{ name: paint }]
+            shifts: { every: 1d, open: [{ from: 0h, for: 2h }] }
+            jobs:
+              - { name: a, due: 2d, operations: [{ on: paint, takes: 1h }] }
+              - { name: b, due: 2d, operations: [{ on: paint, takes: 1h }] }
+              - { name: urgent, release: 10min, due: 5h, operations: [{ on: paint, takes: 30min }] }
+            """);
+
+        Explain("urgent/1").ShouldContain("stood behind a/1 and b/1 in the queue of paint, which was open for 6600s "
+            + "meanwhile and busy for 6600s: that took 85800s");
+        await ShouldCountAsync(1);
+    }
+
+    /// <summary>At half speed the van is at both pickups at 08:20, and at both deliveries at 08:40.</summary>
+    [Fact]
+    public async Task An_order_is_late_once_whether_one_of_its_stops_is_late_or_both()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+            traffic: [{ during: 08:00-10:00, factor: 0.5 }]
+            requests:
+              - { name: a, pickup: { at: [10km, 0km], window: 08:00-08:12 }, delivery: { at: [20km, 0km] } }
+              - name: b
+                pickup: { at: [10km, 0km], window: 08:00-08:12 }
+                delivery: { at: [20km, 0km], window: 08:00-08:25 }
+            """);
+
+        await ShouldCountAsync(2);
+    }
+
+    private void Serve(int requests, string limits)
+    {
+        Save("q.csv", "TIMESTAMP,ContextTokens,GeneratedTokens\n"
+            + string.Concat(Enumerable.Repeat("1.0,4000,100\n", requests)));
+        RunKind($$"""
+            kind: serving
+            duration: 1h
+            models: [{ name: chat, architecture: Llama-3.1-8B }]
+            instances: [{ name: g, model: chat, accelerator: A100 }]
+            requests: [{ name: q, trace: { file: q.csv }, {{limits}} }]
+            """);
+    }
+
+    private void RunKind(string sections) =>
+        Do("run", Save("some.yaml", "taskswarm: 1\nname: some\n" + sections), "--host", "sequential");
+
+    private string Explain(string task)
+    {
+        Do("explain", "last", task);
+        return _out.ToString().TrimEnd().Split('\n')[^1];
+    }
+
+    private async Task ShouldCountAsync(int late)
+    {
+        await using RunStore store =
+            await RunStore.OpenAsync(StoreAddress.Parse("sqlite:" + PathOf("runs.db")), new StoreOptions());
+        var archive = new RunArchive(store, Shipped.Loader, new RunService(Serilog.Core.Logger.None));
+        string id = (await archive.FindAsync("last")).Record.Id;
+        using var playback = new RunPlayback(archive, id);
+        var page = new PlaybackReader(await playback.ReadAsync(new PlaybackLimits()));
+        FinalOutcome start = await new RunOutcomes(archive).OfAsync(id, CancellationToken.None);
+
+        _out.ToString().Contains($" {late} task{(late == 1 ? "" : "s")} late", StringComparison.Ordinal)
+            .ShouldBe(late > 0);
+        start.Figures.Single(figure => figure.Role == "late").Value.ShouldBe(late);
+        page.Column<uint>(page.Header.Figures.Single(figure => figure.Role == "late").Values)[^1].ShouldBe((uint)late);
+        page.Column<float>("task.late").Count(seconds => seconds > 0).ShouldBe(late);
+    }
+}

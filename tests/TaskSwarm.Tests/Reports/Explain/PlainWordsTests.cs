@@ -1,0 +1,103 @@
+using Shouldly;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
+using TaskSwarm.Tests.Hosting;
+using Xunit;
+
+namespace TaskSwarm.Tests.Reports.Explain;
+
+/// <summary>Reasons and events as people read them.</summary>
+public sealed class PlainWordsTests
+{
+    private static readonly AgentId Office = new(0), Van = new(1);
+
+    public static TheoryData<string> Kinds => [.. Shipped.Kinds.Select(k => k.Name)];
+
+    [Fact]
+    public void Every_reason_of_the_kernel_has_plain_words()
+    {
+        foreach (ReasonCode code in Enum.GetValues<ReasonCode>().Except([ReasonCode.Other, ReasonCode.TooLate]))
+        {
+            var reason = new Reason(code, code == ReasonCode.InputNotDone ? "weld" : null);
+            PlainWords.Of(reason).ShouldNotBe(reason.Text);
+            PlainWords.Of(reason).ShouldNotMatch("holder|initiator|award");
+        }
+    }
+
+    [Fact]
+    public void A_reason_names_its_agent_and_keeps_its_details()
+    {
+        PlainWords.Of(ReasonCode.HolderUnheard, "van-2").ShouldBe("van-2 stopped answering");
+        PlainWords.Of(new Reason(ReasonCode.NoBids, "3 refused: too late, 2 silent"))
+            .ShouldBe("nobody made a bid (3 refused: too late, 2 did not answer)");
+        PlainWords.Of(ReasonCode.NoSufficientBid).ShouldBe("no bid was good enough");
+        PlainWords.Of("the lift broke down again").ShouldBe("the lift broke down again");
+    }
+
+    [Theory]
+    [InlineData("nobody has it", "still waiting for an agent")]
+    [InlineData("nobody has it: holder unheard", "still waiting: the agent stopped answering")]
+    [InlineData("awarded, but not begun when the run ended", "assigned, but not begun when the run ended")]
+    [InlineData("begun, but not finished when the run ended", "still in progress when the run ended")]
+    [InlineData("begun, but not reported done when the run ended", "begun, but not reported done when the run ended")]
+    [InlineData("failed, no bids (it fits into no route)", "nobody made a bid (no route has room)")]
+    [InlineData("expired, deadline passed", "the deadline passed")]
+    [InlineData("failed, stuck since 76s", "stuck since 1 min 16 s")]
+    [InlineData("failed, stuck for 4260s", "stuck for 1 h 11 min")]
+    [InlineData("failed, stuck for 3599.7s", "stuck for 1 h")]
+    public void Tasks_that_are_not_done_say_why(string recorded, string plain) =>
+        PlainWords.Undone(recorded).ShouldBe(plain);
+
+    [Fact]
+    public void A_conclusion_has_no_terms_of_the_protocol() => PlainWords.Conclusion(
+        "a was done; it was announced 2 times because its holder van crashed at 8s (crash in the scenario).")
+        .ShouldBe("a was done; it was offered 2 times because van crashed at 8s.");
+
+    [Fact]
+    public void A_task_is_taken_back_from_the_agent_whose_failure_was_just_detected()
+    {
+        EventSentences sentences = Sentences();
+        var back = new TaskReannounced(new TaskId(0), ReasonCode.HolderUnheard);
+
+        Tell(sentences, new FailureDetected(Van)).ShouldBe("office notices that van has failed");
+        Tell(sentences, back).ShouldEndWith(" is taken back: van stopped answering");
+        Tell(sentences, back, at: 2).ShouldEndWith(" is taken back: the agent stopped answering");
+    }
+
+    [Fact]
+    public void An_event_without_words_is_told_by_its_name_and_fields() =>
+        Tell(Sentences(), new DoorOpened(Van, 1234.5678, SimTime.FromSeconds(90), IsLocked: false))
+            .ShouldBe("office reports “door opened”: by van, weight 1,235, closes at 90s, not locked");
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [MemberData(nameof(Kinds))]
+    public void Every_event_of_a_shipped_kind_has_words_of_its_own(string kind)
+    {
+        string strategy = Shipped.StrategiesOf(Shipped.Kind(kind)).First();
+        var run = LiveHistory.Of(Shipped.LoadTemplate(kind, strategy).Simulation!);
+        var sentences = new EventSentences(run.Facts, run.Result.Ledger);
+
+        run.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events).DistinctBy(e => e.Event.Name)
+            .Select(e => sentences.Of(e)).Where(s => s.Contains("reports “", StringComparison.Ordinal))
+            .ShouldBeEmpty();
+    }
+
+    private static string Tell(EventSentences sentences, DomainEvent e, double at = 1) =>
+        sentences.Of(new EventRecord(SimTime.FromSeconds(at), Office, 0, e));
+
+    private static EventSentences Sentences() => new(new RunFacts
+    {
+        Name = "run",
+        Simulation = Shipped.LoadTemplate("assignment", "contract-net").Simulation!,
+        AgentNames = ["office", "van"],
+        SimulatedTime = SimTime.Zero,
+    });
+
+    private sealed record DoorOpened(AgentId By, double Weight, SimTime Closes, bool IsLocked) : DomainEvent;
+}
