@@ -17,6 +17,14 @@ internal static class ClusterConfiguration
     /// <summary>Path of Akka's settings for the remoting port.</summary>
     public const string Transport = "akka.remote.dot-netty.tcp";
 
+    /// <summary>How long a node leaves its port closed if a predecessor may just have had it: longer than
+    /// <c>retry-gate-closed-for</c> and a heartbeat, so that the other members are refused once and forget that one.
+    /// </summary>
+    /// <remarks>A member that still remembers it, and connects while the new node does, writes to the connection that
+    /// the new node has stopped reading (https://github.com/akka/akka-core/issues/24393). Each then finds the other
+    /// unreachable, and both are downed.</remarks>
+    public static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(1.5);
+
     private const string Defaults = """
         taskswarm.nodes-share-files = off
         akka {
@@ -40,11 +48,12 @@ internal static class ClusterConfiguration
             receive-buffer-size = 2m
             batching.enabled = false
           }
+          # Lets nodes answer a client that they cannot connect to; see RestartPause for the price.
           remote.use-passive-connections = on
-          # A restarted node is back within seconds. Its first attempt to join only has its predecessor removed.
-          remote.retry-gate-closed-for = 1s
+          remote.retry-gate-closed-for = 250ms
           cluster {
             seed-node-timeout = 1s
+            # A restarted node's first attempt to join only has its predecessor removed.
             retry-unsuccessful-join-after = 3s
             min-nr-of-members = 1
             run-coordinated-shutdown-when-down = on

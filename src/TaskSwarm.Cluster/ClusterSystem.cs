@@ -44,9 +44,12 @@ internal static class ClusterSystem
                 setup = setup.And(new TlsSetup(credentials, warn));
             }
 
+            bool mayBeRestarted = isNode && seeds.Length > 0 && transport.GetString("port") != "0";
+            var pause = Task.Delay(mayBeRestarted ? ClusterConfiguration.RestartPause : TimeSpan.Zero);
             NameWait.Usual.Wait(
                 transport.GetString("hostname"), [.. seeds.Select(s => s.Host)], settings.NameTimeout, warn);
             CheckSeedsAsync(checksSeeds ? seeds : [], credentials).GetAwaiter().GetResult();
+            pause.GetAwaiter().GetResult();
             system = Create(setup, transport);
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
             return member(system);

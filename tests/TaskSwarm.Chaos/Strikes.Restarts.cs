@@ -25,6 +25,7 @@ internal sealed partial class Strikes
         foreach (Node node in Alive)
         {
             Deeds.Add($"{(kills ? "kill" : "leave")} and restart {node.Place.Number}{After(run)}");
+            Expect(node.IsAlive, $"node {node.Place.Number} ended before its turn: {node.LastError}");
             node.Signal(kills ? "KILL" : "TERM");
             await node.Ended.WaitAsync(over);
             Expect(kills || node.ExitCode == 0, $"a node that was asked to leave failed: {node.LastError}");

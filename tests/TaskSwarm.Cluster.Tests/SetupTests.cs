@@ -62,6 +62,16 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
         Refusal(new() { Roles = [role] }).ShouldStartWith($"role \"{role}\": ");
 
     [Fact]
+    public void Members_try_a_lost_node_twice_before_its_successor_listens()
+    {
+        Akka.Configuration.Config usual = ClusterConfiguration.Usual();
+        TimeSpan attempt = usual.GetTimeSpan("akka.remote.retry-gate-closed-for")
+            + usual.GetTimeSpan("akka.cluster.failure-detector.heartbeat-interval");
+
+        ClusterConfiguration.RestartPause.ShouldBeGreaterThanOrEqualTo(2 * attempt);
+    }
+
+    [Fact]
     public void Any_other_role_may_have_any_characters()
     {
         string[] roles = ["gpu@east", "!", "{", "}", "#", "\\", "$x", "${x}", "*", "\"", "\"\"\"", "a=b", "é", "//"];
