@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Hosting;
 
 /// <summary>Formats quantities for display: few digits, a suitable unit, a decimal point.</summary>
-internal static partial class Readable
+internal static class Readable
 {
     private const double Minute = 60;
     private const double Hour = 3600;
@@ -74,13 +73,6 @@ internal static partial class Readable
         _ => Time(seconds),
     };
 
-    /// <summary>A sentence with its seconds written as by <see cref="Span"/>.</summary>
-    public static string Spans(string sentence) => Reword(sentence, Span);
-
-    /// <summary>A sentence with its seconds written as by <see cref="Time"/>: <c>at 200s</c> becomes <c>at 3 min 20
-    /// s</c>.</summary>
-    public static string Times(string sentence) => Reword(sentence, Time);
-
     /// <summary>A number with at most four significant digits; whole numbers keep all digits.</summary>
     public static string Digits(double value)
     {
@@ -98,9 +90,6 @@ internal static partial class Readable
         return text == "-0" ? "0" : text;
     }
 
-    private static string Reword(string sentence, Func<double, string> write) => Seconds().Replace(
-        sentence, seconds => write(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
-
     private static string Pair(double seconds, double large, string largeUnit, double small, string smallUnit)
     {
         // Round first, so that 119.9 minutes never become "1 h 60 min".
@@ -110,8 +99,4 @@ internal static partial class Readable
         long rest = Math.Abs(units % inLarge);
         return rest == 0 ? head : $"{head} {rest.ToString("00", CultureInfo.InvariantCulture)} {smallUnit}";
     }
-
-    // Only after a preposition: a task or an agent may be named like a time.
-    [GeneratedRegex(@"(?<=\b(?:at|after|by|for|from|in|since|to|until|within) )[0-9]{1,12}(?:\.[0-9]+)?s\b")]
-    private static partial Regex Seconds();
 }

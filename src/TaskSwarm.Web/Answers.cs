@@ -27,8 +27,8 @@ internal sealed record Story(string Subject, IEnumerable<StoryLine> Lines, strin
         explanation.Subject,
         explanation.Lines.Select(line => new StoryLine(
             line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent),
-            PlainWords.WithoutScript(line.Text))),
-        Word(explanation.Conclusion.Outcome), PlainWords.Conclusion(explanation.Conclusion.Text));
+            line.Sentence.ToText(isPlain: true))),
+        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToText(isPlain: true));
 
     /// <summary>An enumeration's value as the page writes it, such as <c>not-done</c>.</summary>
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());

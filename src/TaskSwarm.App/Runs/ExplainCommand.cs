@@ -67,10 +67,9 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         PersistedRun second = archive.FindAsync(parsed.GetRequiredValue(_second)).GetAwaiter().GetResult();
         var difference = RunDifference.Between(new StoredHistory(archive, first), new StoredHistory(archive, second));
-        string text = difference.ToText().TrimEnd();
         (Simulation one, Simulation other) = (first.Simulation, second.Simulation);
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
-        terminal.Out.WriteLine(clock?.Reword(text) ?? text);
+        terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());
         return ExitCode.Done;
     }));
 }

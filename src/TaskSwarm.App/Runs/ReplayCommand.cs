@@ -172,7 +172,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     private static string[] Lines(PersistedRun run, Verification made, bool interrupted)
     {
         string id = run.Record.Id;
-        string span = Readable.Times($"{Readable.Of(made.Windows, "window")} from {made.From} to {made.Until}");
+        string span = $"{Readable.Of(made.Windows, "window")} from {Readable.Time(made.From.Seconds)} "
+            + $"to {Readable.Time(made.Until.Seconds)}";
         return made.Mismatch is Mismatch mismatch
             ?
             [

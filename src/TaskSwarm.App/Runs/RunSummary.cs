@@ -1,3 +1,4 @@
+using Fact = (string Name, string Value);
 using Spectre.Console;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
@@ -6,8 +7,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-
-using Fact = (string Name, string Value);
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.App.Runs;
 
@@ -95,7 +95,7 @@ internal static class RunSummary
         string reason = report.Result.EndReason;
         console.MarkupLine(isShort
             ? $"[bold]{name}[/]{(hasFailed ? $" [bold {colour}]failed[/]" : "")}: "
-                + $"[bold {colour}]{Markup.Escape(Readable.Times(shortfall.Text))}[/]"
+                + $"[bold {colour}]{Markup.Escape(RecordedText.Times(shortfall.Text))}[/]"
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
         WriteLines(console, shortfall.Findings, shortfall.FindingCount, "other findings");
@@ -126,7 +126,7 @@ internal static class RunSummary
 
     private static string Line(UndoneTasks undone)
     {
-        string reason = Markup.Escape(Readable.Times(undone.Reason));
+        string reason = Markup.Escape(RecordedText.Times(undone.Reason));
         int more = undone.Tasks.Count - MostNamed;
         string names = Markup.Escape(string.Join(", ", undone.Tasks.Take(MostNamed).Select(t => t.Name)));
         return undone.Tasks.Count == 1

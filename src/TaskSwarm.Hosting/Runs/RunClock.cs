@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -8,7 +7,7 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>Shows instants as clock times, to the second.</summary>
 /// <param name="calendar">When the run takes place; null: only times of the day are known.</param>
 /// <param name="day">The instant from which the scenario counts times of the day.</param>
-internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
+internal sealed class RunClock(RunCalendar? calendar, SimTime day)
 {
     private const long SecondMicros = 1_000_000;
 
@@ -25,20 +24,16 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
     /// <summary>Whether an instant can be shown as a date; the end of a window that never closes cannot.</summary>
     public static bool HasDate(SimTime time) => time.Micros is >= 0 and < LatestMicros;
 
-    /// <summary>A sentence of an explanation with clock times for its seconds since the start of the run.</summary>
-    public string Reword(string sentence) => Instant().Replace(sentence, seconds => TextOf(
-        SimTime.FromSeconds(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture))));
-
     /// <summary>The local date and time; null if dates are unknown.</summary>
     public DateTime? DateOf(SimTime time) => calendar?.At(Round(time));
 
     /// <summary><c>2026-03-02 08:41</c>, or the time of the day as the scenario counts it, <c>08:41</c>; with seconds
-    /// unless they are zero.</summary>
-    public string TextOf(SimTime time)
+    /// unless they are zero. The date is left out if it is <paramref name="today"/>.</summary>
+    public string TextOf(SimTime time, DateTime? today = null)
     {
         if (DateOf(time) is DateTime date)
         {
-            string format = date.Second == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd HH:mm:ss";
+            string format = (date.Date == today ? "" : "yyyy-MM-dd ") + (date.Second == 0 ? "HH:mm" : "HH:mm:ss");
             return date.ToString(format, CultureInfo.InvariantCulture);
         }
 
@@ -72,7 +67,4 @@ internal sealed partial class RunClock(RunCalendar? calendar, SimTime day)
 
     private static SimTime Round(SimTime time) =>
         new((time.Micros + (SecondMicros / 2)) / SecondMicros * SecondMicros);
-
-    [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]
-    private static partial Regex Instant();
 }

@@ -35,8 +35,9 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     public static Shortfall Of(RunResult result)
     {
         bool isOver = result.Outcome != RunOutcome.Interrupted;
-        IEnumerable<UndoneTasks> undone = result.Ledger.Undone(isOver)
-            .SelectMany(same => same, (same, task) => (Reason: result.Audit?.CauseOf(task.Id) ?? same.Key, task))
+        IEnumerable<UndoneTasks> undone = result.Ledger.UndoneByReason(isOver)
+            .SelectMany(same => same, (same, task) => (
+                Reason: result.Audit?.CauseOf(task.Id) is { } cause ? new UndoneReason(null, cause) : same.Key, task))
             .GroupBy(one => one.Reason, one => one.task, (reason, tasks) => new UndoneTasks(reason, [.. tasks]));
         return new Shortfall(
             result.Ledger.Count, [.. undone.OrderByDescending(same => same.Tasks.Count)],
@@ -60,4 +61,7 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
 }
 
 /// <summary>Tasks that are not done for the same reason.</summary>
-internal sealed record UndoneTasks(string Reason, IReadOnlyList<TaskRecord> Tasks);
+internal sealed record UndoneTasks(UndoneReason Why, IReadOnlyList<TaskRecord> Tasks)
+{
+    public string Reason => Why.Text;
+}

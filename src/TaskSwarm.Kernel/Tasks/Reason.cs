@@ -91,6 +91,9 @@ public enum ReasonCode
 /// <param name="Detail">Details; the whole reason if the code is <see cref="ReasonCode.Other"/>.</param>
 public readonly record struct Reason(ReasonCode Code, string? Detail = null)
 {
+    internal const string DeadlinePassed = "deadline passed";
+    internal const string ScriptedCrash = "crash in the scenario";
+
     /// <summary>The text in the event log and the digest, different for each code.</summary>
     public string Text => Code switch
     {
@@ -135,5 +138,17 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null)
         ReasonCode.Scrapped => "scrapped",
         ReasonCode.Doubtful => "doubtful answer",
         _ => throw new ArgumentOutOfRangeException(nameof(code), code, "This reason has no words."),
+    };
+}
+
+/// <summary>Why a task is not done: how far it got, and the details. Without a state, they say it all.</summary>
+internal readonly record struct UndoneReason(TaskState? State, string? Detail)
+{
+    public string Text => State switch
+    {
+        null => Detail ?? "",
+        TaskState.Announced => Detail is null ? "nobody has it" : $"nobody has it: {Detail}",
+        TaskState.Started => $"begun, {Detail}",
+        TaskState state => $"{state.ToString().ToLowerInvariant()}, {Detail}",
     };
 }

@@ -68,13 +68,16 @@ public sealed class TaskLedger : IRunMonitor
     /// <summary>The tasks that are neither done nor cancelled, by the reason in words; the most frequent first.
     /// </summary>
     /// <param name="isOver">Whether the run has ended; otherwise tasks that are still open are left out.</param>
-    public IEnumerable<IGrouping<string, TaskRecord>> Undone(bool isOver)
+    public IEnumerable<IGrouping<string, TaskRecord>> Undone(bool isOver) => UndoneByReason(isOver)
+        .SelectMany(static same => same.GroupBy(_ => same.Key.Text));
+
+    internal IEnumerable<IGrouping<UndoneReason, TaskRecord>> UndoneByReason(bool isOver)
     {
         HashSet<AgentId> busy = [.. Tasks.Where(static t => t.State == TaskState.Started).Select(static t => t.Holder)];
         return Tasks
             .Where(t => t.State is not (TaskState.Done or TaskState.Cancelled) && (isOver || t.IsFinal))
             .GroupBy(t => WhyUndone(t, busy.Contains(t.Holder)))
-            .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key, StringComparer.Ordinal);
+            .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key.Text, StringComparer.Ordinal);
     }
 
     /// <summary>Completes the ledger of a run that has ended, so that its totals are those of the scenario.</summary>
@@ -89,14 +92,14 @@ public sealed class TaskLedger : IRunMonitor
         }
     }
 
-    private static string WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
+    private static UndoneReason WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
     {
-        TaskState.Announced when task.AnnouncedAt == SimTime.Never => task.Reason!,
-        TaskState.Announced => task.Reason is string reason ? $"nobody has it: {reason}" : "nobody has it",
-        TaskState.Awarded when isHolderBusy => "awarded, but its agent was busy until the end",
-        TaskState.Awarded => "awarded, but not begun when the run ended",
-        TaskState.Started => "begun, but not reported done when the run ended",
-        _ => $"{task.State.ToString().ToLowerInvariant()}, {task.Reason ?? "no reason given"}",
+        TaskState.Announced when task.AnnouncedAt == SimTime.Never => new(null, task.Reason),
+        TaskState.Announced => new(task.State, task.Reason),
+        TaskState.Awarded when isHolderBusy => new(task.State, "but its agent was busy until the end"),
+        TaskState.Awarded => new(task.State, "but not begun when the run ended"),
+        TaskState.Started => new(task.State, "but not reported done when the run ended"),
+        _ => new(task.State, task.Reason ?? "no reason given"),
     };
 
     /// <inheritdoc/>
@@ -203,7 +206,7 @@ public sealed class TaskLedger : IRunMonitor
                 End(task, TaskState.Failed, at, failed.Reason.Text);
                 break;
             case TaskExpired:
-                End(task, TaskState.Expired, at, "deadline passed");
+                End(task, TaskState.Expired, at, Reason.DeadlinePassed);
                 break;
             case TaskCancelled cancelled:
                 End(task, TaskState.Cancelled, at, cancelled.Reason.Text);

@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;
 
@@ -78,9 +79,9 @@ internal sealed record RunDifference(
     }
 
     /// <summary>The differences as text, in order of time, with a final line break.</summary>
-    public string ToText() => string.Concat(Lines().Select(line => line + "\n"));
+    public string ToText(RunClock? clock = null) => string.Concat(Lines().Select(line => line.ToText(clock) + "\n"));
 
-    private IEnumerable<string> Lines()
+    private IEnumerable<Sentence> Lines()
     {
         foreach (RunFacts run in Forks)
         {
@@ -90,36 +91,37 @@ internal sealed record RunDifference(
             yield return $"{run.Name} was forked from {fork.Parent} at {fork.At} with {changes}";
         }
 
-        IEnumerable<string> rest = AreEqual
-            ? ["the runs are identical"]
-            : [.. EventLines(), .. Trajectories.Select(t => t.ToText()), .. Metrics.Select(MetricLine)];
-        foreach (string line in rest)
+        IEnumerable<Sentence> rest = AreEqual
+            ? [$"the runs are identical"]
+            : [.. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Metrics.Select(MetricLine)];
+        foreach (Sentence line in rest)
         {
             yield return line;
         }
     }
 
-    private IEnumerable<string> EventLines()
+    private IEnumerable<Sentence> EventLines()
     {
         string[] without = [.. Runs.Where(r => !r.HasEvents).Select(r => r.Name).Distinct()];
         if (without.Length > 0 || Event is null)
         {
             string were = without.Length == 1 ? "was" : "were";
             return without.Length == 0
-                ? ["no event differs"]
+                ? [$"no event differs"]
                 : [$"first difference unknown: {string.Join(" and ", without)} {were} stored without events"];
         }
 
         return
         [
             $"first different event at {Event.At}, agent {(Event.First ?? Event.Second)!.Agent}",
-            .. Runs.Zip([Event.First, Event.Second], (run, e) =>
-                $"  {run.Name}: {(e is null ? "nothing" : $"{e.Text} (window {e.Window})")}"),
-            .. Event.Fields.Select(f => $"  {f.Name}: {f.First} and {f.Second}"),
+            .. Runs.Zip([Event.First, Event.Second], (run, e) => e is null
+                ? (Sentence)$"  {run.Name}: nothing"
+                : $"  {run.Name}: {new Quote(e.Text)} (window {e.Window})"),
+            .. Event.Fields.Select(Sentence (f) => $"  {f.Name}: {new Quote(f.First)} and {new Quote(f.Second)}"),
         ];
     }
 
-    private string MetricLine(MetricDifference metric)
+    private Sentence MetricLine(MetricDifference metric)
     {
         // All digits, so that different values never look equal.
         static string Write(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "none";
@@ -155,8 +157,9 @@ internal sealed record FieldDifference(string Name, string First, string Second)
 internal sealed record TrajectoryDifference(
     string Agent, SimTime FirstApart, double Largest, SimTime LargestAt, string? OnlyIn)
 {
-    public string ToText() => $"trajectory of {Agent}: " + (OnlyIn is not null ? $"only in {OnlyIn}" : string.Create(
-        CultureInfo.InvariantCulture, $"differs from {FirstApart} on, by at most {Largest:0.###} m at {LargestAt}"));
+    public Sentence Describe() => OnlyIn is not null
+        ? (Sentence)$"trajectory of {Agent}: only in {OnlyIn}"
+        : $"trajectory of {Agent}: differs from {FirstApart} on, by at most {Largest:0.###} m at {LargestAt}";
 }
 
 /// <summary>A metric with its value in each run; null for a run without it.</summary>

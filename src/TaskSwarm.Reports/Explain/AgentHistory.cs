@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
@@ -21,7 +20,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
     /// <summary>Adds what an event of the agent says of a task.</summary>
     public void Add(SimTime at, EventExplanation told, string task) =>
-        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {PlainWords.Within(told.Text, facts.NameOf(agent))}");
+        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {Plainly(told.Text, facts.NameOf(agent))}");
 
     /// <summary>The entry kind for an event's own explanation.</summary>
     public static EntryKind EntryOf(ExplanationKind kind) => kind switch
@@ -35,13 +34,10 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     public Explanation Explain()
     {
         AgentPart[] parts =
-        [
-            .. _tasks.Values.Select(
-                task => new AgentTaskTimeline(facts, agent, task, times.Outages).AddTo(_timeline)),
-        ];
+            [.. _tasks.Values.Select(t => new AgentTaskTimeline(facts, agent, t, times.Outages, _timeline).Add())];
         foreach (Outage outage in times.Outages.Find(agent))
         {
-            _timeline.Add(outage.From, EntryKind.Failure, agent, outage.ToText());
+            _timeline.Add(outage.From, EntryKind.Failure, agent, outage.Describe());
         }
 
         return new Explanation(facts.NameOf(agent), Shorten(_timeline.Entries), Conclude(parts));
@@ -55,14 +51,10 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         double busy = times.WorkedBy(agent).Micros / span;
         double idle = Math.Max(0, 1 - busy - (down.Micros / span));
         int done = _tasks.Values.Count(t => t.End is TaskCompleted completed && completed.By == agent);
-        string text = string.Create(
-            CultureInfo.InvariantCulture,
+        Sentence text =
             $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), "task")}, bid for "
             + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did {done:N0}; it worked "
-            + $"{busy:P0} of the time and was idle {idle:P0}");
-        text += down.Micros > 0
-            ? string.Create(CultureInfo.InvariantCulture, $", down {down.Micros / span:P0}")
-            : "";
+            + $"{busy:P0} of the time and was idle {idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
         KeyValuePair<Cause, int>[] lost =
         [
             .. parts.Select(p => p.Lost).Where(c => c != Cause.None).CountBy(c => c)
@@ -71,7 +63,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({Readable.Count(c.Value)})"));
         return new Conclusion(
             ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
-            text + (why.Length > 0 ? $". What it did not get: {why}." : "."));
+            why.Length > 0 ? (Sentence)$"{text}. What it did not get: {why}." : $"{text}.");
     }
 
     /// <summary>Merges consecutive refusals for the same reason into one entry.</summary>
@@ -81,9 +73,9 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         int run = 1;
         foreach (HistoryEntry entry in entries)
         {
-            if (entry.Refusal is string reason && shortened is [.., HistoryEntry last] && last.Refusal == reason)
+            if (entry.Refusal is Quote reason && shortened is [.., HistoryEntry last] && last.Refusal == reason)
             {
-                shortened[^1] = last with { Text = $"refuses {++run} calls until {entry.At}: {reason}" };
+                shortened[^1] = last with { Sentence = $"refuses {++run} calls until {entry.At}: {reason}" };
                 continue;
             }
 
@@ -104,11 +96,11 @@ internal readonly record struct AgentPart(bool IsAsked, bool HasBid, bool HasWon
 
 /// <summary>One agent's part in the history of one task.</summary>
 internal sealed class AgentTaskTimeline(
-    RunFacts facts, AgentId agent, TaskLife history, Outages outages)
+    RunFacts facts, AgentId agent, TaskLife history, Outages outages, Timeline timeline)
 {
     private readonly string _name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
 
-    public AgentPart AddTo(Timeline timeline)
+    public AgentPart Add()
     {
         bool isAsked = false, hasBid = false;
         Cause? lost = null;
@@ -117,27 +109,24 @@ internal sealed class AgentTaskTimeline(
         {
             isAsked = true;
             hasBid |= exchange.Answer is { IsBid: true };
-            lost = AddExchange(timeline, exchange) ?? lost;
+            lost = AddExchange(exchange) ?? lost;
         }
 
         AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
         foreach (AwardRecord award in won)
         {
-            AddAward(timeline, award);
+            AddAward(award);
         }
 
         return new AgentPart(
             isAsked, hasBid, won.Length > 0, isAsked && won.Length == 0 ? lost ?? Cause.Other : Cause.None);
     }
 
-    private Cause? AddExchange(Timeline timeline, Exchange exchange)
+    private Cause? AddExchange(Exchange exchange)
     {
         if (exchange.Call.IsLost)
         {
-            Diagnosis call = outages.FateOf(
-                facts, $"is called for {_name}, but the call", exchange.Round.Initiator, agent, exchange.Call.SentAt);
-            timeline.Add(exchange.Call.SentAt, EntryKind.Loss, agent, call.Text);
-            return call.Cause;
+            return AddLoss($"is called for {_name}, but the call", exchange.Round.Initiator, agent, exchange.Call);
         }
 
         if (exchange.Answer is not Reply answer)
@@ -147,7 +136,7 @@ internal sealed class AgentTaskTimeline(
 
         if (!answer.IsBid)
         {
-            string refusal = Refusal(answer);
+            Quote refusal = Refusal(answer);
             timeline.Add(exchange.Answered.SentAt, EntryKind.Refusal, agent, $"refuses {_name}: {refusal}", refusal);
             return answer.Cause;
         }
@@ -156,23 +145,27 @@ internal sealed class AgentTaskTimeline(
             $"bids {Number(answer.Cost)} for {_name}{Terms(answer)}");
         if (exchange.Answered.IsLost)
         {
-            Diagnosis bid = outages.FateOf(
-                facts, $"its bid for {_name}", agent, exchange.Round.Initiator, exchange.Answered.SentAt);
-            timeline.Add(exchange.Answered.SentAt, EntryKind.Loss, agent, bid.Text);
-            return bid.Cause;
+            return AddLoss($"its bid for {_name}", agent, exchange.Round.Initiator, exchange.Answered);
         }
 
         if (exchange.IsLate)
         {
             timeline.Add(exchange.Answered.HeardAt, EntryKind.Loss, agent,
-                $"its bid for {_name} comes too late: answers counted until {exchange.Round.ReplyBy}");
+                $"its bid for {_name} {TooLate(exchange.Round)}");
             return Cause.BidTooLate;
         }
 
-        return AddDefeat(timeline, exchange);
+        return AddDefeat(exchange);
     }
 
-    private Cause? AddDefeat(Timeline timeline, Exchange exchange)
+    private Cause AddLoss(Sentence what, AgentId from, AgentId to, Passage message)
+    {
+        Diagnosis fate = outages.FateOf(facts, what, from, to, message.SentAt);
+        timeline.Add(message.SentAt, EntryKind.Loss, agent, fate.Clause);
+        return fate.Cause;
+    }
+
+    private Cause? AddDefeat(Exchange exchange)
     {
         AwardRecord? award = history.Awards.FirstOrDefault(a => a.At >= exchange.Answered.HeardAt);
         if (award is null || award.Winner == agent || exchange.Rejection == RejectionReason.Joined)
@@ -191,19 +184,18 @@ internal sealed class AgentTaskTimeline(
         bool isOutbid = exchange.Round.Market.Length > 0 || exchange.Rejection is RejectionReason.Outbid or null;
         timeline.Add(award.At, EntryKind.Defeat, agent, isOutbid
             ? $"loses {_name} to {facts.NameOf(award.Winner)}: {Number(exchange.Answer!.Cost)} against "
-                + Number(award.Cost)
-            : $"does not get {_name}: no bid was taken in that round");
+                + $"{Number(award.Cost)}"
+            : (Sentence)$"does not get {_name}: no bid was taken in that round");
         return isOutbid ? Cause.Outbid : Cause.Other;
     }
 
-    private void AddAward(Timeline timeline, AwardRecord award)
+    private void AddAward(AwardRecord award)
     {
         timeline.Add(award.At, EntryKind.Award, agent,
-            award.IsDirect ? $"is assigned {_name}" : $"wins {_name} for {Number(award.Cost)}");
+            award.IsDirect ? (Sentence)$"is assigned {_name}" : $"wins {_name} for {Number(award.Cost)}");
         if (award.Message.IsLost)
         {
-            timeline.Add(award.Message.SentAt, EntryKind.Loss, agent, outages.FateOf(
-                facts, "is not told so: the assignment", award.Initiator, agent, award.Message.SentAt).Text);
+            AddLoss($"is not told so: the assignment", award.Initiator, agent, award.Message);
         }
 
         if (award.StartedAt < SimTime.Never)
@@ -214,12 +206,12 @@ internal sealed class AgentTaskTimeline(
         if (award.GivenUp is Reason reason)
         {
             timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
-                $"cannot do {_name} after all: {PlainWords.Of(reason, "it")}");
+                $"cannot do {_name} after all: {Plainly(reason, "it")}");
         }
         else if (award.Reason is Reason taken)
         {
             timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
-                $"{_name} is taken back: {PlainWords.Of(taken, facts.NameOf(agent))}");
+                $"{_name} is taken back: {Plainly(taken, facts.NameOf(agent))}");
         }
 
         if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)

@@ -8,10 +8,8 @@ using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>A cause with the words for it.</summary>
-/// <param name="Cause">The cause.</param>
-/// <param name="Text">A clause that continues <c>because</c>.</param>
-internal readonly record struct Diagnosis(Cause Cause, string Text);
+/// <summary>A cause, and a clause for it that continues <c>because</c>.</summary>
+internal readonly record struct Diagnosis(Cause Cause, Sentence Clause);
 
 /// <summary>Finds why no call for proposals led to an award.</summary>
 internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
@@ -33,7 +31,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         }
 
         return Heard(furthest) ?? Lost(furthest) ?? Refused(furthest)
-            ?? new Diagnosis(Cause.Other, reason?.Text ?? "nobody answered");
+            ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
     }
 
     /// <summary>Ranks exchanges: bid in time, late bid, lost bid, refusal, lost refusal, no reply.</summary>
@@ -61,14 +59,13 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
                 Cause.BidTooLate,
                 $"the {(all.Length == 1 ? "bid" : "bids")} of "
                 + $"{Names(facts, [.. all.Select(e => e.Agent)])} came after the reply-by time "
-                + late.Round.ReplyBy);
+                + $"{InSeconds(late.Round.ReplyBy)}");
         }
 
         if (furthest.FirstOrDefault(e => e.Answer is { IsBid: true }) is Exchange lost)
         {
             // Without separators of thousands: route sheets export this sentence.
-            string bid = FormattableString.Invariant(
-                $"the bid of {facts.NameOf(lost.Agent)} ({lost.Answer!.Cost:0.###})");
+            Sentence bid = $"the bid of {facts.NameOf(lost.Agent)} ({lost.Answer!.Cost:0.###})";
             return outages.FateOf(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
         }
 
@@ -78,7 +75,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             return null;
         }
 
-        (Cause cause, string text) = unheard
+        (Cause cause, Sentence text) = unheard
             .Select(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt))
             .GroupBy(f => f).OrderByDescending(g => g.Count()).First().Key;
         return new Diagnosis(
@@ -95,7 +92,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         }
 
         Exchange[] refusers = [.. most];
-        string detail = refusers[0].Answer!.UnmetConstraint?.Detail ?? $"says: {refusers[0].Answer!.Refusal}";
+        Reply first = refusers[0].Answer!;
+        Sentence detail = first.UnmetConstraint is { } unmet
+            ? (Sentence)$"{new Quote(unmet.Detail)}"
+            : $"says: {(Reason)first.Refusal!}";
         string all = refusers.Length == furthest.Length
             ? refusers.Length == 1 ? "the only one called" : "all that were called"
             : $"{refusers.Length} of {furthest.Length} called";
@@ -115,7 +115,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
                 agents.GroupBy(a => CauseOf(a.Lack!.Obstacle)).OrderByDescending(g => g.Count()).First();
             return new Diagnosis(
                 most.Key, $"no agent can: {Describe(most.Key)}; {facts.NameOf(most.First().Agent)} "
-                + most.First().Lack!.Detail);
+                + $"{new Quote(most.First().Lack!.Detail)}");
         }
 
         AgentId[] able = [.. agents.Where(a => a.Lack is null).Select(a => a.Agent)];
@@ -124,14 +124,14 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         {
             Outage outage = outages.Within(able[0], task.AnnouncedAt, until)!;
             return new Diagnosis(
-                Cause.Crash, $"all that can do it were down: {Names(facts, able)} ({outage.Cause})");
+                Cause.Crash, $"all that can do it were down: {Names(facts, able)}{outage.Aside}");
         }
 
         return reason is not Reason given
-            ? new Diagnosis(Cause.NobodyCalled, "nobody was called for it")
+            ? new Diagnosis(Cause.NobodyCalled, $"nobody was called for it")
             : new Diagnosis(CauseOf(given), CauseOf(given) == Cause.Plan
-                ? $"the plan of {facts.Simulation.Strategy} has no place for it ({given})"
-                : given.Text);
+                ? (Sentence)$"the plan of {facts.Simulation.Strategy} has no place for it ({given})"
+                : $"{given}");
     }
 
     /// <summary>The cause behind the reason given by an initiator or a holder.</summary>
@@ -191,13 +191,15 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
         if (award.Message.IsLost && award.StartedAt == SimTime.Never)
         {
             return outages.FateOf(
-                facts, $"the award to {name} at {award.At}", award.Initiator, award.Winner, award.Message.SentAt);
+                facts, $"the {Term.Award} to {name} at {award.At}", award.Initiator, award.Winner,
+                award.Message.SentAt);
         }
 
         // A holder that crashed and restarted may have lost its tasks.
         if (outages.Within(award.Winner, award.At, until) is Outage outage)
         {
-            return new Diagnosis(Cause.Crash, $"its holder {name} crashed at {outage.From} ({outage.Cause})");
+            var holder = new Term($"its holder {name}", name);
+            return new Diagnosis(Cause.Crash, $"{holder} crashed at {outage.From}{outage.Aside}");
         }
 
         if (award.Report.IsLost)
@@ -225,9 +227,10 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
     private static Diagnosis Unheard(AwardRecord award, string name, Reason reason) => reason.Code switch
     {
         ReasonCode.HolderUnheard => new Diagnosis(
-            Cause.MessageLost, $"the heartbeats of {name}, which was up, did not arrive and it was taken for lost"),
+            Cause.MessageLost,
+            $"the {Term.Heartbeats} of {name}, which was up, did not arrive and it {Term.TakenForLost}"),
         ReasonCode.AwardNotConfirmed => new Diagnosis(
-            Cause.MessageLost, $"{name} never confirmed the award of {award.At}"),
+            Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {InSeconds(award.At)}"),
         _ => new Diagnosis(CallDiagnosis.CauseOf(reason), $"it was taken from {name}: {reason}"),
     };
 }

@@ -2,7 +2,6 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
-using System.Text.RegularExpressions;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
@@ -18,7 +17,7 @@ namespace TaskSwarm.Reports.Explain;
 /// </summary>
 /// <param name="facts">Provides the names of agents and tasks.</param>
 /// <param name="ledger">Provides the names of tasks that the scenario does not know; null for none.</param>
-internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger = null)
+internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
 {
     private static readonly ConcurrentDictionary<Assembly, EventWordingAttribute?> Wordings = new();
 
@@ -33,10 +32,7 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
             _detected = (record.Time, record.Agent, detected.Failed);
         }
 
-        string agent = facts.NameOf(record.Agent);
-        return OfTask(record) is FormattableString step
-            ? Write(step)
-            : PlainWords.Within($"{agent} {Predicate(record.Agent, record.Event)}", "it");
+        return OfTask(record) is FormattableString step ? Write(step, Word) : OfAgent(record.Agent, record.Event);
     }
 
     private FormattableString? OfTask(in EventRecord record) => record.Event switch
@@ -50,16 +46,14 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
         TaskReannounced e => $"{e.Task} is offered again: {Why(record, e.Reason)}",
         TaskCompleted e => $"{e.By} has done {NameOf(e.Task, e.By)}",
         TaskFailed e => $"{e.Task} is given up: {Why(record, e.Reason)}",
-        TaskExpired e => $"{e.Task} is given up: the deadline passed",
+        TaskExpired e => $"{e.Task} is given up: {PlainWords.Expired}",
         TaskCancelled e => $"{e.Task} is cancelled: {Why(record, e.Reason)}",
         _ => null,
     };
 
     private static FormattableString? OfKernel(DomainEvent domainEvent) => domainEvent switch
     {
-        AgentCrashed e when e.UpAt < SimTime.Never =>
-            $"crashes{PlainWords.Aside(e.Cause)} and is down until {e.UpAt}",
-        AgentCrashed e => $"crashes{PlainWords.Aside(e.Cause)} and does not come back",
+        AgentCrashed e => $"{new Outage(default, e) { Until = e.UpAt }.Describe()}",
         AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
         AgentRestarted => $"is back",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
@@ -82,27 +76,27 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
             ? facts.NameOf(_detected.Failed)
             : null);
 
-    private string Predicate(AgentId agent, DomainEvent e)
+    private string OfAgent(AgentId agent, DomainEvent e)
     {
         EventWordingAttribute? wording = Wordings.GetOrAdd(
             e.GetType().Assembly, static assembly => assembly.GetCustomAttribute<EventWordingAttribute>());
         if ((OfKernel(e) ?? wording?.Tell(e)) is FormattableString text)
         {
-            return Write(text);
+            return $"{Word(agent)} {Write(text, PlainWord)}";
         }
 
         return (e as IExplainedEvent)?.Explain() is EventExplanation told ? About(agent, told.Text, told.Task, null)
             : (e as INotableEvent)?.Note is EventNote note ? About(agent, note.Text, note.Task, note.Other)
-            : Report(e);
+            : $"{Word(agent)} {Report(e)}";
     }
 
     /// <summary>Explanations and notes stand in the history of their task, and so call it "it".</summary>
     private string About(AgentId agent, string text, TaskId? task, AgentId? other)
     {
         task = task is TaskId own && IsOwn(own, agent) ? null : task;
-        bool isNamed = task is not null && It().IsMatch(text);
-        object[] aside = [.. new object?[] { isNamed ? null : task, other }.OfType<object>()];
-        return (isNamed ? It().Replace(text, _ => Word(task), 1) : text)
+        string? named = task is null ? null : RecordedText.Naming(text, Word(task));
+        object[] aside = [.. new object?[] { named is null ? task : null, other }.OfType<object>()];
+        return RecordedText.InPlainWords($"{Word(agent)} {named ?? text}", "it")
             + (aside.Length == 0 ? "" : $" ({string.Join(", ", aside.Select(Word))})");
     }
 
@@ -122,8 +116,15 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
         _ => $"{name} {Word(value)}",
     };
 
-    private string Write(FormattableString text) =>
-        string.Format(CultureInfo.InvariantCulture, text.Format, [.. text.GetArguments().Select(Word)]);
+    private static string Write(FormattableString text, Func<object?, string> word) =>
+        string.Format(CultureInfo.InvariantCulture, text.Format, [.. text.GetArguments().Select(word)]);
+
+    private string PlainWord(object? value) => value switch
+    {
+        Reason reason => PlainWords.Clause(reason, "it"),
+        string text => RecordedText.InPlainWords(text, "it"),
+        _ => Word(value),
+    };
 
     private string Word(object? value) => value switch
     {
@@ -140,7 +141,4 @@ internal sealed partial class EventSentences(RunFacts facts, TaskLedger? ledger 
             : "none",
         _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
     };
-
-    [GeneratedRegex("(?<=^[^:,]* )it(?=$|[ ,:])")]
-    private static partial Regex It();
 }

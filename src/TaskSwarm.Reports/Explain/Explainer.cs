@@ -114,10 +114,11 @@ internal sealed class Explainer
                 break;
             case WorkWasRedundant redundant:
                 Note(redundant.Task, new HistoryEntry(
-                    record.Time, EntryKind.Work, record.Agent, "hears that it was done once more, in vain"));
+                    record.Time, EntryKind.Work, record.Agent, $"hears that it was done once more, in vain"));
                 break;
             case IExplainedEvent explained when explained.Explain() is EventExplanation told:
-                var entry = new HistoryEntry(record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, told.Text);
+                var entry = new HistoryEntry(
+                    record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{new Quote(told.Text)}");
                 if (told.Task is not TaskId task)
                 {
                     _plan = entry;
@@ -189,7 +190,7 @@ internal sealed class Explainer
         : new Conclusion(
             ExplanationOutcome.NotDone, Cause.RunEnded,
             $"Why not done: {task} was never announced before the run ended at {_facts.SimulatedTime}: it was not "
-            + "released, or what it needs was not there.");
+            + $"released, or what it needs was not there.");
 }
 
 /// <summary>
@@ -211,12 +212,13 @@ internal static class LedgerExplainer
 
         var timeline = new Timeline();
         timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
-            "announced" + Times(record.AnnouncedAt, record.Release, record.Due));
+            $"announced{Times(record.AnnouncedAt, record.Release, record.Due)}");
         string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
         if (record.FirstAwardAt < SimTime.Never)
         {
-            timeline.Add(record.FirstAwardAt, EntryKind.Award, AgentId.None,
-                record.Attempts == 1 && holder is not null ? $"assigned to {holder}" : "assigned for the first time");
+            timeline.Add(record.FirstAwardAt, EntryKind.Award, AgentId.None, record.Attempts == 1 && holder is not null
+                ? (Sentence)$"assigned to {holder}"
+                : $"assigned for the first time");
         }
 
         if (record.StartedAt < SimTime.Never)
@@ -261,20 +263,21 @@ internal static class LedgerExplainer
             $"{agent} did {Readable.Of(done, "task")} and held {tasks.Length - done} more at the end."));
     }
 
-    private static string End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
+    private static Sentence End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
     {
         TaskState.Done => $"done by {holder}",
-        TaskState.Failed => $"not done: {PlainWords.Within(task.Reason ?? "", holder)}",
-        TaskState.Expired => "not done: the deadline passed",
-        TaskState.Cancelled => $"cancelled: {PlainWords.Within(task.Reason ?? "", holder)}",
-        _ => $"not done yet ({facts.EndReason})",
+        TaskState.Failed => $"not done: {Plainly(task.Reason ?? "", holder)}",
+        TaskState.Expired => $"not done: {PlainWords.Expired}",
+        TaskState.Cancelled => $"cancelled: {Plainly(task.Reason ?? "", holder)}",
+        _ => $"not done yet ({new Quote(facts.EndReason)})",
     };
 
     private static Conclusion Conclude(RunFacts facts, TaskRecord task)
     {
-        string again = task.Reannouncements == 0
-            ? ""
-            : $"; it was announced {task.Reannouncements + 1} times, the last time because {task.Reason}";
+        Sentence? again = If(
+            task.Reannouncements > 0,
+            $"; it was {Term.Announced} {task.Reannouncements + 1} times, the last time because "
+            + $"{(Reason)(task.Reason ?? "")}");
         if (task.State != TaskState.Done)
         {
             return new Conclusion(

@@ -18,23 +18,18 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
         foreach (HistoryEntry line in Lines)
         {
             string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
-            text.Append("  ").Append(time).Append("  ").Append(line.Text).Append('\n');
+            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock)).Append('\n');
         }
 
-        string all = text.Append(Conclusion.Text).Append('\n').ToString();
-        return clock?.Reword(all) ?? all;
+        return text.Append(Conclusion.Sentence.ToText(clock)).Append('\n').ToString();
     }
 }
 
-/// <summary>One entry of a history.</summary>
-/// <param name="At">Its time.</param>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Agent">The agent that acted or is affected; <see cref="AgentId.None"/> for none.</param>
-/// <param name="Text">Its description.</param>
-internal sealed record HistoryEntry(SimTime At, EntryKind Kind, AgentId Agent, string Text)
+/// <summary>An entry of a history, with the agent that acted or is affected, if any.</summary>
+internal sealed record HistoryEntry(SimTime At, EntryKind Kind, AgentId Agent, Sentence Sentence)
 {
     /// <summary>The reason for a refusal; null if the entry is not an agent's own refusal.</summary>
-    public string? Refusal { get; init; }
+    public Quote? Refusal { get; init; }
 }
 
 /// <summary>The kinds of entries. Entries with equal times are shown in this order.</summary>
@@ -78,7 +73,7 @@ internal enum EntryKind
 }
 
 /// <summary>Why a task was late or not completed, or a summary of an agent's work.</summary>
-internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, string Text);
+internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sentence Sentence);
 
 /// <summary>The outcome of a task.</summary>
 internal enum ExplanationOutcome
@@ -179,6 +174,6 @@ internal sealed class Timeline
 
     public IReadOnlyList<HistoryEntry> Entries => [.. _entries.OrderBy(e => e.At).ThenBy(e => e.Kind)];
 
-    public void Add(SimTime at, EntryKind kind, AgentId agent, string text, string? refusal = null) =>
+    public void Add(SimTime at, EntryKind kind, AgentId agent, Sentence text, Quote? refusal = null) =>
         _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
 }

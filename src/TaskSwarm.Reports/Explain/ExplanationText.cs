@@ -1,7 +1,7 @@
 using System.Globalization;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
@@ -32,8 +32,18 @@ internal static class ExplanationText
     public static string Number(double value) => value.ToString("#,0.###", CultureInfo.InvariantCulture);
 
     /// <summary>A task's release time, if it differs from its announcement, and its deadline, if it has one.</summary>
-    public static string Times(SimTime announced, SimTime release, SimTime due) =>
-        (release != announced ? $", released at {release}" : "") + (due < SimTime.Never ? $", due at {due}" : "");
+    public static Sentence Times(SimTime announced, SimTime release, SimTime due) =>
+        $"{If(release != announced, $", released at {release}")}{If(due < SimTime.Never, $", due at {due}")}";
+
+    public static Sentence? If(bool applies, Sentence clause) => applies ? clause : null;
+
+    /// <summary>An instant that is shown in seconds even if the run has a clock.</summary>
+    public static string InSeconds(SimTime time) => time.ToString();
+
+    /// <summary>A reason in plain words for every reader.</summary>
+    public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
+
+    public static Sentence TooLate(CallRound round) => $"comes too late: answers counted until {round.ReplyBy}";
 
     /// <summary>The slack before the deadline, or the time since the release if there is no deadline.</summary>
     public static string InTime(SimTime ended, SimTime release, SimTime due) => due < SimTime.Never
@@ -53,50 +63,42 @@ internal static class ExplanationText
         _ => $"{string.Join(", ", words.Take(MostNames - 1))} and {words.Count - MostNames + 1} others",
     };
 
-    /// <summary>The components of a bid, in brackets; empty if the bidder did not report them.</summary>
-    public static string Terms(Reply answer)
+    /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>
+    public static Sentence? Terms(Reply answer)
     {
-        var parts = new List<string>();
-        if (answer.Terms is BidTerms terms)
+        Sentence[] parts = [.. PartsOf(answer)];
+        return parts.Length == 0 ? null : (Sentence)$" ({parts.Aggregate((list, part) => $"{list}, {part}")})";
+    }
+
+    /// <summary>The reason for a refusal, with details if available.</summary>
+    public static Quote Refusal(Reply answer) =>
+        new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : answer.Refusal ?? "");
+
+    private static IEnumerable<Sentence> PartsOf(Reply answer)
+    {
+        if (answer.Terms?.Metres is double metres)
         {
-            AddTerms(parts, terms);
+            yield return metres < 1000 ? (Sentence)$"distance {metres:0.##} m" : $"distance {metres / 1000:0.##} km";
+        }
+
+        if (answer.Terms?.Load is double load)
+        {
+            yield return $"load {100 * load:0.#} %";
+        }
+
+        if (answer.Terms?.Backlog is { Micros: > 0 } backlog)
+        {
+            yield return $"{backlog} of other work first";
+        }
+
+        if (answer.Terms is { Start: { } start, End: { } end })
+        {
+            yield return $"from {start} to {end}";
         }
 
         if (answer.Together > 1)
         {
-            parts.Add($"for {answer.Together} tasks together");
-        }
-
-        return parts.Count == 0 ? "" : $" ({string.Join(", ", parts)})";
-    }
-
-    /// <summary>The reason for a refusal, with details if available.</summary>
-    public static string Refusal(Reply answer) => answer.UnmetConstraint is UnmetConstraint shortfall
-        ? $"{answer.Refusal}: {shortfall.Detail}"
-        : answer.Refusal ?? "";
-
-    private static void AddTerms(List<string> parts, BidTerms terms)
-    {
-        if (terms.Metres is double metres)
-        {
-            parts.Add(metres < 1000
-                ? string.Create(CultureInfo.InvariantCulture, $"distance {metres:0.##} m")
-                : string.Create(CultureInfo.InvariantCulture, $"distance {metres / 1000:0.##} km"));
-        }
-
-        if (terms.Load is double load)
-        {
-            parts.Add(string.Create(CultureInfo.InvariantCulture, $"load {100 * load:0.#} %"));
-        }
-
-        if (terms.Backlog is { Micros: > 0 } backlog)
-        {
-            parts.Add($"{backlog} of other work first");
-        }
-
-        if (terms.Start is { } start && terms.End is { } end)
-        {
-            parts.Add($"from {start} to {end}");
+            yield return $"for {answer.Together} tasks together";
         }
     }
 }

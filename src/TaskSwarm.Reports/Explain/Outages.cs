@@ -3,6 +3,7 @@ using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -18,9 +19,16 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     /// <summary>When the agent was up again; <see cref="SimTime.Never"/> if it never was.</summary>
     public SimTime Until { get; set; } = SimTime.Never;
 
-    public string ToText() =>
-        $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and "
-        + (Until < SimTime.Never ? $"is down until {Until}" : "does not come back");
+    /// <summary>The cause in brackets, after a space. That a crash is in the scenario tells the page's readers nothing.
+    /// </summary>
+    public Sentence Aside =>
+        Cause == Reason.ScriptedCrash ? (Sentence)$"{new Term($" ({Cause})", "")}" : $" ({(Reason)Cause})";
+
+    public Sentence Describe()
+    {
+        Sentence end = Until < SimTime.Never ? (Sentence)$"is down until {Until}" : $"does not come back";
+        return $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and {end}";
+    }
 }
 
 /// <summary>The outages of all agents.</summary>
@@ -63,10 +71,10 @@ internal sealed class Outages
         Find(agent).FirstOrDefault(o => o.From <= to && o.Until > from);
 
     /// <summary>Why a message was never received, as a clause that starts with the message.</summary>
-    public Diagnosis FateOf(RunFacts facts, string what, AgentId from, AgentId to, SimTime sentAt)
+    public Diagnosis FateOf(RunFacts facts, Sentence what, AgentId from, AgentId to, SimTime sentAt)
     {
         Diagnosis fate = FateOf(facts, from, to, sentAt);
-        return fate with { Text = $"{what} was {fate.Text}" };
+        return fate with { Clause = $"{what} was {fate.Clause}" };
     }
 
     /// <summary>Why a message was never received, as a clause that continues <c>was</c>.</summary>
@@ -80,19 +88,19 @@ internal sealed class Outages
 
         if (facts.Simulation.Network.Cuts.Any(c => c.Stops(from, to, sentAt)))
         {
-            return new Diagnosis(Cause.MessageLost, "lost, since the link was cut");
+            return new Diagnosis(Cause.MessageLost, $"lost, since the link was cut");
         }
 
         LinkSpec link = facts.Simulation.Network.Link(GroupOf(facts, from), GroupOf(facts, to));
         SimTime arrival = sentAt + link.Latency + link.Jitter;
         if (Within(to, sentAt, arrival) is Outage outage)
         {
-            return new Diagnosis(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down ({outage.Cause})");
+            return new Diagnosis(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down{outage.Aside}");
         }
 
         return arrival >= facts.SimulatedTime
-            ? new Diagnosis(Cause.RunEnded, "on its way when the run ended")
-            : new Diagnosis(Cause.MessageLost, "lost on the way");
+            ? new Diagnosis(Cause.RunEnded, $"on its way when the run ended")
+            : new Diagnosis(Cause.MessageLost, $"lost on the way");
     }
 
     private static int GroupOf(RunFacts facts, AgentId agent) =>

@@ -20,7 +20,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         Diagnosis diagnosis = NotDone(task);
-        string how = task.End switch
+        Sentence how = task.End switch
         {
             TaskFailed => $"was given up at {task.EndedAt}",
             TaskExpired => $"expired at {task.EndedAt}",
@@ -31,21 +31,21 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         return new Conclusion(
             ExplanationOutcome.NotDone, diagnosis.Cause,
             facts.Audit?.CauseOf(task.Id) is string cause
-                ? $"Why not done: {task.Name} {how}; {cause}."
-                : $"Why not done: {task.Name} {how} because {diagnosis.Text}.");
+                ? (Sentence)$"Why not done: {task.Name} {how}; {(Reason)cause}."
+                : $"Why not done: {task.Name} {how} because {diagnosis.Clause}.");
     }
 
     private Conclusion Done(TaskLife task, TaskCompleted completed)
     {
         SimDuration late = task.Late;
-        string by = $"{task.Name} was done by {facts.NameOf(completed.By)} at {task.EndedAt}";
+        Sentence by = $"{task.Name} was done by {facts.NameOf(completed.By)} at {task.EndedAt}";
         if (late.Micros > 0)
         {
             Diagnosis diagnosis = Delayed(task);
-            string how = task.Missed is { } missed ? $"but {missed.Text}" : $"{late} late";
+            Sentence how = task.Missed is { } missed ? (Sentence)$"but {new Quote(missed.Text)}" : $"{late} late";
             return new Conclusion(
-                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Text}. "
-                + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).ToText()}.");
+                ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Clause}. "
+                + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).Describe()}.");
         }
 
         string time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
@@ -57,7 +57,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         Diagnosis again = Reannounced(task);
         return new Conclusion(
             ExplanationOutcome.Done, again.Cause,
-            $"{by}, {time}; it was announced {task.Reannouncements.Count + 1} times because {again.Text}.");
+            $"{by}, {time}; it was {Term.Announced} {task.Reannouncements.Count + 1} times because {again.Clause}.");
     }
 
     private Diagnosis NotDone(TaskLife task)
@@ -80,7 +80,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
         Diagnosis diagnosis = _calls.Of(task, task.Rounds, reason ?? LastReason(task));
         return diagnosis.Cause is Cause.NobodyCalled or Cause.Other && task.End is TaskExpired
-            ? new Diagnosis(Cause.TooLate, $"its deadline passed before anybody had it: {diagnosis.Text}")
+            ? new Diagnosis(Cause.TooLate, $"its deadline passed before anybody had it: {diagnosis.Clause}")
             : diagnosis;
     }
 
@@ -90,8 +90,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         if (diagnosis.Cause is Cause.Queue or Cause.Work)
         {
             return task.End is TaskExpired
-                ? new Diagnosis(Cause.TooLate, $"its deadline passed while {diagnosis.Text}")
-                : new Diagnosis(Cause.RunEnded, diagnosis.Text + Unfinished(task));
+                ? new Diagnosis(Cause.TooLate, $"its deadline passed while {diagnosis.Clause}")
+                : new Diagnosis(Cause.RunEnded, $"{diagnosis.Clause}{Unfinished(task)}");
         }
 
         CallRound[] after = [.. task.Rounds.Where(r => r.At > award.At)];
@@ -99,7 +99,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             ? diagnosis
             : diagnosis with
             {
-                Text = $"{diagnosis.Text}, and afterwards {_calls.Of(task, after, LastReason(task)).Text}",
+                Clause = $"{diagnosis.Clause}, and afterwards {_calls.Of(task, after, LastReason(task)).Clause}",
             };
     }
 
@@ -116,7 +116,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     {
         if (task.LastAward is not AwardRecord last)
         {
-            return new Diagnosis(Cause.Other, "nothing is known of who held it");
+            return new Diagnosis(Cause.Other, $"nothing is known of who held it");
         }
 
         // A better bid was lost: that bidder might have been on time.
@@ -161,19 +161,19 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
         Diagnosis diagnosis = Why(task, last, time, use);
         string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
-        return diagnosis with { Text = $"{ahead}{diagnosis.Text}: that took {time.Of(use)}" };
+        return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: that took {time.Of(use)}" };
     }
 
     private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);
 
     /// <summary>Why the holder of an open task has not finished it, as the end of a clause; empty if unknown.</summary>
-    private string Unfinished(TaskLife task)
+    private Sentence Unfinished(TaskLife task)
     {
         TimeDivision time = Divide(task);
         TimeUse use = time.Parts.Select(p => p.Use).FirstOrDefault(TimeUse.Planned);
         return task.LastAward is not AwardRecord last || use is TimeUse.Planned or TimeUse.Work
-            ? ""
-            : $"; {Blame(task, last, time, use).Text}";
+            ? (Sentence)$""
+            : $"; {Blame(task, last, time, use).Clause}";
     }
 
     /// <summary>Why a completed task was announced more than once.</summary>
@@ -187,7 +187,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
                 : [],
         ];
         return failed.Where(f => f.Took.Micros > 0).OrderByDescending(f => f.Took).Select(f => f.Why)
-            .Append(new Diagnosis(Cause.Other, task.Reannouncements[^1].Reason.Text)).First();
+            .Append(new Diagnosis(Cause.Other, $"{task.Reannouncements[^1].Reason}")).First();
     }
 
     /// <summary>The longest part beyond the plan, if it matters for the delay; else the longest part of all, since the
@@ -230,7 +230,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             TimeUse.Work => new(Cause.Work, $"the work itself, begun by {name} at {last.StartedAt}, is so long"),
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
             TimeUse.Repair => new(Cause.Crash, times.Outages.Within(then.Winner, longest.From, longest.Until) is
-                Outage outage ? $"{name} was down ({outage.Cause})" : $"{name} was maintained"),
+                Outage outage ? (Sentence)$"{name} was down{outage.Aside}" : $"{name} was maintained"),
             TimeUse.Busy => new(Cause.Queue, $"{name} was at {List(time.Spans(use).SelectMany(
                 s => s.Task is TaskId own ? [own] : times.UnderWay(then.Winner, s.From, s.Until)))} first"),
             TimeUse.Travel => new(Cause.Travel, $"the way of {name} is so long"),
@@ -262,11 +262,11 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             return null;
         }
 
-        string bid = $"the better bid of {facts.NameOf(best.Agent)} ({Number(best.Answer!.Cost)} against "
+        Sentence bid = $"the better bid of {facts.NameOf(best.Agent)} ({Number(best.Answer!.Cost)} against "
             + $"{Number(won)})";
         if (best.IsLate)
         {
-            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {round.ReplyBy}");
+            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {InSeconds(round.ReplyBy)}");
         }
 
         return times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
@@ -290,6 +290,6 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         return IsInVain(task, first)
             ? _calls.Of(task, InVain(task, first), LastReason(task, first.At))
             : new Diagnosis(
-                first.IsDirect ? Cause.Plan : Cause.NobodyCalled, $"it was awarded only at {first.At}");
+                first.IsDirect ? Cause.Plan : Cause.NobodyCalled, $"it was {Term.Awarded} only at {first.At}");
     }
 }

@@ -20,7 +20,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         if (task.AnnouncedAt < SimTime.Never)
         {
-            _timeline.Add(task.AnnouncedAt, EntryKind.Release, AgentId.None, "announced" + TimesOfTask());
+            SimTime deadline = task.Spec?.Deadline ?? SimTime.Never;
+            _timeline.Add(task.AnnouncedAt, EntryKind.Release, AgentId.None,
+                $"announced{Times(task.AnnouncedAt, task.Release, task.Due)}"
+                + $"{If(deadline < SimTime.Never, $", worthless after {InSeconds(deadline)}")}");
         }
 
         foreach (HistoryEntry note in task.Notes.Where(n => n.Kind is EntryKind.Plan or EntryKind.Release))
@@ -48,7 +51,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         {
             string? holder = NameOf(task.LostBy(at, reason));
             _timeline.Add(at, EntryKind.Reannouncement, AgentId.None,
-                $"{(holder is null ? "still waiting" : "taken back")}: {PlainWords.Of(reason, holder)}");
+                $"{(holder is null ? "still waiting" : "taken back")}: {Plainly(reason, holder)}");
         }
 
         AddEnd();
@@ -58,23 +61,20 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     private string? NameOf(AgentId? agent) => agent is AgentId known ? facts.NameOf(known) : null;
 
     private void Note(HistoryEntry note) => _timeline.Add(
-        note.At, note.Kind, note.Agent, PlainWords.Within($"{NameOf(note.Agent)} {note.Text}", "it"));
-
-    private string TimesOfTask() => Times(task.AnnouncedAt, task.Release, task.Due)
-        + (task.Spec is { Deadline: var deadline } && deadline < SimTime.Never ? $", worthless after {deadline}" : "");
+        note.At, note.Kind, note.Agent, $"{Plainly($"{NameOf(note.Agent)} {note.Sentence}", "it")}");
 
     private void AddCalls(CallRound round)
     {
         AgentId[] called = [.. round.Exchanges.Where(e => e.Call.SentAt < SimTime.Never).Select(e => e.Agent)];
-        string until = round.ReplyBy < SimTime.Never ? $", answers until {round.ReplyBy}" : "";
+        Sentence? until = If(round.ReplyBy < SimTime.Never, $", answers until {round.ReplyBy}");
         string what = round.Market.Length > 0
             ? $" ({round.Market} {round.Number})"
             : round.Number > 1 ? $" (round {round.Number})" : "";
         _timeline.Add(round.At, EntryKind.Call, round.Initiator, called.Length == 0
-            ? $"{facts.NameOf(round.Initiator)} has nobody to call{what}"
+            ? (Sentence)$"{facts.NameOf(round.Initiator)} has nobody to call{what}"
             : $"{facts.NameOf(round.Initiator)} calls {Names(facts, called)} for bids{what}{until}");
-        foreach (IGrouping<string, Exchange> lost in round.Exchanges.Where(e => e.Call.IsLost)
-            .GroupBy(e => outages.FateOf(facts, round.Initiator, e.Agent, e.Call.SentAt).Text))
+        foreach (IGrouping<Sentence, Exchange> lost in round.Exchanges.Where(e => e.Call.IsLost)
+            .GroupBy(e => outages.FateOf(facts, round.Initiator, e.Agent, e.Call.SentAt).Clause))
         {
             AgentId[] agents = [.. lost.Select(e => e.Agent)];
             _timeline.Add(lost.First().Call.SentAt, EntryKind.Loss, agents[0],
@@ -99,8 +99,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             }
             else if (bid.IsLate)
             {
-                _timeline.Add(bid.Answered.HeardAt, EntryKind.Loss, bid.Agent,
-                    $"the bid of {name} comes too late: answers counted until {round.ReplyBy}");
+                _timeline.Add(bid.Answered.HeardAt, EntryKind.Loss, bid.Agent, $"the bid of {name} {TooLate(round)}");
             }
         }
 
@@ -111,13 +110,13 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
                 $"and {Readable.Of(bidders.Length - MostBids, "worse bid")}");
         }
 
-        foreach (IGrouping<string, Exchange> refusals in round.Exchanges
+        foreach (IGrouping<Quote, Exchange> refusals in round.Exchanges
             .Where(e => e.Answer is { IsBid: false }).GroupBy(e => Refusal(e.Answer!)))
         {
             AgentId[] agents = [.. refusals.Select(e => e.Agent)];
             string verb = agents.Length > 1 ? "refuse" : "refuses";
             _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0], round.Market.Length > 0
-                ? $"{Names(facts, agents)}: {refusals.Key}"
+                ? (Sentence)$"{Names(facts, agents)}: {refusals.Key}"
                 : $"{Names(facts, agents)} {verb}: {refusals.Key}");
             foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MostNames))
             {
@@ -126,8 +125,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         }
     }
 
-    private void AddLoss(string what, AgentId from, AgentId to, SimTime sentAt, AgentId? concerned = null) =>
-        _timeline.Add(sentAt, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, sentAt).Text);
+    private void AddLoss(Sentence what, AgentId from, AgentId to, SimTime sentAt, AgentId? concerned = null) =>
+        _timeline.Add(sentAt, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, sentAt).Clause);
 
     private void AddAward(AwardRecord award)
     {
@@ -137,7 +136,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         string what = award.IsDirect && before is { Reason: null, GivenUp: null }
             ? $"passed on from {facts.NameOf(before.Winner)} to {name}"
             : award.IsDirect ? $"assigned to {name}" : $"assigned to {name} for {Number(award.Cost)}";
-        _timeline.Add(award.At, EntryKind.Award, award.Winner, what + Margin(award, round));
+        _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{Margin(award, round)}");
         if (round is not null)
         {
             AddDefeats(award, round);
@@ -157,7 +156,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         if (award.GivenUp is Reason reason)
         {
             _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, award.Winner,
-                $"{name} cannot do it after all: {PlainWords.Of(reason, "it")}");
+                $"{name} cannot do it after all: {Plainly(reason, "it")}");
         }
 
         if (award.Report.IsLost)
@@ -206,8 +205,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
                 continue;
             }
 
-            string text = bid.Rejection == RejectionReason.Joined
-                ? $"{facts.NameOf(bid.Agent)} joins the team"
+            Sentence text = bid.Rejection == RejectionReason.Joined
+                ? (Sentence)$"{facts.NameOf(bid.Agent)} joins the team"
                 : $"{facts.NameOf(bid.Agent)} loses: its {Number(bid.Answer!.Cost)} is number {rank + 1} of "
                     + $"{bids.Count}, {Number(Math.Abs(bid.Answer.Cost - won))} from the winner's";
             _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, text);
@@ -219,7 +218,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
         foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
         {
-            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.ToText()}");
+            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe()}");
         }
     }
 
@@ -227,13 +226,14 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         string late = task.Late.Micros > 0 ? $", {task.Late} late" : "";
         string? holder = NameOf(task.LostBy(task.EndedAt, null));
-        (AgentId by, string how) = task.End switch
+        AgentId by = (task.End as TaskCompleted)?.By ?? AgentId.None;
+        Sentence how = task.End switch
         {
-            TaskCompleted completed => (completed.By, $"done by {facts.NameOf(completed.By)}{late}"),
-            TaskFailed failed => (AgentId.None, $"not done: {PlainWords.Of(failed.Reason, holder)}"),
-            TaskExpired => (AgentId.None, "not done: the deadline passed"),
-            TaskCancelled cancelled => (AgentId.None, $"cancelled: {PlainWords.Of(cancelled.Reason, holder)}"),
-            _ => (AgentId.None, facts.IsRunning ? "the run goes on" : $"the run ends ({facts.EndReason})"),
+            TaskCompleted => $"done by {facts.NameOf(by)}{late}",
+            TaskFailed failed => $"not done: {Plainly(failed.Reason, holder)}",
+            TaskExpired => $"not done: {PlainWords.Expired}",
+            TaskCancelled cancelled => $"cancelled: {Plainly(cancelled.Reason, holder)}",
+            _ => facts.IsRunning ? (Sentence)$"the run goes on" : $"the run ends ({new Quote(facts.EndReason)})",
         };
         _timeline.Add(task.End is null ? facts.SimulatedTime : task.EndedAt, EntryKind.End, by, how);
     }

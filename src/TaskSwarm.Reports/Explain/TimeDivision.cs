@@ -71,26 +71,27 @@ internal sealed class TimeDivision
     public IReadOnlyList<TimeSpent> Counted => _counted;
 
     /// <summary>The parts as text, such as <c>data under way 100s, work 5s</c>.</summary>
-    public string ToText() => string.Join(", ", Parts.Select(p => $"{WordsFor(p.Use)} {p.Took}"));
+    public Sentence Describe() => Parts.Select(Sentence (p) => $"{WordsFor(p.Use)} {p.Took}")
+        .DefaultIfEmpty<Sentence>($"").Aggregate((list, part) => $"{list}, {part}");
 
-    private static string WordsFor(TimeUse use) => use switch
+    private static Sentence WordsFor(TimeUse use) => use switch
     {
-        TimeUse.Lost => "lost with a holder that did not finish",
-        TimeUse.Release => "not released yet",
-        TimeUse.Window => "window not open yet",
-        TimeUse.Work => "work",
-        TimeUse.Input => "input not made yet",
-        TimeUse.Repair => "in repair",
-        TimeUse.Busy => "its agent busy with others",
-        TimeUse.Traffic => "traffic",
-        TimeUse.Travel => "on the way",
-        TimeUse.Break => "break",
-        TimeUse.Charging => "charging",
-        TimeUse.SetUp => "set-up",
-        TimeUse.Transfer => "data under way",
-        TimeUse.Shift => "shift closed",
-        TimeUse.Unplaced => "nobody free",
-        _ => "waiting to begin as planned",
+        TimeUse.Lost => $"lost with {Term.Holder} that did not finish",
+        TimeUse.Release => $"not released yet",
+        TimeUse.Window => $"window not open yet",
+        TimeUse.Work => $"work",
+        TimeUse.Input => $"input not made yet",
+        TimeUse.Repair => $"in repair",
+        TimeUse.Busy => $"its agent busy with others",
+        TimeUse.Traffic => $"traffic",
+        TimeUse.Travel => $"on the way",
+        TimeUse.Break => $"break",
+        TimeUse.Charging => $"charging",
+        TimeUse.SetUp => $"set-up",
+        TimeUse.Transfer => $"data under way",
+        TimeUse.Shift => $"shift closed",
+        TimeUse.Unplaced => $"nobody free",
+        _ => $"waiting to begin as planned",
     };
 
     private void AddInputs()

@@ -115,7 +115,7 @@ internal sealed class TracedMessages(
             {
                 writer.WriteInstant(
                     tracks.First(sent.From, TrackContent.Work), $"{_names.Words[sent.Kind]} lost", sent.Sent,
-                    JsonSerializer.Serialize(new { to = run.NameOf(sent.To), reason = fate.Text }));
+                    JsonSerializer.Serialize(new { to = run.NameOf(sent.To), reason = fate.Clause.ToText() }));
             }
         }
     }

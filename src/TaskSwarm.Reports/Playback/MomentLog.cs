@@ -59,7 +59,7 @@ internal sealed class MomentLog(RunAccount account)
                 AddSetback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null));
                 break;
             case TaskExpired expired:
-                AddSetback(at, "loss", expired.Task, "deadline passed", null);
+                AddSetback(at, "loss", expired.Task, Reason.DeadlinePassed, null);
                 break;
             case TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late:
                 _faults.Add(new TimelineMark(
@@ -67,7 +67,7 @@ internal sealed class MomentLog(RunAccount account)
                 break;
             case INotableEvent notable when notable.Note is EventNote note:
                 (note.IsFault ? _faults : _notes).Add(new TimelineMark(
-                    at, note.IsFault ? "fault" : "note", agent, note.Task, Readable.Spans(note.Text)));
+                    at, note.IsFault ? "fault" : "note", agent, note.Task, RecordedText.Spans(note.Text)));
                 break;
             default:
                 break;

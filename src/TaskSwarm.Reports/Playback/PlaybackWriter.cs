@@ -107,12 +107,12 @@ internal sealed class PlaybackWriter
                 _facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
             {
                 Description = simulation.Description,
-                Shortfall = Readable.Spans(state.Shortfall?.Text ?? ""),
-                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MostFindings).Select(Readable.Spans)],
+                Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
+                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MostFindings).Select(RecordedText.Spans)],
                 Undone =
                 [
                     .. (state.Shortfall?.Undone ?? []).Select(
-                        undone => new PlaybackUndone(PlainWords.Undone(undone.Reason), undone.Tasks.Count)),
+                        undone => new PlaybackUndone(PlainWords.Undone(undone.Why), undone.Tasks.Count)),
                 ],
             },
             Tick = _run.Clock.Tick,

@@ -4,7 +4,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
-using TaskSwarm.Hosting;
+using TaskSwarm.Reports.Explain;
 using Xunit;
 
 namespace TaskSwarm.Tests.Cli;
@@ -105,7 +105,8 @@ public sealed class SummaryTests : CommandLineTest
 
     [Fact]
     public void Times_in_sentences_are_written_as_all_others() =>
-        Readable.Times("van-10s stood from 0.5s until 11400s").ShouldBe("van-10s stood from 500 ms until 3 h 10 min");
+        RecordedText.Times("van-10s stood from 0.5s until 11400s")
+            .ShouldBe("van-10s stood from 500 ms until 3 h 10 min");
 
     [Theory]
     [InlineData("van-2", 12)]

@@ -99,7 +99,7 @@ internal sealed class Awards(
 
     public Outcome Expire(AgentContext context, OpenTask open)
     {
-        open.CancelAward(context, "deadline passed");
+        open.CancelAward(context, Reason.DeadlinePassed);
         context.Emit(new TaskExpired(open.Task.Id));
         return Close(context, open, TaskState.Expired);
     }

@@ -64,13 +64,11 @@ internal static class RoutePages
 
     private static void WriteVehicle(StringBuilder text, RouteSheet sheet, string vehicle, RouteRow[] rows)
     {
-        string first = sheet.Clock.TextOf(rows[0].Stop!.Arrived);
-        string date = sheet.Clock.HasDates ? first[..first.IndexOf(' ', StringComparison.Ordinal)] : "";
+        DateTime? day = sheet.Clock.DateOf(rows[0].Stop!.Arrived)?.Date;
+        string date = day?.ToString(", yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
         int served = rows.Count(r => r.IsServed);
         string way = Kilometres(rows[^1].Metres!.Value);
-        WriteHeading(
-            text, vehicle,
-            $"{sheet.Name}{(date.Length > 0 ? ", " + date : "")}: {Readable.Of(served, "stop")}, {way} km");
+        WriteHeading(text, vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km");
         WriteRow(text, "th",
         [
             ("", true), ("Arrival", false), ("Departure", false), ("What", false), ("Order", false), ("Window", false),
@@ -79,11 +77,7 @@ internal static class RoutePages
         text.Append("</thead>\n<tbody>\n");
 
         // Only a time on another day than that of the heading has its date.
-        string Time(SimTime? time) => time is SimTime at
-            ? sheet.Clock.TextOf(at) is var full && date.Length > 0 && full.StartsWith(date, StringComparison.Ordinal)
-                ? full[(date.Length + 1)..]
-                : full
-            : "";
+        string Time(SimTime? time) => time is SimTime at ? sheet.Clock.TextOf(at, day) : "";
         foreach (RouteRow row in rows)
         {
             RouteStop stop = row.Stop!;

@@ -54,7 +54,7 @@ internal sealed record RouteSheet(
     private static UndoneOrder[] Explain(IRunHistory run, RunClock clock, RouteOrder[] orders)
     {
         var explainer = new Explainer(run, orders.Select(o => o.Task), []);
-        string Reason(RouteOrder order) => clock.Reword(explainer.Explain(order.Task, order.Name).Conclusion.Text);
+        string Reason(RouteOrder order) => explainer.Explain(order.Task, order.Name).Conclusion.Sentence.ToText(clock);
         return [.. orders.Select(o => new UndoneOrder(o, Reason(o)))];
     }
 }

@@ -1,8 +1,9 @@
+using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
@@ -32,7 +33,7 @@ internal sealed record CrashFault(
     }
 
     public override void AddTo(FaultPlan plan) => plan.AddEach(Crash, At, null, (id, from, _) =>
-        new Fault.Crash(id, from, "crash in the scenario") { RepairAfter = Repair, Permanent = Permanent });
+        new Fault.Crash(id, from, Reason.ScriptedCrash) { RepairAfter = Repair, Permanent = Permanent });
 }
 
 [Section("a cut")]

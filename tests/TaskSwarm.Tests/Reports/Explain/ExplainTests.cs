@@ -35,7 +35,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.NoSkill, found.ToText());
-        found.Conclusion.Text.ShouldContain("lacks the skill weld");
+        found.Conclusion.Sentence.ToText().ShouldContain("lacks the skill weld");
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class ExplainTests
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.OutOfRange, found.ToText());
         found.ToText().ShouldContain("gets 100 km where its tour would be 102.4 km");
-        found.Conclusion.Text.ShouldContain("prevented by range: fits with 3 km more range");
+        found.Conclusion.Sentence.ToText().ShouldContain("prevented by range: fits with 3 km more range");
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.Full, found.ToText());
-        found.Conclusion.Text.ShouldContain("small has 1 of its budget left where it takes 2");
+        found.Conclusion.Sentence.ToText().ShouldContain("small has 1 of its budget left where it takes 2");
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.MessageLost, found.ToText());
-        found.Conclusion.Text.ShouldContain("the call to worker-0 was lost, since the link was cut");
+        found.Conclusion.Sentence.ToText().ShouldContain("the call to worker-0 was lost, since the link was cut");
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.MessageLost, found.ToText());
-        found.Conclusion.Text.ShouldContain("the bid of worker-0");
+        found.Conclusion.Sentence.ToText().ShouldContain("the bid of worker-0");
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.MessageLost, found.ToText());
-        found.Conclusion.Text.ShouldContain("the award to worker-0 at 0.54s was lost");
+        found.Conclusion.Sentence.ToText().ShouldContain("the award to worker-0 at 0.54s was lost");
     }
 
     [Fact]
@@ -138,7 +138,8 @@ public sealed class ExplainTests
         Explanation found = Explainer.Task(history, "job-0");
         AgentId second = history.Result.Ledger.Find(new(0))!.Holder;
         second.ShouldNotBe(best);
-        found.Lines.ShouldContain(l => l.Kind == EntryKind.Loss && l.Agent == best && l.Text.Contains("the bid of"));
+        found.Lines.ShouldContain(
+            l => l.Kind == EntryKind.Loss && l.Agent == best && l.Sentence.ToText().Contains("the bid of"));
         found.Lines.ShouldContain(l => l.Kind == EntryKind.Award && l.Agent == second);
         Explanation loser = Explainer.Agent(history, history.Facts.NameOf(best));
         loser.Conclusion.Cause.ShouldBe(Cause.MessageLost, loser.ToText());
@@ -158,7 +159,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.BidTooLate, found.ToText());
-        found.Conclusion.Text.ShouldContain("the bid of worker-0 came after the reply-by time 1s");
+        found.Conclusion.Sentence.ToText().ShouldContain("the bid of worker-0 came after the reply-by time 1s");
     }
 
     [Fact]
@@ -175,7 +176,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.Crash, found.ToText());
-        found.Conclusion.Text.ShouldContain("its holder worker-0 crashed at 1s (burnt out)");
+        found.Conclusion.Sentence.ToText().ShouldContain("its holder worker-0 crashed at 1s (burnt out)");
     }
 
     [Fact]
@@ -203,7 +204,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.Late, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.Queue, found.ToText());
-        found.Conclusion.Text.ShouldContain("only was at first first");
+        found.Conclusion.Sentence.ToText().ShouldContain("only was at first first");
     }
 
     [Fact]
@@ -228,7 +229,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.Input, found.ToText());
-        found.Conclusion.Text.ShouldContain("before, whose output it needs, was not done");
+        found.Conclusion.Sentence.ToText().ShouldContain("before, whose output it needs, was not done");
     }
 
     [Fact]
@@ -241,7 +242,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.Late, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.Input, found.ToText());
-        found.Conclusion.Text.ShouldContain("it needs the output of before");
+        found.Conclusion.Sentence.ToText().ShouldContain("it needs the output of before");
     }
 
     [Fact]
@@ -254,8 +255,9 @@ public sealed class ExplainTests
 
         Explanation found = Explainer.Agent(history, "slow");
         found.Conclusion.Cause.ShouldBe(Cause.Outbid, found.ToText());
-        found.Lines.Single(l => l.Kind == EntryKind.Defeat).Text.ShouldBe("loses job to fast: 20 against 10");
-        Explainer.Task(history, "job").Lines.Single(l => l.Kind == EntryKind.Award).Text
+        found.Lines.Single(l => l.Kind == EntryKind.Defeat).Sentence.ToText()
+            .ShouldBe("loses job to fast: 20 against 10");
+        Explainer.Task(history, "job").Lines.Single(l => l.Kind == EntryKind.Award).Sentence.ToText()
             .ShouldContain("the best of 2 bids, ahead by 10");
     }
 
@@ -290,10 +292,10 @@ public sealed class ExplainTests
         }.Build(new EventLog()));
 
         Explainer.Task(history, "horseshoe").Lines.ShouldContain(l => l.At == Stage.At(5)
-            && l.Kind == EntryKind.Work && l.Text == "smith has forged it, 2s after the window");
+            && l.Kind == EntryKind.Work && l.Sentence.ToText() == "smith has forged it, 2s after the window");
         Explanation smith = Explainer.Agent(history, "smith");
-        smith.Lines.ShouldContain(l => l.Text == "horseshoe: has forged it, 2s after the window");
-        smith.Conclusion.Text.ShouldContain("it worked 80 % of the time");
+        smith.Lines.ShouldContain(l => l.Sentence.ToText() == "horseshoe: has forged it, 2s after the window");
+        smith.Conclusion.Sentence.ToText().ShouldContain("it worked 80 % of the time");
     }
 
     private static Explanation Cut(Workshop shop, double from, double until) => Explain(shop with

@@ -40,23 +40,44 @@ public sealed class PlainWordsTests
     }
 
     [Theory]
-    [InlineData("nobody has it", "still waiting for an agent")]
-    [InlineData("nobody has it: holder unheard", "still waiting: the agent stopped answering")]
-    [InlineData("awarded, but not begun when the run ended", "assigned, but not begun when the run ended")]
-    [InlineData("begun, but not finished when the run ended", "still in progress when the run ended")]
-    [InlineData("begun, but not reported done when the run ended", "begun, but not reported done when the run ended")]
-    [InlineData("failed, no bids (it fits into no route)", "nobody made a bid (no route has room)")]
-    [InlineData("expired, deadline passed", "the deadline passed")]
-    [InlineData("failed, stuck since 76s", "stuck since 1 min 16 s")]
-    [InlineData("failed, stuck for 4260s", "stuck for 1 h 11 min")]
-    [InlineData("failed, stuck for 3599.7s", "stuck for 1 h")]
-    public void Tasks_that_are_not_done_say_why(string recorded, string plain) =>
-        PlainWords.Undone(recorded).ShouldBe(plain);
+    [InlineData(TaskState.Announced, null, "still waiting for an agent")]
+    [InlineData(TaskState.Announced, "holder unheard", "still waiting: the agent stopped answering")]
+    [InlineData(TaskState.Awarded, "but not begun when the run ended", "assigned, but not begun when the run ended")]
+    [InlineData(
+        TaskState.Started, "but not reported done when the run ended",
+        "begun, but not reported done when the run ended")]
+    [InlineData(TaskState.Failed, "no bids (it fits into no route)", "nobody made a bid (no route has room)")]
+    [InlineData(TaskState.Expired, "deadline passed", "the deadline passed")]
+    [InlineData(TaskState.Failed, "stuck since 76s", "stuck since 1 min 16 s")]
+    [InlineData(TaskState.Failed, "stuck for 4260s", "stuck for 1 h 11 min")]
+    [InlineData(TaskState.Failed, "stuck for 3599.7s", "stuck for 1 h")]
+    public void Tasks_that_are_not_done_say_why(TaskState state, string? recorded, string plain) =>
+        PlainWords.Undone(new UndoneReason(state, recorded)).ShouldBe(plain);
 
     [Fact]
-    public void A_conclusion_has_no_terms_of_the_protocol() => PlainWords.Conclusion(
-        "a was done; it was announced 2 times because its holder van crashed at 8s (crash in the scenario).")
-        .ShouldBe("a was done; it was offered 2 times because van crashed at 8s.");
+    public void A_conclusion_has_no_terms_of_the_protocol()
+    {
+        var at = SimTime.FromSeconds(8);
+        var outages = new Outages();
+        outages.OnEvent(new EventRecord(at, Van, 0, new AgentCrashed("crash in the scenario", default, SimTime.Never)));
+        Diagnosis why = new AwardDiagnosis(Facts() with { SimulatedTime = at }, outages)
+            .Of(new AwardRecord(1, SimTime.Zero, Van, 0));
+        Sentence conclusion = $"a was done; it was {Term.Announced} 2 times because {why.Clause}.";
+
+        conclusion.ToText().ShouldBe(
+            "a was done; it was announced 2 times because its holder van crashed at 8s (crash in the scenario).");
+        conclusion.ToText(isPlain: true).ShouldBe("a was done; it was offered 2 times because van crashed at 8s.");
+    }
+
+    [Fact]
+    public void Instants_and_reasons_are_reworded_but_names_that_look_like_them_are_not()
+    {
+        (string task, Reason reason) = ("scrapped, at 60s", ReasonCode.Scrapped);
+        Sentence sentence = $"{task}: {reason} at {SimTime.FromSeconds(60)} ({new Quote("stuck since 30s")})";
+
+        sentence.ToText(new RunClock(null, SimTime.Zero), isPlain: true)
+            .ShouldBe("scrapped, at 60s: spoilt beyond repair at 00:01 (stuck since 00:00:30)");
+    }
 
     [Fact]
     public void A_task_is_taken_back_from_the_agent_whose_failure_was_just_detected()
@@ -91,13 +112,15 @@ public sealed class PlainWordsTests
     private static string Tell(EventSentences sentences, DomainEvent e, double at = 1) =>
         sentences.Of(new EventRecord(SimTime.FromSeconds(at), Office, 0, e));
 
-    private static EventSentences Sentences() => new(new RunFacts
+    private static EventSentences Sentences() => new(Facts());
+
+    private static RunFacts Facts() => new()
     {
         Name = "run",
         Simulation = Shipped.LoadTemplate("assignment", "contract-net").Simulation!,
         AgentNames = ["office", "van"],
         SimulatedTime = SimTime.Zero,
-    });
+    };
 
     private sealed record DoorOpened(AgentId By, double Weight, SimTime Closes, bool IsLocked) : DomainEvent;
 }

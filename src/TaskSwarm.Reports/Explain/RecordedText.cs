@@ -1,0 +1,54 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>
+/// Patterns for what reports get only as text: strings in stored events, messages, ledgers and audits, and the notes
+/// that kinds give through the public API. What reports say themselves is a <see cref="Sentence"/>.
+/// </summary>
+internal static partial class RecordedText
+{
+    private static readonly Dictionary<string, Reason> Reasons = PlainWords.Known.ToDictionary(r => r.Text);
+
+    /// <summary>A known reason as a clause of its own.</summary>
+    private static readonly Regex Clause = new(
+        $@"(?<=^|[:,] |\(|because )(?:{string.Join('|', Reasons.Keys.Select(Regex.Escape))})(?=$|[.,:;)]| \()");
+
+    public static string InPlainWords(string text, string? holder = null) => Clause.Replace(
+        Silent().Replace(text, "did not answer"), clause => PlainWords.Clause(Reasons[clause.Value], holder));
+
+    /// <summary><c>at 200s</c> becomes <c>at 08:03:20</c>.</summary>
+    public static string WithClock(string text, RunClock? clock) =>
+        clock is null ? text : Replace(Instant(), text, seconds => clock.TextOf(SimTime.FromSeconds(seconds)));
+
+    /// <summary><c>at 200s</c> becomes <c>at 3 min 20 s</c>.</summary>
+    public static string Times(string text) => Replace(Seconds(), text, Readable.Time);
+
+    /// <summary>As <see cref="Times"/>, in the form of the page.</summary>
+    public static string Spans(string text) => Replace(Seconds(), text, Readable.Span);
+
+    /// <summary>A note with the name of its task for the first "it"; null if it has none.</summary>
+    public static string? Naming(string note, string task) =>
+        It().IsMatch(note) ? It().Replace(note, _ => task, 1) : null;
+
+    private static string Replace(Regex pattern, string text, Func<double, string> write) => pattern.Replace(
+        text, seconds => write(double.Parse(seconds.ValueSpan[..^1], CultureInfo.InvariantCulture)));
+
+    // Only after a preposition: a task or an agent may be named like a time.
+    [GeneratedRegex(@"(?<=\b(?:at|after|by|for|from|in|since|to|until|within) )[0-9]{1,12}(?:\.[0-9]+)?s\b")]
+    private static partial Regex Seconds();
+
+    [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]
+    private static partial Regex Instant();
+
+    [GeneratedRegex(@"(?<=(?:^|\(|, )[0-9]+ )silent(?=$|\))")]
+    private static partial Regex Silent();
+
+    [GeneratedRegex("(?<=^[^:,]* )it(?=$|[ ,:])")]
+    private static partial Regex It();
+}

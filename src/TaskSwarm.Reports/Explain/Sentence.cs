@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>
+/// An interpolated string that keeps its instants and reasons as values until it is written: the terminal and route
+/// sheets show clock times, the page plain words. A string does not convert to it, since that would have lost them.
+/// </summary>
+[InterpolatedStringHandler]
+internal sealed record Sentence
+{
+    private readonly List<object?> _parts;
+
+    public Sentence(int literalLength, int formattedCount) =>
+        _parts = new(literalLength == 0 ? formattedCount : (2 * formattedCount) + 1);
+
+    public void AppendLiteral(string text) => _parts.Add(text);
+
+    public void AppendFormatted(object? value) => _parts.Add(value);
+
+    public void AppendFormatted(double value, string format) =>
+        _parts.Add(value.ToString(format, CultureInfo.InvariantCulture));
+
+    /// <summary>Without a clock, instants are seconds since the start of the run, such as <c>12.5s</c>.</summary>
+    public string ToText(RunClock? clock = null, bool isPlain = false) => string.Concat(_parts.Select(
+        part => part switch
+        {
+            Sentence clause => clause.ToText(clock, isPlain),
+            SimTime time when clock is not null && RunClock.HasDate(time) => clock.TextOf(time),
+            Reason reason => RecordedText.WithClock(isPlain ? PlainWords.Clause(reason) : reason.Text, clock),
+            Quote quote => RecordedText.WithClock(quote.Text, clock),
+            Term term => isPlain ? term.Plain : term.Technical,
+            _ => Convert.ToString(part, CultureInfo.InvariantCulture),
+        }));
+
+    public override string ToString() => ToText();
+
+    public bool Equals(Sentence? other) => other is not null && _parts.SequenceEqual(other._parts);
+
+    public override int GetHashCode() => _parts.Count;
+}
+
+/// <summary>A part of a sentence that comes as text, and may have instants; see <see cref="RecordedText"/>.</summary>
+internal sealed record Quote(string Text);
+
+/// <summary>Words of the protocol, which route sheets export, and those that the page has instead.</summary>
+internal sealed record Term(string Technical, string Plain)
+{
+    public static readonly Term Announced = new("announced", "offered");
+    public static readonly Term Award = new("award", "assignment");
+    public static readonly Term Awarded = new("awarded", "assigned");
+    public static readonly Term Heartbeats = new("heartbeats", "messages");
+    public static readonly Term Holder = new("a holder", "an agent");
+    public static readonly Term TakenForLost = new("was taken for lost", "seemed to have failed");
+}
