@@ -15,9 +15,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports;
 
-/// <summary>Formats domain events for display, with names of agents and fields.</summary>
-/// <param name="facts">Provides the agents' names.</param>
-/// <param name="clock">Shows the instants among rounded fields; null for seconds since the start of the run.</param>
+/// <summary>Formats domain events for display, with names of agents and fields. Without a clock, instants are seconds
+/// since the start of the run.</summary>
 internal sealed class EventText(RunFacts facts, RunClock? clock = null)
 {
     /// <summary>The event's agent, name and fields, with rounded numbers.</summary>
@@ -87,7 +86,6 @@ internal sealed record RecordProperty(string Name, string Words, Func<object, ob
     /// <summary>The properties of a type, without computed ones.</summary>
     public static IReadOnlyList<RecordProperty> Of(Type type) => Known.GetOrAdd(type, static t => [.. Find(t)]);
 
-    /// <summary>The value of a property by name; null if there is no such property.</summary>
     public static object? Find(object record, string name) =>
         Of(record).FirstOrDefault(p => p.Name == name)?.Value(record);
 

@@ -18,7 +18,6 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
 
     public int FindingCount { get; init; }
 
-    /// <summary>Number of tasks that are not done.</summary>
     public int Count => Undone.Sum(u => u.Tasks.Count);
 
     /// <summary>Whether everything was done, and the audit found nothing.</summary>

@@ -134,7 +134,6 @@ internal sealed class TrajectoryComparison(RunFacts first, RunFacts second)
         }
     }
 
-    /// <summary>The bodies whose trajectories differ.</summary>
     public IReadOnlyList<TrajectoryDifference> Differences() =>
     [
         .. _separations.Where(s => s.Value.FirstApart < SimTime.Never || s.Value.IsInFirst != s.Value.IsInSecond)

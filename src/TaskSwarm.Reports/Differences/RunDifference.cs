@@ -6,12 +6,7 @@ using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;
 
-/// <summary>How two runs differ.</summary>
-/// <param name="First">The first run.</param>
-/// <param name="Second">The second run.</param>
-/// <param name="Event">The first event that differs; null if all are equal.</param>
-/// <param name="Trajectories">The bodies whose trajectories differ, by agent number.</param>
-/// <param name="Metrics">The metrics that differ, by name.</param>
+/// <summary>How two runs differ: the first such event, trajectories by agent number, and metrics by name.</summary>
 internal sealed record RunDifference(
     RunFacts First, RunFacts Second, EventDifference? Event, IReadOnlyList<TrajectoryDifference> Trajectories,
     IReadOnlyList<MetricDifference> Metrics)
@@ -81,7 +76,11 @@ internal sealed record RunDifference(
     /// <summary>The differences as text, in order of time, with a final line break.</summary>
     public string ToText(RunClock? clock = null) => string.Concat(Lines().Select(line => line.ToText(clock) + "\n"));
 
-    private IEnumerable<Sentence> Lines()
+    private IEnumerable<Sentence> Lines() => AreEqual
+        ? [.. ForkLines(), $"the runs are identical"]
+        : [.. ForkLines(), .. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Metrics.Select(MetricLine)];
+
+    private IEnumerable<Sentence> ForkLines()
     {
         foreach (RunFacts run in Forks)
         {
@@ -89,14 +88,6 @@ internal sealed record RunDifference(
             string changes = fork.Changes.Count == 0 ? "no change" : string.Join(", ", fork.Changes.Select(
                 c => $"{c.Path}={c.Before ?? "unset"} -> {c.After ?? "unset"}"));
             yield return $"{run.Name} was forked from {fork.Parent} at {fork.At} with {changes}";
-        }
-
-        IEnumerable<Sentence> rest = AreEqual
-            ? [$"the runs are identical"]
-            : [.. EventLines(), .. Trajectories.Select(t => t.Describe()), .. Metrics.Select(MetricLine)];
-        foreach (Sentence line in rest)
-        {
-            yield return line;
         }
     }
 
@@ -144,7 +135,6 @@ internal sealed record EventDifference(
 /// <summary>An event with all its fields and as a sentence, and the window in which it was committed.</summary>
 internal sealed record CommittedEvent(long Window, SimTime At, string Agent, string Text, string Sentence);
 
-/// <summary>A field of an event with its value in each run.</summary>
 internal sealed record FieldDifference(string Name, string First, string Second);
 
 /// <summary>The difference between a body's trajectories.</summary>

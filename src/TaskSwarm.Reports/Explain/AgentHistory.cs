@@ -22,7 +22,6 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     public void Add(SimTime at, EventExplanation told, string task) =>
         _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {Plainly(told.Text, facts.NameOf(agent))}");
 
-    /// <summary>The entry kind for an event's own explanation.</summary>
     public static EntryKind EntryOf(ExplanationKind kind) => kind switch
     {
         ExplanationKind.Plan => EntryKind.Plan,
@@ -87,11 +86,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     }
 }
 
-/// <summary>What came of a task for an agent.</summary>
-/// <param name="IsAsked">Whether it was called for the task.</param>
-/// <param name="HasBid">Whether it bid.</param>
-/// <param name="HasWon">Whether it was awarded the task.</param>
-/// <param name="Lost">Why it was not, although it was called; none otherwise.</param>
+/// <summary>What came of a task for an agent; <paramref name="Lost"/> says why a call led to no award.</summary>
 internal readonly record struct AgentPart(bool IsAsked, bool HasBid, bool HasWon, Cause Lost);
 
 /// <summary>One agent's part in the history of one task.</summary>

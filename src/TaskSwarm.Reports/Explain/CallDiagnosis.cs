@@ -14,10 +14,7 @@ internal readonly record struct Diagnosis(Cause Cause, Sentence Clause);
 /// <summary>Finds why no call for proposals led to an award.</summary>
 internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 {
-    /// <summary>Why some rounds of calls led to no award.</summary>
-    /// <param name="task">The task.</param>
-    /// <param name="rounds">The rounds.</param>
-    /// <param name="reason">The initiator's reason; null if it gave none.</param>
+    /// <summary>Why some rounds led to no award; the reason is the initiator's, if it gave one.</summary>
     public Diagnosis Of(TaskLife task, IReadOnlyList<CallRound> rounds, Reason? reason)
     {
         Exchange[] furthest =

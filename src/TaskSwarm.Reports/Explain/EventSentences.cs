@@ -13,10 +13,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>Tells any event in a sentence. Times are written as in explanations, in seconds such as <c>12.5s</c>.
-/// </summary>
-/// <param name="facts">Provides the names of agents and tasks.</param>
-/// <param name="ledger">Provides the names of tasks that the scenario does not know; null for none.</param>
+/// <summary>Tells any event in a sentence. Times are written as in explanations, in seconds such as <c>12.5s</c>. The
+/// ledger names the tasks that the scenario does not know.</summary>
 internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
 {
     private static readonly ConcurrentDictionary<Assembly, EventWordingAttribute?> Wordings = new();

@@ -27,11 +27,8 @@ internal sealed class Explainer
     private readonly Dictionary<(string Market, int Round), HashSet<TaskId>> _auctions = [];
     private HistoryEntry? _plan;
 
-    /// <summary>Reads a run.</summary>
-    /// <param name="run">The committed run, with its messages.</param>
-    /// <param name="tasks">The tasks that can be explained.</param>
-    /// <param name="agents">The agents that can be explained.</param>
-    /// <param name="name">The name of one more task, whose number is known once it is announced.</param>
+    /// <summary>Reads a run for the tasks and agents that are to be explained. <paramref name="name"/> is that of one
+    /// more task, whose number is known once it is announced.</summary>
     public Explainer(
         IRunHistory run, IEnumerable<TaskId> tasks, IEnumerable<AgentId> agents, string? name = null)
     {
@@ -177,7 +174,6 @@ internal sealed class Explainer
         return life;
     }
 
-    /// <summary>What is said of an unknown task or agent.</summary>
     internal static Explanation Unknown(RunFacts facts, string has, string subject) => new(
         subject, [],
         new Conclusion(ExplanationOutcome.Unknown, Cause.None, $"Run {facts.Name} {has} {subject}."));
@@ -199,10 +195,6 @@ internal sealed class Explainer
 /// </summary>
 internal static class LedgerExplainer
 {
-    /// <summary>The explanation of a task.</summary>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
-    /// <param name="task">The task's name.</param>
     public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
     {
         if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
@@ -231,10 +223,7 @@ internal static class LedgerExplainer
         return new Explanation(task, timeline.Entries, Conclude(facts, record));
     }
 
-    /// <summary>The explanation of an agent: the tasks that it completed, or held at the end.</summary>
-    /// <param name="facts">The run's metadata.</param>
-    /// <param name="ledger">The task ledger, at the run's end or at a snapshot.</param>
-    /// <param name="agent">The agent's name.</param>
+    /// <summary>The tasks that an agent completed, or held at the end.</summary>
     public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
     {
         if (!facts.AgentNames.Contains(agent))

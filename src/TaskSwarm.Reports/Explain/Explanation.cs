@@ -40,51 +40,28 @@ internal enum EntryKind
 
     /// <summary>An agent crashed, restarted or left.</summary>
     Failure,
-
-    /// <summary>A task was announced again.</summary>
     Reannouncement,
-
-    /// <summary>A plan was made.</summary>
     Plan,
-
-    /// <summary>An agent was called for a proposal.</summary>
     Call,
-
-    /// <summary>A bid.</summary>
     Bid,
-
-    /// <summary>A refusal.</summary>
     Refusal,
 
     /// <summary>A message was lost or arrived too late.</summary>
     Loss,
-
-    /// <summary>An award.</summary>
     Award,
-
-    /// <summary>A bid did not win.</summary>
     Defeat,
-
-    /// <summary>Work started, continued or ended.</summary>
     Work,
-
-    /// <summary>A task reached its end.</summary>
     End,
 }
 
 /// <summary>Why a task was late or not completed, or a summary of an agent's work.</summary>
 internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sentence Sentence);
 
-/// <summary>The outcome of a task.</summary>
 internal enum ExplanationOutcome
 {
     /// <summary>The task was completed, before its deadline if it had one.</summary>
     Done,
-
-    /// <summary>The task was completed late.</summary>
     Late,
-
-    /// <summary>The task was not completed.</summary>
     NotDone,
 
     /// <summary>The run has no such task or agent.</summary>
@@ -97,10 +74,7 @@ internal enum ExplanationOutcome
 /// <summary>Causes for the outcome of a task or a bid.</summary>
 internal enum Cause
 {
-    /// <summary>No problem occurred.</summary>
     None,
-
-    /// <summary>The task is out of the agents' range.</summary>
     OutOfRange,
 
     /// <summary>Agents lack a skill, or are not permitted to do the task.</summary>
@@ -111,20 +85,12 @@ internal enum Cause
 
     /// <summary>The task could not be completed within its time window.</summary>
     TooLate,
-
-    /// <summary>A message was lost.</summary>
     MessageLost,
 
     /// <summary>A bid arrived after the round was decided.</summary>
     BidTooLate,
-
-    /// <summary>An agent crashed.</summary>
     Crash,
-
-    /// <summary>Another agent's bid was better.</summary>
     Outbid,
-
-    /// <summary>No agent was called.</summary>
     NobodyCalled,
 
     /// <summary>A central plan omitted the task or scheduled it late.</summary>
@@ -141,14 +107,8 @@ internal enum Cause
 
     /// <summary>The time window of the task was not open.</summary>
     Window,
-
-    /// <summary>The way of the holder.</summary>
     Travel,
-
-    /// <summary>Traffic held the holder up.</summary>
     Traffic,
-
-    /// <summary>The holder had to be set up.</summary>
     SetUp,
 
     /// <summary>Data or parts were on their way to the holder.</summary>
@@ -156,14 +116,8 @@ internal enum Cause
 
     /// <summary>The holder's shift was closed.</summary>
     Shift,
-
-    /// <summary>The task was cancelled.</summary>
     Cancelled,
-
-    /// <summary>The run ended first.</summary>
     RunEnded,
-
-    /// <summary>None of these.</summary>
     Other,
 }
 

@@ -9,9 +9,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>An interval during which an agent was down.</summary>
-/// <param name="From">Its start.</param>
-/// <param name="Start">The crash, or the agent's departure from the run.</param>
+/// <summary>An interval during which an agent was down, from its crash or its departure from the run.</summary>
 internal sealed record Outage(SimTime From, DomainEvent Start)
 {
     public string Cause => Start is AgentCrashed crash ? crash.Cause : ((AgentStopped)Start).Reason;

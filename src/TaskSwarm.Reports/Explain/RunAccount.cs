@@ -37,7 +37,6 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
         }
     }
 
-    /// <summary>The life of a task; null if it is unknown.</summary>
     public TaskLife? Find(TaskId task) => _lives.GetValueOrDefault(task.Number);
 
     /// <summary>The life of a task, which may not have begun.</summary>

@@ -7,9 +7,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>How the agents of a run spent their time, and when tasks were done.</summary>
-/// <param name="facts">The run's metadata.</param>
-/// <param name="account">The account of the run; it reads each event first.</param>
+/// <summary>How the agents of a run spent their time, and when tasks were done. The account reads each event
+/// first.</summary>
 internal sealed class RunTimes(RunFacts facts, RunAccount account)
 {
     private readonly Dictionary<AgentId, List<TimeSpent>> _times = [];

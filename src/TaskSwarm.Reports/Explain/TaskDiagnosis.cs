@@ -108,7 +108,6 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         task.Reannouncements.Where(r => r.At <= (until ?? SimTime.Never))
             .Select(r => (Reason?)r.Reason).LastOrDefault();
 
-    /// <summary>The time of a task by what passed.</summary>
     private TimeDivision Divide(TaskLife task) => new(task, times, facts, _awards);
 
     /// <summary>The main delay of a completed task: the longest part of its time beyond the plan.</summary>

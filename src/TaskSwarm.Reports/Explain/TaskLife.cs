@@ -5,10 +5,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 
-/// <summary>A change of a task's state.</summary>
-/// <param name="At">Its time.</param>
-/// <param name="Kind">The new state.</param>
-/// <param name="Agent">The agent that holds, does or has done the task; <see cref="AgentId.None"/> for none.</param>
+/// <summary>A change of a task's state, with the agent that holds, does or has done it, if any.</summary>
 internal readonly record struct TaskChange(SimTime At, TaskChangeKind Kind, AgentId Agent);
 
 /// <summary>Kinds of changes, in the order of the words in the file of a playback.</summary>
@@ -58,25 +55,20 @@ internal sealed partial class TaskLife(TaskId id)
     /// <summary>The limits that the agent which completed it has missed; null for none.</summary>
     public MissedLevel? Missed => End is TaskCompleted completed ? _misses?.GetValueOrDefault(completed.By) : null;
 
-    /// <summary>The task's tardiness.</summary>
     public SimDuration Late => Missed?.Late ?? (EndedAt > Due ? EndedAt - Due : LateAtStop);
 
     /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
     public int Parts { get; private set; }
 
-    /// <summary>The current or last award; null if there was none.</summary>
     public AwardRecord? LastAward => Awards.Count == 0 ? null : Awards[^1];
 
-    /// <summary>An award by its number; null if it is unknown.</summary>
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
 
     /// <summary>Peers that do not hear each other can take a task under the same number.</summary>
     private AwardRecord? Find(int attempt, AgentId holder) =>
         Awards.FindLast(a => a.Attempt == attempt && a.Winner == holder) ?? Find(attempt);
 
-    /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
-    /// <param name="at">The instant.</param>
-    /// <param name="reason">Why the task was announced again; null if it ended.</param>
+    /// <summary>The agent that lost the task when it was announced again for a reason, or ended (null).</summary>
     public AgentId? LostBy(SimTime at, Reason? reason) =>
         Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
 
@@ -88,7 +80,6 @@ internal sealed partial class TaskLife(TaskId id)
         Since(TaskChangeKind.Started).Select(
             w => w with { Until = outages.Within(w.Agent, w.From, w.Until)?.From ?? w.Until });
 
-    /// <summary>Reads the next event of the task.</summary>
     public void OnStep(in EventRecord record, TaskEvent step)
     {
         switch (step)

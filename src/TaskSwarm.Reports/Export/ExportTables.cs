@@ -108,15 +108,10 @@ internal static class ExportTables
     private static double? Seconds(SimTime time) => time < SimTime.Never ? time.Seconds : null;
 }
 
-/// <summary>The source of a table's row.</summary>
-/// <param name="Run">Provides the names.</param>
-/// <param name="Window">The window in which the value was committed; default for rows of the whole run.</param>
-/// <param name="Value">The exported value.</param>
+/// <summary>The source of a table's row; rows of the whole run have the default window.</summary>
 internal readonly record struct ExportRow<T>(ExportedRun Run, Kernel.Runs.Window Window, T Value);
 
-/// <summary>The schema of an exported table.</summary>
-/// <param name="name">Its name, also the file name without extension.</param>
-/// <param name="description">What a row contains, for display.</param>
+/// <summary>An exported table: its name is that of its file, and its description says what a row contains.</summary>
 internal abstract class TableSchema(string name, string description)
 {
     public string Name { get; } = name;

@@ -11,9 +11,7 @@ namespace TaskSwarm.Reports.Export;
 /// <summary>Writes rows of one table in one format, with bounded memory.</summary>
 internal interface IRowWriter
 {
-    /// <summary>Writes a row.</summary>
-    /// <param name="row">A double, int, long or string for each column; null for a missing value.</param>
-    /// <param name="cancellation">Cancels the export.</param>
+    /// <summary>Writes a double, int, long or string for each column; null is a missing value.</summary>
     ValueTask WriteAsync(object?[] row, CancellationToken cancellation);
 
     /// <summary>Writes the remaining rows. The stream stays open.</summary>
@@ -117,11 +115,7 @@ internal sealed class ParquetRowWriter : IRowWriter
 
     private ParquetRowWriter(DataField[] fields, ParquetWriter writer) => (_fields, _writer) = (fields, writer);
 
-    /// <summary>Starts a file.</summary>
-    /// <param name="table">The table's schema.</param>
-    /// <param name="stream">The output; must support <c>Position</c>.</param>
-    /// <param name="metadata">The file's metadata.</param>
-    /// <param name="cancellation">Cancels the export.</param>
+    /// <summary>Starts a file in a stream, which must support <c>Position</c>.</summary>
     public static async Task<ParquetRowWriter> OpenAsync(
         TableSchema table, Stream stream, IEnumerable<KeyValuePair<string, string>> metadata,
         CancellationToken cancellation)

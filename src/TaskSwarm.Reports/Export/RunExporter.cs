@@ -11,9 +11,6 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;
 
-/// <summary>The options of an export.</summary>
-/// <param name="Format">The format of all files.</param>
-/// <param name="Folder">The output folder; created if missing.</param>
 internal sealed record ExportRequest(ExportFormat Format, string Folder)
 {
     /// <summary>Whether to replace files of an earlier export.</summary>
@@ -28,25 +25,16 @@ internal sealed record ExportRequest(ExportFormat Format, string Folder)
     public bool Includes(SimTime time) => time >= From && time <= To;
 }
 
-/// <summary>The format of an exported table.</summary>
 internal enum ExportFormat
 {
-    /// <summary>Apache Parquet: typed columns in row groups, compressed with Snappy.</summary>
     Parquet,
-
-    /// <summary>Comma-separated values (RFC 4180) in UTF-8, with a header.</summary>
     Csv,
-
-    /// <summary>JSON Lines: one object per row, in UTF-8.</summary>
     JsonLines,
 }
 
-/// <summary>The result of an export.</summary>
-/// <param name="Files">The files, in the order of <see cref="ExportTables.All"/>.</param>
-/// <param name="Notes">What was omitted, and why; sentences for users.</param>
+/// <summary>The files, in the order of <see cref="ExportTables.All"/>, and notes on what was omitted.</summary>
 internal sealed record ExportResult(IReadOnlyList<ExportedFile> Files, IReadOnlyList<string> Notes);
 
-/// <summary>An exported file with its number of rows.</summary>
 internal sealed record ExportedFile(TableSchema Table, string Path, long Rows);
 
 /// <summary>Exports a persisted run, one file per table.</summary>
@@ -138,10 +126,8 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
     }
 }
 
-/// <summary>Provides names for the rows of a run, and records as JSON.</summary>
-/// <param name="facts">The run's metadata.</param>
-/// <param name="ledger">The task ledger of a run that has ended; if null, tasks have no names before their
-/// announcement.</param>
+/// <summary>Provides names for the rows of a run, and records as JSON. Without the ledger of a run that has ended,
+/// tasks have no names before their announcement.</summary>
 internal sealed class ExportedRun(RunFacts facts, TaskLedger? ledger)
 {
     private readonly RecordJson _json = new(facts);
@@ -218,7 +204,6 @@ internal sealed class ExportFolder : IDisposable
         _ => ".jsonl",
     };
 
-    /// <summary>Starts a table's file.</summary>
     public async Task<TableWriter<TRow>> OpenAsync<TRow>(ExportTable<TRow> table)
     {
         string ending = EndingOf(_request.Format);
@@ -309,12 +294,7 @@ internal sealed class ExportFolder : IDisposable
     ];
 }
 
-/// <summary>Writes and counts the rows of one table.</summary>
-/// <param name="table">The table.</param>
-/// <param name="stream">Its file.</param>
-/// <param name="writer">Its format.</param>
-/// <param name="completed">Receives the number of rows at the end.</param>
-/// <param name="cancellation">Cancels the export.</param>
+/// <summary>Writes the rows of one table, and reports their number at the end.</summary>
 internal sealed class TableWriter<TRow>(
     ExportTable<TRow> table, FileStream stream, IRowWriter writer, Action<long> completed,
     CancellationToken cancellation) : IAsyncDisposable

@@ -18,11 +18,7 @@ namespace TaskSwarm.Reports.Export;
 /// </summary>
 internal sealed class RunTrace(IRunHistory history)
 {
-    /// <summary>Writes the trace.</summary>
-    /// <param name="output">The output; not closed.</param>
-    /// <param name="from">Start of the interval to be written.</param>
-    /// <param name="to">End of the interval, inclusive.</param>
-    /// <param name="cancellation">Cancels the export between two windows.</param>
+    /// <summary>Writes the trace of an interval, its end included. The output stays open.</summary>
     /// <exception cref="RunArchiveException">The run was stored without its events.</exception>
     /// <exception cref="Store.StoreException">The stored data cannot be read.</exception>
     /// <exception cref="OperationCanceledException">The export was cancelled.</exception>
@@ -58,14 +54,10 @@ internal sealed class RunTrace(IRunHistory history)
     }
 }
 
-/// <summary>Writes the events of a run: as slices if they take time, else as instants.</summary>
-/// <param name="account">The account of the run, of which tasks that have ended are forgotten.</param>
-/// <param name="run">Provides names.</param>
-/// <param name="tracks">Where to write.</param>
-/// <param name="writer">Writes.</param>
+/// <summary>Writes the events of a run: as slices if they take time, else as instants. Makes the account forget the
+/// tasks that have ended.</summary>
 internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTracks tracks, TraceWriter writer)
 {
-    /// <summary>The work that goes on.</summary>
     private readonly List<Attempt> _begun = [];
     private SimTime _countedAt;
     private (int Open, int Begun, int Down) _counted;
@@ -193,11 +185,6 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
     private void OnWork(in EventRecord record, WorkInterval interval)
     {
         TaskId? about = ExportedRun.TaskOf(record.Event);
-        if (((IExplainedEvent)record.Event).Explain() is { Task: TaskId noted } told)
-        {
-            account.Find(noted)?.OnNote(told);
-        }
-
         foreach (AgentId agent in interval.Agents ?? [record.Agent])
         {
             // The slice of the task itself shows the work of the agent that holds it.
@@ -213,7 +200,6 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
     private void WriteOutage(AgentId agent, Outage outage, SimTime end) =>
         WriteSlice(agent, "down", outage.From, end, run.JsonOf(outage.Start));
 
-    /// <summary>Ends some of the work that goes on.</summary>
     private void End(Func<Attempt, bool> which, SimTime at, string result)
     {
         foreach (Attempt attempt in _begun.Where(which).OrderBy(a => a.Task).ToArray())

@@ -8,13 +8,9 @@ namespace TaskSwarm.Reports.Export;
 /// <summary>A row of a trace: a thread of a process in the format's terms.</summary>
 internal readonly record struct TraceTrack(int Process, int Thread);
 
-/// <summary>
-/// Writes a trace in the JSON of the Trace Event Format, which ui.perfetto.dev and chrome://tracing open. Its unit of
-/// time is the microsecond, as in the simulation. What lies outside an interval is left out or cut off.
-/// </summary>
-/// <param name="output">The output; not closed.</param>
-/// <param name="from">Start of the interval.</param>
-/// <param name="to">End of the interval, inclusive.</param>
+/// <summary>Writes a trace in the JSON of the Trace Event Format, which ui.perfetto.dev and chrome://tracing open. Its
+/// unit of time is the microsecond, as in the simulation. What lies outside an interval is left out or cut off. The
+/// interval includes its end, and the output stays open.</summary>
 internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDisposable
 {
     private const int BufferSize = 1 << 16;
@@ -43,12 +39,8 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
         WriteMetadata("thread_sort_index", track, "sort_index", order);
     }
 
-    /// <summary>Writes a slice. Slices of one track must be nested or disjoint: viewers drop others.</summary>
-    /// <param name="track">Its track.</param>
-    /// <param name="name">Slices with the same name have the same colour.</param>
-    /// <param name="start">Start.</param>
-    /// <param name="end">End.</param>
-    /// <param name="arguments">A JSON object.</param>
+    /// <summary>Slices of one track must be nested or disjoint: viewers drop others. Those with the same name have the
+    /// same colour. The arguments are a JSON object.</summary>
     public void WriteSlice(TraceTrack track, string name, SimTime start, SimTime end, string arguments)
     {
         if (end < from || start > to)
@@ -62,7 +54,6 @@ internal sealed class TraceWriter(Stream output, SimTime from, SimTime to) : IDi
         End(arguments);
     }
 
-    /// <summary>Writes something that takes no time.</summary>
     public void WriteInstant(TraceTrack track, string name, SimTime at, string arguments)
     {
         if (at >= from && at <= to)
@@ -165,9 +156,7 @@ internal enum TrackContent
 }
 
 /// <summary>The tracks of a trace: agents as threads of their squads. Slices that overlap get tracks of their own.
-/// </summary>
-/// <param name="run">Provides the names.</param>
-/// <param name="writer">Receives the names of tracks when they are used first.</param>
+/// Faults and losses of the whole run are on those of <see cref="AgentId.None"/>.</summary>
 internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 {
     /// <summary>The process of the run as a whole.</summary>
@@ -183,17 +172,10 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 
     private int _threads = FirstThread;
 
-    /// <summary>The first of an agent's tracks with a content.</summary>
-    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
-    /// <param name="content">The content.</param>
     public TraceTrack First(AgentId agent, TrackContent content) => AllOf(agent, content)[0].Track;
 
     /// <summary>The track for a slice: of those that are free, the one used last, so that rows do not change more than
-    /// needed.</summary>
-    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
-    /// <param name="content">The content.</param>
-    /// <param name="start">Start of the slice.</param>
-    /// <param name="end">End of the slice, best in ascending order.</param>
+    /// needed. Slices are best added in the order of their ends.</summary>
     public TraceTrack For(AgentId agent, TrackContent content, SimTime start, SimTime end)
     {
         List<(TraceTrack Track, SimTime FreeFrom)> tracks = AllOf(agent, content);

@@ -8,10 +8,8 @@ internal static class BarMerger
     private const int FirstPixels = 16_000;
 
     /// <summary>At most a number of bars: adjacent ones of an agent that are shorter than a pixel become one, where a
-    /// pixel is as large as necessary. The longest are kept if that is not enough.</summary>
-    /// <param name="bars">Bars by agent and start.</param>
-    /// <param name="length">The time that the chart shows.</param>
-    /// <param name="limit">The largest number of bars.</param>
+    /// pixel is as large as necessary. The longest are kept if that is not enough. The bars come by agent and start,
+    /// for a chart that shows <paramref name="length"/>.</summary>
     public static WorkBar[] Merge(WorkBar[] bars, SimTime length, int limit)
     {
         var pixel = new SimDuration(Math.Max(1, length.Micros / FirstPixels));

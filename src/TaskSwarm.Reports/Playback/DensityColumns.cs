@@ -23,11 +23,7 @@ internal sealed class DensityColumns
         _counts = new int[frames.Length * _width * _height];
     }
 
-    /// <summary>Writes the columns.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="stage">Where its agents are.</param>
-    /// <param name="cells">The largest number of cells of a grid.</param>
+    /// <summary>Writes grids of at most a number of cells.</summary>
     public static PlaybackDensity Write(PlaybackFile file, PlaybackBuilder run, PlaybackStage stage, int cells)
     {
         var density = new DensityColumns(FramesOf(run), stage.Grid, cells);

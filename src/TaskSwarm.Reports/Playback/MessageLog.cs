@@ -9,7 +9,6 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A selection of the messages of a run: awards, losses, and others.</summary>
-/// <param name="network">The network, for the time that a message can take.</param>
 internal sealed class MessageLog(NetworkModel network)
 {
     private const int MostKept = 60_000;
@@ -114,10 +113,7 @@ internal sealed class MessageLog(NetworkModel network)
         ];
     }
 
-    private void SetLostAside(SimTime now)
-    {
-        _lost.AddRange(_open.Lost(now, forget: true));
-    }
+    private void SetLostAside(SimTime now) => _lost.AddRange(_open.Lost(now, forget: true));
 
     private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data
         ? data.Content

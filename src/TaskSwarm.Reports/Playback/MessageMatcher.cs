@@ -7,23 +7,16 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 
-/// <summary>A sent message, or something else that passed between two agents.</summary>
-/// <param name="Sent">When it was sent.</param>
-/// <param name="From">The sender.</param>
-/// <param name="To">The receiver.</param>
-/// <param name="Kind">Its number among the words of its reader.</param>
-/// <param name="Task">The task's number; -1 for none.</param>
+/// <summary>A sent message, or something else that passed between two agents. Its kind is a number among the words of
+/// its reader; its task is -1 for none.</summary>
 internal sealed record MatchedMessage(SimTime Sent, AgentId From, AgentId To, byte Kind, int Task)
 {
     /// <summary>When it was received; <see cref="SimTime.Never"/> if it was lost or is on its way.</summary>
     public SimTime Received { get; set; } = SimTime.Never;
 }
 
-/// <summary>
-/// Matches sent negotiation messages with their receipts. Messages of one conversation, or of one type if they have
-/// none, are told apart only by time: a receipt belongs to the last of them that can have arrived.
-/// </summary>
-/// <param name="network">The network, for the time that a message can take.</param>
+/// <summary>Matches sent negotiation messages with their receipts. Messages of one conversation, or of one type if they
+/// have none, are told apart only by time: a receipt belongs to the last of them that can have arrived.</summary>
 internal sealed class MessageMatcher(NetworkModel network)
 {
     private readonly Dictionary<Key, List<MatchedMessage>> _open = [];
@@ -34,9 +27,6 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The number of conversations with messages on their way.</summary>
     public int Open => _open.Count;
 
-    /// <summary>Adds a message that was sent.</summary>
-    /// <param name="record">The message.</param>
-    /// <param name="kind">Its kind, as a number of the reader's.</param>
     public MatchedMessage Send(in MessageRecord record, byte kind)
     {
         var key = Key.Of(record);
@@ -63,8 +53,6 @@ internal sealed class MessageMatcher(NetworkModel network)
     }
 
     /// <summary>The messages that can no longer arrive, in the order of sending.</summary>
-    /// <param name="now">The end of the last window.</param>
-    /// <param name="forget">Whether to forget them.</param>
     public IReadOnlyList<MatchedMessage> Lost(SimTime now, bool forget)
     {
         bool IsLost(MatchedMessage message) => message.Sent + Slowest < now;

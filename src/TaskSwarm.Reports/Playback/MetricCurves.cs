@@ -75,11 +75,8 @@ internal sealed class MetricCurves(Simulation simulation)
         _now = end;
     }
 
-    /// <summary>Writes the curves, which end with the metrics of now.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="clock">The clock of the file.</param>
-    /// <param name="last">The result's metrics, if the run has ended, and its end.</param>
-    /// <param name="limit">The largest number of metrics.</param>
+    /// <summary>Writes at most a number of curves. They end with the metrics of now, or with those of the result if the
+    /// run has ended.</summary>
     public PlaybackMetric[] Write(
         PlaybackFile file, PlaybackClock clock, (SimTime At, IReadOnlyDictionary<string, double> Metrics) last,
         int limit)

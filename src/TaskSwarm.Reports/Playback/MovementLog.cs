@@ -6,10 +6,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 
-/// <summary>A position at an instant; between two waypoints an agent moves in a straight line.</summary>
-/// <param name="At">The instant.</param>
-/// <param name="Position">The position.</param>
-/// <param name="IsDeparture">Whether an event states the movement to the next waypoint.</param>
+/// <summary>A position at an instant; between two waypoints an agent moves in a straight line. It is a departure if an
+/// event states the movement to the next one.</summary>
 internal readonly record struct Keyframe(SimTime At, Vec3 Position, bool IsDeparture = false);
 
 /// <summary>Where agents were: movements stated by events, and sampled bodies where no event states any.</summary>

@@ -212,9 +212,7 @@ internal readonly struct PlaybackClock(SimTime planned)
         at == SimTime.Never ? Never : (uint)Math.Clamp(Math.Floor(at.Seconds / Tick), 0, Never - 1);
 }
 
-/// <summary>Numbers words in the order of their first use.</summary>
-/// <param name="most">The largest number of words; others are replaced by the first.</param>
-/// <param name="first">The first words.</param>
+/// <summary>Numbers words in the order of their first use. Those beyond the maximum become the first.</summary>
 internal sealed class WordTable(int most, params string[] first)
 {
     private readonly Dictionary<string, int> _numbers =

@@ -31,7 +31,6 @@ internal sealed record PlaybackLimits
     /// <summary>The largest number of tasks, in the order of their numbers.</summary>
     public int Tasks { get; init; } = 50_000;
 
-    /// <summary>The largest number of messages.</summary>
     public int Messages { get; init; } = 30_000;
 
     /// <summary>The largest number of bars of the Gantt chart; beyond it, short ones are merged.</summary>

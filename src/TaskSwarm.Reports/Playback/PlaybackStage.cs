@@ -23,9 +23,7 @@ internal sealed class PlaybackStage
     private readonly List<Keyframe> _path = [];
     private int _nextBar;
 
-    /// <summary>Sets the stage for a run so far.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="bars">Its bars, by agent and start.</param>
+    /// <summary>Sets the stage for a run so far, whose bars are ordered by agent and start.</summary>
     public PlaybackStage(PlaybackBuilder run, WorkBar[] bars)
     {
         (_run, _bars) = (run, bars);

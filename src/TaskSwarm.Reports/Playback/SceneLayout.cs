@@ -26,10 +26,7 @@ internal sealed class SceneLayout
 
     public List<SceneArea> Areas { get; } = [];
 
-    /// <summary>Places for some agents.</summary>
-    /// <param name="agents">Their numbers.</param>
-    /// <param name="scene">The scene, for its groups and links.</param>
-    /// <param name="taken">The extent of everything that has a place.</param>
+    /// <summary>Places for some agents; <paramref name="taken"/> is the extent of all that has a place.</summary>
     public static SceneLayout Of(IReadOnlyList<int> agents, Scene scene, Extent taken)
     {
         var layout = new SceneLayout();

@@ -17,11 +17,8 @@ internal sealed class StepLog(PlaybackClock clock)
     /// <summary>The changes of an owner, in order of time.</summary>
     public IReadOnlyList<(uint Tick, int Value)> Of(int owner) => _changes.GetValueOrDefault(owner) ?? [];
 
-    /// <summary>Sets a value from a time on, and forgets what was set for later times.</summary>
-    /// <param name="owner">Whose it is.</param>
-    /// <param name="from">The first instant.</param>
-    /// <param name="value">The value.</param>
-    /// <param name="isAlways">Whether it is kept even if it changes nothing.</param>
+    /// <summary>Sets a value from a time on, and forgets what was set for later times. With
+    /// <paramref name="isAlways"/>, it is kept even if it changes nothing.</summary>
     public void Set(int owner, SimTime from, int value, bool isAlways = false)
     {
         uint tick = clock.Of(from);

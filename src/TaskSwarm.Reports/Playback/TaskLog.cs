@@ -19,10 +19,7 @@ internal sealed class TaskLog
     /// <summary>A fork may announce a part again.</summary>
     private readonly HashSet<int> _laidOut = [];
 
-    /// <summary>Creates a log with the tasks of a scene.</summary>
-    /// <param name="scene">The scene.</param>
-    /// <param name="account">Learns of the tasks.</param>
-    /// <param name="isMap">Whether anything else has a place.</param>
+    /// <summary>Tells the account of the tasks of a scene, which is a map if anything else has a place.</summary>
     public TaskLog(Scene scene, RunAccount account, bool isMap)
     {
         foreach (TaskPlace place in scene.Tasks)

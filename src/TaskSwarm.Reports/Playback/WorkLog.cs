@@ -6,12 +6,8 @@ using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 
-/// <summary>A bar of the Gantt chart.</summary>
-/// <param name="Agent">The agent's number.</param>
-/// <param name="From">Start.</param>
-/// <param name="To">End.</param>
-/// <param name="Task">The task's number; -1 for none.</param>
-/// <param name="Kind">The activity's number among <see cref="WorkLog.Kinds"/>.</param>
+/// <summary>A bar of the Gantt chart. Its task is -1 for none, its kind an index of
+/// <see cref="WorkLog.Kinds"/>.</summary>
 internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int Task, byte Kind);
 
 /// <summary>

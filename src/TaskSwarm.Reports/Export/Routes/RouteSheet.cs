@@ -59,5 +59,4 @@ internal sealed record RouteSheet(
     }
 }
 
-/// <summary>An order that was not done.</summary>
 internal sealed record UndoneOrder(RouteOrder Order, string Reason);

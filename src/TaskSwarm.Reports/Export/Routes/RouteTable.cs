@@ -16,9 +16,8 @@ internal static class RouteTable
     /// <summary>A ten-millionth of a degree is a centimetre.</summary>
     private const int DegreeDigits = 7;
 
-    /// <summary>The columns. Instants have the type <see cref="SimTime"/>.</summary>
-    /// <param name="dimensions">The dimensions of the loads.</param>
-    /// <param name="map">Where on the Earth the positions are; null: positions are in metres.</param>
+    /// <summary>The columns. Instants have the type <see cref="SimTime"/>. Without a map, positions are in
+    /// metres.</summary>
     public static ExportTable<RouteRow> Of(IReadOnlyList<string> dimensions, MapProjection? map)
     {
         ExportTable<RouteRow> table = new ExportTable<RouteRow>("routes", "One row per stop or unserved order.")
@@ -89,12 +88,8 @@ internal static class RouteTable
     public static double? Kilometres(double? metres) => metres is double m ? Math.Round(m / 1000, MetreDigits) : null;
 }
 
-/// <summary>A row: a stop of a tour, or an order that was not done.</summary>
-/// <param name="Tour">The tour; null, as are the next three, for an order.</param>
-/// <param name="Number">The stop's number in the tour.</param>
-/// <param name="Stop">The stop.</param>
-/// <param name="Metres">Way of the vehicle until then.</param>
-/// <param name="Undone">The order; null for a stop.</param>
+/// <summary>A row: either a stop of a tour, with the way of the vehicle until then, or an order that was not
+/// done.</summary>
 internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, double? Metres, UndoneOrder? Undone)
 {
     private const double MinuteMicros = 60e6;

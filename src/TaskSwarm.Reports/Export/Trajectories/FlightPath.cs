@@ -2,10 +2,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 
-/// <summary>The state of an agent at an instant.</summary>
-/// <param name="Millis">Milliseconds since the start of the export.</param>
-/// <param name="Body">Position and velocity.</param>
-/// <param name="Rgb">Its light, 0xRRGGBB.</param>
+/// <summary>An agent and its light (0xRRGGBB), some milliseconds after the start of the export.</summary>
 internal readonly record struct TrajectoryPoint(long Millis, Body Body, int Rgb)
 {
     public double Seconds => Millis / 1000.0;
@@ -48,7 +45,6 @@ internal sealed class FlightPath(string name)
         _bodies.Add(body);
     }
 
-    /// <summary>Adds the next change of the light.</summary>
     public void AddLight(double seconds, int rgb)
     {
         _lightTimes.Add(seconds);

@@ -41,7 +41,6 @@ internal sealed class TrajectorySet
     /// <summary>Whether the user has chosen the rate.</summary>
     public bool HasOwnRate => _request.Rate is not null;
 
-    /// <summary>The duration in milliseconds.</summary>
     public long Millis { get; }
 
     /// <summary>Reads the trajectories of a run.</summary>
