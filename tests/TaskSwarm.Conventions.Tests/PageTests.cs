@@ -13,7 +13,8 @@ public sealed class PageTests
     public void The_page_was_built_from_its_present_sources()
     {
         static IEnumerable<string> FilesIn(string folder) =>
-            Directory.GetFiles(Path.Combine(Page, folder)).Order(StringComparer.Ordinal);
+            Directory.GetFiles(Path.Combine(Page, folder), "*", SearchOption.AllDirectories)
+                .Select(path => path.Replace('\\', '/')).Order(StringComparer.Ordinal);
         string[] inputs = ["package-lock.json", .. FilesIn("styles"), .. FilesIn("source")];
         byte[] content = [.. inputs.SelectMany(name => File.ReadAllBytes(Path.Combine(Page, name)))];
 

@@ -1,10 +1,11 @@
 // Bundles the page into built/, which is committed, so that building TaskSwarm needs no Node.js.
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { context } from 'esbuild';
 
 // PageTests compares this hash with the sources: whoever changes them has to build again.
-const filesIn = (folder) => readdirSync(folder).sort().map((name) => `${folder}/${name}`);
+const filesIn = (folder) => readdirSync(folder, { recursive: true })
+  .map((name) => `${folder}/${name.replaceAll('\\', '/')}`).filter((path) => statSync(path).isFile()).sort();
 const inputs = ['package-lock.json', ...filesIn('styles'), ...filesIn('source')];
 const hash = createHash('sha256');
 for (const name of inputs) {

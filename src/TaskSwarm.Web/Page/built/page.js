@@ -1,4 +1,4 @@
-/* sources ae917908108a62a9146a229193a161ede64a67e08b5a1fdf66da6ab689f2c449
+/* sources 62a71ad36cb5a405a810848428d2156089311a5a7babaaaea48ce864dd256993
 
 three
 The MIT License

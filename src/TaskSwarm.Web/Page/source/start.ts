@@ -1,9 +1,9 @@
-import { showGallery } from './gallery';
-import { messagesOf } from './loader';
-import { RecentRuns } from './recent';
-import { program } from './startbackend';
-import { toggleTheme, watchTheme } from './theme';
-import { Thumbnails } from './thumbnail';
+import { showGallery } from './gallery/gallery';
+import { messagesOf } from './run/loader';
+import { RecentRuns } from './gallery/recent';
+import { program } from './gallery/startbackend';
+import { toggleTheme, watchTheme } from './common/theme';
+import { Thumbnails } from './gallery/thumbnail';
 
 const element = (id: string) => document.getElementById(id)!;
 const tell = (error: unknown) => (element('notice').textContent = messagesOf(error).join(' '));

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('bars', 'rows', 'series');
+const page = await importSources('charts/bars', 'charts/rows', 'charts/series');
 
 const LOOKS = [['driving', 'work'], ['standing', 'pause'], ['lost', 'waste'], ['shift closed', 'closed']]
   .map(([name, role]) => ({ name, role }));

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('figures', 'sheets');
+const page = await importSources('run/figures', 'panels/sheets');
 
 const FIGURES = {
   done: ['orders done', 'done', '', 'higher'],

@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
 const page = await importSources(
-  'axis', 'bars', 'changes', 'clock', 'difference', 'document', 'format', 'playback', 'top', 'values');
+  'charts/axis', 'charts/bars', 'panels/changes', 'common/clock', 'panels/difference', 'panels/document',
+  'common/format', 'run/playback', 'shell/top', 'common/values');
 
 /** A run of two agents and the bars [agent, from, to, task, kind], in seconds. */
 function runWith(bars, tasks = ['a-1', 'a-2', 'b-1']) {

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('piles', 'playback', 'queues', 'snapshot', 'ways');
+const page = await importSources(
+  'world/layers/piles', 'run/playback', 'world/layers/queues', 'world/snapshot', 'world/layers/ways');
 
 /** Three agents that stand at x = 1000, 1000 and 9000 m, in a world of 65535 m with ticks of one second. */
 function worldOf(header, columns) {

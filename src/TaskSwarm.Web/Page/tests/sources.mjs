@@ -1,6 +1,6 @@
 import { build } from 'esbuild';
 
-/** What some files of source/ export, given their names without an ending. */
+/** What some files of source/ export, given their paths without an ending. */
 export async function importSources(...names) {
   const { outputFiles: [bundle] } = await build({
     stdin: { contents: names.map((name) => `export * from './source/${name}';`).join('\n'), resolveDir: '.' },

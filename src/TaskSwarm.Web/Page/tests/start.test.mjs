@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('runcolumns', 'thumbnail');
+const page = await importSources('gallery/runcolumns', 'gallery/thumbnail');
 
 const figure = (label, role, value) => ({ label, role, value, unit: '', better: role === 'done' ? 'higher' : 'lower' });
 const run = (id, kind, figures, undone = 0, state = 'completed') => ({

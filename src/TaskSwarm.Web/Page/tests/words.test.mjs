@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('forks', 'format', 'links', 'states', 'troubles');
+const page = await importSources('run/forks', 'common/format', 'panels/links', 'run/states', 'run/troubles');
 
 /** What went wrong in a run of 10,000 s with the moments [time, kind, agent, task, text]. */
 function troublesWith(moments) {

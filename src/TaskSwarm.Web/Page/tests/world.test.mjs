@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('format', 'moments', 'troubles', 'playback', 'snapshot');
+const page = await importSources('common/format', 'run/moments', 'run/troubles', 'run/playback', 'world/snapshot');
 const types = { Int32Array: 'i32', Uint32Array: 'u32', Uint16Array: 'u16', Uint8Array: 'u8' };
 
 /** A recorded run as the program writes it, with ticks of one second and a world of 65535 m. */

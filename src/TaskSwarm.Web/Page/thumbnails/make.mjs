@@ -31,7 +31,7 @@ const { values: options, positionals: wanted } = parseArgs({
 
 const { outputFiles: [bundle] } = await build({
   stdin: {
-    contents: ['bars', 'playback', 'thumbnail'].map((name) => `export * from './source/${name}';`).join('\n'),
+    contents: ['charts/bars', 'run/playback', 'gallery/thumbnail'].map((name) => `export * from './source/${name}';`).join('\n'),
     resolveDir: '.',
   },
   bundle: true,

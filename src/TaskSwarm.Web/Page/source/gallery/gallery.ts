@@ -1,0 +1,26 @@
+import { button, create } from '../common/dom';
+import { Launcher } from './launcher';
+import type { Kind } from './startbackend';
+import type { Thumbnails } from './thumbnail';
+
+/** Shows the shipped scenarios by kind; nothing if the program has none. */
+export function showGallery(element: HTMLElement, kinds: Kind[], thumbnails: Thumbnails): void {
+  const launcher = new Launcher(thumbnails);
+  const titleOf = ({ name }: Kind) => name.charAt(0).toUpperCase() + name.slice(1).replaceAll('-', ' ');
+  const sections = kinds.map((kind) => create(
+    'section', { 'aria-label': titleOf(kind) },
+    create('h3', {}, titleOf(kind), ' ', create('span', {}, kind.description)),
+    create('div', { class: 'cards' }, ...kind.scenarios.map((scenario) => create(
+      'button', { type: 'button', class: 'card', click: () => launcher.open(scenario) },
+      thumbnails.create(scenario.name), create('b', {}, scenario.name), create('span', {}, scenario.description))))));
+  const filters = ['All', ...kinds.map(titleOf)].map((title, chosen) => button(title, () => {
+    filters.forEach((filter, index) => (filter.ariaPressed = String(index === chosen)));
+    sections.forEach((section, index) => (section.hidden = chosen > 0 && index !== chosen - 1));
+  }, { 'aria-pressed': String(chosen === 0) }));
+  element.append(
+    create(
+      'header', {}, create('h2', {}, 'Scenarios'),
+      create('p', {}, 'Swarms of agents that bid for tasks, fail and recover. Pick one, change it, and run it.')),
+    create('nav', { 'aria-label': 'Kinds' }, ...filters), ...sections);
+  element.hidden = kinds.length === 0;
+}

@@ -1,0 +1,99 @@
+import { isLaterDay } from '../common/clock';
+import { button, create } from '../common/dom';
+import { formatNumber, formatSpan, formatTime } from '../common/format';
+import type { Playback } from '../run/playback';
+import type { Session } from '../run/session';
+import { findSubject, LETTERS } from '../run/subjects';
+
+/** Names, with what kinds of scenarios put between their parts, times in seconds, and shares. */
+const WORDS = /\d+(?:\.\d+)?(?:s\b|%)|[A-Za-z0-9_][\w./#:-]*/g;
+
+/** Words after which a time is an instant of the run, not a length of time. */
+const INSTANT = new RegExp(
+  '(?:\\b(?:at|until|from|[\\d.]+s to|release|due|arrived|began|departed|since|reply-by time|worthless after'
+  + '|assignment of) |(?:At|Until|From|Release|Due)=)$');
+
+const DAYS = 2 * 86_400;
+
+/** An instant as exactly as people read it: late in a long run no fractions of a second. */
+export function formatInstant({ clock, end }: Pick<Session, 'clock' | 'end'>, at: number): string {
+  const step = clock === undefined && at < 60 ? 0.001 : clock === undefined && at >= DAYS ? 60 : end > 3600 ? 1 : 0.1;
+  return formatTime(at, step, clock).replace(/\.0+(?= s$)|(?<=\.\d*[1-9])0+(?= s$)/, '')
+    .replace(/( 00 (h|min|s))+$/, '');
+}
+
+/** Gives lists the width that their times need. */
+export function fitTimes(element: HTMLElement, session: Session): void {
+  const { clock, end } = session;
+  const pixels = clock === undefined ? (end >= 36_000 ? 96 : end > 3600 ? 88 : end >= 60 ? 76 : 52)
+    : (isLaterDay(clock, end) ? 104 : 60) + (end > 3600 ? 0 : 12);
+  element.style.setProperty('--times', `${pixels}px`);
+}
+
+/** An instant as a link that moves the cursor there. */
+export function timeLink(session: Session, at: number): HTMLButtonElement {
+  return button(formatInstant(session, at), () => {
+    session.play(false);
+    session.seek(at);
+  }, { class: 'link time', title: 'Go to this instant' });
+}
+
+/** The name of an agent or a task as a link that selects it. */
+export function subjectLink(session: Session, run: number, name: string): Node {
+  const playback = session.runs[run];
+  const subject = playback === undefined ? null : findSubject(playback, name);
+  return subject === null ? document.createTextNode(name)
+    : button(name, () => session.select({ run, ...subject }), { class: `link ${subject.kind}` });
+}
+
+/** Text in which names of agents and tasks, and times, are links. */
+export function linkedText(session: Session, run: number, text: string, own = ''): (Node | string)[] {
+  const playback = session.runs[run];
+  const parts: (Node | string)[] = [];
+  let last = 0;
+  for (const match of text.matchAll(WORDS)) {
+    const word = match[0];
+    const before = text.slice(0, match.index);
+    const name = playback === undefined ? null : knownName(playback, word);
+    const node = /^\d.*[s%]$/.test(word) && name === null ? quantityIn(session, before, word)
+      : name === null || name === own ? null : subjectLink(session, run, name);
+    if (node !== null) {
+      parts.push(text.slice(last, match.index), node);
+      last = match.index + (name === null ? word.length : name.length);
+    }
+  }
+
+  parts.push(text.slice(last));
+  return parts;
+}
+
+function quantityIn(session: Session, before: string, word: string): Node | null {
+  const value = Number(word.slice(0, -1));
+  return Number.isNaN(value) ? null
+    : word.endsWith('%') ? document.createTextNode(`${formatNumber(value)} %`)
+    : INSTANT.test(before) ? timeLink(session, value)
+    : document.createTextNode(formatSpan(value));
+}
+
+/** The longest beginning of a word that names something: a full stop may end the sentence instead of the name. */
+function knownName(run: Playback, word: string): string | null {
+  for (let name = word; name.length > 0; name = name.replace(/[./#:-]?[^./#:-]*$/, '')) {
+    if (findSubject(run, name) !== null) {
+      return name;
+    }
+
+    if (!/[./#:]/.test(name)) {
+      return null;
+    }
+  }
+
+  return null;
+}
+
+/** Buttons that choose one of two runs; nothing if only one is shown. */
+export function runChoice(session: Session, chosen: number, choose: (run: number) => void): HTMLElement {
+  return create('div', { class: 'choice', role: 'group', 'aria-label': 'Run' }, ...(session.runs.length < 2 ? []
+    : session.runs.map((run, index) => button(
+        LETTERS[index]!, () => choose(index),
+        { 'aria-pressed': String(index === chosen), title: `Run ${run.header.run.id}` }))));
+}

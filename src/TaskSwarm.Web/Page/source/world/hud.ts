@@ -1,0 +1,182 @@
+import { write } from '../common/dom';
+import { formatCount, formatNumber, formatTime } from '../common/format';
+import { legendSign } from './glyphs';
+import { formatInstant } from '../panels/links';
+import { marksOf, type Moment } from '../run/moments';
+import type { Picture } from './picture';
+import { Status, type Playback } from '../run/playback';
+import type { Session } from '../run/session';
+import { hasWork, type TaskState } from './snapshot';
+import { AGENT_WORDS, TASK_WORDS } from '../run/states';
+import { LETTERS } from '../run/subjects';
+import { groupsOf, tellTrouble, troubleOf } from '../run/troubles';
+import type { Item, View } from './view';
+
+const AGENTS = [Status.Busy, Status.Idle, Status.Down] as const;
+const TASKS: TaskState[] = ['open', 'awarded', 'started', 'done', 'lost'];
+
+/** How long a line about a fault stays, in seconds of real time at the speed of playing. */
+const LINE_SECONDS = 6;
+const LINES = 3;
+
+/**
+ * The texts over one run's world: counts that are the legend of the signs at the same time, lines about what has just
+ * gone wrong, the scale, and what is under the pointer.
+ */
+export class Hud {
+  private readonly counts = new Map<Status | TaskState, HTMLElement>();
+  private readonly legend = add(null, 'div', 'legend');
+  private readonly lines = add(null, 'div', 'lines');
+  private readonly scale = add(null, 'div', 'scale');
+  private readonly hint = add(null, 'div', 'hint');
+  private readonly letter = add(this.legend, 'b', 'letter');
+  /** Says that the cursor is beyond what has been simulated. */
+  private readonly behind = add(null, 'div', 'behind');
+  /** The marks of which the lines tell: the first that is too old, and the last. */
+  private shown = { marks: [] as Moment[], old: -1, last: -1 };
+
+  constructor(pane: HTMLElement, private readonly session: Session, private readonly run: number) {
+    pane.append(this.legend, this.lines, this.scale, this.hint, this.behind);
+    const isWork = hasWork(session.runs[run]!);
+    for (const status of AGENTS) {
+      // Those of a flock are never busy: it is enough that they are up.
+      const name = status === Status.Idle && !isWork ? 'up' : AGENT_WORDS[status]!;
+      this.counts.set(status, this.addCount(`agent-${name}`, name));
+    }
+
+    for (const state of TASKS) {
+      this.counts.set(state, this.addCount(`task-${state}`, TASK_WORDS[state]));
+    }
+  }
+
+  update(picture: Picture, view: View, scale: { pixels: number; text: string } | null): void {
+    this.updateCounts(picture);
+    this.updateLines(picture, view);
+    this.updateHint(picture, view);
+    write(this.letter, this.session.runs.length > 1 ? LETTERS[this.run]! : '');
+    const { end, run } = picture.run.header;
+    const isBehind = run.state === 'running' && view.time > end;
+    write(this.behind, isBehind ? `Simulated up to ${formatTime(end, 1, this.session.clock)} so far` : '');
+    this.scale.hidden = scale === null;
+    if (scale !== null) {
+      write(this.scale, scale.text);
+      this.scale.style.width = `${Math.round(scale.pixels)}px`;
+    }
+  }
+
+  private addCount(sign: string, name: string): HTMLElement {
+    const entry = add(this.legend, 'span', sign);
+    entry.append(legendSign(sign));
+    const count = add(entry, 'b', '');
+    entry.append(` ${name}`);
+    return count;
+  }
+
+  private updateCounts({ run, world }: Picture): void {
+    // Agents that are too many to be told apart all count as up.
+    const agents = [run.agentCount - world.status.length, 0, 0, 0];
+    world.status.forEach((status, agent) => {
+      agents[status]! += status === Status.Down || !run.coordinates(agent) ? 1 : 0;
+    });
+
+    const tasks: Partial<Record<TaskState, number>> = {};
+    for (const state of world.taskStates) {
+      tasks[state] = (tasks[state] ?? 0) + 1;
+    }
+
+    for (const [key, element] of this.counts) {
+      const isTask = typeof key === 'string';
+      const count = isTask ? tasks[key] ?? 0 : agents[key]!;
+      const isUnused = isTask ? world.taskStates.length === 0 : !world.isWork && key === Status.Busy;
+      if (write(element, formatNumber(count))) {
+        element.parentElement!.classList.toggle('none', count === 0);
+      }
+
+      element.parentElement!.hidden = isUnused;
+    }
+  }
+
+  /** The last faults and setbacks before the cursor; a click selects whom they concern. */
+  private updateLines({ run }: Picture, view: View): void {
+    const marks = marksOf(run);
+    const [old, last] = [lastMark(marks, view.time - LINE_SECONDS * view.speed), lastMark(marks, view.time)];
+    if (marks === this.shown.marks && old === this.shown.old && last === this.shown.last) {
+      return;
+    }
+
+    this.shown = { marks, old, last };
+    const groups = new Set<Moment[]>();
+    for (let at = last; at > old && groups.size < LINES; at--) {
+      const group = groupsOf(run).get(marks[at]!);
+      if (group !== undefined) {
+        groups.add(group);
+      }
+    }
+
+    const lines = [...groups].map((group) => this.makeLine(run, group.filter(({ time }) => time <= view.time)));
+    // A line that stays must stay the same element, or a click on it would be lost.
+    this.lines.replaceChildren(...lines.map(
+      (line) => [...this.lines.children].find((before) => before.isEqualNode(line)) ?? line));
+  }
+
+  private makeLine(run: Playback, group: Moment[]): HTMLElement {
+    const mark = group[0]!;
+    const trouble = troubleOf(run, group);
+    const line = add(null, 'button', mark.kind) as HTMLButtonElement;
+    line.type = 'button';
+    line.title = tellTrouble(trouble);
+    add(line, 'time', '').textContent = formatInstant(this.session, mark.time);
+    line.append(` ${tellTrouble(trouble, true)}`);
+    line.addEventListener('click', () => this.session.select(mark.task >= 0
+      ? { run: this.run, kind: 'task', index: mark.task } : { run: this.run, kind: 'agent', index: mark.agent }));
+    return line;
+  }
+
+  private updateHint(picture: Picture, view: View): void {
+    const item = view.hovered;
+    const at = item === null ? null : picture.locate(item, view);
+    this.hint.hidden = at === null;
+    if (item !== null && at !== null) {
+      write(this.hint, describe(picture, item));
+      const left = Math.min(at.x + 16, view.width - this.hint.offsetWidth - 8);
+      this.hint.style.transform = `translate(${Math.round(left)}px, ${Math.round(at.y + 12)}px)`;
+    }
+  }
+}
+
+/** A name with its state, as one line. */
+function describe({ run, world }: Picture, { kind, index }: Item): string {
+  const { header } = run;
+  if (kind === 'task') {
+    const state = world.taskStates[index]!;
+    return `${header.tasks[index]} · ${TASK_WORDS[state]}`;
+  }
+
+  const squad = header.squads[run.column('squad')[index] ?? -1];
+  const status = AGENT_WORDS[world.status[index]!]!;
+  const held = world.held[index]!;
+  return [
+    header.agents[index] ?? `agent ${index + 1}`,
+    header.squads.length > 1 ? squad : '',
+    world.isWork || status !== 'idle' ? status : '',
+    held > 0 ? formatCount(held, 'task') : '',
+  ].filter((part) => part).join(' · ');
+}
+
+/** The last mark at or before a time; -1 if there is none. */
+function lastMark(marks: Moment[], time: number): number {
+  let [low, high] = [0, marks.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    [low, high] = marks[middle]!.time <= time ? [middle + 1, high] : [low, middle];
+  }
+
+  return low - 1;
+}
+
+function add(parent: HTMLElement | null, tag: string, className: string): HTMLElement {
+  const element = document.createElement(tag);
+  element.className = className;
+  parent?.append(element);
+  return element;
+}
