@@ -25,7 +25,10 @@ const bundles = [
     banner: { js: `/* sources ${hash.digest('hex')}\n\n${licence('three')}\n\n${licence('uplot')} */` },
   },
   // The start page has files of its own, which reports do without.
-  { entryPoints: { start: 'source/start.ts', gallery: 'styles/gallery.css' } },
+  {
+    entryPoints: { start: 'source/start.ts', gallery: 'styles/gallery.css' },
+    banner: { js: `/* ${licence('three')} */` },
+  },
 ];
 for (const bundle of bundles) {
   const build = await context({ ...common, ...bundle });

@@ -27,7 +27,7 @@ async function followLink(): Promise<boolean> {
 async function show(): Promise<void> {
   const recent = new RecentRuns(element('recent'), tell);
   const [kinds, pictures] = await Promise.all([program.kinds(), program.thumbnails(), recent.update()]);
-  thumbnails.use(pictures);
+  await thumbnails.use(pictures);
   showGallery(element('gallery'), kinds, thumbnails);
   // Runs are made in other windows, too, and Back may bring the page as it was.
   document.addEventListener('visibilitychange', () => document.hidden || void recent.update());

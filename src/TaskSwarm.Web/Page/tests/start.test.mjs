@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSources } from './sources.mjs';
 
-const page = await importSources('gallery/runcolumns', 'gallery/thumbnail');
+const page = await importSources('gallery/runcolumns');
 
 const figure = (label, role, value) => ({ label, role, value, unit: '', better: role === 'done' ? 'higher' : 'lower' });
 const run = (id, kind, figures, undone = 0, state = 'completed') => ({
@@ -32,10 +32,4 @@ test('runs of several kinds share the figures that mean the same in each', () =>
 test('by outcome, failed runs come first, and then those with the most left undone', () => {
   const runs = [...tours, run('d', 'logistics', [], 17), run('e', 'logistics', [], 0, 'failed')];
   assert.equal(idsBy(runs, page.BY_OUTCOME), 'edbac');
-});
-
-test('an agent of a thumbnail goes straight from point to point, and stays at the ends', () => {
-  const points = [10, 0, 0, 20, 100, 50, 40, 100, 150];
-  assert.deepEqual(
-    [0, 15, 25, 99].map((time) => page.pointAt(points, time)), [[0, 0], [50, 25], [100, 75], [100, 150]]);
 });

@@ -8,9 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { build } from 'esbuild';
-import { chartOf } from './chart.mjs';
-import { worldOf } from './world.mjs';
+import { importSources } from '../tests/sources.mjs';
+import { thumbnailOf } from './excerpt.mjs';
 
 const FILE = 'thumbnails.json';
 
@@ -21,6 +20,13 @@ const SHORTER = {
   'learning': ['--set', 'learning.episodes=300'],
 };
 
+/** The seconds to show, and the one to stand still at, where the usual choice misses what a scenario is known by. */
+const PARTS = {
+  'consensus-ring': { to: 25, still: 22 },
+  'grid-to-circle': { still: 14 },
+  'word-show': { still: 22 },
+};
+
 const { values: options, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
@@ -29,16 +35,7 @@ const { values: options, positionals: wanted } = parseArgs({
   },
 });
 
-const { outputFiles: [bundle] } = await build({
-  stdin: {
-    contents: ['charts/bars', 'run/playback', 'gallery/thumbnail'].map((name) => `export * from './source/${name}';`).join('\n'),
-    resolveDir: '.',
-  },
-  bundle: true,
-  format: 'esm',
-  write: false,
-});
-const page = await import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString('base64')}`);
+const { Playback } = await importSources('run/playback');
 
 /** The address of a program that serves the page, once it has told it. */
 async function addressOf(server) {
@@ -53,17 +50,15 @@ async function addressOf(server) {
   throw new Error(said.join('\n'));
 }
 
-async function thumbnailOf(name, address, store) {
+async function playbackOf(name, address, store) {
   const find = async () => (await (await fetch(`${address}api/runs`)).json()).find((run) => run.name === name);
   if (await find() === undefined) {
     execFileSync('dotnet', [options.program, 'run', name, ...SHORTER[name] ?? [], '--store', store]);
   }
 
-  const file = await fetch(`${address}api/runs/${(await find()).id}/playback?width=1920&height=1080`);
-  const run = page.Playback.decode(await file.arrayBuffer());
-  const fields = Object.entries(worldOf(run, page) ?? chartOf(run, page)).filter(([, value]) => value.length !== 0);
-  return Object.fromEntries(
-    fields.map(([key, value]) => [key, Array.isArray(value) ? Buffer.from(value).toString('base64') : value]));
+  // The program thins out paths for a small screen.
+  const file = await fetch(`${address}api/runs/${(await find()).id}/playback?width=100&height=100`);
+  return Playback.decode(await file.arrayBuffer());
 }
 
 const thumbnails = existsSync(FILE) ? JSON.parse(readFileSync(FILE, 'utf8')) : {};
@@ -76,7 +71,7 @@ try {
   const kinds = await (await fetch(`${address}api/scenarios`)).json();
   names = kinds.flatMap((kind) => kind.scenarios).map((scenario) => scenario.name).sort();
   for (const name of wanted.length > 0 ? wanted : names) {
-    thumbnails[name] = await thumbnailOf(name, address, store);
+    thumbnails[name] = thumbnailOf(await playbackOf(name, address, store), PARTS[name]);
     console.log(`${name}: ${JSON.stringify(thumbnails[name]).length} bytes`);
   }
 } finally {

@@ -230,9 +230,7 @@ export class FileBackend implements Backend {
       throw new BackendError([`This file does not contain run ${run}.`]);
     }
 
-    const packed = Uint8Array.from(atob(file.playback), (character) => character.charCodeAt(0));
-    const unpacked = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-    return Playback.decode(await new Response(unpacked).arrayBuffer());
+    return Playback.unpack(file.playback);
   }
 }
 

@@ -177,6 +177,13 @@ export class Playback {
     return new Playback(header, columns);
   }
 
+  /** Decodes gzip in base64, as reports and thumbnails hold it. */
+  static async unpack(text: string): Promise<Playback> {
+    const packed = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+    const unpacked = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+    return Playback.decode(await new Response(unpacked).arrayBuffer());
+  }
+
   /** A column by name; an empty one if the run has none. */
   column<T extends Column = Column>(name: string): T {
     return (this.columns.get(name) ?? new Uint32Array(0)) as T;

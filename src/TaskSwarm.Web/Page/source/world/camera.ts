@@ -1,6 +1,6 @@
 import { OrthographicCamera, PerspectiveCamera, Vector3 } from 'three';
 import { Status, type Playback } from '../run/playback';
-import type { Snapshot } from './snapshot';
+import type { Snapshot, Stage } from './snapshot';
 
 /** Pixels around the world that belong to texts. */
 export interface Margins {
@@ -25,14 +25,14 @@ export interface Box {
 }
 
 /** The box around the worlds of all runs. */
-export function boxOf(runs: Playback[]): Box {
+export function stageOf(runs: Playback[]): Stage {
   const box = { min: new Vector3(Infinity, Infinity, Infinity), max: new Vector3(-Infinity, -Infinity, -Infinity) };
   for (const { header } of runs) {
     box.min.min(new Vector3(...header.box.min));
     box.max.max(new Vector3(...header.box.max));
   }
 
-  return box;
+  return { middle: box.min.clone().lerp(box.max, 0.5).setZ(box.min.z), size: box.max.sub(box.min) };
 }
 
 /**

@@ -35,7 +35,8 @@ interface Tools {
   glyphs: { value: Texture };
   /** Distance at which signs have their size; 0 in a flat world. */
   depth: { value: number };
-  names: Names;
+  /** Null for a picture that is too small for names. */
+  names: Names | null;
 }
 
 /** The world of one run as sprites, strokes and names. */
@@ -46,7 +47,7 @@ export class Picture {
   private readonly lines: Strokes;
   private readonly sprites: Sprites;
   private readonly flashes: Strokes;
-  private readonly labels: Labels;
+  private readonly labels: Labels | null;
   private readonly pulses: Pulses;
   private readonly looks: Looks;
   private readonly piles: Piles;
@@ -75,9 +76,10 @@ export class Picture {
     this.tasks = new TaskSigns(this.world, this.looks, this.sprites, this.lines);
     const { looks, piles, tasks } = this;
     const setting = { looks, piles, tasks, hasRoads: this.roads !== null, hasQueues: this.queues !== null };
-    this.labels = new Labels(this.world, setting, names, before?.labels ?? null);
+    this.labels = names && new Labels(this.world, setting, names, before?.labels ?? null);
     this.pulses = new Pulses(run, before?.pulses ?? null);
-    [this.ground.strokes, this.lines, this.flashes, this.sprites, names].forEach(({ object }, order) => {
+    const batches = [this.ground.strokes, this.lines, this.flashes, this.sprites, names];
+    batches.filter((batch) => batch !== null).forEach(({ object }, order) => {
       object.renderOrder = order;
       this.scene.add(object);
     });
@@ -128,7 +130,7 @@ export class Picture {
     lines.send();
     sprites.send();
     flashes.send();
-    this.labels.update(view, palette, size);
+    this.labels?.update(view, palette, size);
   }
 
   /** Where an item is on the pane, in pixels; null if it has no place or is behind the camera. */

@@ -1,20 +1,18 @@
-import { Color, ColorManagement, Matrix4, MOUSE, TOUCH, Vector2, Vector3, WebGLRenderer } from 'three';
+import { Color, MOUSE, TOUCH, Vector3 } from 'three';
 import { OrbitControls } from 'three/examples/jsm/controls/OrbitControls.js';
-import { Names, parseColour, type Surface } from './batches';
-import { boxOf, Camera, isNarrow } from './camera';
+import { Names, parseColour } from './batches';
+import { Camera, isNarrow, stageOf } from './camera';
 import { Density } from './layers/density';
 import { formatNumber } from '../common/format';
 import { drawGlyphs } from './glyphs';
 import { Hud } from './hud';
 import { MapKey } from './mapkey';
 import { Picture } from './picture';
+import { makeRenderer, makeSurface } from './renderer';
 import type { Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
 import { colour } from '../common/theme';
 import { gridStep, type Item, type Rectangle, type View } from './view';
-
-// Colours are used as CSS has them; there is no light to compute.
-ColorManagement.enabled = false;
 
 /** Heights of the rows of texts above and below the world, and the distance of texts from the edge, in pixels. */
 const TOP = 30;
@@ -48,10 +46,7 @@ export class World implements Panel {
   frames = 0;
 
   private readonly renderer = makeRenderer();
-  private readonly surface: Surface = {
-    matrix: { value: new Matrix4() }, extent: { value: new Vector2() }, pixel: { value: 1 },
-    paper: { value: [0, 0, 0] },
-  };
+  private readonly surface = makeSurface();
   private readonly glyphs = { value: drawGlyphs() };
   private readonly camera = new Camera();
   private readonly key = new MapKey();
@@ -200,10 +195,9 @@ export class World implements Panel {
 
   /** Takes the box of all runs as the world; returns whether its middle has moved, and the camera with it. */
   private measure(runs: Playback[]): boolean {
-    const { min, max } = boxOf(runs);
-    const middle = new Vector3((min.x + max.x) / 2, (min.y + max.y) / 2, min.z);
+    const { middle, size } = stageOf(runs);
     const shift = this.middle.clone().sub(middle);
-    this.size.copy(max).sub(min);
+    this.size.copy(size);
     this.middle.copy(middle);
     this.camera.target.add(shift);
     this.camera.object.position.add(shift);
@@ -399,15 +393,6 @@ export class World implements Panel {
     }
 
     this.followButton.ariaPressed = String(camera.mode === 'agents');
-  }
-}
-
-/** Null if the browser cannot draw in three dimensions. */
-function makeRenderer(): WebGLRenderer | null {
-  try {
-    return new WebGLRenderer({ antialias: false, alpha: false });
-  } catch {
-    return null;
   }
 }
 
