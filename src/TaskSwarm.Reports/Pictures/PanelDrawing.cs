@@ -125,10 +125,7 @@ internal static class PanelDrawing
     public static string Shorten(string text, int most) => text.Length <= most ? text : text[..(most - 1)] + "…";
 }
 
-/// <summary>
-/// Colour-blind-safe colours (Okabe and Ito 2008), the faint yellow last. After the last colour they repeat with
-/// another line pattern.
-/// </summary>
+/// <summary>The colours of plots, the faint yellow last. After it they repeat with another line pattern.</summary>
 internal static class Palette
 {
     /// <summary>For frames, grids and background elements.</summary>
@@ -138,12 +135,12 @@ internal static class Palette
     public static readonly Color Ink = new("#404040");
 
     /// <summary>For failures.</summary>
-    public static readonly Color Alarm = new("#d55e00");
+    public static readonly Color Alarm = new(Hues.Red.Light);
 
     private static readonly Color[] Colours =
     [
-        new("#0072b2"), new("#e69f00"), new("#009e73"), new("#cc79a7"), new("#56b4e9"), new("#000000"),
-        new("#d55e00"), new("#b8a800"),
+        new(Hues.Blue.Light), new(Hues.Orange.Light), new(Hues.Green.Light), new(Hues.Pink.Light), new(Hues.Sky.Light),
+        Colors.Black, new(Hues.Red.Light), new("#b8a800"),
     ];
 
     private static readonly LinePattern[] Patterns =

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.Reports.Hues;
 
 namespace TaskSwarm.Reports.Playback;
 
@@ -44,18 +45,13 @@ internal sealed record ActivityLook(
     ActivityPattern Pattern = ActivityPattern.Solid);
 
 /// <summary>
-/// The colours of Gantt charts, in plots and on the page: those of Okabe and Ito (2008), with Tol's indigo and wine. A
-/// state has the same look in every chart; other names, such as products, get colours in the order of their first bars.
+/// The colours of Gantt charts, in plots and on the page. A state has the same look in every chart; other names,
+/// such as products, get colours in the order of their first bars.
 /// </summary>
 internal sealed class ActivityColours
 {
     /// <summary>The state of an agent outside its shifts.</summary>
     public const string Closed = "shift closed";
-
-    private static readonly (string, string) Blue = ("#0072b2", "#3a9fe0"), Orange = ("#e69f00", "#f0b429"),
-        Green = ("#009e73", "#2bbf95"), Pink = ("#cc79a7", "#dd92ba"), Sky = ("#56b4e9", "#8fd0f5"),
-        Yellow = ("#e6d82e", "#f0e442"), Indigo = ("#332288", "#7563d8"), Wine = ("#882255", "#b8436f"),
-        Red = ("#d55e00", "#ff7a33"), Slate = ("#4d535b", "#c4c9d0"), Silver = ("#bfc4cb", "#565d67");
 
     // Red and the greys are kept for the states that stand beside such names. Blue, which says "busy", comes late.
     private static readonly (string, string)[] Free = [Sky, Orange, Green, Pink, Indigo, Yellow, Wine, Blue];

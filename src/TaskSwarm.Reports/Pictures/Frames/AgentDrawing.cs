@@ -13,11 +13,9 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
     /// <summary>How long a trail lasts, in seconds of the video.</summary>
     private const double TrailLasts = 2.5;
 
-    private static readonly SKColor[] Colours =
-    [
-        new(0x56, 0xb4, 0xe9), new(0x2b, 0xbf, 0x95), new(0xdd, 0x92, 0xba), new(0xf0, 0xe4, 0x42),
-        new(0x3a, 0x9f, 0xe0), new(0xf0, 0xb4, 0x29),
-    ];
+    private static readonly SKColor[] Colours = Array.ConvertAll(
+        [Hues.Sky.Light, Hues.Green.Dark, Hues.Pink.Dark, Hues.Yellow.Dark, Hues.Blue.Dark, Hues.Orange.Dark],
+        SKColor.Parse);
 
     private readonly SKFont _small = new(EmbeddedFont.Typeface, 14);
     private readonly ushort[] _squads = run.Column<ushort>("squad");

@@ -14,9 +14,9 @@ internal sealed class Frame(SKCanvas canvas, double tick, double ticksPerSecond,
     public static readonly SKColor Grid = new(0x2c, 0x32, 0x3a);
     public static readonly SKColor Ink = new(0xe6, 0xe8, 0xeb);
     public static readonly SKColor Faint = new(0x98, 0xa0, 0xab);
-    public static readonly SKColor Good = new(0x2b, 0xbf, 0x95);
-    public static readonly SKColor Open = new(0xf0, 0xb4, 0x29);
-    public static readonly SKColor Bad = new(0xff, 0x7a, 0x33);
+    public static readonly SKColor Good = SKColor.Parse(Hues.Green.Dark);
+    public static readonly SKColor Open = SKColor.Parse(Hues.Orange.Dark);
+    public static readonly SKColor Bad = SKColor.Parse(Hues.Red.Dark);
 
     private readonly SKPaint _paint = new() { IsAntialias = true };
 
