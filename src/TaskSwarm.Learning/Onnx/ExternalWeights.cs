@@ -23,42 +23,40 @@ internal static class ExternalWeights
 
         var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         var whole = new ProtoWriter();
-        foreach (ProtoReader part in new ProtoReader(model))
+        foreach (ProtoValue part in new ProtoValue(model).Fields)
         {
-            whole = part.Field == 7 ? whole.Add(7, Graph(part.Bytes, files, read)) : whole.AddRaw(part.Raw);
+            whole = part.Field == 7 ? whole.Add(7, Graph(part, files, read)) : whole.AddRaw(part.Raw);
         }
 
         return files.Count == 0 ? model : whole.Written.ToArray();
     }
 
     /// <summary>Whether a <c>TensorProto</c> keeps its numbers in another file.</summary>
-    public static bool AreElsewhere(ReadOnlySpan<byte> tensor) => ProtoReader.Find(tensor, 14).Number == Elsewhere;
+    public static bool AreElsewhere(ProtoValue tensor) => tensor[14].Integer == Elsewhere;
 
-    private static ProtoWriter Graph(
-        ReadOnlySpan<byte> graph, Dictionary<string, byte[]> files, Func<string, byte[]> read)
+    private static ProtoWriter Graph(ProtoValue graph, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {
         var whole = new ProtoWriter();
-        foreach (ProtoReader part in new ProtoReader(graph))
+        foreach (ProtoValue part in graph.Fields)
         {
-            whole = part.Field == 5 && AreElsewhere(part.Bytes)
-                ? whole.Add(5, Tensor(part.Bytes, files, read))
+            whole = part.Field == 5 && AreElsewhere(part)
+                ? whole.Add(5, Tensor(part, files, read))
                 : whole.AddRaw(part.Raw);
         }
 
         return whole;
     }
 
-    private static ProtoWriter Tensor(
-        ReadOnlySpan<byte> tensor, Dictionary<string, byte[]> files, Func<string, byte[]> read)
+    private static ProtoWriter Tensor(ProtoValue tensor, Dictionary<string, byte[]> files, Func<string, byte[]> read)
     {
         // The entries of external_data say where the numbers are; all other fields stay.
         var place = new Dictionary<string, string>(StringComparer.Ordinal);
         var whole = new ProtoWriter();
-        foreach (ProtoReader part in new ProtoReader(tensor))
+        foreach (ProtoValue part in tensor.Fields)
         {
             if (part.Field == 13)
             {
-                place[ProtoReader.Find(part.Bytes, 1).Text] = ProtoReader.Find(part.Bytes, 2).Text;
+                place[part[1].Text] = part[2].Text;
             }
             else if (part.Field != 14)
             {

@@ -13,27 +13,24 @@ public sealed record OnnxFacts(string Producer, long OperatorVersion, long Param
     /// operators.</exception>
     public static OnnxFacts Read(ReadOnlySpan<byte> bytes)
     {
-        var graph = new OnnxContents();
-        long operators = 0;
-        foreach (ProtoReader part in new ProtoReader(bytes))
+        var model = new ProtoValue(bytes.ToArray());
+        var contents = new OnnxContents();
+        string[] results = [];
+        foreach (ProtoValue graph in model.Repeated(7))
         {
-            switch (part.Field)
-            {
-                case 7:
-                    graph.Results = graph.AddGraph(part.Bytes, depth: 0);
-                    break;
-                case 8 when ProtoReader.Find(part.Bytes, 1).Text is "" or "ai.onnx":
-                    operators = Math.Max(operators, ProtoReader.Find(part.Bytes, 2).Number);
-                    break;
-                case 25:
-                    graph.AddFunction(part.Bytes);
-                    break;
-            }
+            results = contents.AddGraph(graph, depth: 0);
         }
 
-        string producer = $"{ProtoReader.Find(bytes, 2).Text} {ProtoReader.Find(bytes, 3).Text}".Trim();
-        return graph.Results.Count > 0
-            ? new OnnxFacts(producer, operators, graph.Parameters, graph.LastOperator)
+        foreach (ProtoValue node in model.Repeated(25).SelectMany(function => function.Repeated(7)))
+        {
+            contents.AddNode(node, depth: 1, isNamed: false);
+        }
+
+        long operators = model.Repeated(8).Where(opset => opset[1].Text is "" or "ai.onnx")
+            .Max(opset => opset[2].Integer) ?? 0;
+        string producer = $"{model[2].Text} {model[3].Text}".Trim();
+        return results.Length > 0
+            ? new OnnxFacts(producer, operators, contents.Parameters, contents.OperatorOf(results[0]))
             : throw new InvalidDataException("it is not of ONNX: it holds no graph with outputs");
     }
 }
@@ -60,134 +57,70 @@ internal sealed class OnnxContents
     /// <summary>Number of weights.</summary>
     public long Parameters { get; private set; }
 
-    /// <summary>Names of the model's outputs.</summary>
-    public IReadOnlyList<string> Results { get; set; } = [];
-
-    /// <summary>The operator that makes the first output, ignoring those that only change its format.</summary>
-    public string LastOperator
+    /// <summary>The operator that makes a value, ignoring those that only change its format.</summary>
+    public string OperatorOf(string? value)
     {
-        get
+        for (int steps = 0; value is not null && steps <= Deepest; steps++)
         {
-            string? at = Results[0];
-            for (int steps = 0; at is not null && steps <= Deepest; steps++)
+            (string maker, value) = _makers.GetValueOrDefault(value, ("", null));
+            if (!Passing.Contains(maker))
             {
-                if (!_makers.TryGetValue(at, out (string Operator, string? Input) maker))
-                {
-                    return "";
-                }
-
-                if (!Passing.Contains(maker.Operator))
-                {
-                    return maker.Operator;
-                }
-
-                at = maker.Input;
+                return maker;
             }
-
-            return "";
         }
+
+        return "";
     }
 
     /// <summary>Reads a <c>GraphProto</c>.</summary>
     /// <returns>The names of its outputs.</returns>
-    public IReadOnlyList<string> AddGraph(ReadOnlySpan<byte> bytes, int depth)
+    public string[] AddGraph(ProtoValue graph, int depth)
     {
-        var results = new List<string>();
         if (depth > Deepest)
         {
             throw new InvalidDataException($"its graphs lie in each other more than {Deepest} deep");
         }
 
-        foreach (ProtoReader graph in new ProtoReader(bytes))
+        foreach (ProtoValue node in graph.Repeated(1))
         {
-            switch (graph.Field)
-            {
-                case 1:
-                    AddNode(graph.Bytes, depth);
-                    break;
-                case 5:
-                    AddWeights(graph.Bytes);
-                    break;
-                case 12:
-                    results.Add(ProtoReader.Find(graph.Bytes, 1).Text);
-                    break;
-            }
+            AddNode(node, depth);
         }
 
-        return results;
+        Parameters += graph.Repeated(5).Sum(CountWeights);
+        return [.. graph.Repeated(12).Select(output => output[1].Text)];
     }
 
-    /// <summary>Reads a <c>FunctionProto</c>.</summary>
-    public void AddFunction(ReadOnlySpan<byte> bytes)
-    {
-        foreach (ProtoReader function in new ProtoReader(bytes))
-        {
-            if (function.Field == 7)
-            {
-                AddNode(function.Bytes, depth: 1, isNamed: false);
-            }
-        }
-    }
-
-    /// <param name="bytes">A <c>NodeProto</c>.</param>
+    /// <param name="node">A <c>NodeProto</c>.</param>
     /// <param name="depth">Depth of its graph.</param>
     /// <param name="isNamed">Whether its names are those of the graph; a function has its own.</param>
-    private void AddNode(ReadOnlySpan<byte> bytes, int depth, bool isNamed = true)
+    public void AddNode(ProtoValue node, int depth, bool isNamed = true)
     {
-        IReadOnlyList<string> branch = [];
-        var inputs = new List<string>();
-        var outputs = new List<string>();
-        string name = "";
-        foreach (ProtoReader node in new ProtoReader(bytes))
+        string[] inputs = [.. node.Repeated(1).Select(input => input.Text)];
+        string[] outputs = [.. node.Repeated(2).Select(output => output.Text)];
+        string name = node[4].Text;
+        string[] branch = [];
+        foreach (ProtoValue value in node.Repeated(5).SelectMany(attribute => attribute.Fields))
         {
-            switch (node.Field)
+            if (value.Field is 5 or 10)
             {
-                case 1:
-                    inputs.Add(node.Text);
-                    break;
-                case 2:
-                    outputs.Add(node.Text);
-                    break;
-                case 4:
-                    name = node.Text;
-                    break;
-                case 5:
-                    branch = AddAttribute(node.Bytes, depth) ?? branch;
-                    break;
+                Parameters += CountWeights(value);
+            }
+            else if (value.Field is 6 or 11)
+            {
+                branch = AddGraph(value, depth + 1);
             }
         }
 
-        RefuseDice(name, inputs);
-        IReadOnlyList<string> from = name == "If" ? branch : [.. inputs.Take(1)];
-        for (int i = 0; isNamed && i < outputs.Count; i++)
+        RefuseRandom(name, inputs);
+        for (int i = 0; isNamed && i < outputs.Length; i++)
         {
-            _makers[outputs[i]] = (name, from.ElementAtOrDefault(name == "If" ? i : 0));
+            _makers[outputs[i]] = (name, name == "If" ? branch.ElementAtOrDefault(i) : inputs.FirstOrDefault());
         }
     }
 
-    /// <returns>The names of a graph's outputs, if the attribute is a graph.</returns>
-    private IReadOnlyList<string>? AddAttribute(ReadOnlySpan<byte> bytes, int depth)
+    private static long CountWeights(ProtoValue tensor)
     {
-        IReadOnlyList<string>? results = null;
-        foreach (ProtoReader attribute in new ProtoReader(bytes))
-        {
-            switch (attribute.Field)
-            {
-                case 5 or 10:
-                    AddWeights(attribute.Bytes);
-                    break;
-                case 6 or 11:
-                    results = AddGraph(attribute.Bytes, depth + 1);
-                    break;
-            }
-        }
-
-        return results;
-    }
-
-    private void AddWeights(ReadOnlySpan<byte> bytes)
-    {
-        if (ExternalWeights.AreElsewhere(bytes))
+        if (ExternalWeights.AreElsewhere(tensor))
         {
             throw new InvalidDataException(
                 "it keeps weights in a second file and must hold them itself (with PyTorch: "
@@ -195,12 +128,10 @@ internal sealed class OnnxContents
         }
 
         // 64-bit integers are sizes and positions, not trained weights.
-        Parameters += ProtoReader.Find(bytes, 2).Number is IsWholeNumber or IsText or IsTruth
-            ? 0
-            : Product(ProtoReader.Numbers(bytes, 1));
+        return tensor[2].Integer is IsWholeNumber or IsText or IsTruth ? 0 : Product(tensor.Integers(1));
     }
 
-    private static long Product(List<long> sizes)
+    private static long Product(IEnumerable<long> sizes)
     {
         const long most = 1L << 40;
         long product = 1;
@@ -214,11 +145,11 @@ internal sealed class OnnxContents
         return product;
     }
 
-    private static void RefuseDice(string name, List<string> inputs)
+    private static void RefuseRandom(string name, string[] inputs)
     {
-        bool rolls = name is "Bernoulli" or "Multinomial" or "RandomNormal" or "RandomNormalLike" or "RandomUniform"
-            or "RandomUniformLike" || (name == "Dropout" && inputs.Count > 2 && inputs[2].Length > 0);
-        if (rolls)
+        bool draws = name is "Bernoulli" or "Multinomial" or "RandomNormal" or "RandomNormalLike" or "RandomUniform"
+            or "RandomUniformLike" || (name == "Dropout" && inputs.Length > 2 && inputs[2].Length > 0);
+        if (draws)
         {
             throw new InvalidDataException(
                 $"its operator {name} draws random numbers, and a model must answer the same each time (exported for "

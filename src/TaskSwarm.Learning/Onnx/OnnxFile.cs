@@ -30,12 +30,9 @@ public static class OnnxFile
     {
         var sizes = new List<int>();
         var parameters = new List<float>();
-        foreach (ProtoReader part in new ProtoReader(ProtoReader.Find(file, 7).Bytes))
+        foreach (ProtoValue tensor in new ProtoValue(file)[7].Repeated(5))
         {
-            if (part.Field == 5)
-            {
-                AddWeights(part.Bytes, sizes, parameters);
-            }
+            AddWeights(tensor, sizes, parameters);
         }
 
         if (sizes.Count < 2 || sizes.Exists(size => size is < 1 or > PerceptronShape.MostParameters)
@@ -98,14 +95,14 @@ public static class OnnxFile
     }
 
     /// <summary>Adds the size of a layer, from a matrix of weights, and all numbers of a tensor.</summary>
-    private static void AddWeights(ReadOnlySpan<byte> bytes, List<int> sizes, List<float> parameters)
+    private static void AddWeights(ProtoValue tensor, List<int> sizes, List<float> parameters)
     {
-        if (ProtoReader.Numbers(bytes, 1) is { Count: 2 } dimensions)
+        if (tensor.Integers(1).ToList() is { Count: 2 } dimensions)
         {
             sizes.AddRange(dimensions.Skip(sizes.Count == 0 ? 0 : 1).Select(size => (int)Math.Min(size, int.MaxValue)));
         }
 
-        ReadOnlySpan<byte> values = ProtoReader.Find(bytes, 9).Bytes;
+        ReadOnlySpan<byte> values = tensor[9].Bytes;
         for (; values.Length >= sizeof(float); values = values[sizeof(float)..])
         {
             parameters.Add(BinaryPrimitives.ReadSingleLittleEndian(values));

@@ -1,181 +1,103 @@
 using System.Buffers;
 using System.Text;
+using Google.Protobuf;
+using static Google.Protobuf.WireFormat;
 
 namespace TaskSwarm.Learning.Onnx;
 
-/// <summary>Reads a message in the wire format of Protocol Buffers, field by field.</summary>
-internal ref struct ProtoReader(ReadOnlySpan<byte> message)
+/// <summary>A Protocol Buffers message or one of its fields, addressed by the field numbers of <c>onnx.proto</c>.
+/// Reading a damaged one throws <see cref="InvalidDataException"/>.</summary>
+/// <remarks>Generated classes would need protoc in every build, and would copy all weights.</remarks>
+/// <param name="Bytes">The content of a string, bytes or a message.</param>
+/// <param name="Integer">The value of an integer field.</param>
+/// <param name="Field">Its field number in the enclosing message.</param>
+/// <param name="Raw">The whole field as encoded, with its tag.</param>
+internal readonly record struct ProtoValue(
+    ArraySegment<byte> Bytes, long? Integer = null, int Field = 0, ArraySegment<byte> Raw = default)
 {
-    private ReadOnlySpan<byte> _rest = message;
-    private bool _isNumber;
+    public string Text => Encoding.UTF8.GetString(Bytes);
 
-    public int Field { get; private set; }
+    public IEnumerable<ProtoValue> Fields => ReadAll(ReadField);
 
-    /// <summary>The value of the current field if it is an integer.</summary>
-    public long Number { get; private set; }
+    /// <summary>A singular field: the last occurrence counts, and a missing one is empty.</summary>
+    public ProtoValue this[int field] => Repeated(field).LastOrDefault();
 
-    /// <summary>The value of the current field if it is a string, bytes or a message.</summary>
-    public ReadOnlySpan<byte> Bytes { get; private set; }
+    public IEnumerable<ProtoValue> Repeated(int field) => Fields.Where(value => value.Field == field);
 
-    /// <summary>The current field as it is in the message, with its number.</summary>
-    public ReadOnlySpan<byte> Raw { get; private set; }
+    /// <summary>The values of a repeated integer field, packed or not.</summary>
+    public IEnumerable<long> Integers(int field) => Repeated(field)
+        .SelectMany(value => value.Integer is { } one ? [one] : value.ReadAll(input => input.ReadInt64()));
 
-    /// <summary>The value of the current field as a string.</summary>
-    public readonly string Text => Encoding.UTF8.GetString(Bytes);
-
-    public readonly ProtoReader Current => this;
-
-    /// <summary>A field that a message has at most once: the last counts, and a missing one is 0 or empty.</summary>
-    public static ProtoReader Find(ReadOnlySpan<byte> message, int number)
+    private IEnumerable<T> ReadAll<T>(Func<CodedInputStream, T> read)
     {
-        ProtoReader found = default;
-        foreach (ProtoReader field in new ProtoReader(message))
+        using var input = new CodedInputStream(Bytes.Array ?? [], Bytes.Offset, Bytes.Count);
+        while (!input.IsAtEnd)
         {
-            found = field.Field == number ? field : found;
-        }
-
-        return found;
-    }
-
-    /// <summary>The integers of a repeated field of a message, packed or not.</summary>
-    public static List<long> Numbers(ReadOnlySpan<byte> message, int number)
-    {
-        var numbers = new List<long>();
-        foreach (ProtoReader field in new ProtoReader(message))
-        {
-            if (field.Field == number && field._isNumber)
+            T next;
+            try
             {
-                numbers.Add(field.Number);
+                next = read(input);
+            }
+            catch (InvalidProtocolBufferException error)
+            {
+                throw Damaged(error);
             }
 
-            for (var packed = new ProtoReader(field.Bytes); field.Field == number && !packed._rest.IsEmpty;)
-            {
-                numbers.Add((long)packed.Varint());
-            }
+            yield return next;
         }
-
-        return numbers;
     }
 
-    public readonly ProtoReader GetEnumerator() => this;
-
-    /// <exception cref="InvalidDataException">The bytes are no valid message.</exception>
-    public bool MoveNext()
+    private ProtoValue ReadField(CodedInputStream input)
     {
-        if (_rest.IsEmpty)
+        int start = (int)input.Position - Bytes.Offset;
+        uint tag = input.ReadTag();
+        using var value = new CodedInputStream(
+            Bytes.Array, (int)input.Position, Bytes.Offset + Bytes.Count - (int)input.Position);
+        input.SkipLastField();
+        ArraySegment<byte> raw = Bytes[start..((int)input.Position - Bytes.Offset)];
+        var found = new ProtoValue(default, null, GetTagFieldNumber(tag), raw);
+        return GetTagWireType(tag) switch
         {
-            return false;
-        }
-
-        ReadOnlySpan<byte> before = _rest;
-        ulong tag = Varint();
-        Field = (int)(tag >> 3);
-        Number = 0;
-        Bytes = default;
-        _isNumber = (tag & 7) == 0;
-        switch (tag & 7)
-        {
-            case 0:
-                Number = (long)Varint();
-                break;
-            case 1:
-                Take(8);
-                break;
-            case 2:
-                Bytes = Take(Varint());
-                break;
-            case 5:
-                Take(4);
-                break;
-            default:
-                throw Damaged();
-        }
-
-        Raw = before[..^_rest.Length];
-        return Field > 0 ? true : throw Damaged();
+            WireType.Varint => found with { Integer = value.ReadInt64() },
+            WireType.LengthDelimited => found with { Bytes = raw[^value.ReadLength()..] },
+            WireType.Fixed32 or WireType.Fixed64 => found,
+            _ => throw Damaged(null),
+        };
     }
 
-    private ReadOnlySpan<byte> Take(ulong length)
-    {
-        if (length > (ulong)_rest.Length)
-        {
-            throw Damaged();
-        }
-
-        ReadOnlySpan<byte> taken = _rest[..(int)length];
-        _rest = _rest[(int)length..];
-        return taken;
-    }
-
-    private ulong Varint()
-    {
-        ulong number = 0;
-        for (int shift = 0; shift < 64; shift += 7)
-        {
-            byte next = Take(1)[0];
-            number |= (ulong)(next & 0x7F) << shift;
-            if (next < 0x80)
-            {
-                return number;
-            }
-        }
-
-        throw Damaged();
-    }
-
-    private static InvalidDataException Damaged() =>
-        new("it is damaged or not of ONNX: its bytes are no message of Protocol Buffers");
+    private static InvalidDataException Damaged(Exception? cause) =>
+        new("it is damaged or not of ONNX: its bytes are no message of Protocol Buffers", cause);
 }
 
-/// <summary>Writes a message in the wire format of Protocol Buffers: fields in the order of the calls.</summary>
+/// <summary>Writes a Protocol Buffers message, with its fields in the order of the calls.</summary>
 internal sealed class ProtoWriter
 {
-    private const int Number = 0;
-    private const int Bytes = 2;
-
     private readonly ArrayBufferWriter<byte> _bytes = new();
 
     public ReadOnlySpan<byte> Written => _bytes.WrittenSpan;
 
-    public ProtoWriter Add(int field, long number)
-    {
-        Varint(((uint)field << 3) | Number);
-        Varint((ulong)number);
-        return this;
-    }
+    public ProtoWriter Add(int field, long number) => AddVarint(field, WireType.Varint, number);
 
     public ProtoWriter Add(int field, string text) => Add(field, Encoding.UTF8.GetBytes(text));
 
-    public ProtoWriter Add(int field, ProtoWriter message) => Add(field, message.Written);
+    public ProtoWriter Add(int field, params IEnumerable<ProtoWriter> messages) =>
+        messages.Aggregate(this, (writer, message) => writer.Add(field, message.Written));
 
-    public ProtoWriter Add(int field, IEnumerable<ProtoWriter> messages) =>
-        messages.Aggregate(this, (writer, message) => writer.Add(field, message));
+    public ProtoWriter Add(int field, ReadOnlySpan<byte> bytes) =>
+        AddVarint(field, WireType.LengthDelimited, bytes.Length).AddRaw(bytes);
 
-    public ProtoWriter Add(int field, ReadOnlySpan<byte> bytes)
+    public ProtoWriter AddRaw(ReadOnlySpan<byte> encoded)
     {
-        Varint(((uint)field << 3) | Bytes);
-        Varint((ulong)bytes.Length);
-        _bytes.Write(bytes);
+        _bytes.Write(encoded);
         return this;
     }
 
-    /// <summary>Writes a field as <see cref="ProtoReader.Raw"/> gives it.</summary>
-    public ProtoWriter AddRaw(ReadOnlySpan<byte> field)
+    private ProtoWriter AddVarint(int field, WireType type, long number)
     {
-        _bytes.Write(field);
-        return this;
-    }
-
-    private void Varint(ulong number)
-    {
-        Span<byte> to = _bytes.GetSpan(10);
-        int length = 0;
-        for (; number >= 0x80; number >>= 7)
-        {
-            to[length++] = (byte)(number | 0x80);
-        }
-
-        to[length++] = (byte)number;
-        _bytes.Advance(length);
+        byte[] encoded = new byte[CodedOutputStream.ComputeTagSize(field) + CodedOutputStream.ComputeInt64Size(number)];
+        using var output = new CodedOutputStream(encoded);
+        output.WriteTag(field, type);
+        output.WriteInt64(number);
+        return AddRaw(encoded);
     }
 }

@@ -16,6 +16,18 @@ public sealed class BrokenModelTests
             .ShouldBe("it is damaged or not of ONNX: its bytes are no message of Protocol Buffers");
     }
 
+    [Theory]
+    [InlineData("00")] // field number 0
+    [InlineData("0E")] // unknown wire type
+    [InlineData("0B0C")] // a group
+    [InlineData("08FFFFFFFFFFFFFFFFFFFF01")] // an integer of eleven bytes
+    [InlineData("3AFFFFFFFF07")] // the largest length
+    [InlineData("3AFFFFFFFF0F")] // a negative length
+    [InlineData("3A020A020801")] // a node that reaches beyond its graph
+    [InlineData("3A052A030A0180")] // packed dimensions that break off
+    public void Malformed_protobuf_is_reported_as_a_damaged_file(string hex) =>
+        Refused(Convert.FromHexString(hex)).ShouldStartWith("it is damaged");
+
     [Fact]
     public void Examples_that_do_not_fit_are_refused()
     {
