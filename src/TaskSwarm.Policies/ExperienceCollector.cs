@@ -39,14 +39,8 @@ internal sealed class ExperienceCollector(int agents)
     /// <summary>Removes and returns all reports, in the order of agents.</summary>
     public (ImmutableArray<Trajectory> Trajectories, EpisodeTotals Totals) Take()
     {
-        int ended = 0;
-        double rewards = 0;
-        foreach (ExperienceReported report in _reports.Values)
-        {
-            ended += report.Episodes;
-            rewards += report.Return;
-        }
-
+        int ended = _reports.Values.Sum(report => report.Episodes);
+        double rewards = _reports.Values.Sum(report => report.Return);
         var totals = new EpisodeTotals(_episodes, ended, rewards, _finished.Count >= agents);
         ImmutableArray<Trajectory> trajectories = [.. _reports.Values.Select(r => r.Trajectory)];
         _episodes += ended;

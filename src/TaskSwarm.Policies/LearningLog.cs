@@ -4,9 +4,7 @@ using TaskSwarm.Learning.Onnx;
 
 namespace TaskSwarm.Policies;
 
-/// <summary>Reads the learning curve of a run and its trained policies.</summary>
-/// <param name="plan">The plan of the run.</param>
-/// <param name="scenario">The scenario's name, for the plot.</param>
+/// <summary>Reads the learning curve of a run and its trained policies; the plot is titled by the scenario.</summary>
 public sealed class LearningLog(LearningPlan plan, string scenario) : IRunReader, IPlotSource, IFileSource
 {
     /// <summary>Number of equal parts of the training for which <see cref="Curve"/> has a point.</summary>

@@ -70,7 +70,6 @@ internal sealed class ValueLearner(LearningPlan plan) : Agent
     [Transient]
     private readonly PpoBatch _batch = new(plan.Shape.Inputs);
 
-    /// <summary>Creates the value network.</summary>
     public static PpoCritic CriticOf(LearningPlan plan) =>
         new(plan.Section.PpoSettings, plan.Shape, new RandomStream(plan.Seed, "critic", "weights"));
 

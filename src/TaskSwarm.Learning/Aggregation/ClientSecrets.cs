@@ -8,11 +8,8 @@ namespace TaskSwarm.Learning.Aggregation;
 public readonly record struct ClientSecrets(ulong Key, MaskSeed Self)
 {
     /// <summary>Draws the secrets of a round.</summary>
-    public static ClientSecrets Draw(RandomStream random)
-    {
-        ulong key = KeyAgreement.DrawSecret(random);
-        return new ClientSecrets(key, MaskSeed.Draw(random));
-    }
+    public static ClientSecrets Draw(RandomStream random) =>
+        new(KeyAgreement.DrawSecret(random), MaskSeed.Draw(random));
 
     /// <summary>The public key that the client advertises to all.</summary>
     public AdvertisedKey Advertise(int client) => new(client, KeyAgreement.PublicKey(Key));
@@ -69,11 +66,7 @@ internal static class KeyAgreement
 public readonly record struct MaskSeed(ulong Low, ulong High)
 {
     /// <summary>Draws a seed.</summary>
-    public static MaskSeed Draw(RandomStream random)
-    {
-        ulong low = random.NextUInt64();
-        return new MaskSeed(low, random.NextUInt64());
-    }
+    public static MaskSeed Draw(RandomStream random) => new(random.NextUInt64(), random.NextUInt64());
 }
 
 /// <summary>

@@ -28,9 +28,7 @@ public sealed class Quantisation
     /// <summary>Number of levels on each side of zero.</summary>
     public int Levels => LevelsOf(_bits);
 
-    /// <summary>Compresses a vector.</summary>
-    /// <param name="vector">The vector.</param>
-    /// <param name="random">Source of the rounding; always one draw per coordinate.</param>
+    /// <summary>Compresses a vector, always with one random draw per coordinate.</summary>
     /// <exception cref="ArgumentException">A coordinate is not finite.</exception>
     public QuantisedVector Compress(ReadOnlySpan<float> vector, RandomStream random)
     {
@@ -151,11 +149,7 @@ public sealed class TopSparsification
                 $"The memory is one for {memory.Length} coordinates, not {vector.Length}.", nameof(memory));
         }
 
-        for (int i = 0; i < vector.Length; i++)
-        {
-            memory[i] += vector[i];
-        }
-
+        TensorPrimitives.Add(memory, vector, memory);
         int sent = Sent(vector.Length);
         int[] places = new int[sent];
         float[] values = new float[sent];
@@ -190,13 +184,7 @@ public sealed class TopSparsification
 
         Array.Sort(sizes);
         uint least = sizes[^sent];
-        int larger = 0;
-        while (larger < sent && sizes[^(larger + 1)] > least)
-        {
-            larger++;
-        }
-
-        return (least, sent - larger);
+        return (least, sizes.AsSpan(^sent).Count(least));
     }
 
     /// <summary>Without the sign bit, the bits of floats are ordered like their absolute values.</summary>

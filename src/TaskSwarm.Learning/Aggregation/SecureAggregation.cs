@@ -67,10 +67,7 @@ public sealed class SecureAggregation
         return [.. Clients.Select((id, i) => new DealtShares(client, id, keys[i], selves[i]))];
     }
 
-    /// <summary>Masks a client's vector.</summary>
-    /// <param name="client">Its id.</param>
-    /// <param name="secrets">Its secrets, for this vector only.</param>
-    /// <param name="vector">Fixed-point numbers; masked in place.</param>
+    /// <summary>Masks a client's fixed-point vector in place. Secrets must be used for one vector only.</summary>
     /// <exception cref="ArgumentException">The client does not take part, or with another key.</exception>
     public void Mask(int client, ClientSecrets secrets, Span<ulong> vector)
     {

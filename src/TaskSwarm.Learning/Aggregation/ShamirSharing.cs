@@ -120,7 +120,6 @@ public readonly record struct SeedShare(int Point, ulong Low, ulong Middle, ulon
 /// <summary>Arithmetic modulo the Mersenne prime 2^61 - 1. Arguments must be below it.</summary>
 internal static class PrimeField
 {
-    /// <summary>The prime.</summary>
     public const ulong Order = (1UL << 61) - 1;
 
     public static ulong Add(ulong x, ulong y) => x + y >= Order ? x + y - Order : x + y;

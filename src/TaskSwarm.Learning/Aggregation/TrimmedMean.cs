@@ -87,20 +87,13 @@ public sealed class TrimmedMean : IAggregationRule
 /// Floats are compared as integers with the same order: -0 comes before 0, and NaN before or after all numbers,
 /// depending on its sign. So any value that a Byzantine client sends only occupies a rank at one end.
 /// </remarks>
-internal sealed class CoordinateSort
+internal sealed class CoordinateSort(int updateCount)
 {
     /// <summary>Number of parameters sorted together: those of 100 updates fit into the L1 cache.</summary>
     public const int Block = 64;
 
-    private readonly List<(int Low, int High)> _exchanges;
-    private readonly int[] _keys;
-
-    /// <param name="count">Number of updates, above zero.</param>
-    public CoordinateSort(int count)
-    {
-        _exchanges = Network(count);
-        _keys = new int[count * Block];
-    }
+    private readonly List<(int Low, int High)> _exchanges = Network(updateCount);
+    private readonly int[] _keys = new int[updateCount * Block];
 
     public void Sort(IReadOnlyList<ModelUpdate> updates, int from, int width)
     {

@@ -89,9 +89,7 @@ public static class DataSets
     }
 }
 
-/// <summary>Training and test images.</summary>
-/// <param name="Training">The training images.</param>
-/// <param name="Testing">The test images, of the same size.</param>
+/// <summary>Training and test images of one size.</summary>
 public sealed record DataSet(LabelledImages Training, LabelledImages Testing);
 
 /// <summary>The folder of data sets that are not built in.</summary>

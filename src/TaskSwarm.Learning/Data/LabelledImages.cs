@@ -104,6 +104,21 @@ public sealed class LabelledImages
         ? new(Parts(_numbers, Inputs, members), Parts(_labels, 1, members), Sizes)
         : new(Parts(_pixels, Inputs, members), Parts(_labels, 1, members), Sizes);
 
+    /// <summary>A model's outputs for all images, computed in batches.</summary>
+    internal float[] Map(Func<ReadOnlySpan<float>, int, float[]> model, int outputsEach)
+    {
+        const int batch = 100;
+        float[] pixels = new float[Math.Min(batch, Count) * Inputs];
+        float[] outputs = new float[Count * outputsEach];
+        foreach (int[] rows in Enumerable.Range(0, Count).Chunk(batch))
+        {
+            CopyTo(rows, pixels, new byte[rows.Length]);
+            model(pixels.AsSpan(0, rows.Length * Inputs), rows.Length).CopyTo(outputs, rows[0] * outputsEach);
+        }
+
+        return outputs;
+    }
+
     private static T[] Parts<T>(T[] all, int size, ReadOnlySpan<int> members)
     {
         var parts = new T[members.Length * size];

@@ -26,8 +26,7 @@ public static partial class NumpyArchive
     /// <exception cref="InvalidDataException">It is missing, unreadable or too large.</exception>
     public static byte[] ReadFile(string path) => BoundedFile.Read(path, MostPackedBytes);
 
-    /// <summary>Reads a data set.</summary>
-    /// <param name="bytes">The whole file.</param>
+    /// <summary>Reads a data set from the bytes of a file.</summary>
     /// <exception cref="InvalidDataException">It is no such file. The message is the end of a sentence, with found and
     /// expected values.</exception>
     public static DataSet Read(byte[] bytes)

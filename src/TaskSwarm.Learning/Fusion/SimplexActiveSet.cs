@@ -2,7 +2,7 @@ namespace TaskSwarm.Learning.Fusion;
 
 /// <summary>One run of <see cref="SimplexLeastSquares"/>. The last share is the slack, whose row and column of G and
 /// element of c are zero. The shares always sum to 1.</summary>
-internal sealed class SimplexActiveSet
+internal sealed class SimplexActiveSet(double[] gram, double[] moments, double scale)
 {
     /// <summary>Pivots below this share of the diagonal are rounding errors. It is ten times smaller than
     /// <see cref="Level"/>, so with such a small pivot, any significant gradient leads to the border.</summary>
@@ -14,37 +14,22 @@ internal sealed class SimplexActiveSet
     /// <summary>Steps on one active set: the second and third only correct rounding errors of the first.</summary>
     private const int StepsOnSet = 3;
 
-    private readonly int _members;
-    private readonly double[] _gram;
-    private readonly double[] _moments;
-    private readonly double _tolerance;
-    private readonly double[] _shares;
-    private readonly double[] _gradient;
-    private readonly double[] _direction;
-    private readonly List<int> _passive;
-    private readonly double[] _factor;
-    private readonly double[] _solution;
+    private readonly int _members = moments.Length;
+    private readonly double[] _gram = gram;
+    private readonly double[] _moments = moments;
+    private readonly double _tolerance = Level * scale;
+    private readonly double[] _shares = [.. new double[moments.Length], 1];
+    private readonly double[] _gradient = new double[moments.Length + 1];
+    private readonly double[] _direction = new double[moments.Length + 1];
+    private readonly List<int> _passive = [moments.Length];
+    private readonly double[] _factor = new double[gram.Length];
+    private readonly double[] _solution = new double[moments.Length];
 
     /// <summary>The share that was added last and is still zero, or -1. The gradients of the others were equal before,
     /// so their differences are rounding errors; on ill-conditioned sets these could remove the new share
     /// again.</summary>
     private int _newcomer = -1;
     private double _level;
-
-    public SimplexActiveSet(double[] gram, double[] moments, double scale)
-    {
-        _members = moments.Length;
-        _gram = gram;
-        _moments = moments;
-        _tolerance = Level * scale;
-        _shares = new double[_members + 1];
-        _shares[_members] = 1;
-        _gradient = new double[_members + 1];
-        _direction = new double[_members + 1];
-        _passive = [_members];
-        _factor = new double[_members * _members];
-        _solution = new double[_members];
-    }
 
     public int Steps { get; private set; }
 

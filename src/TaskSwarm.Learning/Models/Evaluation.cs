@@ -8,8 +8,6 @@ namespace TaskSwarm.Learning.Models;
 /// <param name="Loss">Mean cross-entropy, nats.</param>
 public sealed record Evaluation(int Right, int Count, double Loss)
 {
-    private const int BatchRows = 100;
-
     /// <summary>Share of correctly classified images, 0 to 1.</summary>
     public double Accuracy => (double)Right / Count;
 
@@ -50,22 +48,8 @@ public sealed record Evaluation(int Right, int Count, double Loss)
 
     /// <summary>The model's outputs for all images: the probability of each class, image by image.</summary>
     /// <exception cref="ArgumentException">The size of the images is not that of the model's input.</exception>
-    public static float[] Outputs(IClassifier classifier, LabelledImages images)
-    {
-        int most = Math.Min(BatchRows, images.Count);
-        float[] pixels = new float[most * images.Inputs];
-        byte[] labels = new byte[most];
-        float[] outputs = new float[images.Count * classifier.Classes];
-        for (int at = 0; at < images.Count; at += most)
-        {
-            int rows = Math.Min(most, images.Count - at);
-            images.CopyTo([.. Enumerable.Range(at, rows)], pixels, labels);
-            classifier.Predict(pixels.AsSpan(0, rows * images.Inputs), rows)
-                .CopyTo(outputs.AsSpan(at * classifier.Classes));
-        }
-
-        return outputs;
-    }
+    public static float[] Outputs(IClassifier classifier, LabelledImages images) =>
+        images.Map(classifier.Predict, classifier.Classes);
 
     /// <summary>The index of the highest number; ties go to the first.</summary>
     public static int IndexOfHighest(ReadOnlySpan<float> values)

@@ -233,9 +233,6 @@ public sealed class Perceptron
             sum += score;
         }
 
-        foreach (ref float score in scores)
-        {
-            score /= sum;
-        }
+        TensorPrimitives.Divide(scores, sum, scores);
     }
 }

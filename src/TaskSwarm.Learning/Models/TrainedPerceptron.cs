@@ -32,8 +32,6 @@ public sealed class TrainedPerceptron : IClassifier
     private readonly float[] _parameters;
 
     /// <summary>Takes ownership of the parameters; the array must not be changed any more.</summary>
-    /// <param name="shape">The layers.</param>
-    /// <param name="parameters">As many numbers as the shape has parameters.</param>
     /// <exception cref="ArgumentException">The number of parameters does not match the shape.</exception>
     public TrainedPerceptron(PerceptronShape shape, float[] parameters)
     {
@@ -90,7 +88,6 @@ public sealed class TrainedPerceptron : IClassifier
 /// <summary>Input check shared by all classifiers.</summary>
 internal static class PixelCount
 {
-    /// <summary>Throws unless the number of pixels matches that of images.</summary>
     public static void Require(IClassifier classifier, ReadOnlySpan<float> pixels, int rows)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(rows);

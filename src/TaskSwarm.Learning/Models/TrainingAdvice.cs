@@ -22,11 +22,7 @@ internal static class TrainingAdvice
             : null;
     }
 
-    /// <summary>What to change, as a clause.</summary>
-    /// <param name="images">The training images.</param>
-    /// <param name="rate">The learning rate.</param>
-    /// <param name="hasDiverged">Whether the weights are known to have diverged.</param>
-    /// <param name="prefix">What the user writes before <c>rate</c> and <c>epochs</c>.</param>
+    /// <summary>What to change, as a clause. Users write the prefix before <c>rate</c> and <c>epochs</c>.</summary>
     public static string Cure(LabelledImages images, double rate, bool hasDiverged, string prefix) =>
         LargestInput(images) is > LargeInput and var largest
             ? Invariant($"scale the inputs, which reach {largest:0}, to a mean of 0 and a deviation of 1")

@@ -4,9 +4,7 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace TaskSwarm.Learning.Onnx;
 
-/// <summary>The inputs and outputs of an ONNX file, such as <c>pixels: float[batch, 1, 28, 28]</c>.</summary>
-/// <param name="Inputs">The inputs, in the file's order.</param>
-/// <param name="Outputs">The outputs.</param>
+/// <summary>The inputs and outputs of an ONNX file in order, such as <c>pixels: float[batch, 1, 28, 28]</c>.</summary>
 public sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<string> Outputs)
 {
     /// <summary>Reads the inputs and outputs of any model, also of one that cannot be a member.</summary>

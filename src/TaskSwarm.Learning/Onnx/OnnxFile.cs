@@ -145,11 +145,7 @@ internal sealed record OnnxGraph
     }
 }
 
-/// <summary>A node of a graph: an operator with its inputs and output.</summary>
-/// <param name="Operator">Its name in the standard, such as <c>Gemm</c>.</param>
-/// <param name="Inputs">Names of its inputs.</param>
-/// <param name="Output">Name of its output.</param>
-/// <param name="Attributes">Its integer attributes.</param>
+/// <summary>A standard operator, such as <c>Gemm</c>, with the names of its inputs and output.</summary>
 internal sealed record OnnxNode(
     string Operator, IReadOnlyList<string> Inputs, string Output, params (string Name, long Value)[] Attributes)
 {
@@ -168,10 +164,7 @@ internal sealed record OnnxNode(
     }
 }
 
-/// <summary>Weights of a graph.</summary>
-/// <param name="Name">Their name.</param>
-/// <param name="Sizes">The size of each dimension.</param>
-/// <param name="Values">Row by row.</param>
+/// <summary>Weights of a graph, row by row.</summary>
 internal sealed record OnnxTensor(string Name, IReadOnlyList<int> Sizes, ReadOnlyMemory<float> Values)
 {
     /// <summary>Serialises the weights as <c>TensorProto</c>, with raw little-endian values on every machine.</summary>

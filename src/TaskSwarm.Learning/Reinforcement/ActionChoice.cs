@@ -52,10 +52,7 @@ public static class ActionChoice
         return best;
     }
 
-    /// <summary>An allowed action, each with the same chance.</summary>
-    /// <param name="actions">Number of actions.</param>
-    /// <param name="allowed">The allowed ones.</param>
-    /// <param name="random">Gives one number.</param>
+    /// <summary>An allowed action, each with the same chance; draws one random number.</summary>
     public static int Uniform(int actions, ulong allowed, RandomStream random)
     {
         ulong open = actions == MostActions ? allowed : allowed & ((1UL << actions) - 1);

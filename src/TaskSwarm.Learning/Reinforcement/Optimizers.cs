@@ -1,3 +1,5 @@
+using System.Numerics.Tensors;
+
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>Adam: gradient descent with momentum, each parameter scaled by its recent gradients (Kingma and Ba 2015).
@@ -13,10 +15,6 @@ internal sealed class Adam(int count, float epsilon = 1e-5f)
     private readonly float[] _square = new float[count];
     private int _steps;
 
-    /// <summary>Makes a step against the gradient.</summary>
-    /// <param name="parameters">Changed by the step.</param>
-    /// <param name="gradient">As many numbers.</param>
-    /// <param name="rate">Learning rate.</param>
     public void Step(Span<float> parameters, ReadOnlySpan<float> gradient, double rate)
     {
         _steps++;
@@ -42,10 +40,6 @@ internal sealed class RmsProp(int count, double decay)
 
     private readonly float[] _square = new float[count];
 
-    /// <summary>Makes a step against the gradient.</summary>
-    /// <param name="parameters">Changed by the step.</param>
-    /// <param name="gradient">As many numbers.</param>
-    /// <param name="rate">Learning rate.</param>
     public void Step(Span<float> parameters, ReadOnlySpan<float> gradient, double rate)
     {
         float keep = (float)decay;
@@ -74,11 +68,7 @@ internal static class GradientNorm
         double length = Math.Sqrt(squares);
         if (length > most)
         {
-            float factor = (float)(most / length);
-            foreach (ref float slope in gradient)
-            {
-                slope *= factor;
-            }
+            TensorPrimitives.Multiply(gradient, (float)(most / length), gradient);
         }
     }
 }

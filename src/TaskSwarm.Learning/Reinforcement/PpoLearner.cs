@@ -176,13 +176,7 @@ public sealed class PpoCritic
                 _settings.TraceDecay, batch.Advantages.AsSpan(from), batch.Returns.AsSpan(from));
         }
 
-        double squares = 0;
-        foreach (int decision in batch.Decisions)
-        {
-            squares += (double)batch.Advantages[decision] * batch.Advantages[decision];
-        }
-
-        return squares / batch.Decisions.Count;
+        return batch.Decisions.Sum(i => (double)batch.Advantages[i] * batch.Advantages[i]) / batch.Decisions.Count;
     }
 
     /// <summary>Moves the values towards the returns of <see cref="Judge"/>.</summary>

@@ -8,8 +8,6 @@ namespace TaskSwarm.Learning.Reinforcement;
 /// Tabular Q-learning (Watkins and Dayan 1992): a table with the value of each action in each state. A state is an
 /// observation, rounded to multiples of <see cref="QTableSettings.Resolution"/>; it suits few states.
 /// </summary>
-/// <param name="settings">The hyperparameters.</param>
-/// <param name="actions">Number of actions.</param>
 public sealed class QTableLearner(QTableSettings settings, int actions) : IValueLearner
 {
     private readonly Dictionary<ulong, int> _rows = [];

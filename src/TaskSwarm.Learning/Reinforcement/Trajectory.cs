@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.InteropServices;
 
 namespace TaskSwarm.Learning.Reinforcement;
 
@@ -44,8 +43,7 @@ public sealed class TrajectoryRecorder
     {
         if (_steps.Count > 0)
         {
-            ref TrajectoryStep last = ref CollectionsMarshal.AsSpan(_steps)[^1];
-            last = last with { Reward = last.Reward + reward };
+            _steps[^1] = _steps[^1] with { Reward = _steps[^1].Reward + reward };
         }
     }
 
@@ -60,8 +58,7 @@ public sealed class TrajectoryRecorder
         }
         else if (_steps.Count > 0)
         {
-            ref TrajectoryStep end = ref CollectionsMarshal.AsSpan(_steps)[^1];
-            end = end with { IsLast = true };
+            _steps[^1] = _steps[^1] with { IsLast = true };
         }
     }
 
