@@ -8,7 +8,12 @@ namespace TaskSwarm.Conventions.Tests;
 /// <c>is a System.IDisposable</c>, <c>can override void Run()</c>. Facts that start with <c>must</c> are obligations of
 /// programs, such as abstract members. Inherited members count, so that they can move into a base class.
 /// </summary>
-/// <remarks>Ignored, since existing programs still compile: nullability of references, attributes, bodies.</remarks>
+/// <remarks>
+/// <para>Ignored, since existing programs still compile: nullability of references, attributes, bodies.</para>
+/// <para>Microsoft's ApiCompat 10.0.401, with its optional rules, misses five of the changes in <see cref="After"/>:
+/// another default value, another value of a constant, a constant that becomes a field, a new required member, and
+/// <c>[Obsolete]</c> as an error. Its strict mode finds the last two, but only by refusing every addition.</para>
+/// </remarks>
 internal static class ApiSurface
 {
     private const string Keep = "keep it and mark it [Obsolete(\"use X\")]";
