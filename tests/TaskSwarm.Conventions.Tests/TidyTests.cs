@@ -50,6 +50,14 @@ public sealed partial class TidyTests
     public void No_file_is_longer_than_500_lines() => Everything()
         .Where(f => f.Lines.Length > LongestFile).Select(f => $"{f.Name}: {f.Lines.Length} lines").ShouldBeEmpty();
 
+    /// <summary>These folders are in the kernel only because they are released API.</summary>
+    [Theory]
+    [InlineData("Routing", 2743, "TaskSwarm.Allocation or TaskSwarm.Logistics")]
+    [InlineData("Pictures", 530, "TaskSwarm.Reports")]
+    public void Routing_and_pictures_in_the_kernel_do_not_grow(string folder, int maxLines, string home) =>
+        Source.Files($"src/TaskSwarm.Kernel/{folder}").Sum(f => f.Lines.Length)
+            .ShouldBeLessThanOrEqualTo(maxLines, $"new code belongs in {home}");
+
     [Fact]
     public void No_banned_word_is_used()
     {
