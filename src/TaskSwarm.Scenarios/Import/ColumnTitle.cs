@@ -27,7 +27,7 @@ internal sealed partial class ColumnTitle
     /// <param name="cell">The first value, which may have a unit.</param>
     public ColumnTitle(string text, string below, string cell)
     {
-        _words = Fold(Humps().Replace(ScalarNode.Shorten(text), " ")).Split('_');
+        _words = Fold(Spaced(ScalarNode.Shorten(text))).Split('_');
         IsInUtc = _words is [_, .., "utc" or "gmt"];
         _words = IsInUtc ? _words[..^1] : _words;
         _words = Array.ConvertAll(_words, word => word is "maximum" or "maximale" or "maximales" ? "max" : word);
@@ -47,6 +47,9 @@ internal sealed partial class ColumnTitle
 
     /// <summary>Folds a text, keeping signs of currencies as a unit.</summary>
     public static string Fold(string text) => text == "" ? "" : TableColumn.Fold(Currency().Replace(text, " eur "));
+
+    /// <summary>Parts the words of <c>maxWeightKg</c>.</summary>
+    public static string Spaced(string text) => Humps().Replace(text, " ");
 
     /// <summary>How well it names a column, lower being better; null if it does not.</summary>
     public (Likeness Likeness, int Rank)? Match(

@@ -10,9 +10,11 @@ namespace TaskSwarm.Scenarios.Import;
 /// <param name="Pattern">A regular expression for its first bytes.</param>
 /// <param name="Remedy">What to do with it.</param>
 /// <param name="Importer">The importer that reads it.</param>
-internal sealed record FileFormat(string Name, string Pattern, string? Remedy = null, string? Importer = null)
+internal sealed partial record FileFormat(
+    string Name, string Pattern, string? Remedy = null, string? Importer = null)
 {
     private const int Glance = 1 << 16;
+    private const int MaxKeys = 1000;
     private const string Save = "save the table as .xlsx or CSV";
     private const string Layer = "save the layer as GeoJSON in WGS 84, with QGIS or ogr2ogr";
     private const string Zip = @"PK\x03\x04.*";
@@ -81,13 +83,17 @@ internal sealed record FileFormat(string Name, string Pattern, string? Remedy = 
             : null;
 
     /// <summary>The likely format of a text that could not be read; null if it is unknown.</summary>
-    public static FileFormat? Of(string text) => Among(Textual, text[..Math.Min(text.Length, Glance)]);
+    public static FileFormat? Of(string text) =>
+        Among(Textual, text.Length <= Glance ? text : text[..Glance] + (IsJson(text) ? KeysIn(text) : ""));
 
     /// <summary>The likely format of a regular file; null if it is unknown, or the file cannot be read.</summary>
-    public static FileFormat? OfFile(string path) =>
-        PackedFile.HeadOrNothing(path, Glance) is var head && OfBinary(head) is { } binary
-            ? binary
-            : Of(TextBytes.Decode(head));
+    public static FileFormat? OfFile(string path)
+    {
+        byte[] head = PackedFile.HeadOrNothing(path, Glance);
+        bool isLongJson = head.Length == Glance && IsJson(TextBytes.Decode(head));
+        return OfBinary(head)
+            ?? Of(TextBytes.Decode(isLongJson ? PackedFile.HeadOrNothing(path, ScenarioLimits.FileBytes) : head));
+    }
 
     /// <summary>The problem that a file is of this format, and not what is expected.</summary>
     public Problem InsteadOf(string expected, string path) => new(
@@ -97,4 +103,13 @@ internal sealed record FileFormat(string Name, string Pattern, string? Remedy = 
     private static FileFormat? Among(FileFormat[] formats, string head) => Array.Find(
         formats, format => Regex.IsMatch(
             head, $@"\A(?:{format.Pattern})", RegexOptions.Singleline | RegexOptions.CultureInvariant));
+
+    private static bool IsJson(string text) => text.AsSpan().TrimStart() is ['{' or '[', ..];
+
+    /// <summary>Keys have no order, so the one that tells the format may follow a long list.</summary>
+    private static string KeysIn(string json) =>
+        string.Concat(Key().Matches(json).Select(key => key.Value).Distinct().Take(MaxKeys));
+
+    [GeneratedRegex(@"""[A-Za-z_]{1,32}""\s*:(?:\s*\[)?|""FeatureCollection""")]
+    private static partial Regex Key();
 }

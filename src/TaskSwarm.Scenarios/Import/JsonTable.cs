@@ -33,17 +33,31 @@ internal sealed class JsonTable(string path)
 
         JsonPart root = JsonInstance.Read(path, TextBytes.Decode(bytes, path, notes), Expected);
         (string Key, JsonPart Value)[] lists = [.. root.Members.Where(member => member.Value[0].IsObject)];
-        (string key, JsonPart list) = lists is []
+        (string key, JsonPart list) = wanted is not null && lists is not [] ? Named(path, root, wanted)
+            : lists is []
             ? ("", root.Members.Select(m => m.Value).FirstOrDefault(value => value.IsList && !value[0].Exists, root))
-            : lists.MaxBy(l => l.Key == (wanted ?? "features")
+            : lists.MaxBy(l => l.Key == "features"
                 ? int.MaxValue
                 : fit(new JsonTable(path).RowsOf(l.Value.Items.Take(TextTable.TitleRows))));
-        if (lists.Length > 1 && key != wanted)
+        if (lists.Length > 1 && wanted is null)
         {
             notes.Add($"{Path.GetFileName(path)}: read the list {InstanceText.Quoted(key)}; --sheet reads another");
         }
 
         return table.RowsOf(list.IsList ? list.Items : [root]);
+    }
+
+    /// <summary>A list of records by its key in any case, or by its number from 1, as for a sheet.</summary>
+    private static (string Key, JsonPart Value) Named(string path, JsonPart root, string wanted)
+    {
+        (string Key, JsonPart Value)[] lists =
+            [.. root.Members.Where(m => m.Value.IsList && (m.Value[0].IsObject || !m.Value[0].Exists))];
+        return lists.Where((l, i) => wanted.Equals(l.Key, StringComparison.OrdinalIgnoreCase) || wanted == $"{i + 1}")
+            .OrderBy(l => l.Key != wanted).ToArray() is [var named, ..]
+            ? named
+            : throw new InputException(
+                path, $"no list {InstanceText.Quoted(wanted)}",
+                $"one of {string.Join(", ", lists.Select(l => InstanceText.Quoted(l.Key)))}");
     }
 
     private RawRow[] RowsOf(IEnumerable<JsonPart> records)

@@ -63,7 +63,8 @@ internal sealed partial class TableReading
     /// <summary>What bare numbers for times of day count. Both ends of a window are written alike.</summary>
     public string? ClockUnit => _clockUnit.Value;
 
-    private IEnumerable<int> Free => Enumerable.Range(0, Titles.Length).Except(_readers.Select(r => r.Place));
+    /// <summary>The places of the columns that have no meaning.</summary>
+    public IEnumerable<int> Free => Enumerable.Range(0, Titles.Length).Except(_readers.Select(r => r.Place));
 
     public ColumnReader? this[string key] => _readers.Find(reader => reader.Column.Key == key);
 

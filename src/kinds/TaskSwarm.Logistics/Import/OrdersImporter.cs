@@ -100,14 +100,27 @@ internal sealed class OrdersImporter : ITableImporter
                 string? same = load == "units" && spare is [var other, ..] ? orders.Option(other, orders[load]!.Title)
                     : spare.Remove("units") ? vehicles.Option(load, vehicles["units"]!.Title)
                     : null;
+                string? unread = load == "units" && spare is [var key, ..] ? UnreadLoad(orders, key) : null;
+                string leaveOut = orders[load]!.LeaveOut;
                 yield return new Problem(
                     rows[first].Place, orders[load]!.Title, $"a load in {load}, for which no vehicle has a capacity",
-                    $"one in {string.Join(" or ", limited)}", same is null
-                        ? $"{orders[load]!.LeaveOut}, or {vehicles.Option(load, "COLUMN")} names its capacity"
-                        : $"{same} matches them, or {orders[load]!.LeaveOut}");
+                    $"one in {string.Join(" or ", limited)}",
+                    unread is not null
+                        ? $"{unread} is not read: add a column {spare[0]} with each order's total; then {leaveOut}"
+                        : same is null ? $"{leaveOut}, or {vehicles.Option(load, "COLUMN")} names its capacity"
+                        : $"{same} matches them, or {leaveOut}");
             }
         }
     }
+
+    /// <summary>A column of numbers such as <c>Unit Weight</c>, beside which a quantity counts pieces.</summary>
+    private static string? UnreadLoad(TableReading orders, string load) => (
+        from place in orders.Free
+        let title = orders.Table.Names[place]
+        let words = ColumnTitle.Spaced(title).Replace("gewicht", " gewicht", StringComparison.Ordinal)
+        where TableColumn.Fold(words).Split('_').Any(word => orders.Layout.ColumnOf(word)?.Key == load)
+            && orders.Rows.Exists(row => row.Cells[place] is [>= '0' and <= '9', ..])
+        select title).FirstOrDefault();
 
     private static string Write(string path, string other, FleetScenario scenario, List<string> notes)
     {

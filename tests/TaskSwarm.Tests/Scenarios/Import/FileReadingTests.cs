@@ -44,6 +44,33 @@ public sealed class FileReadingTests
             .Select(row => string.Join(' ', row.Cells)).ShouldBe(rows.Split('/'));
 
     [Theory]
+    [InlineData("tue", "id b")]
+    [InlineData("Tue", "id b")]
+    [InlineData("2", "id b")]
+    [InlineData("wed", "")]
+    public void A_list_of_JSON_is_chosen_like_a_sheet(string sheet, string cells) =>
+        string.Join(' ', ListOfWeek(sheet).SelectMany(row => row.Cells)).ShouldBe(cells);
+
+    [Fact]
+    public void No_other_list_is_read_for_an_unknown_one() => SomeFile.Refusal(() => ListOfWeek("thu"))
+        .ShouldEndWith("found no list 'thu'; expected one of 'mon', 'tue', 'wed'");
+
+    [Theory]
+    [InlineData("R", "\"T_e\": [1]", "an instance of MRTA-Benchmark")]
+    [InlineData("durations", "\"jobs\": [{\"location_index\": 1}]", "a problem for VROOM")]
+    [InlineData("features", "\"type\": \"FeatureCollection\"", "GeoJSON")]
+    public void A_long_list_does_not_hide_the_format(string list, string rest, string format)
+    {
+        string path = Path.GetTempFileName();
+        File.WriteAllText(path, $"{{\"{list}\": [{string.Join(", ", Enumerable.Range(0, 20_000))}], {rest}}}");
+
+        string? found = FileFormat.OfFile(path)?.Name;
+        File.Delete(path);
+
+        found.ShouldBe(format);
+    }
+
+    [Theory]
     [InlineData("[{\"id\": \"a\", \"lat\": 1, \"lat\": 2}]", "this key a second time")]
     [InlineData("\u00D0\u00CF\u0011\u00E0\0", "an Excel 97-2003 workbook")]
     [InlineData("PK\u0003\u0004mimetypeapplication/vnd.oasis.opendocument.spreadsheet", "an OpenDocument spreadsheet")]
@@ -117,4 +144,7 @@ public sealed class FileReadingTests
         using var text = new MatrixText(new MemoryStream(Encoding.UTF8.GetBytes(content)));
         return text.IsJson ? new JsonMatrices(text, "f").ToFile() : CsvMatrices.Read(text);
     }
+
+    private static RawRow[] ListOfWeek(string sheet) => JsonTable.Read(
+        "f", [.. """{"mon": [{"id": "a"}], "tue": [{"id": "b"}], "wed": []}"""u8], [], sheet, _ => 1);
 }

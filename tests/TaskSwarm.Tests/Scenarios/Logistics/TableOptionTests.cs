@@ -143,6 +143,20 @@ public sealed partial class TableOptionTests : DispatcherTest
         Day.ShouldContain("costPerKm: 0.85");
     }
 
+    [Theory]
+    [InlineData("Unit Weight")]
+    [InlineData("Weight per piece (kg)")]
+    [InlineData("Stückgewicht")]
+    public void A_quantity_beside_the_weight_of_a_piece_is_not_offered_as_the_weight(string title)
+    {
+        Import($"lat;lon;Qty;{title}\n48.1;11.5;3;20", Van).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldNotContain("kg=Qty");
+        Said.ShouldContain($"{title} is not read: add a column kg with each order's total; then --column units=");
+        Import($"lat;lon;Qty;{title};kg\n48.1;11.5;3;20;60", Van, "--column", "units=").ShouldBe(ExitCode.Done, Said);
+        Day.ShouldContain("load: { kg: 60 }");
+    }
+
     [Fact]
     public void Each_ticked_column_is_a_skill()
     {
