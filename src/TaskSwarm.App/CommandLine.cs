@@ -120,11 +120,7 @@ internal static class CommandLine
     private static int Refuse(
         Terminal terminal, IReadOnlyList<string> args, int code, IReadOnlyList<string> messages, string? advice = null)
     {
-        foreach (string message in advice is null ? messages : [.. messages, advice])
-        {
-            terminal.Error.WriteLine(message);
-        }
-
+        terminal.Error.WriteLines(advice is null ? messages : [.. messages, advice]);
         if (WantsJson(args))
         {
             terminal.Out.WriteLine(RunJson.Refused(messages, code));
@@ -244,13 +240,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
         };
         if (examples.Count > 0)
         {
-            output.WriteLine("Examples:");
-            foreach (string example in examples)
-            {
-                output.WriteLine($"  {CommandLine.Program} {example}");
-            }
-
-            output.WriteLine();
+            output.WriteLines(["Examples:", .. examples.Select(example => $"  {CommandLine.Program} {example}"), ""]);
         }
 
         return code;

@@ -97,6 +97,13 @@ internal static class Options
     public static Argument<string[]> Several(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.OneOrMore };
 
+    public static Argument<string> FileArgument(string description) => new("FILE") { Description = description };
+
+    public static Option<string?> Seed() => Text("--seed", "N", "Random seed (default: the scenario's)");
+
+    public static Option<string?> Strategy() =>
+        Text("--strategy", "S", "Allocation strategy (default: the scenario's)");
+
     public static Option<bool> Force() => Flag("--force", "Overwrite existing files");
 
     /// <summary>The option for one JSON object on standard output instead of the usual text.</summary>

@@ -5,7 +5,6 @@ using TaskSwarm.Crews;
 namespace TaskSwarm.Crews;
 
 /// <summary>Words for the events of crews.</summary>
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class CrewWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -57,8 +57,7 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
     /// is found.</summary>
     private bool HasCycle(List<IReadOnlyList<TaskInput>> inputs)
     {
-        ILookup<int, int> successors = inputs.SelectMany((own, t) => own.Select(i => (i.Task, Successor: t)))
-            .ToLookup(edge => edge.Task, edge => edge.Successor);
+        ILookup<int, int> successors = TaskOrder.Successors(inputs);
         HashSet<int> cut = [];
         IEnumerable<int> Uncut(int task) => successors[task].Where(s => !cut.Contains(s));
         for (int cycles = 0; cycles < Problems.Limit; cycles++)

@@ -177,10 +177,14 @@ internal sealed class CriticalBlocks
             return;
         }
 
-        _ties = move.Length < _best.Length ? 1 : move.Length == _best.Length ? _ties + 1 : _ties;
-        _best = move.Length < _best.Length || (move.Length == _best.Length && _random.NextInt(_ties) == 0)
-            ? move
-            : _best;
+        _best = Beats(move.Length, _best.Length, ref _ties, _random) ? move : _best;
+    }
+
+    /// <summary>Whether a move replaces the best so far; each of equal ones wins with the same chance.</summary>
+    public static bool Beats(long length, long best, ref int ties, RandomStream random)
+    {
+        ties = length < best ? 1 : length == best ? ties + 1 : ties;
+        return length < best || (length == best && random.NextInt(ties) == 0);
     }
 
     private int Pair(int first, int second) => _place[first].Row + _place[second].Column;

@@ -128,10 +128,7 @@ internal sealed class CriticalPathSearch
                     continue;
                 }
 
-                ties = move.Length < chosen.Length ? 1 : move.Length == chosen.Length ? ties + 1 : ties;
-                chosen = move.Length < chosen.Length || (move.Length == chosen.Length && _random.NextInt(ties) == 0)
-                    ? move
-                    : chosen;
+                chosen = CriticalBlocks.Beats(move.Length, chosen.Length, ref ties, _random) ? move : chosen;
             }
         }
 
@@ -182,8 +179,7 @@ internal sealed class CriticalPathSearch
             long start = at > 0 ? Math.Max(ready, _plan.EndWithout(_queue[at - 1])) : ready;
             long rest = at < count ? Math.Max(tail, _plan.RestWithout(_queue[at])) : tail;
             long length = start + duration + rest;
-            ties = length < best.Length ? 1 : length == best.Length ? ties + 1 : ties;
-            if (length < best.Length || (length == best.Length && _random.NextInt(ties) == 0))
+            if (CriticalBlocks.Beats(length, best.Length, ref ties, _random))
             {
                 best = new Move(task, agent, at > 0 ? _queue[at - 1] : -1, length);
             }

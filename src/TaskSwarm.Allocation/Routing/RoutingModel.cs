@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 
@@ -20,10 +21,7 @@ internal sealed class RoutingModel
         IReadOnlyList<Vec3> places = problem.Places();
         foreach (VehicleSpec vehicle in problem.Vehicles.Select(v => v.Vehicle))
         {
-            if (!_tables.ContainsKey(vehicle.DetourPermille))
-            {
-                _tables.Add(vehicle.DetourPermille, new DistanceTable(places, vehicle));
-            }
+            _tables.GetOrAdd(vehicle.DetourPermille, _ => new DistanceTable(places, vehicle));
         }
 
         Requests = [.. problem.Requests.Select(Number)];

@@ -28,11 +28,7 @@ internal sealed class ClusterCommand(Terminal terminal)
 
     private int Show(ClusterStatus status)
     {
-        foreach (ClusterMember member in status.Members)
-        {
-            terminal.Out.WriteLine($"{member.Address}  {member.State}  {member.Roles}");
-        }
-
+        terminal.Out.WriteLines(status.Members.Select(member => $"{member.Address}  {member.State}  {member.Roles}"));
         ClusterProgress progress = status.Progress;
         terminal.Out.WriteLine(status.RunId is null
             ? "no run"
@@ -47,11 +43,7 @@ internal sealed class ClusterCommand(Terminal terminal)
                 ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
                 : progress.Nodes,
         ];
-        foreach (string line in lines)
-        {
-            terminal.Out.WriteLine("  " + line);
-        }
-
+        terminal.Out.WriteLines(lines.Select(line => "  " + line));
         return ExitCode.Done;
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Comparison;
@@ -73,10 +74,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 
     private static string[] Names(ParseResult parsed, Option<string?> option) =>
-    [
-        .. (parsed.GetValue(option) ?? "")
-            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Distinct(),
-    ];
+        [.. ClusterOptions.Words(parsed.GetValue(option)).Distinct()];
 
     private static string[] SettingsOf(string? initiator) => initiator switch
     {

@@ -386,7 +386,6 @@ internal static class SeedList
     public static IReadOnlyList<ulong>? Parse(string text)
     {
         var seeds = new List<ulong>();
-        var known = new HashSet<ulong>();
         foreach (string part in text.Split(','))
         {
             string[] ends = part.Split("..");
@@ -396,18 +395,10 @@ internal static class SeedList
                 return null;
             }
 
-            for (ulong seed = first; seed <= last; seed++)
-            {
-                if (!known.Add(seed))
-                {
-                    return null;
-                }
-
-                seeds.Add(seed);
-            }
+            seeds.AddRange(Enumerable.Sequence(first, last, 1UL));
         }
 
-        return seeds;
+        return seeds.Distinct().Count() == seeds.Count ? seeds : null;
     }
 
     private static bool TryRead(string text, out ulong seed) =>

@@ -18,15 +18,13 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     private const int UsualRuns = 60;
     private const int MostRuns = 10_000;
 
-    private readonly Argument<string> _file = new("FILE") { Description = "Scenario file" };
+    private readonly Argument<string> _file = Options.FileArgument("Scenario file");
 
     private readonly Option<int?> _runs = Options.WholeNumber(
         "--runs", MostRuns, $"Maximum number of runs with a trouble (default: {UsualRuns})");
 
-    private readonly Option<string?> _seed = Options.Text("--seed", "N", "Random seed (default: the scenario's)");
-
-    private readonly Option<string?> _strategy = Options.Text(
-        "--strategy", "S", "Allocation strategy (default: the scenario's)");
+    private readonly Option<string?> _seed = Options.Seed();
+    private readonly Option<string?> _strategy = Options.Strategy();
 
     private readonly Option<string[]> _set = Options.Set(
         "Override a scenario value in all runs, such as supervision.succession=none (repeatable)");
@@ -52,7 +50,8 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Stress(ParseResult parsed)
     {
-        (string file, string? plot) = (parsed.GetRequiredValue(_file), PlotFileOf(parsed));
+        (string file, string? plot) = (parsed.GetRequiredValue(_file), parsed.GetValue(_plot));
+        OutputFile.RequirePlot(plot);
         var overrides = new ScenarioOverrides
         {
             Set = parsed.GetValue(_set) ?? [],
@@ -126,8 +125,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
         terminal.Error.WriteLines([.. notes, .. first.Notes]);
         if (first.Simulation is null)
         {
-            throw new UsageException(
-                [.. ScenarioCommands.Problems(first.Problems, first.ProblemCount - first.Problems.Count)]);
+            throw new UsageException(ScenarioCommands.Problems(first));
         }
 
         return settings => catalog.Loader.LoadText(
@@ -135,16 +133,5 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
             is var loaded && loaded.Simulation is Simulation simulation
                 ? simulation
                 : throw new UsageException(loaded.Problems);
-    }
-
-    private string? PlotFileOf(ParseResult parsed)
-    {
-        if (parsed.GetValue(_plot) is not string file)
-        {
-            return null;
-        }
-
-        OutputFile.RequirePlot(file);
-        return file;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     private const int UsualPoints = 64;
     private const int UsualTrajectories = 10;
 
-    private readonly Argument<string> _file = new("FILE") { Description = "Scenario file" };
+    private readonly Argument<string> _file = Options.FileArgument("Scenario file");
 
     private readonly Option<string[]> _set = Options.Set("Values of a setting to try (repeatable)", "path=a,b,c");
 
@@ -34,8 +34,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<int?> _designSeed = Options.WholeNumber(
         "--design-seed", int.MaxValue, "Seed for drawing a different sample");
 
-    private readonly Option<string?> _strategy = Options.Text(
-        "--strategy", "S", "Allocation strategy (default: the scenario's)");
+    private readonly Option<string?> _strategy = Options.Strategy();
 
     private readonly Option<string?> _plot = Options.Text(
         "--plot", "FILE", "Plot the metrics to a .png or .svg file, or write the curves to a .csv file");

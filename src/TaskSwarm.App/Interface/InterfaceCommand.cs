@@ -24,11 +24,7 @@ internal static class InterfaceCommand
         "interface", "List the stable interface for scripts: options, fields, metrics",
         "interface", "interface | grep '^metric logistics'").Does(parsed =>
     {
-        foreach (string line in Lines(parsed.RootCommandResult.Command, catalog))
-        {
-            terminal.Out.WriteLine(line);
-        }
-
+        terminal.Out.WriteLines(Lines(parsed.RootCommandResult.Command, catalog));
         return ExitCode.Done;
     });
 

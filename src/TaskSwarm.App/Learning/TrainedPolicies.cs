@@ -86,9 +86,7 @@ internal sealed class PolicyCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _run = StoreOption.Run();
     private readonly StoreOption _store = new(terminal, catalog);
-
-    private readonly Option<string> _out = Options.Required(
-        "--out", "FILE.onnx", "Policy file to write; use {agent} in the name for one policy per agent");
+    private readonly Option<string> _out = new TrainingOptions().Out;
 
     public Command Build() => new DocumentedCommand(
         "policy", "Export the policy of a stored training run",

@@ -30,9 +30,9 @@ internal static class OutputFile
 
     /// <summary>Checks the value of <c>--plot</c> before the runs are made.</summary>
     /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
-    public static void RequirePlot(string path)
+    public static void RequirePlot(string? path)
     {
-        if (!PlotFile.IsSupported(path))
+        if (path is not null && !PlotFile.IsSupported(path))
         {
             throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
         }

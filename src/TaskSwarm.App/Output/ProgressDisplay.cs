@@ -196,11 +196,7 @@ internal sealed class TerminationSignals : IDisposable
 
     public void Dispose()
     {
-        foreach (PosixSignalRegistration registration in _registrations)
-        {
-            registration.Dispose();
-        }
-
+        Array.ForEach(_registrations, registration => registration.Dispose());
         _source.Dispose();
     }
 

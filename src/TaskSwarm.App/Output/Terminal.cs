@@ -97,10 +97,7 @@ internal sealed class Terminal
         draw(ConsoleOn(drawn, inColour));
 
         // Remove the blanks with which tables pad their lines: they disturb copying and comparing.
-        foreach (string line in drawn.ToString().TrimEnd().Split('\n'))
-        {
-            writer.WriteLine(line.TrimEnd());
-        }
+        writer.WriteLines(drawn.ToString().TrimEnd().Split('\n').Select(line => line.TrimEnd()));
     }
 
     private IAnsiConsole ConsoleOn(StringWriter writer, bool inColour)
@@ -191,14 +188,6 @@ internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(
         }
     }
 
-    public void WriteLines(IEnumerable<string> lines)
-    {
-        foreach (string line in lines)
-        {
-            WriteLine(line);
-        }
-    }
-
     public override void Flush() => inner.Flush();
 
     private void Erase()
@@ -207,6 +196,17 @@ internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(
         {
             inner.Write("\r" + new string(' ', _shown) + "\r");
             _shown = 0;
+        }
+    }
+}
+
+internal static class TextWriters
+{
+    public static void WriteLines(this TextWriter writer, IEnumerable<string> lines)
+    {
+        foreach (string line in lines)
+        {
+            writer.WriteLine(line);
         }
     }
 }

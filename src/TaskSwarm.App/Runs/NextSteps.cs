@@ -55,14 +55,9 @@ internal static class NextSteps
     {
         if (steps.Count > 0)
         {
-            terminal.Out.WriteLine();
-            terminal.Out.WriteLine("Next:");
-        }
-
-        foreach (NextStep step in steps)
-        {
-            terminal.Out.WriteLine(
-                $"  {step.Purpose,-8}  {ShellCommand.AsStarted(terminal, ShellCommand.Of(step.Words))}");
+            terminal.Out.WriteLines(["", "Next:"]);
+            terminal.Out.WriteLines(steps.Select(
+                step => $"  {step.Purpose,-8}  {ShellCommand.AsStarted(terminal, ShellCommand.Of(step.Words))}"));
         }
     }
 

@@ -158,8 +158,15 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
             return output.Show(report);
         }
 
-        return ViewCommand.Show(terminal, catalog, archive, parsed, (_view, _store), run, id, () => Show(
-            nodes is null ? output.Follow(request, simulation, make) : OnNodes(new(terminal, nodes, store))));
+        int Make() =>
+            Show(nodes is null ? output.Follow(request, simulation, make) : OnNodes(new(terminal, nodes, store)));
+        if (!parsed.GetValue(_view))
+        {
+            return Make();
+        }
+
+        _ = ViewCommand.Watchable(run);
+        return RunPage.During(terminal, catalog, archive, store, id, Make);
     }
 }
 

@@ -22,18 +22,15 @@ namespace TaskSwarm.App.Runs;
 /// <summary><c>run</c>: runs a scenario and reports the result.</summary>
 internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 {
-    private readonly Argument<string> _file = new("FILE")
-    {
-        Description = "Scenario file, or a table of orders with --vehicles",
-    };
+    private readonly Argument<string> _file =
+        Options.FileArgument("Scenario file, or a table of orders with --vehicles");
 
     private readonly TableOptions _tables = new();
 
     private readonly Option<string?> _matrix = Options.Text(
         "--matrix", "FILE", "Travel time matrix: OSRM or VROOM JSON, or CSV");
 
-    private readonly Option<string?> _seed = Options.Text(
-        "--seed", "N", "Random seed (default: the scenario's)");
+    private readonly Option<string?> _seed = Options.Seed();
 
     private readonly Option<string?> _strategy = Options.Text(
         "--strategy", "S",
@@ -70,10 +67,8 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly ClusterRunOptions _nodes = new();
 
-    private readonly Option<bool> _restart = new("--restart")
-    {
-        Description = "With nodes and --store none: restart the run when a node is lost",
-    };
+    private readonly Option<bool> _restart = Options.Flag(
+        "--restart", "With nodes and --store none: restart the run when a node is lost");
 
     private readonly Option<Uri?> _otlp = TelemetryOptions.Otlp();
 
@@ -207,10 +202,16 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     /// <exception cref="UsageException">The options cannot be fulfilled; nothing was started.</exception>
     public int Make()
     {
-        if (OutputObjection() is string objection)
+        if (options.IsWatched && (options.Store == StoreOption.None || options.Keep != RunKeep.Events))
         {
-            throw new UsageException(objection);
+            throw new UsageException(options.Store == StoreOption.None
+                ? "--view: the page reads the run from its store; expected no --store none"
+                : $"--view: the page shows the run's events; expected no --keep {RunArchive.Word(options.Keep)}");
         }
+
+        OutputFile.RequirePlot(options.Plot);
+        OutputFile.Require(options.Plan, mayReplace: true, "--plan");
+        OutputFile.Require(options.TrainedPolicy, mayReplace: true, "--out");
 
         // Open the database and the log while the scenario is loaded: each takes about as long.
         Task<RunStore>? opening = options.Store == StoreOption.None
@@ -326,14 +327,8 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     private int Report(RunReport report)
     {
         bool isWritten = true;
-        void Try(string? file, Func<string, string?> write)
-        {
-            if (file is not null && write(file) is string reason)
-            {
-                terminal.Error.WriteLine($"{file}: cannot be written ({reason})");
-                isWritten = false;
-            }
-        }
+        void Try(string? file, Func<string, string?> write) =>
+            isWritten &= file is null || OutputFile.Report(terminal, file, write(file), written: null) == ExitCode.Done;
 
         Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
             Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime))));
@@ -384,18 +379,4 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             Title = string.Create(CultureInfo.InvariantCulture, $"{head}{simulation.Name}, seed {simulation.Seed}"),
         };
     }
-
-    private string? OutputObjection() => options.IsWatched && options.Store == StoreOption.None
-        ? "--view: the page reads the run from its store; expected no --store none"
-        : options.IsWatched && options.Keep != RunKeep.Events
-        ? $"--view: the page shows the run's events; expected no --keep {RunArchive.Word(options.Keep)}"
-        : options.Plot is string plot && !PlotFile.IsSupported(plot)
-        ? $"--plot {plot}: expected a file that ends in .png, .svg or .csv"
-        : Objection("--plot", options.Plot) ?? Objection("--plan", options.Plan)
-            ?? Objection("--out", options.TrainedPolicy);
-
-    private static string? Objection(string option, string? file) =>
-        file is not null && OutputFile.Objection(file, mayReplace: true) is string objection
-            ? $"{option} {file}: {objection}"
-            : null;
 }

@@ -19,11 +19,7 @@ internal sealed class StoredExport(
             var request = new ExportRequest(format, path) { Force = mayReplace, From = from, To = to };
             ExportResult result =
                 new RunExporter(archive, run).ExportAsync(request, interrupts).GetAwaiter().GetResult();
-            foreach (ExportedFile file in result.Files)
-            {
-                terminal.Out.WriteLine($"{file.Path}  {Readable.Of(file.Rows, "row")}");
-            }
-
+            terminal.Out.WriteLines(result.Files.Select(file => $"{file.Path}  {Readable.Of(file.Rows, "row")}"));
             terminal.Error.WriteLines(result.Notes);
             return ExitCode.Done;
         });

@@ -17,7 +17,7 @@ internal sealed class ModelCommand(Terminal terminal)
 {
     private const int MostClasses = 256;
 
-    private readonly Argument<string> _file = new("FILE") { Description = "ONNX file" };
+    private readonly Argument<string> _file = Options.FileArgument("ONNX file");
 
     private readonly Option<string?> _data = Options.Of<string?>(
         "--data", "NAME|FILE", $"Data set (default: {DataSets.Subset})",
@@ -134,16 +134,8 @@ internal sealed class ModelCommand(Terminal terminal)
     {
         string writer = facts.Producer.Length > 0 ? facts.Producer : "an unknown program";
         Write($"written by  {writer}, opset {facts.OperatorVersion}");
-        foreach (string input in signature.Inputs)
-        {
-            Write($"input       {input}");
-        }
-
-        foreach (string output in signature.Outputs)
-        {
-            Write($"output      {output}");
-        }
-
+        terminal.Out.WriteLines(signature.Inputs.Select(input => $"input       {input}"));
+        terminal.Out.WriteLines(signature.Outputs.Select(output => $"output      {output}"));
         Write($"parameters  {facts.Parameters:N0}");
         Write($"size        {bytes.Length:N0} bytes");
         Write($"SHA-256     {Convert.ToHexStringLower(SHA256.HashData(bytes))}");

@@ -56,7 +56,7 @@ internal static class ScenarioCommands
     {
         string[] kinds = [.. catalog.Kinds.Select(k => k.Name)];
         Argument<string> kind = Options.ChoiceArgument("KIND", "Kind of scenario: " + string.Join(", ", kinds), kinds);
-        var file = new Argument<string>("FILE") { Description = "Scenario file to write" };
+        Argument<string> file = Options.FileArgument("Scenario file to write");
         Option<bool> force = Options.Force();
         return new DocumentedCommand(
             "new", "Create a scenario file from a template", "new formation-flight my-flight.yaml")
@@ -75,7 +75,7 @@ internal static class ScenarioCommands
             "FORMAT", "Input format, optional for tables and flight files: "
             + string.Join("; ", catalog.Importers.Select(i => $"{i.Name}, {i.Description}")),
             [.. catalog.Importers.Select(i => i.Name)]);
-        var file = new Argument<string>("FILE") { Description = "Input file, plain or compressed" };
+        Argument<string> file = Options.FileArgument("Input file, plain or compressed");
         Option<string> output = Options.Required("--out", "SCENARIO.yaml", "Scenario file to write");
         Option<string?> instance = Options.Text(
             "--instance", "NUMBER|NAME", "Instance to import if the file has several, from 1 (default: list them)");
@@ -252,7 +252,7 @@ internal static class ScenarioCommands
                 group = known;
             }
 
-            var file = new Argument<string>("FILE") { Description = own.FileDescription.TrimEnd('.') };
+            Argument<string> file = Options.FileArgument(own.FileDescription.TrimEnd('.'));
             string description = own.Description.TrimEnd('.');
             group.Add(new DocumentedCommand(words[^1], description, $"{own.Name} FILE") { file }.Does(parsed =>
             {

@@ -27,29 +27,6 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
     /// <summary>The option of commands that make runs.</summary>
     public static Option<bool> OptionOfRuns() => Options.Flag("--view", "Watch the run live in the browser");
 
-    /// <summary>Resumes or forks a run, watched if the command line says so.</summary>
-    /// <param name="terminal">Receives the address.</param>
-    /// <param name="catalog">The kinds of scenarios and strategies.</param>
-    /// <param name="archive">The runs.</param>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="options">The command's options for the page and the store.</param>
-    /// <param name="run">The run, or the parent of the fork.</param>
-    /// <param name="id">The run's id, or that of the new fork.</param>
-    /// <param name="make">Makes the run and reports it; returns the exit code.</param>
-    /// <returns>The exit code.</returns>
-    public static int Show(
-        Terminal terminal, ScenarioCatalog catalog, RunArchive archive, ParseResult parsed,
-        (Option<bool> View, StoreOption Store) options, PersistedRun run, string id, Func<int> make)
-    {
-        if (!parsed.GetValue(options.View))
-        {
-            return make();
-        }
-
-        _ = Watchable(run);
-        return RunPage.During(terminal, catalog, archive, parsed.GetValue(options.Store), id, make);
-    }
-
     /// <summary>Whether the program without a command opens the start page. Scripts and pipes get its help.</summary>
     public static bool IsDefault(Terminal terminal) =>
         ShippedScenarios.Exist && terminal.In is not null && !Console.IsOutputRedirected && Browser.IsAtHand();

@@ -10,8 +10,7 @@ internal sealed record QueuePlan(int[] Order, IReadOnlyList<int>[] Teams)
     public static QueuePlan Of(AllocationProblem problem, IEnumerable<int> order, IEnumerable<IReadOnlyList<int>> teams)
     {
         int[] wanted = CrewSnapshot.Inverse([.. order], problem.Tasks.Count);
-        ILookup<int, int> successors = problem.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (i.Task, By: t)))
-            .ToLookup(edge => edge.Task, edge => edge.By);
+        ILookup<int, int> successors = TaskOrder.Successors(problem.Tasks.Select(task => task.Inputs));
         return new QueuePlan([.. TopologicalOrder.Of(wanted.Length, t => successors[t], t => wanted[t])], [.. teams]);
     }
 

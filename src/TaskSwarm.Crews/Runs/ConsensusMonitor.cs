@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>
@@ -123,15 +125,7 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
     private void Add(SimTime at, AgentId agent, int epoch, string message) => _violations.Add(new Violation(
         Law, at, agent, Invariant($"consensus {epoch}"), message));
 
-    private Consensus Find(int epoch)
-    {
-        if (!_known.TryGetValue(epoch, out Consensus? known))
-        {
-            _known.Add(epoch, known = new Consensus());
-        }
-
-        return known;
-    }
+    private Consensus Find(int epoch) => _known.GetOrAdd(epoch, static _ => new Consensus());
 
     private sealed class Consensus
     {

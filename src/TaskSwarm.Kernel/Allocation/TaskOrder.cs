@@ -13,14 +13,16 @@ public static class TaskOrder
     {
         int count = problem.Tasks.Count;
         double[] mean = [.. Enumerable.Range(0, count).Select(t => MeanDuration(problem, t))];
-        ILookup<int, int> consumers = problem.Tasks.SelectMany((task, t) => task.Inputs.Select(i => (i.Task, By: t)))
-            .ToLookup(edge => edge.Task, edge => edge.By);
+        ILookup<int, int> consumers = Successors(problem.Tasks.Select(task => task.Inputs));
         List<int> forwards = TopologicalOrder.Of(count, t => consumers[t]);
         double[] key = forwards.Count == count
             ? Keys(problem, mean, consumers, Enumerable.Reverse(forwards))
             : throw new ArgumentException("The inputs of the tasks form a cycle.", nameof(problem));
         return TopologicalOrder.Of(count, t => consumers[t], t => (-problem.Tasks[t].Priority, key[t]));
     }
+
+    internal static ILookup<int, int> Successors(IEnumerable<IReadOnlyList<TaskInput>> inputs) =>
+        inputs.SelectMany((own, t) => own.Select(i => (i.Task, By: t))).ToLookup(edge => edge.Task, edge => edge.By);
 
     /// <summary>Mean duration in microseconds over the agents that can do the task; 0 if none can.</summary>
     public static double MeanDuration(AllocationProblem problem, int task)

@@ -77,11 +77,6 @@ public sealed class Distribution
     /// <summary>Sets mean, p50, p95 and max as metrics under a name.</summary>
     public void Report(MetricSet metrics, string name)
     {
-        if (_samples.Count == 0)
-        {
-            return;
-        }
-
         double[] sorted = Sorted();
         metrics.Set(name + ".mean", MeanOf(sorted));
         metrics.Set(name + ".p50", PercentileOf(sorted, 0.5));

@@ -87,15 +87,7 @@ internal sealed class FaultRevision(
     public void Apply(RunCore run, int started)
     {
         var left = Enumerable.Range(0, old.Count).ToList();
-        var added = new List<Fault>();
-        foreach (Fault fault in changed)
-        {
-            if (Take(left, j => old[j] == fault) < 0)
-            {
-                added.Add(fault);
-            }
-        }
-
+        List<Fault> added = [.. changed.Where(fault => Take(left, j => old[j] == fault) < 0)];
         foreach (Fault fault in added.ToArray())
         {
             int number = Take(left, j => IsOngoing(old[j]) && IsSuccessor(fault, old[j]));

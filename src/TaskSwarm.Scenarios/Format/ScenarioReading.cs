@@ -173,6 +173,19 @@ public abstract partial class ScenarioReading
     public IEnumerable<int> Find(IReadOnlyList<Located<string>> patterns, IReadOnlyList<string> names) =>
         new Roster(names, _problems).Find(patterns).Select(found => found.Index);
 
+    /// <summary>The index of a name among a few; -1 and a problem that lists them if it is none of them.</summary>
+    internal int IndexOf(Located<string> name, string[] known, string what)
+    {
+        int index = Array.IndexOf(known, name.Value);
+        if (index < 0)
+        {
+            Problem(name.Problem(
+                $"\"{name.Value}\"", $"{what}: {string.Join(", ", known)}", Suggestion.DidYouMean(name.Value, known)));
+        }
+
+        return index;
+    }
+
     /// <summary>Reports a problem with one of the kind's fields; the scenario is then rejected.</summary>
     /// <param name="member">The parameter or property of the kind's record, by <c>nameof</c>.</param>
     /// <param name="found">What was found, as a noun phrase.</param>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -35,13 +36,31 @@ public sealed record InstanceChoice(int Index, string Name, string Source)
         }
 
         refusal = null;
-        (string name, string source) = (InstanceFile.NameOf(file), Path.GetFileName(file));
+        InstanceChoice whole = Whole(file);
         return instances.Count == 1
-            ? new InstanceChoice(index, instances[index].Name ?? name, source)
+            ? whole with { Name = instances[index].Name ?? whole.Name }
             : new InstanceChoice(
-                index, instances[index].Name ?? Invariant($"{name}-{index + 1}"),
-                Invariant($"{source}, instance {index + 1}"));
+                index, instances[index].Name ?? Invariant($"{whole.Name}-{index + 1}"),
+                Invariant($"{whole.Source}, instance {index + 1}"));
     }
+
+    internal static InstanceChoice Whole(string file) => new(0, InstanceFile.NameOf(file), Path.GetFileName(file));
+
+    /// <summary>Its scenario up to the network, with remarks as comments at the top.</summary>
+    internal StringBuilder Begin(
+        IScenarioImporter importer, string kind, string description, long seconds, params string[] remarks) =>
+        new(Invariant($$"""
+            # Imported from {{Source}} ({{importer.Name}}: {{importer.Description}}).
+            {{string.Concat(remarks.Select(remark => $"# {remark}\n"))}}taskswarm: 1
+            kind: {{kind}}
+            name: {{ImportText.SafeName(Name)}}
+            description: {{description}}.
+            seed: 1
+            duration: {{seconds}}s
+
+            network: { latency: 1ms }
+
+            """).ReplaceLineEndings("\n"));
 
     private static int IndexOf(IReadOnlyList<ListedInstance> instances, string wanted)
     {

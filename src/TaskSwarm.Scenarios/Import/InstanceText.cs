@@ -87,6 +87,10 @@ public sealed partial class InstanceText
     public void Add(in InstanceToken at, string field, string found, string expected) =>
         _errors.Add(new Problem(new SourcePlace(File, at.Line, at.Column), field, found, expected));
 
+    /// <summary>Reports a word that is not what its field expects.</summary>
+    internal void Reject(in InstanceToken word, string field, string expected) =>
+        Add(word, field, Quoted(word.Text), expected);
+
     /// <summary>Reports an error of the whole file.</summary>
     public void AddForFile(string field, string found, string expected) =>
         _errors.Add(new Problem(new SourcePlace(File, 0, 0), field, found, expected));
@@ -103,7 +107,7 @@ public sealed partial class InstanceText
             return value == 0 ? 0 : value; // No negative zero: it would print as "-0".
         }
 
-        Add(word, field, Quoted(word.Text), Invariant($"a number from {min} to {max}"));
+        Reject(word, field, Invariant($"a number from {min} to {max}"));
         return null;
     }
 
@@ -115,7 +119,7 @@ public sealed partial class InstanceText
             return (int)value;
         }
 
-        Add(word, field, Quoted(word.Text), Invariant($"a whole number from {min} to {max}"));
+        Reject(word, field, Invariant($"a whole number from {min} to {max}"));
         return null;
     }
 
@@ -125,11 +129,7 @@ public sealed partial class InstanceText
         if (!int.TryParse(word.Text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             || number != expected)
         {
-            Add(
-                word,
-                "node number",
-                Quoted(word.Text),
-                Invariant($"{expected}, as nodes are numbered 0, 1, 2, ..."));
+            Reject(word, "node number", Invariant($"{expected}, as nodes are numbered 0, 1, 2, ..."));
         }
     }
 
@@ -139,7 +139,7 @@ public sealed partial class InstanceText
         double? value = Number(word, field, min, max);
         if (value is { } v && Math.Round(v * 1000) / 1000 != v)
         {
-            Add(word, field, Quoted(word.Text), "at most three decimals");
+            Reject(word, field, "at most three decimals");
             return null;
         }
 

@@ -6,7 +6,6 @@ using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;
 
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class DeliveryWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -5,7 +5,6 @@ using TaskSwarm.Logistics;
 namespace TaskSwarm.Logistics;
 
 /// <summary>Words for the events of a fleet.</summary>
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class LogisticsWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

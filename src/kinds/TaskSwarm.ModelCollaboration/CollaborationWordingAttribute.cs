@@ -13,7 +13,6 @@ using TaskSwarm.ModelCollaboration.ShardTraining;
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>Words for the events of members and their servers.</summary>
-[AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class CollaborationWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

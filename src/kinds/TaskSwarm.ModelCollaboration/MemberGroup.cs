@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using TaskSwarm.Crews;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
@@ -234,17 +235,10 @@ internal sealed record OnnxSection(
         var loaded = new List<MemberGroup>();
         foreach (MemberGroup group in groups)
         {
-            OnnxModel? model = null;
-            if (group.Onnx is { } named)
-            {
-                // As text, because records with lists are equal only if they share them.
-                string fields = JsonSerializer.Serialize(named.Value);
-                if (!opened.TryGetValue(fields, out model))
-                {
-                    opened.Add(fields, model = Load(scenario, named, images));
-                }
-            }
-
+            // Keyed by text, because records with lists are equal only if they share them.
+            OnnxModel? model = group.Onnx is { } named
+                ? opened.GetOrAdd(JsonSerializer.Serialize(named.Value), _ => Load(scenario, named, images))
+                : null;
             loaded.Add(model is { Output: OnnxOutput.Features }
                 ? group with { Backbone = model }
                 : group with { Pretrained = model });

@@ -145,9 +145,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
     private InstancePlan? PlanOf(InstanceSection section)
     {
-        int model = IndexOf(section.Model, [.. _sections.Models.Select(m => m.Name)], "a model");
+        int model = scenario.IndexOf(section.Model, [.. _sections.Models.Select(m => m.Name)], "a model");
         AcceleratorSection[] accelerators = [.. _sections.Accelerators, .. AcceleratorSection.Known];
-        int its = IndexOf(section.Accelerator, [.. accelerators.Select(a => a.Name)], "an accelerator");
+        int its = scenario.IndexOf(section.Accelerator, [.. accelerators.Select(a => a.Name)], "an accelerator");
         if (model < 0 || its < 0)
         {
             return null;
@@ -179,18 +179,6 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         {
             PricePerHour = section.PricePerHour,
         };
-    }
-
-    private int IndexOf(Located<string> name, string[] known, string what)
-    {
-        int index = Array.IndexOf(known, name.Value);
-        if (index < 0)
-        {
-            scenario.Problem(name.Problem(
-                $"\"{name.Value}\"", $"{what}: {string.Join(", ", known)}", Suggestion.DidYouMean(name.Value, known)));
-        }
-
-        return index;
     }
 
     /// <summary>All requests by episode, stream and arrival; null if problems were reported.</summary>

@@ -30,7 +30,7 @@ internal sealed class TripBuilder(
         for (int i = 0; i < scenario.Sections.Vehicles.Count; i++)
         {
             VehicleSection stream = scenario.Sections.Vehicles[i];
-            int type = TypeOf(stream.Type);
+            int type = scenario.IndexOf(stream.Type, [.. Types.Select(t => t.Name)], "a type of vehicles");
             ImmutableArray<int> route = RouteOf(stream);
             isGood &= type >= 0 && !route.IsEmpty;
             if (isGood)
@@ -70,20 +70,6 @@ internal sealed class TripBuilder(
         return scenario.RequireUniqueNames(groups)
             ? [.. trips.OrderBy(trip => trip.Start).Select(trip => trip with { Name = numbered[trip.Name].Dequeue() })]
             : null;
-    }
-
-    private int TypeOf(Located<string> name)
-    {
-        string[] known = [.. Types.Select(t => t.Name)];
-        int type = Array.IndexOf(known, name.Value);
-        if (type < 0)
-        {
-            scenario.Problem(name.Problem(
-                $"\"{name.Value}\"", $"a type of vehicles: {string.Join(", ", known)}",
-                Suggestion.DidYouMean(name.Value, known)));
-        }
-
-        return type;
     }
 
     /// <summary>The seconds in which the vehicles of a stream start.</summary>
@@ -141,19 +127,11 @@ internal sealed class TripBuilder(
     }
 
     /// <summary>The ways from a junction, by the names of all destinations that vehicles from there have.</summary>
-    private Dictionary<string, ImmutableArray<int>> WaysFrom(int start)
-    {
-        if (!_fromJunctions.TryGetValue(start, out Dictionary<string, ImmutableArray<int>>? ways))
-        {
-            ways = Finder.FindAll(
-                network.RoadsAt[start].Where(r => r.From.Number == start).Select(r => r.Number),
-                _destinations[network.Junctions[start].Name].ToHashSet(StringComparer.Ordinal),
-                road => network.Roads[road].To.Name, FreeSeconds);
-            _fromJunctions.Add(start, ways);
-        }
-
-        return ways;
-    }
+    private Dictionary<string, ImmutableArray<int>> WaysFrom(int start) =>
+        _fromJunctions.GetOrAdd(start, _ => Finder.FindAll(
+            network.RoadsAt[start].Where(r => r.From.Number == start).Select(r => r.Number),
+            _destinations[network.Junctions[start].Name].ToHashSet(StringComparer.Ordinal),
+            road => network.Roads[road].To.Name, FreeSeconds));
 
     private ImmutableArray<int> Way(int from, int to) =>
         _known.GetOrAdd((from, to), _ => Finder.Find([from], road => road == to, FreeSeconds));

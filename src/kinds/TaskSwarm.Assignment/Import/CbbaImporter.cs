@@ -55,16 +55,10 @@ internal sealed class CbbaImporter : IScenarioImporter
     {
         long end = (long)tasks.Max(t => t.End + t.Length) + 3600;
         string objective = hasWindows ? "{ worth: 1, unplaced: 0 }" : "{ cost: 1 }";
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{Path.GetFileName(file)}} ({{Name}}: {{Description}}).
-            taskswarm: 1
-            kind: assignment
-            name: {{ImportText.SafeName(InstanceFile.NameOf(file))}}
-            description: {{tasks.Length}} tasks for {{agents.Length}} agents, each worth less the later it is done.
-            seed: 1
-            duration: {{end}}s
-
-            network: { latency: 1ms }
+        StringBuilder text = InstanceChoice.Whole(file).Begin(
+            this, "assignment",
+            $"{tasks.Length} tasks for {agents.Length} agents, each worth less the later it is done", end);
+        text.Append(Invariant($$"""
             allocation: { strategy: cbba, objective: {{objective}} }
             planning: 10s
             sense: {{(hasWindows ? "min" : "max")}}

@@ -137,17 +137,10 @@ internal sealed class GapImporter(string? instance = null) : IScenarioImporter
     private string Write(double[] numbers, GapProblem problem, InstanceChoice choice, bool isMax)
     {
         (_, int agents, int tasks) = problem;
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{choice.Source}} ({{Name}}: {{Description}}).
-            # sense: max reads the costs as profits, as the sets gap1 to gap12 were published.
-            taskswarm: 1
-            kind: assignment
-            name: {{ImportText.SafeName(choice.Name)}}
-            description: {{tasks}} tasks for {{agents}} agents with budgets.
-            seed: 1
-            duration: {{tasks + 600}}s
-
-            network: { latency: 1ms }
+        StringBuilder text = choice.Begin(
+            this, "assignment", $"{tasks} tasks for {agents} agents with budgets", tasks + 600,
+            "sense: max reads the costs as profits, as the sets gap1 to gap12 were published.");
+        text.Append(Invariant($$"""
             allocation: { strategy: contract-net, heartbeat: 10s }
             planning: 2min
             sense: {{(isMax ? "max" : "min")}}

@@ -84,23 +84,10 @@ internal sealed class MrtaImporter : IScenarioImporter
         int last = instance.Needs.Length - 1;
         double extent = instance.Places.Max(p => Math.Max(Math.Abs(p[0]), Math.Abs(p[1])));
         long end = (long)Math.Ceiling(instance.Lengths.Sum() + (2 * extent * (last + 1))) + 600;
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{Path.GetFileName(file)}} ({{Name}}: {{Description}}).
-            # 1 unit of length is 1 m, 1 unit of time is 1 s, all robots go 1 m/s.
-            taskswarm: 1
-            kind: assignment
-            name: {{ImportText.SafeName(InstanceFile.NameOf(file))}}
-            description: {{last - 1}} tasks for coalitions of {{instance.Robots.Length}} robots.
-            seed: 1
-            duration: {{end}}s
-
-            network: { latency: 1ms }
-            allocation: { strategy: contract-net, objective: { makespan: 1 } }
-            planning: 1min
-
-            agents:
-
-            """).ReplaceLineEndings("\n"));
+        StringBuilder text = InstanceChoice.Whole(file).Begin(
+            this, "assignment", $"{last - 1} tasks for coalitions of {instance.Robots.Length} robots", end,
+            "1 unit of length is 1 m, 1 unit of time is 1 s, all robots go 1 m/s.");
+        text.Append("allocation: { strategy: contract-net, objective: { makespan: 1 } }\nplanning: 1min\n\nagents:\n");
         for (int r = 0; r < instance.Robots.Length; r++)
         {
             text.Append(

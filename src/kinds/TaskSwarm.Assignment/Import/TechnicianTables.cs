@@ -131,7 +131,7 @@ internal static class TechnicianTables
         foreach (string end in (string[])["due", "arriveBy"])
         {
             row[end] = row[end] is null && (end != "due" || row["arriveBy"] is not null) ? null
-                : Dated((string?)row[end], "23:59:59")?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal);
+                : ClockCell.LastOfDay(Dated((string?)row[end], "23:59:59"));
         }
 
         row["deadline"] = row["deadline"] is { } deadline ? Dated((string?)deadline, "23:59:59") : null;

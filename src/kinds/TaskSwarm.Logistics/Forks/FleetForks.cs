@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Logistics.Forks;
 
 /// <summary>The rules for forks of a fleet.</summary>
@@ -124,11 +126,7 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
         }
 
         (VehicleSpec old, VehicleSpec now) = (before.Fleet[vehicle], after.Fleet[vehicle]);
-        if (!_sameRoads.TryGetValue((old.Roads, now.Roads), out bool hasSameRoads))
-        {
-            _sameRoads[(old.Roads, now.Roads)] = hasSameRoads = RoadTimes.AreSame(old.Roads, now.Roads);
-        }
-
+        bool hasSameRoads = _sameRoads.GetOrAdd((old.Roads, now.Roads), _ => RoadTimes.AreSame(old.Roads, now.Roads));
         return !hasSameRoads || old with { Roads = now.Roads } != now || RestOf(vehicle) is not null
             || before.Retired.Contains(vehicle) != after.Retired.Contains(vehicle);
     }

@@ -103,10 +103,6 @@ internal sealed record RoutingNode(
 /// </summary>
 internal static class NodeColumns
 {
-    /// <summary>Reports a word that is not what its field expects.</summary>
-    public static void Reject(this InstanceText lines, InstanceToken word, string field, string expected) =>
-        lines.Add(word, field, InstanceText.Quoted(word.Text), expected);
-
     /// <summary>Whether a row has the expected number of columns; otherwise reports an error.</summary>
     public static bool Match(InstanceText lines, InstanceToken[] row, string field, int count, string names)
     {

@@ -73,7 +73,7 @@ internal static partial class OrderCells
         if (DateOf(to) is { TimeOfDay.Ticks: 0 } last && to!.EndsWith(" 00:00:00", StringComparison.Ordinal)
             && (last - DateOf(from))?.TotalDays is not (> 0 and < 1))
         {
-            to = to[..DateLength] + " 23:59:59";
+            to = ClockCell.LastOfDay(to);
         }
 
         return new JsonArray(from?.Length > DateLength || to?.Length > DateLength

@@ -140,9 +140,9 @@ internal static partial class CsvMatrices
     /// shows decimals, or thousands without a separator.</summary>
     private static void RefuseThousands(List<string> cells, double? unit)
     {
-        if (unit is not > 1 && cells.Find(Thousands().IsMatch) is { } found
+        if (unit is not > 1 && cells.Find(WritingHabits.IsNumberInTwoWays) is { } found
             && cells.Exists(cell => cell.Length == 3 && cell.All(char.IsDigit))
-            && cells.TrueForAll(cell => Thousands().IsMatch(cell) || !Decisive().IsMatch(cell)))
+            && cells.TrueForAll(cell => WritingHabits.IsNumberInTwoWays(cell) || !Decisive().IsMatch(cell)))
         {
             throw new InvalidDataException($"'{found}': thousands or decimals; write no separators of thousands");
         }
@@ -227,19 +227,13 @@ internal static partial class CsvMatrices
         .Select(c => c.Index).FirstOrDefault(-1);
 
     private static bool Has(string title, params string[] words) =>
-        TableColumn.Fold(Spaced(title)).Split('_').Any(words.Contains);
-
-    private static string Spaced(string title) => string.Concat(
-        title.Select((c, i) => i > 0 && char.IsUpper(c) && char.IsLower(title[i - 1]) ? $" {c}" : $"{c}"));
+        TableColumn.Fold(ColumnTitle.Spaced(title)).Split('_').Any(words.Contains);
 
     /// <summary>No way takes days: the <c>D</c> of <c>O/D</c> is the destination.</summary>
     private static double? SecondsIn(string title) =>
-        Quantity.SizeIn(Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
+        Quantity.SizeIn(ColumnTitle.Spaced(title), "s") is >= 0.001 and <= 3600 and var seconds ? seconds : null;
 
-    private static double? MetresIn(string title) => Quantity.SizeIn(Spaced(title), "m");
-
-    [GeneratedRegex(@"\A[1-9]\d{0,2}[.,]\d{3}\z")]
-    private static partial Regex Thousands();
+    private static double? MetresIn(string title) => Quantity.SizeIn(ColumnTitle.Spaced(title), "m");
 
     [GeneratedRegex(@"[.,]|\d{4}")]
     private static partial Regex Decisive();

@@ -43,12 +43,7 @@ internal sealed class MatrixPlaces
     /// <summary>The rows by place. Notes places without one, and reports a file for other places.</summary>
     public Dictionary<Vec3, int> RowsIn(MatrixFile file, Located<string> name)
     {
-        var rows = new Dictionary<Vec3, int>();
-        foreach ((int row, Vec3 at) in Match(file, name).Where(m => m.Row >= 0))
-        {
-            rows.TryAdd(at, row);
-        }
-
+        var rows = Match(file, name).Where(m => m.Row >= 0).DistinctBy(m => m.At).ToDictionary(m => m.At, m => m.Row);
         string[] outside = [.. _places.Concat(_added).Where(p => !rows.ContainsKey(p.At)).Select(p => p.Name)];
         if (outside.Length == _places.Length + _added.Length)
         {

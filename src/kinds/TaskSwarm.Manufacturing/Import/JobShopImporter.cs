@@ -68,17 +68,10 @@ internal sealed class JobShopImporter(bool isFlexible, string? instance = null) 
         string[] names = [.. NumberedNames.Of("m", shop.Machines)];
         string[] jobNames = [.. NumberedNames.Of("job", shop.Jobs.Count)];
         long end = (long)Math.Ceiling(shop.Jobs.Sum(j => j.Sum(o => o.Max(p => p.Time)))) + 600;
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{shop.Choice.Source}} ({{Name}}: {{Description}}).
-            # A unit of time is a second; machine {{first}} of the file is {{names[0]}}.
-            taskswarm: 1
-            kind: manufacturing
-            name: {{ImportText.SafeName(shop.Choice.Name)}}
-            description: {{shop.Jobs.Count}} jobs on {{shop.Machines}} machines.
-            seed: 1
-            duration: {{end}}s
-
-            network: { latency: 1ms }
+        StringBuilder text = shop.Choice.Begin(
+            this, "manufacturing", $"{shop.Jobs.Count} jobs on {shop.Machines} machines", end,
+            $"A unit of time is a second; machine {first} of the file is {names[0]}.");
+        text.Append(Invariant($$"""
             allocation: { strategy: contract-net, heartbeat: 10s }
             planning: 2min
 

@@ -142,8 +142,7 @@ internal static class OperationTable
             ["family"] = First("family"),
             ["weight"] = First("weight"),
             ["release"] = All("release").FirstOrDefault(),
-            // A last day without a time lasts to its end.
-            ["due"] = All("due").LastOrDefault()?.Replace(" 00:00:00", " 23:59:59", StringComparison.Ordinal),
+            ["due"] = ClockCell.LastOfDay(All("due").LastOrDefault()),
             ["operations"] = new JsonArray([.. operations]),
         };
         return new(rows.First().Place, new JsonObject(job.Where(pair => pair.Value is not null)));

@@ -41,12 +41,8 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
     public void Report(MetricSet metrics)
     {
         _sums.Report(metrics);
-        if (_accuracies.Count > 0)
-        {
-            metrics.Set("member.accuracy.best", _accuracies.Values.Max());
-            metrics.Set("member.accuracy.mean", _accuracies.Values.Average());
-        }
-
+        metrics.Set("member.accuracy.best", _accuracies.Values.DefaultIfEmpty(double.NaN).Max());
+        metrics.Set("member.accuracy.mean", _accuracies.Values.DefaultIfEmpty(double.NaN).Average());
         if (_decided.Count == 0)
         {
             return;

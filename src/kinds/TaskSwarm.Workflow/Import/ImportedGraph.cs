@@ -74,18 +74,11 @@ internal static class GraphText
     private static string Write(IScenarioImporter importer, string file, IReadOnlyList<GraphNode> nodes)
     {
         long end = (long)Math.Ceiling(nodes.Sum(n => n.Seconds)) + 600;
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $$"""
-            # Imported from {{Path.GetFileName(file)}} ({{importer.Name}}: {{importer.Description}}).
-            # Units without bandwidth exchange inputs in no time, as published bounds have it.
-            # Another number of units: --set units[0].count=8
-            taskswarm: 1
-            kind: workflow
-            name: {{ImportText.SafeName(InstanceFile.NameOf(file))}}
-            description: {{nodes.Count}} tasks on {{Units}} units that are alike.
-            seed: 1
-            duration: {{end}}s
-
-            network: { latency: 1ms }
+        StringBuilder text = InstanceChoice.Whole(file).Begin(
+            importer, "workflow", $"{nodes.Count} tasks on {Units} units that are alike", end,
+            "Units without bandwidth exchange inputs in no time, as published bounds have it.",
+            "Another number of units: --set units[0].count=8");
+        text.Append(Invariant($$"""
             allocation: { strategy: contract-net, heartbeat: 10s }
             planning: 2min
 

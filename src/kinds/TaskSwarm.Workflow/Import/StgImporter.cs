@@ -102,15 +102,14 @@ internal sealed class StgImporter : IScenarioImporter
         double time = lines.Number(row[1], "time", 0, InstanceLimits.MaxNumber) ?? 0;
         if (time > 0 && (number == 0 || number > tasks))
         {
-            lines.Add(row[1], "time", InstanceText.Quoted(row[1].Text), "0, as the entry and the exit are empty");
+            lines.Reject(row[1], "time", "0, as the entry and the exit are empty");
         }
 
         int? count = lines.Whole(row[2], "number of parents", 0, GraphText.MaxTasks);
         if (count is int stated && stated != row.Length - LeastColumns)
         {
-            lines.Add(
-                row[2], "number of parents", InstanceText.Quoted(row[2].Text),
-                Invariant($"{row.Length - LeastColumns}, as many as the line names"));
+            lines.Reject(
+                row[2], "number of parents", Invariant($"{row.Length - LeastColumns}, as many as the line names"));
         }
 
         IEnumerable<int> parents = row.Skip(LeastColumns).TakeWhile(_ => !lines.IsHopeless)

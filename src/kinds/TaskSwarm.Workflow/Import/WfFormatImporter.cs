@@ -72,13 +72,9 @@ internal sealed class WfFormatImporter : IScenarioImporter
         }
 
         // A task may write a file again that it has read, so the first writer counts.
-        var writers = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach ((string written, int t) in tasks.SelectMany((task, t) => task.Written.Select(f => (f, t))))
-        {
-            writers.TryAdd(written, t);
-        }
-
-        parents = [.. tasks.Select((task, t) => task.Read.Select(f => writers.GetValueOrDefault(f, t))
+        ILookup<string, int> writers = tasks.SelectMany((task, t) => task.Written.Select(file => (file, t)))
+            .ToLookup(written => written.file, written => written.t);
+        parents = [.. tasks.Select((task, t) => task.Read.Select(f => writers[f].FirstOrDefault(t))
             .Where(writer => writer != t).Order().ToList())];
         if (parents.Any(p => p.Count > 0))
         {
