@@ -26,8 +26,6 @@ public static class ActorHost
     }
 
     /// <summary>Executes this process's regions of a distributed run.</summary>
-    /// <param name="run">The distributed run.</param>
-    /// <param name="options">Host options.</param>
     /// <returns>The result; null if the run was paused, or if another process commits it.</returns>
     /// <exception cref="ActorRuntimeException">The actor runtime failed; with an inner
     /// <see cref="WindowExchangeException"/>, another process was lost.</exception>

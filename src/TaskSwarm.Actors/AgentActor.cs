@@ -28,7 +28,6 @@ internal sealed class AgentActor : ActorBase
         _self.Tree.Seat(_agent.Id, cell, this);
     }
 
-    /// <summary>Takes the agent's turn of a window.</summary>
     public void Receive(AgentTurn turn)
     {
         if (turn.Give(_agent) is AgentCrash crash)
@@ -85,7 +84,6 @@ internal sealed class AgentActorCell(
     }
 }
 
-/// <summary>The address of an agent's actor.</summary>
 internal sealed class AgentRef(ActorTree tree, AgentCell agent, LocalActorRef supervisor, ActorPath path)
     : LocalActorRef(tree.System, AgentProps, tree.Dispatcher, tree.Mailboxes, supervisor, path)
 {

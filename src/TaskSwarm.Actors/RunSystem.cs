@@ -7,7 +7,6 @@ using Akka.Dispatch.SysMsg;
 
 namespace TaskSwarm.Actors;
 
-/// <summary>The actor system in which a run lives.</summary>
 internal sealed class RunSystem
 {
     private const string RunsName = "runs";
@@ -144,7 +143,6 @@ internal sealed class RunSystem
     }
 }
 
-/// <summary>The parent of runs.</summary>
 internal sealed class RunsActor : ActorBase
 {
     protected override SupervisorStrategy SupervisorStrategy() =>

@@ -6,7 +6,6 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation;
 
-/// <summary>Helpers shared by the strategies.</summary>
 internal static class AllocationExtensions
 {
     /// <summary>The variant set in the scenario; the first if it sets none or one of another strategy.</summary>
@@ -29,7 +28,6 @@ internal static class AllocationExtensions
         problem.Agents.Any(a => double.IsFinite(a.BytesPerSecond))
         && problem.Tasks.Any(t => t.Inputs.Any(i => i.Bytes > 0));
 
-    /// <summary>Places a task after an agent's other tasks, if that is feasible.</summary>
     public static void PlaceIfFeasible(this Timetable timetable, int task, int agent)
     {
         if (timetable.EarliestStart(task, agent) is var start and not Timetable.Impossible)

@@ -150,7 +150,6 @@ internal static class CommandLine
             || words.Zip(words.Skip(1)).Any(static pair => pair is ("--format", "json"));
     }
 
-    /// <summary>The errors in the command line, one per line.</summary>
     private static string[] Mistakes(ParseResult parsed, string command)
     {
         // After an unknown word the parser rejects all further words too: report only the first.
@@ -187,10 +186,8 @@ internal static class CommandLine
     }
 }
 
-/// <summary>A command with examples at the end of its help.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="description">Its description: one imperative line.</param>
-/// <param name="examples">Command lines without the program's name.</param>
+/// <summary>A command with examples at the end of its help. Its description is one imperative line; examples lack the
+/// program's name.</summary>
 internal sealed class DocumentedCommand(string name, string description, params IReadOnlyList<string> examples)
     : Command(name, description)
 {
@@ -250,10 +247,8 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
     public static bool IsOldName(string alias) => alias.StartsWith("--", StringComparison.Ordinal);
 }
 
-/// <summary>The exit codes of the program.</summary>
 internal static class ExitCode
 {
-    /// <summary>Success.</summary>
     public const int Done = 0;
 
     /// <summary>The run failed, violated an invariant of the task ledger, or its files could not be written.</summary>

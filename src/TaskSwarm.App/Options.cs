@@ -26,7 +26,6 @@ internal static class Options
     public static Option<int?> WholeNumber(string name, int max, string description) => Of(
         name, "N", description, text => ReadNumber(text, 1, max), $"a whole number from 1 to {max}");
 
-    /// <summary>Whole numbers separated by commas.</summary>
     public static Option<IReadOnlyList<int>?> WholeNumbers(string name, int min, int max, string description) =>
         Of<IReadOnlyList<int>?>(
             name, "N,...", description,
@@ -57,7 +56,6 @@ internal static class Options
             CustomParser = result => ReadChoice(result, name, words),
         };
 
-    /// <summary>A text, such as a path.</summary>
     public static Option<string?> Text(string name, string helpName, string description) => new(name)
     {
         Description = description,
@@ -89,11 +87,9 @@ internal static class Options
     public static Option<bool> Flag(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
-    /// <summary>An argument that may be left out.</summary>
     public static Argument<string?> Optional(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
 
-    /// <summary>An argument with at least one value.</summary>
     public static Argument<string[]> Several(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.OneOrMore };
 
@@ -112,7 +108,6 @@ internal static class Options
 
     public static Option<bool> AllMetrics() => Flag("--all", "Show all metrics and the cost of the simulation");
 
-    /// <summary>The option that changes values of a scenario.</summary>
     public static Option<string[]> Set(string description, string helpName = "path=value") =>
         Repeated("--set", helpName, description);
 
@@ -150,7 +145,6 @@ internal static class Options
             : null;
 }
 
-/// <summary>The logging options.</summary>
 internal sealed class LogOptions(bool hasDebug)
 {
     private readonly Option<bool> _verbose = Options.Flag("--verbose", "Verbose output", "-v");
@@ -172,7 +166,6 @@ internal sealed class LogOptions(bool hasDebug)
             .Select(folder => Path.Combine(folder, "config", "serilog.json")).FirstOrDefault(File.Exists);
 }
 
-/// <summary>The option for the telemetry collector.</summary>
 internal static class TelemetryOptions
 {
     public static Option<Uri?> Otlp() => Options.Of(

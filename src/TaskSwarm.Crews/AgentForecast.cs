@@ -144,7 +144,6 @@ internal sealed class AgentForecast(
         return (start, end);
     }
 
-    /// <summary>Appends a task with given need, start and end.</summary>
     public void Add(int task, double need, SimTime start, SimTime end)
     {
         SimDuration load = tasks[task].LoadOf(tasks.WorkedOn(task, start, end));

@@ -60,7 +60,6 @@ internal sealed class CrewAbilities
     /// </summary>
     public string? PoolOf(int task) => _pools.Value.OfTask[task];
 
-    /// <summary>The names of the pools that an agent belongs to.</summary>
     public IReadOnlyList<string> PoolsOf(int agent) => _pools.Value.OfType[_typeOf[agent]];
 
     private IEnumerable<int[]> TypesFor(int task) => _types.Where(type => _whole.CanDo(type[0], task));

@@ -9,12 +9,8 @@ internal readonly record struct QueuePosition(SimTime Start, SimTime End, int Ra
         (Start.Micros, End.Micros, Rank).CompareTo((other.Start.Micros, other.End.Micros, other.Rank));
 }
 
-/// <summary>An input that a task fetches before it starts.</summary>
-/// <param name="Task">The task that produces it.</param>
-/// <param name="Bytes">Its size.</param>
-/// <param name="Agent">Index of the agent that produces or stores it; see <see cref="Store"/> and
-/// <see cref="Unknown"/>.</param>
-/// <param name="Expected">When it is expected to be available.</param>
+/// <summary>An input that a task fetches before it starts. Its agent produces or stores it; see <see cref="Store"/> and
+/// <see cref="Unknown"/>.</summary>
 internal readonly record struct InputSource(int Task, double Bytes, int Agent, SimTime Expected)
 {
     /// <summary>The input is in the shared store, which the dispatcher keeps.</summary>
@@ -65,7 +61,6 @@ internal sealed record QueueChanged(IReadOnlyList<(int Task, QueuePosition Order
     public int SizeBytes => 32 + (24 * Orders.Count);
 }
 
-/// <summary>Notifies the dispatcher that work has started.</summary>
 internal sealed record WorkStarted(int Task, int Attempt, SimTime Start) : IMessage;
 
 /// <summary>Notifies the dispatcher that the sender has set out, turned or stopped at an instant.</summary>

@@ -72,7 +72,6 @@ internal sealed class CrewObjective
     /// <summary>The weight of each second until an agent is free: tasks that are yet to come wait for it.</summary>
     public double Tidiness { get; }
 
-    /// <summary>The mean duration of all tasks.</summary>
     public double MeanSeconds { get; }
 
     /// <summary>Whether the order of a queue without idle time matters.</summary>

@@ -125,7 +125,6 @@ internal sealed class CrewState
         }
     }
 
-    /// <summary>Changes the phase of a task, and its team if one is given.</summary>
     public void Move(int task, TaskPhase phase, IReadOnlyList<int>? team = null)
     {
         TaskProgress progress = this[task];
@@ -250,7 +249,6 @@ internal sealed class CrewState
         };
     }
 
-    /// <summary>The terms of a task for a call or an award.</summary>
     public CrewTerms TermsOf(int task)
     {
         TaskProgress progress = this[task];

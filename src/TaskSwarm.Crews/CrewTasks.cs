@@ -105,7 +105,6 @@ internal sealed class CrewTasks
 
     public bool CanDo(int agent, int task) => _whole.CanDo(agent, _wholeOf[task]);
 
-    /// <summary>The number of a task of the plan.</summary>
     public int NumberOf(int whole) => _numberOf[whole];
 
     /// <summary>The number of a part, from 1; 0 for a whole task.</summary>
@@ -115,7 +114,6 @@ internal sealed class CrewTasks
     /// <summary>The position of a task in the topological order.</summary>
     public int RankOf(int task) => _rank[_wholeOf[task]];
 
-    /// <summary>The tasks of the plan, successors first.</summary>
     public IEnumerable<int> SuccessorsFirst => Enumerable.Range(0, _rank.Length).OrderByDescending(w => _rank[w]);
 
     public IEnumerable<int> SuccessorsOf(int whole) => _successors[whole];
@@ -158,7 +156,6 @@ internal sealed class CrewTasks
     /// <summary>The budget that a task, or one of its parts, uses on an agent.</summary>
     public double NeedOf(int agent, int task, int parts) => _whole.Need[agent, _wholeOf[task]] / parts;
 
-    /// <summary>The cost of a task, or of one of its parts, on an agent.</summary>
     public double CostOf(int agent, int task, int parts) => _whole.Cost[agent, _wholeOf[task]] / parts;
 
     public SimTime EarliestOf(int task) => SimTime.Max(Plan.Opening, this[task].Release);
@@ -202,7 +199,6 @@ internal sealed class CrewTasks
     /// <summary>When the dispatcher learns of a task of the plan.</summary>
     public SimTime KnownFrom(int whole) => Plan.KnownFrom.Count == 0 ? SimTime.Zero : Plan.KnownFrom[whole];
 
-    /// <summary>The specification of a task for calls for proposals.</summary>
     public TaskSpec SpecOf(int task)
     {
         AllocationTask declared = this[task];

@@ -4,7 +4,6 @@ using TaskSwarm.Crews;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>Words for the events of crews.</summary>
 internal sealed class CrewWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

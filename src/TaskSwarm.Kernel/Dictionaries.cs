@@ -1,6 +1,5 @@
 namespace TaskSwarm.Kernel;
 
-/// <summary>Helps with dictionaries that fill as they are used.</summary>
 internal static class Dictionaries
 {
     /// <summary>The value of a key; a new one if there is none.</summary>

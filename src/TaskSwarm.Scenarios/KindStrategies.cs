@@ -53,7 +53,6 @@ public static class BatchStrategies
     public static readonly IReadOnlyList<string> Arms = ["lp", "longest-path", "spt", "edd"];
 
     /// <summary>Why a strategy can decide neither calls nor batches of calls, for users; null if it can.</summary>
-    /// <param name="strategy">The strategy.</param>
     public static string? Objection(Strategy strategy) => strategy.Name switch
     {
         "heft" => "heft orders the tasks of a graph by when they end; bids for single tasks have neither order nor end",

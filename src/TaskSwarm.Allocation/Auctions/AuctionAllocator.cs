@@ -65,8 +65,6 @@ internal sealed class Auction
     /// <summary>Placements tried by all bidders.</summary>
     public long Effort => _books.Sum(b => b.Tried);
 
-    /// <summary>Runs one round.</summary>
-    /// <returns>Whether anything was awarded.</returns>
     public bool Round()
     {
         for (int a = 0; a < _books.Length; a++)

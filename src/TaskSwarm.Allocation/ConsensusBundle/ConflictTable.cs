@@ -14,13 +14,8 @@ namespace TaskSwarm.Allocation.ConsensusBundle;
 /// </summary>
 internal static class ConflictTable
 {
-    /// <summary>Returns the action of the receiver.</summary>
-    /// <param name="i">The receiver.</param>
-    /// <param name="k">The sender.</param>
-    /// <param name="theirs">The sender's belief about the task.</param>
-    /// <param name="mine">The receiver's belief about the task.</param>
-    /// <param name="sk">The sender's stamps.</param>
-    /// <param name="si">The receiver's stamps.</param>
+    /// <summary>Returns the action of the receiver. Stamps <c>si</c> and belief <c>mine</c> are those of receiver
+    /// <c>i</c>; the others those of sender <c>k</c>.</summary>
     public static ConflictAction Decide(
         AgentId i, AgentId k, ConsensusBelief theirs, ConsensusBelief mine, TimeStamps sk, TimeStamps si)
     {
@@ -49,7 +44,6 @@ internal static class ConflictTable
         || (one.Bid == other.Bid && other.Winner != AgentId.None && one.Winner < other.Winner);
 }
 
-/// <summary>The receiver's action on a task in CBBA.</summary>
 internal enum ConflictAction
 {
     /// <summary>Keeps its own belief.</summary>
@@ -81,7 +75,6 @@ internal sealed class TimeStamps
         _micros[agent.Index] = Math.Max(_micros[agent.Index], micros);
     }
 
-    /// <summary>Replaces all stamps.</summary>
     public void Load(IReadOnlyList<AgentStamp> stamps)
     {
         Array.Fill(_micros, Never);

@@ -59,7 +59,6 @@ internal interface IReauction
     /// <returns>Whether the objective has fallen.</returns>
     bool Round(RandomStream random, long tries);
 
-    /// <summary>The current awards.</summary>
     Assignment ToAssignment();
 }
 

@@ -66,7 +66,6 @@ internal sealed class GapModel
     /// <summary>Lagrangian multipliers: the price of one unit of each budget.</summary>
     public double[] Price { get; set; }
 
-    /// <summary>Lower bound on the cost.</summary>
     public double Bound { get; set; } = double.NegativeInfinity;
 
     /// <summary>Whether the objective and constraints of a problem are costs and budgets alone.</summary>

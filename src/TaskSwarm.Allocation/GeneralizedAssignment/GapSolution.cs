@@ -105,7 +105,6 @@ internal sealed class GapSolution
     /// <summary>Recomputes the cost, since incremental updates accumulate rounding errors.</summary>
     public void Recompute() => Value = Agent.Select((agent, task) => CostOf(task, agent)).Sum();
 
-    /// <summary>Assigns each unassigned task by <see cref="Settle"/>.</summary>
     public void SettleRest(IEnumerable<int> tasks)
     {
         foreach (int task in tasks.Where(t => Agent[t] == _model.Nobody))
@@ -124,7 +123,6 @@ internal sealed class GapSolution
         }
     }
 
-    /// <summary>Schedules the assigned tasks in a given order.</summary>
     public Assignment ToAssignment(IEnumerable<int> order, long effort)
     {
         var timetable = new Timetable(_model.Problem);

@@ -31,7 +31,6 @@ internal sealed class LinearRelaxation
         }
     }
 
-    /// <summary>Lower bound on the objective.</summary>
     public double Bound { get; private set; } = double.NegativeInfinity;
 
     public long Iterations { get; private set; }

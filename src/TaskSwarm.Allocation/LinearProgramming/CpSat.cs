@@ -33,7 +33,6 @@ internal sealed class CpSat : IDisposable
 
     public bool HasAnswer => Status is CpSolverStatus.Optimal or CpSolverStatus.Feasible;
 
-    /// <summary>Lower bound on the model's objective.</summary>
     public double Bound => _solver.BestObjectiveBound;
 
     public double DeterministicSeconds => _solver.Response?.DeterministicTime ?? 0;

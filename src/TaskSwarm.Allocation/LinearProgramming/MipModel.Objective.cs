@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 
-/// <content>The objective.</content>
 internal sealed partial class MipModel
 {
     private double SecondsPerUnit => _unit / 1e6;

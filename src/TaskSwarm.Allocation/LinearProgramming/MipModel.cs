@@ -156,8 +156,6 @@ internal sealed partial class MipModel
 
     /// <summary>The classes of identical agents, each ascending, ordered by their first members. Swapping two agents of
     /// a class does not change the objective.</summary>
-    /// <param name="problem">The problem.</param>
-    /// <param name="mayDifferInFreeFrom">Whether agents that become free at different times count as identical.</param>
     private static List<List<int>> ClassesOfAlike(AllocationProblem problem, bool mayDifferInFreeFrom)
     {
         var classes = new List<List<int>>();
@@ -254,7 +252,6 @@ internal sealed partial class MipModel
     private int[] TasksOf(int group) =>
         [.. Enumerable.Range(0, _problem.Tasks.Count).Where(t => _does[group, t] is not null)];
 
-    /// <summary>A weighted sum over the tasks assigned to a group.</summary>
     private LinearExpr SumOf(int group, Func<int, long> weight)
     {
         int[] tasks = TasksOf(group);

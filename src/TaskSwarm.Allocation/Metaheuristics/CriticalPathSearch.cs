@@ -188,11 +188,8 @@ internal sealed class CriticalPathSearch
         return best;
     }
 
-    /// <summary>An insertion of a task behind another on an agent, or first.</summary>
-    /// <param name="Task">The task; -1 for no move.</param>
-    /// <param name="Agent">Its agent after the move.</param>
-    /// <param name="After">The task before it; -1 for none.</param>
-    /// <param name="Length">The longest path through it afterwards, in microseconds.</param>
+    /// <summary>An insertion of a task behind another on an agent, or first. The length is the longest path through it
+    /// afterwards, in microseconds; -1 stands for no task.</summary>
     private readonly record struct Move(int Task, int Agent, int After, long Length)
     {
         public static readonly Move None = new(-1, -1, -1, long.MaxValue);

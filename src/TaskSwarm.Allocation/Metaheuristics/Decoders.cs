@@ -23,7 +23,6 @@ internal interface IDecoder
     /// <summary>Agent of a task in the last schedule (first member of a coalition); -1 if unplaced.</summary>
     int AgentOf(int task);
 
-    /// <summary>The last schedule as an assignment.</summary>
     Assignment Answer();
 }
 

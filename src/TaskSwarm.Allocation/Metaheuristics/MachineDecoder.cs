@@ -87,7 +87,6 @@ internal sealed class MachineDecoder : IDecoder
     public long ReadyOn(int task, int agent) => Math.Max(
         Math.Max(_ready[task], _free[agent]), _known is null ? 0 : _known[(agent * _tasks) + task]);
 
-    /// <summary>The predecessors of a task.</summary>
     public TaskInput[] InputsOf(int task) => _inputs[task];
 
     /// <summary>Transfer time between two agents; see <see cref="AllocationProblem.TransferMicros"/>.</summary>

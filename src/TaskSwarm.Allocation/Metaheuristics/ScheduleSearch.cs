@@ -163,7 +163,6 @@ internal sealed class ScheduleSearch
         return best with { Effort = Effort };
     }
 
-    /// <summary>The best of the simple strategies.</summary>
     private Assignment BestSimple() => Simple().Take(_isAlone ? 1 : int.MaxValue)
         .Select(s => s.Allocate(_problem, new RandomStream(0, s.Name, "seed"))).MinBy(a => a.Objective)!;
 

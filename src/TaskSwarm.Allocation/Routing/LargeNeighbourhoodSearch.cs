@@ -158,7 +158,6 @@ internal sealed class CoolingSchedule(double start, double end, long steps, long
     private long _step;
     private double _temperature;
 
-    /// <summary>Whether all steps are done.</summary>
     public bool IsOver(long effort)
     {
         if (_step % StepsBetweenLooks == 0)

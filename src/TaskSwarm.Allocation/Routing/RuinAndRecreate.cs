@@ -62,10 +62,8 @@ internal sealed partial class RuinAndRecreate
     /// <summary>The vehicle of each request; -1 for absent ones.</summary>
     public IReadOnlyList<int> Carriers => _holder;
 
-    /// <summary>Copies the routes, for <see cref="Load"/>.</summary>
     public Stop[][] Save() => [.. _routes.Select(r => r.Stops.ToArray())];
 
-    /// <summary>Replaces the whole plan.</summary>
     public void Load(Stop[][] plan)
     {
         Array.Fill(_holder, Nobody);

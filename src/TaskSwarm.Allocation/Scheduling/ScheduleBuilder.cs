@@ -14,7 +14,6 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     /// <summary>Whether to leave a task unplaced if its cheapest placement costs more than the penalty.</summary>
     public bool LeavesLosses { get; init; }
 
-    /// <summary>All agents by index.</summary>
     public IReadOnlyList<int> Agents { get; } = [.. Enumerable.Range(0, problem.Agents.Count)];
 
     /// <summary>The earliest start of a task on an agent; see
@@ -56,11 +55,8 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
         least => !LeavesLosses || least.Bid <= problem.Objective.Unplaced);
 
     /// <summary>Places a task on the agent with the lowest key; ties by agent index. Coalitions are formed from the
-    /// agents that finish first.</summary>
-    /// <param name="task">A task whose predecessors have been placed.</param>
-    /// <param name="key">The key, from an agent and its earliest start.</param>
-    /// <param name="mayInsert">Whether idle gaps may be used.</param>
-    /// <param name="accepts">Whether the lowest key is acceptable; null accepts any.</param>
+    /// agents that finish first. Its predecessors must be placed. The key follows from an agent and its earliest start;
+    /// inserting uses idle gaps.</summary>
     public bool TryPlaceWhereLeast<TKey>(
         int task, Func<int, long, TKey> key, bool mayInsert = false, Predicate<TKey>? accepts = null)
     {

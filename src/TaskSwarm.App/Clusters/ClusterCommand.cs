@@ -87,7 +87,6 @@ internal sealed class NodeStatusCommand(Terminal terminal)
     }
 }
 
-/// <summary>The status of nodes as text and as JSON.</summary>
 internal static class NodeStatusText
 {
     public static string Line(NodeStatus node)

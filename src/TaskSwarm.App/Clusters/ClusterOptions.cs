@@ -12,10 +12,8 @@ internal sealed class ClusterOptions(string seeds)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
-    /// <summary>Members to join.</summary>
     public Option<string?> SeedNodes { get; } = Options.Text("--seed-nodes", "HOST:PORT,...", seeds);
 
-    /// <summary>A file with Akka configuration.</summary>
     public Option<string?> Config { get; } = Options.Text(
         "--config", "FILE", "Akka settings (HOCON) that override the defaults, such as config/cluster.conf");
 
@@ -78,7 +76,6 @@ internal sealed class ClusterRunOptions
     /// </summary>
     public static readonly TimeSpan LocalJoinTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Maximum number of node processes on this machine.</summary>
     public const int MostLocalNodes = 64;
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
@@ -148,7 +145,6 @@ internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, Ti
     /// <summary>Worker threads per node, if given.</summary>
     public int? Workers { get; init; }
 
-    /// <summary>Number of regions, if given.</summary>
     public int? Regions { get; init; }
 
     /// <summary>Whether a run without a store restarts when a node is lost.</summary>

@@ -11,7 +11,6 @@ using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Clusters;
 
-/// <summary><c>node</c>: runs this process as a cluster node.</summary>
 internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     /// <summary>The end of the line by which a node reports that it has joined.</summary>

@@ -7,7 +7,6 @@ using static TaskSwarm.App.Comparisons.ComparisonReport;
 
 namespace TaskSwarm.App.Comparisons;
 
-/// <summary>A comparison as one JSON object.</summary>
 internal static class ComparisonJson
 {
     public static string Of(ComparisonResult result)

@@ -173,7 +173,6 @@ internal static class EffectSummary
                 Write(effect, effect.MeanSize), Write(effect, effect.Deviation),
             ]));
 
-    /// <summary>Whether a metric depends on any parameter.</summary>
     public static bool IsAffected(IEnumerable<ParameterEffect> effects) => effects.Any(e => e.MeanSize > 0);
 
     public static string Explanation(ComparisonResult result) =>

@@ -99,13 +99,9 @@ internal sealed class ComparisonSession(
     /// <summary>The seeds, if they are not those of <c>--seeds</c>.</summary>
     public IReadOnlyList<ulong>? Seeds { get; init; }
 
-    /// <summary>The plot of a sweep; null for none.</summary>
     public SweepPlot? Plot { get; init; }
 
-    /// <summary>Executes a comparison.</summary>
-    /// <param name="file">The scenario.</param>
-    /// <param name="columnWord">What a column is: <c>strategy</c> or <c>setting</c>.</param>
-    /// <param name="columns">What is compared.</param>
+    /// <summary>Executes a comparison. A column is a <c>strategy</c> or a <c>setting</c>.</summary>
     /// <returns>The exit code.</returns>
     public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
     {
@@ -376,7 +372,6 @@ internal sealed class ComparisonSession(
 /// <summary>Parses lists of seeds: <c>1..10</c>, <c>3</c>, <c>1,4,9</c>, or any mixture.</summary>
 internal static class SeedList
 {
-    /// <summary>Maximum number of seeds.</summary>
     public const int Most = 100_000;
 
     private const ulong Largest = 9007199254740991;

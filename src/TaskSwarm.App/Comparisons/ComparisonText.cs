@@ -6,7 +6,6 @@ using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Comparisons;
 
-/// <summary>The text report of a comparison.</summary>
 internal static class ComparisonText
 {
     private const int Gap = 2;

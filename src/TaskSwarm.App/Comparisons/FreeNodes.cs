@@ -14,7 +14,6 @@ namespace TaskSwarm.App.Comparisons;
 /// a lost node goes to another.</summary>
 internal sealed class FreeNodes(Terminal terminal, ClusterClient client, ScenarioLoader loader)
 {
-    /// <summary>Maximum number of nodes that are used.</summary>
     public const int Most = 256;
 
     private static readonly TimeSpan LookTime = TimeSpan.FromMilliseconds(500);
@@ -48,7 +47,6 @@ internal sealed class FreeNodes(Terminal terminal, ClusterClient client, Scenari
         }
     }
 
-    /// <summary>Has a node make a run; see <see cref="RemoteMaker"/>.</summary>
     public ComparedRun Make(ComparisonPlan plan, ComparedRun run, Action begun, CancellationToken stop)
     {
         ScenarioOverrides overrides = plan.Columns[run.Column].Overrides;

@@ -11,10 +11,7 @@ internal static class FieldLines
         from line in Of(kind!, "field " + kind!["title"])
         select line;
 
-    /// <summary>The lines of a field.</summary>
-    /// <param name="schema">Its schema.</param>
-    /// <param name="path">Its path.</param>
-    /// <param name="variant">Tells sections apart of which each needs other fields.</param>
+    /// <summary>The lines of a field. The variant tells sections apart of which each needs other fields.</summary>
     private static IEnumerable<string> Of(JsonNode schema, string path, string variant = "")
     {
         JsonNode[] forms = [.. List(schema["anyOf"])];

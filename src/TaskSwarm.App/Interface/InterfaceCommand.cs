@@ -28,7 +28,6 @@ internal static class InterfaceCommand
         return ExitCode.Done;
     });
 
-    /// <summary>All lines, in ordinal order.</summary>
     private static SortedSet<string> Lines(Command root, ScenarioCatalog catalog) =>
         new(
             [

@@ -76,7 +76,6 @@ internal static class TrainedPolicies
         return null;
     }
 
-    /// <summary>Whether a kind has the section by which agents learn.</summary>
     private static bool CanLearn(IScenarioKind kind) =>
         kind.SectionsType.GetProperties().Any(property => property.PropertyType == typeof(LearningSection));
 }

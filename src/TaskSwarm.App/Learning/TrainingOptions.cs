@@ -14,11 +14,9 @@ internal sealed class TrainingOptions
     public Option<string?> Policy { get; } = Options.Text(
         "--policy", "FILE.onnx", "Use a trained policy; {agent} is replaced by each agent's name");
 
-    /// <summary>The number of episodes.</summary>
     public Option<int?> Episodes { get; } = Options.WholeNumber(
         "--episodes", 100_000_000, "Number of training episodes (default: the scenario's)");
 
-    /// <summary>The file for the trained policy.</summary>
     public Option<string> Out { get; } = Options.Required(
         "--out", "FILE.onnx", "Policy file to write; use {agent} in the name for one policy per agent");
 

@@ -130,14 +130,11 @@ internal sealed class Terminal
 /// Writes messages, and on an interactive terminal keeps one status line below them. The status line is cleared before
 /// each message, so that output from several threads does not mix with it.
 /// </summary>
-/// <param name="inner">The output.</param>
-/// <param name="watched">Whether the terminal is interactive; if not, no status is shown.</param>
 internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(inner.FormatProvider)
 {
     private readonly Lock _gate = new();
     private int _shown;
 
-    /// <summary>Whether the terminal is interactive.</summary>
     public bool IsWatched => watched;
 
     public override Encoding Encoding => inner.Encoding;

@@ -19,8 +19,6 @@ internal static class Rehearsal
 {
     /// <summary>Begins in the background, unless there is one processor only, or telemetry would count the
     /// run.</summary>
-    /// <param name="host">The host settings of the real run.</param>
-    /// <param name="isStored">Whether the real run is stored.</param>
     public static void Begin(HostSettings host, bool isStored)
     {
         if (Environment.ProcessorCount > 1 && !RunTelemetry.IsWanted)

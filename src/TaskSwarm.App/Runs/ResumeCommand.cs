@@ -90,7 +90,6 @@ internal sealed class ForkCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 }
 
-/// <summary>The options that <c>resume</c> and <c>fork</c> share.</summary>
 internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly HostOptions _host = new();
@@ -120,11 +119,6 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     };
 
     /// <summary>Continues the run or a fork of it, here or on nodes, and returns the exit code.</summary>
-    /// <param name="from">The stored run.</param>
-    /// <param name="simulation">The simulation with which it continues.</param>
-    /// <param name="scenario">The scenario of that simulation.</param>
-    /// <param name="fork">The fork; null to resume the run itself.</param>
-    /// <param name="make">Executes the run in this process.</param>
     public int Execute(
         Continuation from, Simulation simulation, ScenarioSegment scenario, ForkOrder? fork,
         Func<RunRequest, Task<RecordedRun>> make)

@@ -148,25 +148,18 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 }
 
 /// <summary>The options of <c>run</c>.</summary>
-/// <param name="File">The scenario file.</param>
-/// <param name="Overrides">Changes to the scenario.</param>
-/// <param name="Host">The host settings.</param>
-/// <param name="Log">The log settings.</param>
 internal sealed record RunOptions(string File, ScenarioOverrides Overrides, HostSettings Host, LogSettings Log)
 {
     /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
-    /// <summary>Whether to print one JSON object instead of a summary.</summary>
     public bool Json { get; init; }
 
-    /// <summary>Whether the summary has all metrics.</summary>
     public bool ShowsAll { get; init; }
 
     /// <inheritdoc cref="RunOutput.IsStrict"/>
     public bool IsStrict { get; init; }
 
-    /// <summary>Whether to open the page on which the run is watched.</summary>
     public bool IsWatched { get; init; }
 
     /// <summary>The file for the plot; null for none.</summary>
@@ -181,7 +174,6 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     /// <summary>The store; null for the user's default store, <c>none</c> for no store.</summary>
     public string? Store { get; init; }
 
-    /// <summary>How much of the run is stored.</summary>
     public RunKeep Keep { get; init; }
 
     /// <summary>The nodes that execute the run; null for this process alone.</summary>

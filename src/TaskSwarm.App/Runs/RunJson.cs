@@ -21,7 +21,6 @@ internal static class RunJson
     private static readonly TaskState[] FinalStates =
         [TaskState.Done, TaskState.Failed, TaskState.Expired, TaskState.Cancelled];
 
-    /// <summary>Serializes an object with indentation.</summary>
     public static string Text(object json) => JsonSerializer.Serialize(json, Indented);
 
     /// <summary>The object for a failed command.</summary>

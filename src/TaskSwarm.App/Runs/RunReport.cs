@@ -13,7 +13,6 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary>A finished run with the data for its report.</summary>
 internal sealed record RunReport(string Run, StoredEnding Ending)
 {
     public RunResult Result => Ending.Result;
@@ -91,11 +90,8 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     }
 }
 
-/// <summary>Shows runs while they go on, and reports them as a summary or as JSON.</summary>
-/// <param name="terminal">The terminal.</param>
-/// <param name="json">Whether to print one JSON object instead of a summary.</param>
-/// <param name="all">Whether a summary has all metrics.</param>
-/// <param name="store">The store option; null for the user's default store.</param>
+/// <summary>Shows runs while they go on, and reports them as a summary or as JSON. A store of null is the user's
+/// default one.</summary>
 internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? store)
 {
     /// <summary>Whether a finding of the audit, a shortfall or lateness makes the exit code 1.</summary>
@@ -105,10 +101,6 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     public ClusterRunSettings? Nodes { get; init; }
 
     /// <summary>Executes a run in this process, with a progress display that stops it on Ctrl-C.</summary>
-    /// <param name="request">The run.</param>
-    /// <param name="simulation">Its last simulation.</param>
-    /// <param name="make">Executes it.</param>
-    /// <param name="line">The line of the display; null for the usual one.</param>
     public RunReport Follow(
         RunRequest request, Simulation simulation, Func<RunRequest, Task<RecordedRun>> make,
         Func<TimeSpan, int, string>? line = null)
@@ -184,10 +176,8 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     public static Option<bool> StrictOption() =>
         Options.Flag("--strict", "Exit with 1 if the audit finds something, or anything is undone or late");
 
-    /// <summary>Reports why a run failed, with everything needed to reproduce the failure.</summary>
-    /// <param name="console">The console.</param>
-    /// <param name="failure">The failure.</param>
-    /// <param name="logFile">The log with the details; null to write them to a separate file.</param>
+    /// <summary>Reports why a run failed, with everything needed to reproduce the failure. Without a log, the details
+    /// go to a separate file.</summary>
     public static void WriteFailure(IAnsiConsole console, RunFailure failure, string? logFile)
     {
         Grid grid = Terminal.NamedValues();

@@ -107,7 +107,6 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 }
 
-/// <summary>Stored runs as text and as JSON.</summary>
 internal static class RunListText
 {
     private static readonly string[] Headers =

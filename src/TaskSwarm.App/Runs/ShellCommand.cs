@@ -10,10 +10,7 @@ namespace TaskSwarm.App.Runs;
 /// <summary>Command lines for messages, quoted for a shell.</summary>
 internal static class ShellCommand
 {
-    /// <summary>The command that repeats a run on the sequential host.</summary>
-    /// <param name="file">The scenario.</param>
-    /// <param name="overrides">Changes to the scenario; their seed is ignored.</param>
-    /// <param name="seed">The seed of the run.</param>
+    /// <summary>The command that repeats a run on the sequential host. The seed of the overrides is ignored.</summary>
     public static string Run(string file, ScenarioOverrides overrides, ulong seed) => Of(
     [
         "run", IsPipe(file) ? "FILE" : file,
@@ -52,7 +49,6 @@ internal static class ShellCommand
             ? string.Join(' ', terminal.Program().Select(Quote)) + command[CommandLine.Program.Length..]
             : command;
 
-    /// <summary>A command of this program.</summary>
     public static string Of(IEnumerable<string> words) =>
         string.Join(' ', words.Select(Quote).Prepend(CommandLine.Program));
 

@@ -8,10 +8,8 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary>The option for the store of runs, which it opens for a command.</summary>
 internal sealed class StoreOption : Option<string?>
 {
-    /// <summary>The value for no store.</summary>
     public const string None = "none";
 
     private readonly Terminal _terminal;
@@ -43,10 +41,7 @@ internal sealed class StoreOption : Option<string?>
     public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create) => RunStore.OpenAsync(
         AddressOf(uri), new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });
 
-    /// <summary>Opens the store for an action.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="use">The action; returns the exit code.</param>
-    /// <param name="missing">The action if there is no store yet; null to report an error.</param>
+    /// <summary>Opens the store for an action. Without an action for a missing store, that is an error.</summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="StoreException">The store cannot be opened, or the action failed.</exception>
     public int Use(ParseResult parsed, Func<RunArchive, int> use, Func<int>? missing = null)
@@ -72,7 +67,6 @@ internal sealed class StoreOption : Option<string?>
         }
     }
 
-    /// <summary>Opens the store for an action on one run.</summary>
     public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use) => Use(
         parsed, archive => use(archive, archive.FindAsync(parsed.GetRequiredValue(run)).GetAwaiter().GetResult()));
 }

@@ -198,7 +198,6 @@ internal sealed class ModelCommand(Terminal terminal)
             $"{found.Right} of {found.Count} correct ({found.Accuracy:P1}), cross-entropy {found.Loss:0.000}");
     }
 
-    /// <summary>The settings of a training: data, layers, optimiser, seed.</summary>
     private sealed record TrainingOrder(
         string Data, int[] Hidden, SgdSettings Settings, ulong Seed, IReadOnlyList<int>? Classes)
     {

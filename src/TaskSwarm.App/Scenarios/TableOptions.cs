@@ -3,7 +3,6 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;
 
-/// <summary>The options that say how to read tables.</summary>
 internal sealed class TableOptions
 {
     public Option<string?> Vehicles { get; } = Options.Text(

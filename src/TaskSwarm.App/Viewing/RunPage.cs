@@ -49,13 +49,8 @@ internal sealed class RunPage : IDisposable
         }
     }
 
-    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C.</summary>
-    /// <param name="terminal">Receives the address.</param>
-    /// <param name="catalog">The kinds of scenarios and strategies.</param>
-    /// <param name="archive">The runs.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="run">The run's id, which may not be in the store yet.</param>
-    /// <param name="make">Makes the run and reports it; returns the exit code.</param>
+    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C. The run may not be in the
+    /// store yet; a store of null is the user's default one.</summary>
     /// <returns>The exit code.</returns>
     public static int During(
         Terminal terminal, ScenarioCatalog catalog, RunArchive archive, string? store, string run, Func<int> make)
@@ -71,14 +66,12 @@ internal sealed class RunPage : IDisposable
         return code;
     }
 
-    /// <summary>Prints the address, and opens the page.</summary>
     public void Open(bool inBrowser = true)
     {
         bool isOpen = inBrowser && Browser.Open(_server.AddressForOnce);
         _terminal.Error.WriteLine($"{(isOpen || !inBrowser ? "Watch it at" : "Open in a browser:")} {_server.Address}");
     }
 
-    /// <summary>Opens the page as soon as a run is in the store.</summary>
     private void OpenOnceStored(RunStore store, string run) => _opening = Task.Run(async () =>
     {
         while (!_over.IsCancellationRequested)
@@ -113,7 +106,6 @@ internal sealed class RunPage : IDisposable
     }
 }
 
-/// <summary>The user's browser.</summary>
 internal static class Browser
 {
     /// <summary>Whether the user sits at a screen of this machine. Over ssh they do not, even with a forwarded display.

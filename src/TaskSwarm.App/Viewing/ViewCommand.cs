@@ -24,7 +24,6 @@ internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly StoreOption _store = new(terminal, catalog);
 
-    /// <summary>The option of commands that make runs.</summary>
     public static Option<bool> OptionOfRuns() => Options.Flag("--view", "Watch the run live in the browser");
 
     /// <summary>Whether the program without a command opens the start page. Scripts and pipes get its help.</summary>

@@ -13,7 +13,6 @@ internal sealed class CrewQueues(CrewState crew)
 
     public void DiscardForecast() => _forecast = null;
 
-    /// <summary>Updates when the inputs of a task are expected.</summary>
     public void UpdateInputs(SimTime now, int task) => ForecastOf(
         now,
         crew.InputsOf(task).Select(input => crew[input.Task]).Where(maker => maker.Phase == TaskPhase.Held)

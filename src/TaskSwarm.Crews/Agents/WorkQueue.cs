@@ -105,7 +105,6 @@ internal sealed class WorkQueue(CrewMember member)
             && _doneCount + Parts.Count + begun.Count <= limits.MaxTasks && SlotsInUse(now) <= limits.Slots;
     }
 
-    /// <summary>Forecasts the times of all tasks that the worker holds.</summary>
     public QueueForecast Forecast(SimTime now, double speedFactor, Journey journey, Supplies supplies)
     {
         var begun = new AgentForecast(member.Tasks, member.Index, now, speedFactor, journey.Leg, journey.FreeFrom);

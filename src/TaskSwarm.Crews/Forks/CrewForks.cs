@@ -1,6 +1,5 @@
 namespace TaskSwarm.Crews.Forks;
 
-/// <summary>The rules for forks of a crew.</summary>
 internal sealed class CrewForks(CrewPlan plan) : IForkRules
 {
     public ForkLists Lists => plan.Lists!;

@@ -96,10 +96,8 @@ public sealed record ShiftCalendar(
     }
 }
 
-/// <summary>A span of time in which an agent does not work. It starts nothing that it could not end before.</summary>
-/// <param name="Agent">The agent's index in the plan.</param>
-/// <param name="From">The beginning.</param>
-/// <param name="Until">The end.</param>
+/// <summary>A span of time in which an agent does not work. It starts nothing that it could not end before. The agent
+/// is an index in the plan.</summary>
 public sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
 
 /// <summary>An entry of <c>shifts.open</c>.</summary>

@@ -36,11 +36,8 @@ internal sealed record ConsensusCall(
     public SimTime StartOf(int round) => Begins + (RoundLength * (round - 1));
 }
 
-/// <summary>An agent's update to its neighbours in a round.</summary>
-/// <param name="Epoch">The number of the consensus.</param>
-/// <param name="Round">The number of the round.</param>
-/// <param name="LastChange">The last round in which any agent's beliefs changed, as far as the sender knows.</param>
-/// <param name="News">Bids, winners and time stamps; tasks are indices into the tasks on offer.</param>
+/// <summary>An agent's update to its neighbours in a round. The last change is the last round in which any beliefs
+/// changed, as far as the sender knows; tasks are indices into those on offer.</summary>
 internal sealed record ConsensusUpdate(int Epoch, int Round, int LastChange, ConsensusNews News)
     : INegotiationMessage, IStrategyPart
 {

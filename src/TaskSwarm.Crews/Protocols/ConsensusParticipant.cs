@@ -166,7 +166,6 @@ internal static class CommunicationGraph
         return plan.Links is null ? 1 : members.Select(m => HopsFrom(m, neighbours).Values.Max()).Append(1).Max();
     }
 
-    /// <summary>Whether the graph is connected.</summary>
     public static bool IsConnected(CrewPlan plan, IReadOnlyList<int> members) => plan.Links is null
         || members.Count == 0 || HopsFrom(members[0], Neighbours(plan, members)).Count == members.Count;
 

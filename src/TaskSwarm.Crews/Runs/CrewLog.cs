@@ -69,20 +69,13 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
         .Where(task => task.Count() >= _parts.GetValueOrDefault(task.Key, 1))
         .ToDictionary(task => task.Key, task => task.Max(d => d.End));
 
-    /// <summary>Whether a job of consecutive tasks is late: it was not done when it was due, or never will be.
-    /// </summary>
-    /// <param name="first">The index of its first task in the plan.</param>
-    /// <param name="tasks">The number of its tasks.</param>
-    /// <param name="due">When it is due.</param>
-    /// <param name="end">When it was done, or else the present time.</param>
+    /// <summary>Whether a job of consecutive tasks is late: it was not done when it was due, or never will be. The end
+    /// of an unfinished job is the present time.</summary>
     internal bool IsLate(int first, int tasks, SimTime due, SimTime end) =>
         end > due || (due < SimTime.Never && Enumerable.Range(first, tasks).Any(_givenUp.Contains));
 
-    /// <summary>Reports the gap to the best known result, if there is one and all tasks are done.</summary>
-    /// <param name="metrics">Receives the metrics.</param>
-    /// <param name="best">The best known result.</param>
-    /// <param name="reached">The run's result; by default its makespan in seconds.</param>
-    /// <param name="isHigherBetter">Whether results are profits.</param>
+    /// <summary>Reports the gap to the best known result, if there is one and all tasks are done. Unless given, the
+    /// result reached is the makespan in seconds.</summary>
     public void ReportGap(MetricSet metrics, double? best, double? reached = null, bool isHigherBetter = false)
     {
         if (best is double known && Ends().Count == Plan.Whole.Tasks.Count)

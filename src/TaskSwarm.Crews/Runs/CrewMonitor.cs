@@ -36,7 +36,6 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     /// <inheritdoc/>
     public void Report(MetricSet metrics) => Check(log.Worked, log.Done);
 
-    /// <summary>Checks an execution against its plan.</summary>
     internal void Check(IReadOnlyList<CrewExecution> worked, IReadOnlyList<CrewExecution> done)
     {
         foreach (Fault.SlowDown fault in faults.OfType<Fault.SlowDown>().Where(static f => f.Factor > 1))

@@ -60,7 +60,6 @@ public sealed class OptimumReader : IRunMonitor
         }
     }
 
-    /// <summary>Reports an execution against a proven optimum.</summary>
     internal void Compare(MetricSet metrics, Assignment optimum, IReadOnlyList<CrewExecution> done)
     {
         metrics.Set("optimum.objective", optimum.Objective);

@@ -12,7 +12,6 @@ namespace TaskSwarm.Kernel.Agents;
 /// <exception cref="InvalidOperationException">A read past the end: writer and reader do not match.</exception>
 public sealed class StateReader(ReadOnlyMemory<byte> data)
 {
-    /// <summary>The piece that is being read.</summary>
     private ReadOnlyMemory<byte> _piece = data;
     private int _position;
 

@@ -88,9 +88,6 @@ public sealed class BundleBidder
     }
 
     /// <summary>The best bids, best first.</summary>
-    /// <param name="bidder">The agent's number in the run.</param>
-    /// <param name="maxBundle">Maximum number of tasks in a bid.</param>
-    /// <param name="count">Maximum number of bids.</param>
     public IReadOnlyList<BundleBid> Best(AgentId bidder, int maxBundle, int count)
     {
         if (maxBundle == 1)

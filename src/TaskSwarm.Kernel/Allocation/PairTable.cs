@@ -69,10 +69,7 @@ public sealed class PairTable
         return new PairTable([], 0, 0, (agent, task) => values[rows[agent] + task]);
     }
 
-    /// <summary>A value for each pair.</summary>
-    /// <param name="agents">Number of agents.</param>
-    /// <param name="tasks">Number of tasks.</param>
-    /// <param name="value">Called once for each (agent, task).</param>
+    /// <summary>A value for each pair. The function is called once for each (agent, task).</summary>
     public static PairTable Of(int agents, int tasks, Func<int, int, double> value)
     {
         double[] values = new double[checked(agents * tasks)];

@@ -132,9 +132,6 @@ public sealed class StrategyCatalog
         Part(name, s => s.AuctionRule, "auction rule")(options);
 
     /// <summary>Makes one agent's consensus state, in the family <see cref="StrategyFamily.Consensus"/>.</summary>
-    /// <param name="name">The strategy.</param>
-    /// <param name="self">The agent.</param>
-    /// <param name="maxTasks">Maximum bundle size.</param>
     /// <exception cref="ArgumentException">There is no such strategy in the family.</exception>
     public IBundleConsensus CreateConsensus(string name, AgentId self, int maxTasks) =>
         Part(name, s => s.Consensus, "consensus")(self, maxTasks);

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>The write and read functions of one type.</summary>
 internal sealed record Codec<T>(Action<StateWriter, T> Write, Func<StateReader, T> Read);
 
 /// <summary>Compiles readers when they are first used, since few runs restore anything.</summary>

@@ -27,12 +27,10 @@ internal static class FieldCodec<T>
     public static void WriteBody(StateWriter writer, T value) => (s_writeBody ??=
         (Action<StateWriter, T>)FieldCodecs.CompileWrite(typeof(T), typeof(Action<StateWriter, T>)))(writer, value);
 
-    /// <summary>Reads the fields of such a record.</summary>
     public static T ReadBody(StateReader reader) => (s_readBody ??=
         (Func<StateReader, T>)FieldCodecs.CompileRead(typeof(T), typeof(Func<StateReader, T>)))(reader);
 }
 
-/// <summary>Compiles the code of <see cref="FieldCodec{T}"/>.</summary>
 internal static class FieldCodecs
 {
     /// <summary>The codec of a type with other values inside; null if the type is written by its fields, or by one call

@@ -15,7 +15,6 @@ internal enum FieldKind
     /// <summary>Written by one call of the writer.</summary>
     Plain,
 
-    /// <summary>A nullable value type.</summary>
     Nullable,
 
     ImmutableArray,
@@ -37,7 +36,6 @@ internal enum FieldKind
     /// <summary>A value type with properties, or a tuple.</summary>
     Struct,
 
-    /// <summary>A record class.</summary>
     Record,
 
     /// <summary>A class with mutable fields.</summary>

@@ -85,7 +85,6 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
 public sealed record FormerField(string Name, object? Value, bool IsTime);
 
 /// <summary>A stored event that this program has no type for, or that does not fit into it.</summary>
-/// <param name="Content">The event as it was stored.</param>
 public sealed record FormerEvent(FormerRecord Content) : DomainEvent
 {
     /// <inheritdoc/>
@@ -93,7 +92,6 @@ public sealed record FormerEvent(FormerRecord Content) : DomainEvent
 }
 
 /// <summary>A stored message that this program has no type for, or that does not fit into it.</summary>
-/// <param name="Content">The message as it was stored.</param>
 public sealed record FormerMessage(FormerRecord Content) : INegotiationMessage;
 
 /// <summary>

@@ -8,7 +8,6 @@ using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>The role of a field in the state of its object.</summary>
 internal enum FieldRole
 {
     /// <summary>Not state: set by the constructor and never changed, or marked
@@ -110,7 +109,6 @@ internal static class ObjectLayout
         }
     }
 
-    /// <summary>The fields of a type that are not marked <see cref="TransientAttribute"/>.</summary>
     public static IEnumerable<FieldInfo> NonTransientOf(Type type) =>
         FieldTypes.FieldsOf(type).Where(static f => !IsTransient(f));
 

@@ -64,7 +64,6 @@ public static class RecordTypes
         return hash.ToString("x16", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Whether an assembly is the kernel or uses it.</summary>
     internal static bool UsesKernel(Assembly assembly) => Users.GetOrAdd(assembly, static a =>
         a == Kernel || Array.Exists(a.GetReferencedAssemblies(), static n => n.Name == Kernel.GetName().Name));
 
@@ -134,7 +133,6 @@ public static class RecordTypes
         return [.. found.Values];
     }
 
-    /// <summary>Writes and reads the objects of one type.</summary>
     internal abstract class Codec(Type type, uint number)
     {
         public Type Type { get; } = type;

@@ -5,7 +5,6 @@ namespace TaskSwarm.Kernel.Codec;
 /// <summary>The category of a type in a layout; it determines how values are written.</summary>
 internal enum TypeKind
 {
-    /// <summary>A domain event.</summary>
     Event,
 
     /// <summary>A message or a timer's tag.</summary>

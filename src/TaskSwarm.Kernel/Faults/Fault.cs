@@ -11,10 +11,8 @@ public abstract record Fault
     {
     }
 
-    /// <summary>An agent crashes; its squad's supervisor decides whether it restarts.</summary>
-    /// <param name="Agent">The agent.</param>
-    /// <param name="At">Time of the crash.</param>
-    /// <param name="Cause">Display text.</param>
+    /// <summary>An agent crashes; its squad's supervisor decides whether it restarts. The cause is shown to
+    /// users.</summary>
     public sealed record Crash(AgentId Agent, SimTime At, string Cause) : Fault
     {
         /// <summary>If set, the repair time, whatever the supervisor's back-off.</summary>
@@ -32,16 +30,10 @@ public abstract record Fault
     public sealed record SlowDown(AgentId Agent, SimTime At, SimTime Until, double Factor) : Fault;
 
     /// <summary>An agent keeps working, but none of its messages is sent.</summary>
-    /// <param name="Agent">The agent.</param>
-    /// <param name="At">Start.</param>
-    /// <param name="Until">End.</param>
     public sealed record Silence(AgentId Agent, SimTime At, SimTime Until) : Fault;
 
-    /// <summary>An agent misreports its costs: each bid is multiplied.</summary>
-    /// <param name="Agent">The agent.</param>
-    /// <param name="At">Start.</param>
-    /// <param name="Until">End.</param>
-    /// <param name="Factor">Above 0; below 1 the agent underbids.</param>
+    /// <summary>An agent misreports its costs: each bid is multiplied. The factor is above 0; below 1 the agent
+    /// underbids.</summary>
     public sealed record Lie(AgentId Agent, SimTime At, SimTime Until, double Factor) : Fault;
 
     /// <summary>
@@ -74,5 +66,4 @@ public sealed record AgentStopped(string Reason) : DomainEvent;
 public sealed record FailureDetected(Agents.AgentId Failed) : DomainEvent;
 
 /// <summary>Recovery from a failure: all tasks of the failed agent have been reassigned.</summary>
-/// <param name="Failed">The failed agent.</param>
 public sealed record FailureRecovered(Agents.AgentId Failed) : DomainEvent;

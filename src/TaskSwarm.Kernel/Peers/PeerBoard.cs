@@ -49,10 +49,7 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         ? plan[task].Spec with { Locations = [place, plan[task].Spec.Locations[^1]] }
         : plan[task].Spec;
 
-    /// <summary>Adds a task, unless it is known.</summary>
-    /// <param name="now">The present instant.</param>
-    /// <param name="task">The task.</param>
-    /// <param name="isFirst">Whether the peer learns of it before others, and so calls for it.</param>
+    /// <summary>Adds a task, unless it is known. The first peer to learn of it calls for it.</summary>
     /// <returns>Null if it is closed.</returns>
     public KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
     {
@@ -172,7 +169,6 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
 /// <summary>A peer's record of a task that is not closed.</summary>
 internal sealed class KnownTask
 {
-    /// <summary>The claims that count, by holder.</summary>
     public SortedDictionary<AgentId, Claim> Claims { get; } = [];
 
     /// <summary>The highest number of any claim.</summary>

@@ -7,12 +7,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>A peer's statement that it holds a task.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Attempt">One more than that of any claim that the peer had heard of.</param>
-/// <param name="Cost">Its bid.</param>
-/// <param name="End">When it expected to be done.</param>
-/// <param name="IsStarted">Whether it has begun.</param>
+/// <summary>A peer's statement that it holds a task. Its attempt is one more than that of any claim that the peer had
+/// heard of.</summary>
 internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
 
 /// <summary>That a task is done, under which claim, and when the work ends; by <see cref="AgentId.None"/> if it has
@@ -20,10 +16,7 @@ internal readonly record struct Claim(TaskId Task, int Attempt, double Cost, Sim
 internal readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
 
 /// <summary>All that a peer says of itself. Only that peer changes it, so the latest copy is right, whoever passes it
-/// on.</summary>
-/// <param name="Agent">The peer.</param>
-/// <param name="Beat">The time of its last heartbeat.</param>
-/// <param name="UpSince">When it last started.</param>
+/// on. The beat is the time of its last heartbeat.</summary>
 internal sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
 {
     /// <summary>Counts the changes of the lists.</summary>
@@ -62,10 +55,7 @@ internal sealed record PeerAward(SimTime CalledAt, double NextBest, IReadOnlyLis
 internal sealed record TaskNews(IReadOnlyList<TaskId> Appeared, IReadOnlyList<Completion> Closed) : IMessage;
 
 /// <summary>From the world to a peer: where a load is. Nobody can load what is aboard another vehicle, or elsewhere.
-/// </summary>
-/// <param name="Task">The load.</param>
-/// <param name="Carrier">Who has it aboard; <see cref="AgentId.None"/> if it lies in a broken-down vehicle.</param>
-/// <param name="Place">Where it was last.</param>
+/// Its carrier is <see cref="AgentId.None"/> if it lies in a broken-down vehicle.</summary>
 internal sealed record Whereabouts(TaskId Task, AgentId Carrier, Vec3 Place) : IMessage;
 
 /// <summary>From a peer to the world: something that has happened, of which other peers learn nothing this way.
@@ -78,7 +68,6 @@ internal abstract record Deed : IMessage
     /// <summary>It has loads aboard at a place.</summary>
     public sealed record Carries(IReadOnlyList<TaskId> Loads, Vec3 Place) : Deed;
 
-    /// <summary>It has done a task.</summary>
     public sealed record Did(Completion Completion) : Deed;
 
     /// <summary>It will never take a task, since it cannot even now that it is idle.</summary>

@@ -58,7 +58,6 @@ internal abstract class PeerWork
     /// </summary>
     public abstract Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken);
 
-    /// <summary>The peer's answer to a call.</summary>
     public BidDecision Bid(AgentContext context, TaskSpec task)
     {
         if (Board.Find(task.Id)?.Refusal is string refusal)

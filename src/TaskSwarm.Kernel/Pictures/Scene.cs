@@ -142,8 +142,6 @@ public readonly record struct AgentPlace(AgentId Agent, Vec3 At, double? Speed =
 public sealed record AgentGroup(string Name, IReadOnlyList<AgentId> Agents);
 
 /// <summary>A sort of agents with a look of its own.</summary>
-/// <param name="Name">Display name.</param>
-/// <param name="Agents">Its agents.</param>
 public sealed record AgentRole(string Name, IReadOnlyList<AgentId> Agents)
 {
     /// <summary>Whether they must be seen among many others, as ambulances must.</summary>

@@ -20,9 +20,6 @@ public interface ISceneReader
 
     /// <summary>Reads the next <see cref="IDataMessage"/> that was sent. Of more than a million messages,
     /// only a part is read.</summary>
-    /// <param name="sender">Who sent it.</param>
-    /// <param name="at">When.</param>
-    /// <param name="changes">Receives the changes.</param>
     void OnDataSent(AgentId sender, SimTime at, ISceneChanges changes)
     {
     }

@@ -103,7 +103,6 @@ public sealed class ConfirmedSender<TKey>(string name = "")
     }
 }
 
-/// <summary>An unconfirmed message.</summary>
 internal sealed record SentMessage(AgentId To, IMessage Message, SimDuration Patience)
 {
     /// <summary>Number of its latest copy, which the timer carries.</summary>

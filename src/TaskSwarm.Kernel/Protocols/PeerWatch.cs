@@ -158,7 +158,6 @@ public enum PeerNews
 }
 
 /// <summary>Sends an agent's heartbeats, at a fixed interval.</summary>
-/// <param name="every">The interval.</param>
 public sealed class HeartbeatSender(SimDuration every)
 {
     private SimTime _upSince;

@@ -88,7 +88,6 @@ internal sealed class DutySchedule
     }
 
     /// <summary>Finds the latest start of service at each stop with which the last tour ends in time.</summary>
-    /// <param name="end">Latest end of the last tour.</param>
     public void FindLatest(long end)
     {
         long next = end;

@@ -10,10 +10,8 @@ namespace TaskSwarm.Kernel.Routing;
 /// </summary>
 public static class InsertionOrder
 {
-    /// <summary>Sorts the requests in place, by an order drawn from the stream; ties are broken by number.</summary>
-    /// <param name="requests">The requests.</param>
-    /// <param name="depot">Reference point for distances.</param>
-    /// <param name="random">The planner's random stream.</param>
+    /// <summary>Sorts the requests in place, by an order drawn from the stream; ties are broken by number. Distances
+    /// count from the depot.</summary>
     public static void Sort(Span<TransportRequest> requests, Vec3 depot, RandomStream random)
     {
         int draw = random.NextInt(16);

@@ -108,10 +108,6 @@ public readonly record struct TimeWindow(long Ready, long Due)
 /// An amount in up to four independent dimensions (weight, volume, pallets, ...), in thousandths of the scenario's
 /// units. Four fixed fields instead of an array: it is copied on the hottest path, the insertion search.
 /// </summary>
-/// <param name="A">First dimension.</param>
-/// <param name="B">Second dimension.</param>
-/// <param name="C">Third dimension.</param>
-/// <param name="D">Fourth dimension.</param>
 public readonly record struct LoadVector(long A, long B = 0, long C = 0, long D = 0)
 {
     /// <summary>Maximum number of dimensions of a load.</summary>

@@ -318,7 +318,6 @@ internal sealed class RareState
     /// <summary>Sequence numbers of pending timers that the agent has cancelled.</summary>
     public HashSet<long>? CancelledTimers { get; set; }
 
-    /// <summary>Number of agents spawned.</summary>
     public int Children { get; set; }
 
     public List<SimTime> Restarts { get; } = [];

@@ -87,7 +87,6 @@ public sealed partial class AgentCell
 
     private RareState Rare => _rare ??= new RareState();
 
-    /// <summary>The number of the next agent that this one spawns.</summary>
     internal int NextChild() => Rare.Children++;
 
     internal RandomStream Stream(string purpose, ulong seed)

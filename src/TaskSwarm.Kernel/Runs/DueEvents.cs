@@ -69,9 +69,8 @@ internal sealed class DueEvents(RunCore run)
         return _count++;
     }
 
-    /// <summary>Takes over an array of events without copying, if there are no other events yet.</summary>
-    /// <param name="events">The events; replaced with an empty array.</param>
-    /// <param name="count">Their number.</param>
+    /// <summary>Takes over an array of events without copying, if there are no other events yet. The caller gets an
+    /// empty array instead.</summary>
     /// <returns>Whether they were added.</returns>
     public bool TryExchange(ref Envelope[] events, int count)
     {

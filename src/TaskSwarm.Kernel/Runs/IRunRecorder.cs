@@ -17,8 +17,6 @@ public interface IRunRecorder
 
     /// <summary>Called after each committed window, with its content in commit order. The lists belong to the run and
     /// change with the next window.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="commit">The window.</param>
     void OnWindow(RunCore run, in WindowCommit commit);
 
     /// <summary>Blocks until it can accept another window; for hosts with a thread of their own.</summary>

@@ -8,7 +8,6 @@ namespace TaskSwarm.Kernel.Runs;
 /// <summary>A command from the kernel to a cell; never visible to agents.</summary>
 internal abstract record KernelCommand : IMessage
 {
-    /// <summary>Starts the agent.</summary>
     internal sealed record Start : KernelCommand
     {
         public static readonly Start Instance = new();
@@ -23,10 +22,8 @@ internal abstract record KernelCommand : IMessage
     /// <summary>The end of a back-off or repair.</summary>
     internal sealed record Revive(int Incarnation) : KernelCommand;
 
-    /// <summary>The whole squad goes down and restarts.</summary>
     internal sealed record SquadRestart(string Squad, SimTime UpAt) : KernelCommand;
 
-    /// <summary>The whole squad is stopped.</summary>
     internal sealed record SquadStop(string Squad) : KernelCommand;
 
     /// <summary>Starts a factor on the agent's speed or, with null, ends it.</summary>
@@ -41,7 +38,6 @@ internal abstract record KernelCommand : IMessage
         public static readonly Update Instance = new();
     }
 
-    /// <summary>Silence begins or ends.</summary>
     internal sealed record Silence(bool Begins) : KernelCommand;
 }
 
@@ -75,11 +71,8 @@ internal readonly record struct PlannedCommand(AgentId Agent, SimTime At, Kernel
     };
 }
 
-/// <summary>Replaces the faults of a run in progress by those of a changed scenario.</summary>
-/// <param name="old">The previous faults.</param>
-/// <param name="changed">The new faults.</param>
-/// <param name="from">When the new faults take effect.</param>
-/// <param name="now">The first instant that can still be changed, at or after <paramref name="from"/>.</param>
+/// <summary>Replaces the faults of a run in progress by those of a changed scenario. <paramref name="now"/> is the
+/// first instant that can still be changed, at or after <paramref name="from"/>.</summary>
 internal sealed class FaultRevision(
     IReadOnlyList<Fault> old, IReadOnlyList<Fault> changed, SimTime from, SimTime now)
 {

@@ -11,7 +11,6 @@ internal sealed class MessageBoxes
 {
     private Shelf[] _shelves = [];
 
-    /// <summary>A box with a message.</summary>
     public IMessage Box<TMessage>(in TMessage message)
         where TMessage : struct, IMessage => ((Shelf<TMessage>)ShelfOf(typeof(TMessage))).Box(message);
 

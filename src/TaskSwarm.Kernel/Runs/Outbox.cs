@@ -24,7 +24,6 @@ internal sealed class Outbox
     [Transient]
     public int Count { get; private set; }
 
-    /// <summary>Boxes of messages to other regions.</summary>
     [Transient]
     public MessageBoxes Boxes { get; } = new();
 
@@ -111,9 +110,7 @@ internal record struct TrafficCounts(long Sent, long Bytes, long Lost, long Drop
         new(a.Sent + b.Sent, a.Bytes + b.Bytes, a.Lost + b.Lost, a.Dropped + b.Dropped);
 }
 
-/// <summary>An agent's request to spawn another.</summary>
 internal readonly record struct SpawnRequest(
     SimTime At, AgentCell Parent, int Ordinal, AgentBlueprint Blueprint);
 
-/// <summary>A member's failure, escalated to its squad.</summary>
 internal readonly record struct Escalation(SimTime At, AgentId Agent, int Squad, string Cause);

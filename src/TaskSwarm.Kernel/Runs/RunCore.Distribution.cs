@@ -197,7 +197,6 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>The cells of a region, in the order of their numbers.</summary>
     internal IEnumerable<AgentCell> CellsOf(int region) => _cells.Where(c => RegionOf(c.Id) == region);
 
     private void CaptureCells(StateWriter writer)

@@ -154,7 +154,6 @@ public sealed partial class RunCore
     public bool IsOver => _ended || NextEvent > Simulation.End;
 
     /// <summary>Opens the next window, unless the run is over.</summary>
-    /// <param name="window">The window.</param>
     /// <returns>False when the run is over.</returns>
     public bool TryOpenWindow(out Window window)
     {
@@ -228,9 +227,6 @@ public sealed partial class RunCore
 
     /// <summary>The region of an agent in a partition. Contiguous blocks keep squads together: their members are
     /// usually adjacent in the scenario.</summary>
-    /// <param name="agent">The agent's number.</param>
-    /// <param name="agents">Number of agents.</param>
-    /// <param name="regions">Number of regions.</param>
     public static int RegionFor(int agent, int agents, int regions) => (int)((long)agent * regions / agents);
 
     /// <summary>Receives what agents send to <see cref="AgentId.Outside"/>, with the agent, on the threads that execute

@@ -120,7 +120,6 @@ public sealed record Simulation
     /// <summary>Makes the audits of the kind; <see cref="AuditReport"/> has the part that all kinds share.</summary>
     internal Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
 
-    /// <summary>This simulation as a fork of another.</summary>
     internal Simulation After(Simulation parent, SimTime at)
     {
         if (Forks is null || parent.Forks is null || at == SimTime.Zero)
@@ -162,7 +161,6 @@ public interface IScenarioFacts
     UnmetConstraint? WhyUnable(AgentId agent, TaskId task);
 
     /// <summary>The tasks of the scenario that a run has not announced. They count as not done when it ends.</summary>
-    /// <param name="isAnnounced">Whether the run has announced a task.</param>
     IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => [];
 
     /// <summary>What an event says of the time of its agent. Work that the event states

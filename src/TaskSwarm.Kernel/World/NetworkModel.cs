@@ -67,7 +67,6 @@ public sealed class NetworkModel
     /// <summary>The link from one group to another.</summary>
     public LinkSpec Link(int fromGroup, int toGroup) => _links[(fromGroup * _groups) + toGroup];
 
-    /// <summary>The group of an agent, as <see cref="Crossing"/> has it.</summary>
     internal static int GroupOf(AgentBlueprint agent) => agent.IsEnvironment ? Environment : agent.NetworkGroup;
 
     /// <summary>Simulates the transmission of one message.</summary>
@@ -137,13 +136,7 @@ public sealed class NetworkModel
         return false;
     }
 
-    /// <summary>A message to be transmitted.</summary>
-    /// <param name="Sender">The sender.</param>
-    /// <param name="SenderGroup">The sender's group.</param>
-    /// <param name="Receiver">The receiver.</param>
-    /// <param name="ReceiverGroup">The receiver's group.</param>
-    /// <param name="SizeBytes">Bytes on the wire.</param>
-    /// <param name="At">Send time.</param>
+    /// <summary>A message to be transmitted. Its size is that on the wire, its time that of sending.</summary>
     public readonly record struct Crossing(
         AgentId Sender, int SenderGroup, AgentId Receiver, int ReceiverGroup, int SizeBytes, SimTime At);
 }

@@ -9,10 +9,8 @@ internal static class DataSetLists
 {
     public const string Key = "dataSet";
 
-    /// <summary>The same scenario with these lists; null if a problem was reported.</summary>
-    /// <param name="root">The scenario.</param>
-    /// <param name="importers">The importers of its kind.</param>
-    /// <param name="problems">Receives the first problem: the other lists would repeat it.</param>
+    /// <summary>The same scenario with these lists; null if a problem was reported. Only the first is, as the other
+    /// lists would repeat it.</summary>
     public static MapNode? Read(MapNode root, IReadOnlyList<IScenarioImporter> importers, Problems problems)
     {
         if (!root.Entries.Any(entry => NameIn(entry) is not null))

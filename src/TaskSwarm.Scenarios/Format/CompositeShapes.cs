@@ -4,7 +4,6 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>A list of values of one shape.</summary>
 internal sealed class ListShape<T>(Shape<T> item, int min, int max) : Shape<IReadOnlyList<T>>
 {
     internal override string Expected => (min, max) switch

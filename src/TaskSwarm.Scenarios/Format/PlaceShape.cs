@@ -6,8 +6,6 @@ namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>A place, displacement or speed, as a list of its components; <see cref="EarthPlaces"/> has replaced places
 /// in degrees.</summary>
-/// <param name="number">The shape of a component.</param>
-/// <param name="field">The declaration of the field.</param>
 internal sealed class PlaceShape(Shape<double> number, FieldAttribute field) : Shape<Vec3>
 {
     /// <summary>Half the length of the equator: only a field for places on the Earth has this bound.</summary>

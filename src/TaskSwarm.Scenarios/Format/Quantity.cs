@@ -154,10 +154,8 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
         ?? throw new ArgumentException($"No quantity is measured in [{unit}].", nameof(unit));
 }
 
-/// <summary>A unit's symbol and its size in the base unit of the quantity, as an exact fraction.</summary>
-/// <param name="Symbol">The symbol after the number.</param>
-/// <param name="Size">Numerator of the size.</param>
-/// <param name="Per">Denominator of the size; 1 for quantities with exact integer values.</param>
+/// <summary>A unit's symbol and its size in the base unit of the quantity, as an exact fraction. The denominator is 1
+/// for quantities with exact integer values.</summary>
 internal sealed record Unit(string Symbol, double Size, double Per = 1)
 {
     /// <summary>Other ways to write it, with spaces between them.</summary>
@@ -170,7 +168,6 @@ internal sealed record Unit(string Symbol, double Size, double Per = 1)
 /// <summary>Converts numbers to the base unit, exactly or as floating-point numbers.</summary>
 internal static class QuantityScale
 {
-    /// <summary>Pattern of exact numbers.</summary>
     public const string ExactNumber = @"[0-9]{1,15}(?:\.[0-9]{1,12})?";
 
     /// <summary>Pattern of floating-point numbers.</summary>

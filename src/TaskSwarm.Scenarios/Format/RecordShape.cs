@@ -22,7 +22,6 @@ internal sealed class Field(
     /// <summary>The expected value, for messages.</summary>
     public string Expected => shape.Expected;
 
-    /// <summary>The JSON Schema of the field, with description and default.</summary>
     public JsonObject Schema()
     {
         JsonObject schema = shape.Schema();
@@ -56,7 +55,6 @@ internal sealed class Field(
         return isGood;
     }
 
-    /// <summary>The same field with another shape, default and description.</summary>
     public Field With(Shape other, string? or, string? otherDescription) =>
         new(name, otherDescription ?? description, other, isRequired && or is null, or, reason);
 
@@ -247,7 +245,6 @@ internal sealed class SectionFields
     }
 }
 
-/// <summary>A record read from a section.</summary>
 internal sealed class RecordShape<T>(SectionFields section) : Shape<T>
 {
     internal override string Expected => section.Expected;

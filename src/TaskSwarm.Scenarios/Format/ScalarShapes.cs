@@ -5,7 +5,6 @@ using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Scenarios.Format;
 
-/// <summary>A shape written as one scalar.</summary>
 internal abstract class ScalarShape<T> : Shape<T>
 {
     internal sealed override string? Note => Expected;
@@ -21,10 +20,8 @@ internal abstract class ScalarShape<T> : Shape<T>
         return Refuse(node, path, problems, node is ScalarNode refused ? Hint(refused) : null);
     }
 
-    /// <summary>Converts a scalar to its value, if it is valid.</summary>
     protected abstract bool TryParse(ScalarNode scalar, [MaybeNullWhen(false)] out T value);
 
-    /// <summary>Advice about an invalid scalar.</summary>
     protected virtual string? Hint(ScalarNode scalar) => null;
 
     /// <summary>A pattern for the parser: unlike <c>$</c>, <c>\z</c> rejects a final line break.</summary>
@@ -48,7 +45,6 @@ internal sealed class TruthShape : ScalarShape<bool>
     }
 }
 
-/// <summary>A string, with or without a pattern.</summary>
 internal sealed class TextShape(string what, string? pattern, int maxLength) : ScalarShape<string>
 {
     private readonly Regex? _regex = pattern is null ? null : Whole(pattern);

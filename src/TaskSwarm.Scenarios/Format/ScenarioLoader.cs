@@ -331,7 +331,6 @@ public sealed record ScenarioResult(
     internal string? WithTables { get; init; }
 }
 
-/// <summary>The file of a scenario.</summary>
 internal static class ScenarioFile
 {
     /// <summary>The base folder for the files that a scenario names. A pipe (<c>/dev/stdin</c>, or the shell's

@@ -26,10 +26,8 @@ public abstract partial class ScenarioReading
     internal void RefusePeers(string reason) =>
         _problems.Add(_allocation.Initiator.Or(Place).Problem("\"peers\"", "centre", reason));
 
-    /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported.</summary>
-    /// <param name="leader">The agent that would be the centre, before or after all peers.</param>
-    /// <param name="names">The names of the peers.</param>
-    /// <param name="options">The kind's timeouts.</param>
+    /// <summary>The settings of peers; null if they cannot follow the scenario, which is reported. The leader, which
+    /// would be the centre, comes before or after all peers.</summary>
     internal PeerSettings? PeersOf(AgentId leader, IReadOnlyList<string> names, ContractNetOptions options)
     {
         (Strategy strategy, StrategyCatalog strategies) = (Allocation.Strategy, Strategies);
@@ -57,9 +55,7 @@ public abstract partial class ScenarioReading
     }
 
     /// <summary>Like <see cref="Assemble"/>. The file may still name the leader, so that one file serves with and
-    /// without it, but no fault strikes the world that takes its place.</summary>
-    /// <param name="agents">The agents, the world under the leader's name.</param>
-    /// <param name="world">Its number.</param>
+    /// without it, but no fault strikes the world that takes its place. The world has the leader's name.</summary>
     internal Simulation AssemblePeers(IReadOnlyList<AgentBlueprint> agents, AgentId world)
     {
         Simulation simulation = Combine(agents);

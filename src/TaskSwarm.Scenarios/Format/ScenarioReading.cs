@@ -12,12 +12,6 @@ using static System.FormattableString;
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>The context in which a scenario is read.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Strategies">Every strategy.</param>
-/// <param name="Fields">Collects problems with its fields.</param>
-/// <param name="Problems">Collects all other problems.</param>
-/// <param name="Companions">The files that it names.</param>
-/// <param name="Setting">When and where it takes place.</param>
 internal sealed record ScenarioContext(
     IScenarioKind Kind, StrategyCatalog Strategies, SectionProblems Fields, Problems Problems,
     CompanionFiles Companions, ScenarioSetting Setting);
@@ -152,10 +146,7 @@ public abstract partial class ScenarioReading
         .Select(l => l.Latency + l.Jitter).Max();
 
     /// <summary>The text of a file that the scenario names, uncompressed; null and an error if it is unreadable or too
-    /// large.</summary>
-    /// <param name="path">The file, relative to the scenario's folder.</param>
-    /// <param name="error">What is wrong with it.</param>
-    /// <param name="most">Most bytes of text.</param>
+    /// large. The path is relative to the scenario's folder, the limit in bytes.</summary>
     public string? ReadText(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
         _context.Companions.ReadText(path, out error, most);
 
@@ -337,9 +328,6 @@ public abstract partial class ScenarioReading
 }
 
 /// <summary>The section <c>allocation</c>: strategy, and failure detection.</summary>
-/// <param name="Strategy">The strategy.</param>
-/// <param name="Options">The options of the strategy.</param>
-/// <param name="ContractNet">Timeouts and limits of conversations, leases and heartbeats.</param>
 public sealed record AllocationSettings(
     Strategy Strategy, StrategyOptions Options, ContractNetOptions ContractNet)
 {

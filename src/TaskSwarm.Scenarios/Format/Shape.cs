@@ -37,7 +37,6 @@ public abstract class Shape
     /// <summary>The empty list or map for which a key without a value stands; null if a value is needed.</summary>
     internal virtual SourceNode? Empty(SourcePlace place) => null;
 
-    /// <summary>Creates the JSON Schema of the shape.</summary>
     internal abstract JsonObject Schema();
 
     /// <summary>Reads a node. False if it is invalid; problems were then reported.</summary>
@@ -123,10 +122,6 @@ public abstract class Shape<T> : Shape
     }
 
     /// <summary>Reads a YAML text of this shape. False if it is invalid; all problems are then reported.</summary>
-    /// <param name="file">The file name for problems.</param>
-    /// <param name="text">The text.</param>
-    /// <param name="problems">Collects the problems.</param>
-    /// <param name="value">The value.</param>
     public bool TryParse(string file, string text, Problems problems, [MaybeNullWhen(false)] out T value)
     {
         int before = problems.Count;
@@ -145,7 +140,6 @@ public abstract class Shape<T> : Shape
     public Shape<Located<T>> Located() =>
         new SelectShape<T, Located<T>>(this, (value, place, path) => new Located<T>(value, place, path.ToString()));
 
-    /// <summary>Reports that a node does not have this shape.</summary>
     internal bool Refuse(SourceNode node, NodePath path, Problems problems, string? hint = null)
     {
         problems.Add(node.Place, path.ToString(), node.Describe(), Expected, YamlMistakes.HintFor(node) ?? hint);
@@ -153,7 +147,6 @@ public abstract class Shape<T> : Shape
     }
 }
 
-/// <summary>Derives shapes from types and <see cref="FieldAttribute"/>s.</summary>
 internal static class TypeShapes
 {
     private static readonly ConcurrentDictionary<Type, Shape> Known = [];
@@ -165,10 +158,8 @@ internal static class TypeShapes
         : type.GetCustomAttribute<VariantsAttribute>() is { } variants ? new VariantShape<T>(variants)
         : new RecordShape<T>(SectionFields.Of(type)));
 
-    /// <summary>The shape of a field, or of a type within it.</summary>
-    /// <param name="type">Its type.</param>
-    /// <param name="field">The declaration of the field.</param>
-    /// <param name="isItem">Whether it is a list item, to which the field's limits on length do not apply.</param>
+    /// <summary>The shape of a field, or of a type within it. The field's limits on length do not apply to an item of a
+    /// list.</summary>
     public static Shape Of(Type type, FieldAttribute field, bool isItem = false) =>
         field.ShapeOf(type)
         ?? (Nullable.GetUnderlyingType(type) is { } value ? Of(value, field)

@@ -138,7 +138,6 @@ internal enum ScalarKind
     Text,
 }
 
-/// <summary>A list of values.</summary>
 internal sealed class ListNode(SourcePlace place, IReadOnlyList<SourceNode> items)
     : SourceNode(
         place, 1 + items.Sum(item => item.Weight), 1 + items.Select(item => item.Height).DefaultIfEmpty().Max())
@@ -170,7 +169,6 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
     private readonly Dictionary<string, MapEntry>? _byKey =
         entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
 
-    /// <summary>The entries, with unique keys.</summary>
     public IReadOnlyList<MapEntry> Entries { get; } = entries;
 
     public MapEntry? Find(string key) =>
@@ -190,7 +188,6 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
         Entries.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.ToJson())));
 }
 
-/// <summary>One key of a map, the key's location, and its value.</summary>
 internal sealed record MapEntry(string Key, SourcePlace Place, SourceNode Value);
 
 /// <summary>The path from the root of a file to a value, as a linked list; its text is created on demand.</summary>

@@ -15,12 +15,7 @@ internal static class TableSections
     private const string SheetKey = "sheet";
     private const string NotesKey = "\0notes";
 
-    /// <summary>The same scenario with the rows of its tables.</summary>
-    /// <param name="root">The scenario.</param>
-    /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
-    /// <param name="folder">The folder of the scenario.</param>
-    /// <param name="problems">Receives errors in the tables.</param>
-    /// <param name="notes">Receives what was understood.</param>
+    /// <summary>The same scenario with the rows of its tables. Without a layout, the columns are the fields.</summary>
     public static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, string folder, Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>
@@ -90,7 +85,6 @@ internal static class TableSections
             .Select(entry => (entry.Key, (entry.Value as ScalarNode)?.Text ?? entry.Value.Describe()))],
     };
 
-    /// <summary>A column that is named like its field.</summary>
     public static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);
 
     /// <summary>The item of a row whose keys are fields, with dotted names for nested maps. A cell in brackets or

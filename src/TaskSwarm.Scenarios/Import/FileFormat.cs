@@ -5,11 +5,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A format that users give where another is expected. It is told by the start of a file, since the endings of
-/// downloads and exports are often wrong.</summary>
-/// <param name="Name">What such a file is, as a noun phrase.</param>
-/// <param name="Pattern">A regular expression for its first bytes.</param>
-/// <param name="Remedy">What to do with it.</param>
-/// <param name="Importer">The importer that reads it.</param>
+/// downloads and exports are often wrong. Its name is a noun phrase, its pattern a regular expression.</summary>
 internal sealed partial record FileFormat(
     string Name, string Pattern, string? Remedy = null, string? Importer = null)
 {
@@ -95,7 +91,6 @@ internal sealed partial record FileFormat(
             ?? Of(TextBytes.Decode(isLongJson ? PackedFile.HeadOrNothing(path, ScenarioLimits.FileBytes) : head));
     }
 
-    /// <summary>The problem that a file is of this format, and not what is expected.</summary>
     public Problem InsteadOf(string expected, string path) => new(
         new SourcePlace(path, 1, 1), "", Name, expected,
         Importer is null ? Remedy : $"convert it first: import {Importer} {path} --out SCENARIO.yaml");

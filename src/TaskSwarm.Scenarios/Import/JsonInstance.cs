@@ -22,7 +22,6 @@ public sealed partial class JsonInstance(string file)
     /// <summary>The problems found.</summary>
     public IReadOnlyList<Problem> Problems => _problems;
 
-    /// <summary>The line of the file in which the text begins.</summary>
     internal int FirstLine { get; init; } = 1;
 
     private bool Throws { get; init; }

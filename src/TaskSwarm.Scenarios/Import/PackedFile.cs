@@ -76,10 +76,8 @@ public static class PackedFile
         }
     }
 
-    /// <summary>The uncompressed content of a file; null if it has more than a number of bytes.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="most">Most bytes.</param>
-    /// <param name="unzips">Whether a <c>.zip</c> stands for its only file, not for itself.</param>
+    /// <summary>The uncompressed content of a file; null if it has more than a number of bytes. Unzipped, a <c>.zip</c>
+    /// stands for its only file.</summary>
     /// <inheritdoc cref="Read" path="/exception"/>
     internal static byte[]? ReadAll(string path, int most, bool unzips)
     {

@@ -18,7 +18,6 @@ internal sealed class TableChoices
     /// <summary>Where a scenario says it; null for the command line.</summary>
     public SourcePlace? Place { get; init; }
 
-    /// <summary>The tables that have been read.</summary>
     public List<TableReading> Tables { get; } = [];
 
     /// <summary>A choice of a column as the user would write it.</summary>
@@ -58,7 +57,6 @@ internal sealed class TableChoices
         return table;
     }
 
-    /// <summary>The choices that no table has taken.</summary>
     public IEnumerable<Problem> Unused() => Columns.Select(choice =>
         Tables.FindAll(table => table.Layout.ColumnOf(choice.Key) is not null) is [_, ..] known
             ? Unknown("column", choice.Value, known.SelectMany(table => table.Table.Names))

@@ -100,7 +100,6 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
     /// <summary>Whether its cells are times of day or periods.</summary>
     internal bool HasClocks { get; init; } = Form == CellForm.Clock;
 
-    /// <summary>Whether its notation reads places.</summary>
     internal bool HasPlaces { get; init; }
 
     /// <summary>The unit to print after a value that does not show it.</summary>

@@ -16,9 +16,7 @@ internal sealed partial class TableReading
     private List<ColumnReader> _readers = [];
     private bool _lacksColumns;
 
-    /// <param name="table">The table.</param>
-    /// <param name="layout">The columns that are known.</param>
-    /// <param name="choices">What the user has said; null where there is no way to say anything.</param>
+    /// <summary>Choices are null where the user has no way to say anything.</summary>
     public TableReading(TextTable table, TableLayout layout, TableChoices? choices)
     {
         (Table, Layout, _choices, Rows) = (table, layout, choices, [.. table.Rows]);
@@ -75,8 +73,6 @@ internal sealed partial class TableReading
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
 
     /// <summary>The items of the rows.</summary>
-    /// <param name="file">The file's name, for the notes.</param>
-    /// <param name="notes">Receives what was understood and what was not.</param>
     public List<TableItem> Read(string file, ICollection<string> notes)
     {
         _skipped.AddRange(OtherRows.Take(this, _readers));

@@ -48,7 +48,6 @@ public sealed class TextTable
 
     internal bool HasProblems => _problems.Count > 0;
 
-    /// <summary>How numbers and dates are written.</summary>
     internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
 
     /// <summary>How numbers are written. Stops at the first unambiguous number, whereas <see cref="Habits"/> may read
@@ -195,7 +194,6 @@ public sealed class TextTable
     internal DateTimeOffset? DateIn(string cell) =>
         (WritingHabits.IsDateInAnyOrder(cell) ? Habits : NoHabits).Date(cell);
 
-    /// <summary>Reports an error in a cell.</summary>
     internal void Refuse(int line, int column, string found, string expected) => _problems.Add(
         new Problem(PlaceOf(line), _names[column], InstanceText.Quoted(found), expected));
 
@@ -209,7 +207,6 @@ public sealed class TextTable
         CellsIn(column).All(cell => NumberIn(cell, isWhole: false) is > 40_000 and < 50_000)
         && CellsIn(column).Any(cell => cell.Length > "45000.000".Length);
 
-    /// <summary>The place of a row.</summary>
     internal SourcePlace PlaceOf(int line) => new(_file, line, 1);
 
     private IEnumerable<RawRow> Records() => _rows().Skip(_titles).Where(row => Array.Exists(row.Cells, HasText));

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Columns that the tables of several kinds have.</summary>
 internal static class UsualColumns
 {
     /// <summary>For <see cref="TableLayout.Places"/>.</summary>

@@ -17,7 +17,6 @@ internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDay
     private static readonly string[] DayFirst = Formats("d/M");
     private static readonly string[] MonthFirst = Formats("M/d");
 
-    /// <summary>Finds the habits in the cells of a table.</summary>
     public static WritingHabits Of(IEnumerable<string> cells)
     {
         var habits = new WritingHabits(null, null);

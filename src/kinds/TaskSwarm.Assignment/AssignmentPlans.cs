@@ -5,7 +5,6 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Assignments;
 
-/// <summary>Builds the crew's plan from the sections of a scenario.</summary>
 internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenario)
 {
     // With costs and budgets, arms that optimise load or completion time leave tasks unassigned.

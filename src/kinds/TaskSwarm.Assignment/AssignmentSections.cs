@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Assignments;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record AssignmentSections(
     [Field(
         "planning time before the opening; all times of tasks count from its end", Above = "0s",
@@ -18,7 +17,6 @@ internal sealed record AssignmentSections(
     [Field("names of agents that take no further work", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Retired);
 
-/// <summary>An entry of <c>agents</c>.</summary>
 [Section("an agent")]
 internal sealed record AgentDeclaration(
     [Name("name of the agent")] Located<string> Name,

@@ -68,16 +68,14 @@ internal sealed class ContentStore(ImmutableArray<int> sizes, long storage)
     }
 }
 
-/// <summary>A cache's bid for a content, net of the contents to be evicted.</summary>
+/// <summary>A cache's bid for a content, net of the contents to be evicted. The saving is the waiting time of clients
+/// saved per second, s; victims go in order.</summary>
 /// <remarks>
 /// Sequential single-item auctions whose bids depend on the bidder's earlier awards (Lagoudakis et al., RSS 2005;
 /// Koenig et al., AAAI 2006): after each award all caches bid again, so bids fall as storage fills. With contents of
 /// equal size and no eviction this is the greedy algorithm for a submodular function over a partition matroid, which
 /// guarantees half of the optimum (Fisher, Nemhauser and Wolsey 1978); otherwise there is no guarantee.
 /// </remarks>
-/// <param name="Content">The content.</param>
-/// <param name="Saving">Waiting time of clients saved per second, net of the increase for evicted contents, s.</param>
-/// <param name="Victims">The contents to evict, in order.</param>
 internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> Victims)
 {
     /// <summary>

@@ -6,7 +6,6 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ContentDelivery;
 
-/// <summary>What a fork cannot change for caches.</summary>
 internal sealed class DeliveryForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)

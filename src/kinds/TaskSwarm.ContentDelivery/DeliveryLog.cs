@@ -121,7 +121,6 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
     }
 }
 
-/// <summary>Deliveries within an interval of simulated time.</summary>
 internal sealed class DeliveryInterval
 {
     // Latencies of the cache misses, microseconds.

@@ -36,22 +36,15 @@ internal sealed record CacheReport(
     public int SizeBytes => Holdings.SizeBytes + ((sizeof(int) + sizeof(float)) * Asked.Length);
 }
 
-/// <summary>The origin's call for bids, with the result of the last round.</summary>
-/// <param name="Auction">Auction number, from 1.</param>
-/// <param name="Round">Round number, from 1.</param>
-/// <param name="Lots">The contents on offer.</param>
-/// <param name="Won">The content awarded in the round before; -1 in the first.</param>
-/// <param name="Winner">The cache that won it; -1 in the first round.</param>
+/// <summary>The origin's call for bids, with the result of the last round. Auctions and rounds count from 1; in the
+/// first round, the content won and its winner are -1.</summary>
 internal sealed record CallForBids(int Auction, int Round, ImmutableArray<int> Lots, int Won, int Winner) : IMessage
 {
     public int SizeBytes => DeliveryPlan.HeaderBytes + (sizeof(int) * Lots.Length);
 }
 
-/// <summary>A cache's bid for its most valuable content.</summary>
-/// <param name="Auction">The auction.</param>
-/// <param name="Round">The round.</param>
-/// <param name="Content">The content.</param>
-/// <param name="Saving">Waiting time of clients saved per second if the cache holds the content, s; above 0.</param>
+/// <summary>A cache's bid for its most valuable content. The saving is the waiting time of clients saved per second if
+/// the cache holds it, s; above 0.</summary>
 internal sealed record ContentBid(int Auction, int Round, int Content, double Saving) : IMessage;
 
 /// <summary>A cache has no positive bid for any lot.</summary>
@@ -80,8 +73,6 @@ internal sealed record CacheBegan : DomainEvent;
 
 /// <summary>A cache served consecutive requests from its storage. Emitted before its next miss and with each report,
 /// since single hits are not events.</summary>
-/// <param name="First">Number of the first request.</param>
-/// <param name="Count">Number of requests.</param>
 internal sealed record HitsServed(long First, int Count) : DomainEvent;
 
 /// <summary>Cache miss: the client waits.</summary>
@@ -96,29 +87,18 @@ internal sealed record FetchTimedOut(int Content, AgentId From) : DomainEvent;
 /// <summary>A content was sent to a cache.</summary>
 internal sealed record ContentServed(int Content, int Bytes, AgentId To) : DomainEvent;
 
-/// <summary>A cache stored a content.</summary>
 internal sealed record ContentStored(int Content) : DomainEvent;
 
-/// <summary>A cache evicted a content.</summary>
 internal sealed record ContentEvicted(int Content) : DomainEvent;
 
-/// <summary>An auction began.</summary>
 internal sealed record AuctionBegan(int Auction, int Lots) : DomainEvent;
 
-/// <summary>A round of an auction awarded a content to the highest bid.</summary>
-/// <param name="Auction">Which auction.</param>
-/// <param name="Round">Which round, from 1.</param>
-/// <param name="Bids">Number of bids.</param>
-/// <param name="Content">The content.</param>
-/// <param name="Cache">The winner.</param>
-/// <param name="Saving">The bid: waiting time of clients saved per second, s.</param>
+/// <summary>A round of an auction awarded a content to the highest bid. Rounds count from 1; the saving is the waiting
+/// time of clients saved per second, s.</summary>
 internal sealed record ContentAwarded(
     int Auction, int Round, int Bids, int Content, AgentId Cache, double Saving) : DomainEvent;
 
-/// <summary>The origin received no confirmation of an award in time.</summary>
-/// <param name="Content">The content.</param>
-/// <param name="Cache">The cache.</param>
-/// <param name="IsGivenUp">Whether the award is given up; else it is repeated.</param>
+/// <summary>The origin received no confirmation of an award in time. Unless given up, it is repeated.</summary>
 internal sealed record AwardMissed(int Content, AgentId Cache, bool IsGivenUp) : DomainEvent;
 
 /// <summary>An auction ended: no positive bid was left, or the round limit was reached.</summary>

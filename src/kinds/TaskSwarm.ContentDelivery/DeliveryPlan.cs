@@ -58,10 +58,7 @@ internal sealed class DeliveryPlan
     /// <summary>Silence after which a cache counts as failed.</summary>
     public SimDuration FailureTimeout { get; }
 
-    /// <summary>Time to fetch a content over idle links, seconds.</summary>
-    /// <param name="from">The source: a cache, or the origin by its number.</param>
-    /// <param name="to">The requesting agent.</param>
-    /// <param name="content">The content.</param>
+    /// <summary>Time to fetch a content over idle links, seconds. The source may be the origin.</summary>
     public double Seconds(int from, int to, int content)
     {
         LinkSpec asking = _network.Link(_groups[to], _groups[from]);

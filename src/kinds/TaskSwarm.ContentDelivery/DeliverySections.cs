@@ -6,7 +6,6 @@ using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ContentDelivery;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record DeliverySections(
     [Field("groups of edge caches", MinItems = 1, MaxItems = 1000)] Located<IReadOnlyList<CacheGroup>> Caches,
     [Field("the contents, the demand for them, and how they are placed")] DeliverySection Delivery);
@@ -90,7 +89,6 @@ internal sealed record DriftSection(
     [Field("time between changes", Above = "0s", Max = "3650d")] SimDuration Every,
     [Field("share of contents that exchange their ranks among each other", Default = "10%")] double Share);
 
-/// <summary>Placement policy of the caches.</summary>
 internal enum PlacementPolicy
 {
     /// <summary>Caches bid in auctions held by the origin.</summary>

@@ -5,7 +5,6 @@ using TaskSwarm.Kernel.Forks;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>What a fork cannot change in a flight.</summary>
 internal sealed class FlightForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)

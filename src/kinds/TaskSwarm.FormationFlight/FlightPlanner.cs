@@ -2,7 +2,6 @@ using TaskSwarm.FormationFlight.Import.Shows;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Makes the <see cref="FlightPlan"/> of a scenario.</summary>
 internal static class FlightPlanner
 {
     /// <summary>Up to so many drones, all are called for each slot by default; by a strategy that decides batches,

@@ -15,7 +15,6 @@ internal sealed record FormationFlightSections(
     [Field("geofence: where drones may fly")] FenceSection? Fence,
     [Field("the ground station", Default = "{}")] GroundSection Ground);
 
-/// <summary>The section <c>ground</c>.</summary>
 [Section("the ground station")]
 internal sealed record GroundSection(
     [Place("position, for the radio range (default: among the pads)")] Vec3? At);
@@ -135,7 +134,6 @@ internal sealed record StartSection(
     private long CellOf(double metres) => (long)Math.Floor(metres / Spacing);
 }
 
-/// <summary>The section <c>wind</c>.</summary>
 [Section("the wind")]
 internal sealed record WindSection(
     [Field("velocity of the steady wind", Min = "-60m/s", Max = "60m/s", Default = "[0, 0, 0]")] Vec3 Mean,
@@ -156,7 +154,6 @@ internal enum WithoutStation
     /// <summary>They fly home.</summary>
     Return,
 
-    /// <summary>They land where they are.</summary>
     Land,
 }
 
@@ -225,7 +222,6 @@ internal sealed record ControlSection(
     }
 }
 
-/// <summary>Who is called for a slot.</summary>
 internal enum SlotCall
 {
     /// <summary>Every free drone; the strategy decides.</summary>

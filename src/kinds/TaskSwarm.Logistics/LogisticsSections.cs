@@ -3,7 +3,6 @@ using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Gene
 
 namespace TaskSwarm.Logistics;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record LogisticsSections(
     [Field("planning time before the day starts; all times of the day count from its end", Default = "10min")]
     SimDuration Planning,
@@ -70,7 +69,6 @@ internal sealed record LogisticsSections(
     }
 }
 
-/// <summary>An entry of <c>requests</c>.</summary>
 [Section("a request")]
 internal sealed record RequestDeclaration(
     [Name("name of the request")] Located<string> Name,
@@ -135,7 +133,6 @@ internal sealed record RequestPriority(int Level) : IShaped<RequestPriority>
     }
 }
 
-/// <summary>A place of a request.</summary>
 [Section("a place of a request")]
 internal sealed record SiteDeclaration(
     [Field("location: east and north", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 At,
@@ -184,7 +181,6 @@ internal sealed record SiteDeclaration(
     }
 }
 
-/// <summary>An entry of <c>traffic</c>.</summary>
 [Section("a slow-down of traffic")]
 internal sealed record JamDeclaration(
     [Field("start and end, as times of day")] DayWindow During,
@@ -203,7 +199,6 @@ internal sealed record JamDeclaration(
     }
 }
 
-/// <summary>The circle affected by a traffic jam.</summary>
 [Section("an area")]
 internal sealed record JamArea(
     [Field("centre of the circle", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3 Centre,
@@ -229,7 +224,6 @@ internal sealed record DayWindow(SimDuration From, SimDuration To) : IShaped<Day
     public TimeWindow On(long day) => new(day + From.Micros, day + To.Micros);
 }
 
-/// <summary>The section <c>reauction</c>.</summary>
 [Section("re-auction")]
 internal sealed record ReauctionSection(
     [Field("false: the plain contract net, without re-auction and swaps", Default = true)] bool Enabled,
@@ -244,7 +238,6 @@ internal sealed record ReauctionSection(
     public ReauctionOptions Options => new(Enabled ? Rounds : 0, ClusterSize, Swaps);
 }
 
-/// <summary>The best known solution of a scenario.</summary>
 [Section("the best known plan")]
 internal sealed record BestKnown(
     [Field("number of vehicles in the best known plan", Min = 1, Max = 1_000_000)] int Vehicles,

@@ -4,7 +4,6 @@ using TaskSwarm.Logistics;
 
 namespace TaskSwarm.Logistics;
 
-/// <summary>Words for the events of a fleet.</summary>
 internal sealed class LogisticsWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

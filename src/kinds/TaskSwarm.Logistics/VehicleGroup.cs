@@ -76,7 +76,6 @@ internal sealed record VehicleGroup(
         }
     }
 
-    /// <summary>Number of shifts of each vehicle; each is an agent.</summary>
     public int ShiftsOn(WorkingDays days) => Shift is null ? 1 : days.Count;
 
     /// <summary>Creates the vehicles, without skills and roads. Without an end they return to their depot.</summary>
@@ -124,7 +123,6 @@ internal sealed record VehicleGroup(
         };
 }
 
-/// <summary>An entry of <c>breaks</c>.</summary>
 [Section("a break")]
 internal sealed record BreakDeclaration(
     [Field("time window for the start of the break, as times of day")] DayWindow Window,

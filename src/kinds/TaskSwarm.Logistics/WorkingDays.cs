@@ -8,7 +8,6 @@ internal sealed class WorkingDays(ScenarioReading<LogisticsSections> scenario)
     /// <summary>Begin of the first day, microseconds.</summary>
     public long Start => scenario.Sections.Planning.Micros;
 
-    /// <summary>Number of days on which the vehicles work.</summary>
     public int Count => scenario.Sections.Days;
 
     /// <summary>Whether the last day begins before the run ends.</summary>

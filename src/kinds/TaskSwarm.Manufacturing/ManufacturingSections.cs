@@ -1,6 +1,5 @@
 namespace TaskSwarm.Manufacturing;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record ManufacturingSections(
     [Field(
         "planning time before the opening; all times below count from its end", Above = "0s", Max = "3650d",
@@ -45,7 +44,6 @@ internal sealed record MachineGroup(
     public IEnumerable<string> Names => NumberedNames.Of(Name.Value, Count);
 }
 
-/// <summary>The section <c>shifts</c>.</summary>
 [Section("the shifts")]
 internal sealed record ShiftSection(
     [Inline] ShiftCalendar Calendar,
@@ -67,7 +65,6 @@ internal sealed record Routing(
     [Field("operations, in order", MinItems = 1, MaxItems = 1000)]
     IReadOnlyList<OperationDeclaration> Operations);
 
-/// <summary>An entry of <c>jobs</c>.</summary>
 [Section("a job")]
 internal sealed record JobDeclaration(
     [Name("name of the job")] Located<string> Name,
@@ -96,7 +93,6 @@ internal sealed record ProductDeclaration(
     }
 }
 
-/// <summary>An entry of <c>operations</c>.</summary>
 [Section("an operation")]
 internal sealed record OperationDeclaration(
     [Agents("the machines that can do it")] IReadOnlyList<Located<string>> On,
@@ -117,7 +113,6 @@ internal sealed record OperationDeclaration(
     }
 }
 
-/// <summary>The section <c>breakdowns</c>.</summary>
 [Section("the breakdowns")]
 internal sealed record BreakdownSection(
     [Agents("the machines that break down")] IReadOnlyList<Located<string>> On,
@@ -127,7 +122,6 @@ internal sealed record BreakdownSection(
     SimDuration Mttr,
     [Field("number of machines that can be repaired at once", Min = 1, Max = 10_000, Default = 1)] int Crews);
 
-/// <summary>An entry of <c>maintenance</c>.</summary>
 [Section("a maintenance")]
 internal sealed record MaintenanceDeclaration(
     [Agents("the machines")] IReadOnlyList<Located<string>> On,

@@ -99,7 +99,6 @@ internal sealed class PeerEvaluations
     }
 }
 
-/// <summary>The disagreement between models, given their projections.</summary>
 internal static class Disagreement
 {
     /// <summary>Sum of squared distances of all models from their mean.</summary>

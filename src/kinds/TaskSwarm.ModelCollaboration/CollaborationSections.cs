@@ -15,7 +15,6 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record CollaborationSections(
     [Field("the data set", Default = "{}")] DataSection Data,
     [Field("the default model, a multilayer perceptron", Default = "{}")] PerceptronSection Model,
@@ -87,7 +86,6 @@ internal sealed class DataSetAttribute : FieldAttribute
         type == typeof(string) ? Shape.Choice([.. DataSets.Names.Select(name => (name, name))]) : null;
 }
 
-/// <summary>The section <c>model</c>.</summary>
 [Section("a model")]
 internal sealed record PerceptronSection(
     [Layers("units of each hidden layer; none is softmax regression", Default = "[200, 200]")]

@@ -12,7 +12,6 @@ using TaskSwarm.ModelCollaboration.ShardTraining;
 
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>Words for the events of members and their servers.</summary>
 internal sealed class CollaborationWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

@@ -5,8 +5,6 @@ using TaskSwarm.Scenarios.Graphs;
 namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>The eigenvalues of a graph's Laplacian that determine how fast averaging converges.</summary>
-/// <param name="Second">The second smallest; the smallest is 0.</param>
-/// <param name="Largest">The largest.</param>
 internal readonly record struct LaplacianSpectrum(double Second, double Largest)
 {
     private const int MostSteps = 2000;

@@ -3,7 +3,6 @@ namespace TaskSwarm.ModelCollaboration;
 /// <summary>Random streams of members and servers; see <see cref="Kernel.Random.StreamPurposes"/>.</summary>
 internal static class Streams
 {
-    /// <summary>Initial parameters of a model.</summary>
     public const string Model = "model";
     public const string Training = "training";
 

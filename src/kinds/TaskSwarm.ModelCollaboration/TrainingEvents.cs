@@ -3,41 +3,29 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.ModelCollaboration;
 
-/// <summary>The initial model was drawn.</summary>
 internal sealed record ModelDrawn(long Fingerprint) : DomainEvent;
 
 /// <summary>A round began: its members received requests.</summary>
 internal sealed record RoundBegan(int Round, int Members, double Rate) : DomainEvent;
 
-/// <summary>A member has trained a model.</summary>
-/// <param name="Round">The round.</param>
-/// <param name="Examples">Number of training images.</param>
-/// <param name="Loss">Mean cross-entropy over its last epoch, nats; -1 if it is not finite.</param>
-/// <param name="Fingerprint">Fingerprint of the reported model.</param>
+/// <summary>A member has trained a model. The loss is the mean cross-entropy over its last epoch, nats; -1 if it is not
+/// finite.</summary>
 internal sealed record ModelTrained(int Round, int Examples, double Loss, long Fingerprint) : DomainEvent;
 
-/// <summary>A member dropped out of a task.</summary>
 internal sealed record MemberDroppedOut(int Round) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("drops out", IsFault: true);
 }
 
-/// <summary>The server rejected a model update.</summary>
-/// <param name="Round">The round of the update.</param>
-/// <param name="Member">The sender.</param>
-/// <param name="IsLate">Whether it was late; else it contained a non-finite number.</param>
+/// <summary>The server rejected a model update. It was late, or else contained a non-finite number.</summary>
 internal sealed record UpdateRefused(int Round, AgentId Member, bool IsLate) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
         new(IsLate ? "refuses a late update" : "refuses a broken update", IsFault: true, Member);
 }
 
-/// <summary>The models of a round were aggregated, and the result was evaluated on the test images.</summary>
-/// <param name="Round">Its number.</param>
-/// <param name="Updates">Number of models received in time.</param>
-/// <param name="Accuracy">Share of test images classified correctly.</param>
-/// <param name="Loss">Mean cross-entropy on them, nats; -1 if it is not finite.</param>
-/// <param name="Fingerprint">Fingerprint of the model.</param>
+/// <summary>The models of a round were aggregated, and the result was evaluated on the test images. Only updates in
+/// time count. The loss is the mean cross-entropy, nats; -1 if it is not finite.</summary>
 internal sealed record RoundJudged(int Round, int Updates, double Accuracy, double Loss, long Fingerprint)
     : DomainEvent, INotableEvent
 {

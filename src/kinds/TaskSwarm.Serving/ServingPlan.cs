@@ -70,7 +70,6 @@ internal sealed record ServingPlan
     /// <summary>The longest context that an instance can hold, tokens.</summary>
     public int LongestContext => Sorts.Max(i => i.Context);
 
-    /// <summary>The agents of the instances.</summary>
     public IReadOnlyList<AgentId> Members { get; private init; } = [];
 
     /// <summary>The routers, which come after the instances.</summary>
@@ -107,7 +106,6 @@ internal sealed record ServingPlan
     /// <summary>Share of right answers of a model to such requests.</summary>
     public double QualityOf(int model, Request request) => Models[model].QualityOf(StreamOf(request).Task?.Value);
 
-    /// <summary>Whether a model has the quality that a request wants.</summary>
     public bool IsGoodEnough(int model, Request request) => QualityOf(model, request) >= StreamOf(request).Quality;
 
     /// <summary>

@@ -5,7 +5,6 @@ using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving;
 
-/// <summary>Makes the plan of a run from a scenario.</summary>
 internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenario)
 {
     /// <summary>Accelerators from which on vLLM takes larger defaults, GiB.</summary>

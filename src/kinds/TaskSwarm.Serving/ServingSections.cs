@@ -18,7 +18,6 @@ internal sealed record ServingSections(
         Default = "{}")]
     LearningSection Learning);
 
-/// <summary>An entry of <c>models</c>.</summary>
 [Section("a model")]
 internal sealed record ModelSection(
     [Name("name of the model")] string Name,
@@ -60,7 +59,6 @@ internal sealed record ModelSection(
     }
 }
 
-/// <summary>The section <c>price</c> of a model.</summary>
 [Section("a price")]
 internal sealed record PriceSection(
     [Field("price of input tokens", Min = 0, Max = 1e6, Default = 0)] double Input,
@@ -75,7 +73,6 @@ internal sealed record PriceSection(
         (((input - cached) * Input) + (cached * (Cached ?? Input)) + (output * Output)) / 1000;
 }
 
-/// <summary>An entry of <c>instances</c>: a group of identical instances of a model.</summary>
 [Section("a group of instances")]
 internal sealed record InstanceSection(
     [Name("name of the instance; with a count, the prefix of numbered names")] Located<string> Name,
@@ -94,7 +91,6 @@ internal sealed record InstanceSection(
     [Field("US dollars for each hour in which an instance loads or has its model", Min = 0, Max = 1e6, Default = 0)]
     double PricePerHour);
 
-/// <summary>The section <c>routing</c>.</summary>
 [Section("the routing")]
 internal sealed record RoutingSection(
     [Field("number of routers that share the requests", Min = 1, Max = 1000, Default = 1)] int Routers,
@@ -110,7 +106,6 @@ internal sealed record RoutingSection(
         + "are; on the others, models are right independently", Unit = "%", Default = 0.5)]
     double Correlation);
 
-/// <summary>The section <c>scaling</c>.</summary>
 [Section("the scaling")]
 internal sealed record ScalingSection(
     [Field("requests per loaded instance at which another is loaded", Above = 0, Max = 1e6)] double Above,

@@ -5,7 +5,6 @@ using TaskSwarm.Traffic;
 
 namespace TaskSwarm.Traffic;
 
-/// <summary>What a fork cannot change in a city.</summary>
 internal sealed class TrafficForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)

@@ -62,7 +62,6 @@ internal sealed record TrafficPlan
         : Control == SignalMethod.MaxPressure ? (int)Signals.Every.Seconds
         : 1;
 
-    /// <summary>Whether nobody can pass a lane.</summary>
     public bool IsClosed(Road road, int lane, int second) => IncidentsAt[road.SectionCrossing.Number].Any(
         i => i is Incident.ClosedLane closed && closed.Road == road && closed.Lane == lane && closed.IsOn(second));
 
@@ -81,11 +80,8 @@ internal sealed record TrafficPlan
     public VehicleType TypeOf(int vehicle) => Types[vehicle < 0 ? 0 : Trips[vehicle].Type];
 }
 
-/// <summary>A vehicle and where it wants to go.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Type">Index of its type.</param>
-/// <param name="Start">The second in which it starts.</param>
-/// <param name="Route">Numbers of the roads from the first to the last.</param>
+/// <summary>A vehicle and where it wants to go. It starts in a whole second, and its type and roads are
+/// indices.</summary>
 internal sealed record PlannedTrip(string Name, int Type, int Start, ImmutableArray<int> Route);
 
 /// <summary>
@@ -120,7 +116,6 @@ internal abstract record Incident(int Crossing, int From, int Until)
 
     public bool IsOn(int second) => second >= From && second < Until;
 
-    /// <summary>A lane on which nobody can pass.</summary>
     internal sealed record ClosedLane(int Crossing, int From, int Until, Road Road, int Lane)
         : Incident(Crossing, From, Until)
     {
@@ -133,7 +128,6 @@ internal abstract record Incident(int Crossing, int From, int Until)
         public override string Text => "is dark";
     }
 
-    /// <summary>Detectors that count wrongly.</summary>
     internal sealed record LyingDetector(int Crossing, int From, int Until, double Factor)
         : Incident(Crossing, From, Until)
     {

@@ -2,7 +2,6 @@ using TaskSwarm.Traffic.Signals;
 
 namespace TaskSwarm.Traffic;
 
-/// <summary>Makes the plan of a run from a scenario.</summary>
 internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenario)
 {
     /// <summary>Messages must arrive within the second to which they belong.</summary>

@@ -55,7 +55,6 @@ internal sealed record GridSection(
     double Width,
     [Inline] LaneSection Lanes);
 
-/// <summary>An entry of <c>crossings</c>.</summary>
 [Section("a crossing")]
 internal sealed record CrossingSection(
     [Name("name of the crossing")] Located<string> Name,
@@ -90,7 +89,6 @@ internal sealed record CrossingSection(
     }
 }
 
-/// <summary>An entry of <c>turns</c>.</summary>
 [Section("a turn")]
 internal sealed record TurnSection(
     [Name("incoming road")] Located<string> From,
@@ -100,7 +98,6 @@ internal sealed record TurnSection(
         MaxItems = 20, Default = "[]")]
     IReadOnlyList<int> Lanes);
 
-/// <summary>An entry of <c>program</c>.</summary>
 [Section("a step of a program")]
 internal sealed record StepSection(
     [Field("duration of the step", Max = "3650d")] SimDuration For,
@@ -109,12 +106,10 @@ internal sealed record StepSection(
     [Field("whether it is a clearance step; controllers choose among the other steps", Default = false)]
     bool Clearing);
 
-/// <summary>An entry of <c>exits</c>.</summary>
 [Section("an exit")]
 internal sealed record ExitSection(
     [Name("name of the exit")] string Name, [Field("position of the exit", Dimensions = 2, Unit = "m")] Vec3 At);
 
-/// <summary>An entry of <c>roads</c>.</summary>
 [Section("a road")]
 internal sealed record RoadSection(
     [Name("name of the road (default: FROM.TO)")] string? Name,
@@ -135,7 +130,6 @@ internal sealed record LaneSection(
     public RoadShape ToShape(IReadOnlyList<Vec3> bends) => new(Lanes, Limit, LaneWidth, bends);
 }
 
-/// <summary>The section <c>signals</c>.</summary>
 [Section("the signals")]
 internal sealed record SignalSection(
     [Field("green time of the fixed program", Min = "1s", Max = "1h", Default = "30s")] SimDuration Green,
@@ -146,7 +140,6 @@ internal sealed record SignalSection(
     bool RightOnRed,
     [Field("whether signals keep their programs; false gives them the usual phases", Default = true)] bool Programs);
 
-/// <summary>An entry of <c>vehicles</c>.</summary>
 [Section("vehicles")]
 internal sealed record VehicleSection(
     [Name("prefix of the vehicles' names", Default = "vehicle")] Located<string> Name,
@@ -175,7 +168,6 @@ internal sealed record VehicleSection(
     }
 }
 
-/// <summary>An entry of <c>incidents</c>.</summary>
 [Variants("an incident", typeof(ClosedLaneSection), typeof(DarkSignalSection), typeof(LyingDetectorSection))]
 internal abstract record IncidentSection(SimDuration At, SimDuration? For);
 

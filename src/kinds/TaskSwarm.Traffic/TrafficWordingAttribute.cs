@@ -5,7 +5,6 @@ using TaskSwarm.Traffic.Runs;
 
 namespace TaskSwarm.Traffic;
 
-/// <summary>Words for the events of vehicles, signals and roads.</summary>
 internal sealed class TrafficWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch

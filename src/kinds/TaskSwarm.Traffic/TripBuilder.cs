@@ -4,7 +4,6 @@ using TaskSwarm.Traffic.Driving;
 
 namespace TaskSwarm.Traffic;
 
-/// <summary>Makes the vehicles of a scenario, with their routes.</summary>
 internal sealed class TripBuilder(
     ScenarioReading<TrafficSections> scenario, RoadNetwork network, NetworkBuilder names)
 {

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Workflow;
 
-/// <summary>Builds the crew's plan from the sections of a scenario.</summary>
 internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
 {
     private readonly UnitPool _units = new(scenario);
@@ -12,7 +11,6 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     private readonly int _first =
         scenario.CountAtStart(nameof(WorkflowSections.Tasks), scenario.Sections.Tasks.Count);
 
-    /// <summary>The tasks of the plan, in its order.</summary>
     public IReadOnlyList<PlannedTask> Tasks => _tasks;
 
     public IReadOnlyList<PlannedJob> Jobs { get; private set; } = [];
@@ -169,12 +167,8 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     };
 }
 
-/// <summary>A task as planned for the crew.</summary>
-/// <param name="Declared">Its declaration in the scenario.</param>
-/// <param name="Name">Its name in the run.</param>
-/// <param name="Base">Reference time of its release and due date.</param>
-/// <param name="Known">Time at which the dispatcher learns of it.</param>
-/// <param name="Inputs">Its predecessors, by index among all tasks.</param>
+/// <summary>A task as planned for the crew. Release and due date count from its base; it is known when the dispatcher
+/// learns of it; inputs are indices among all tasks.</summary>
 internal sealed record PlannedTask(
     WorkDeclaration Declared, string Name, SimTime Base, SimTime Known, IReadOnlyList<TaskInput> Inputs)
 {

@@ -1,6 +1,5 @@
 namespace TaskSwarm.Workflow;
 
-/// <summary>The scenario fields of this kind.</summary>
 internal sealed record WorkflowSections(
     [Field(
         "planning time before the opening; all times of tasks count from its end", Above = "0s",
@@ -19,7 +18,6 @@ internal sealed record WorkflowSections(
     [Field("names of units that take no further work", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Retired);
 
-/// <summary>An entry of <c>units</c>: a group of identical processing units.</summary>
 [Section("a group of units")]
 internal sealed record UnitGroup(
     [Name("name of the unit; with a count, the prefix of numbered names")] Located<string> Name,
@@ -77,7 +75,6 @@ internal sealed record InputDeclaration(
     [Name("task that produces the input")] Located<string> From,
     [Field("size of the input", Unit = "B")] long Bytes);
 
-/// <summary>The section <c>divisible</c> of a task.</summary>
 [Section("how a task is split")]
 internal sealed record DivisionDeclaration(
     [Field("minimum number of parts", Min = 1, Max = 1000, Default = 1)] int Least,
@@ -150,7 +147,6 @@ internal sealed record RandomArrivals(
     [Field("mean time between arrivals (a Poisson process)", Above = "0s", Max = "3650d")] SimDuration Every,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 
-/// <summary>Arrivals at given times.</summary>
 [Section("stated arrivals")]
 internal sealed record StatedArrivals(
     [Name("name of the template")] Located<string> Job,
@@ -158,7 +154,6 @@ internal sealed record StatedArrivals(
     IReadOnlyList<Located<SimDuration>> At,
     [Scale] IReadOnlyList<double> Scale) : ArrivalDeclaration(Job, Scale);
 
-/// <summary>The field <c>scale</c> of arrivals.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class ScaleAttribute : FieldAttribute
 {

@@ -57,7 +57,6 @@ internal sealed record AllocationSection(
 {
     public bool HasPeers => Initiator.Value == InitiatorChoice.Peers;
 
-    /// <summary>The shape of the section for a kind.</summary>
     public static Shape<AllocationSection> ShapedFor(IScenarioKind kind, StrategyCatalog strategies)
     {
         // An existing strategy that the kind does not support is rejected with the reason.
@@ -137,7 +136,6 @@ internal sealed record AllocationSection(
     }
 }
 
-/// <summary>The values of <c>allocation.initiator</c>.</summary>
 internal enum InitiatorChoice
 {
     /// <summary>A leader announces and awards all tasks.</summary>

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
-/// <summary>The values of <c>supervision.succession</c>.</summary>
 internal enum SuccessionRule
 {
     /// <summary>A standby takes over, or else another agent.</summary>
@@ -18,11 +17,7 @@ internal enum SuccessionRule
 internal static class RolePlan
 {
     /// <summary>The role of each leader that is succeeded: by the declared standbys, the other leaders, the members of
-    /// its squad, and then anybody.</summary>
-    /// <param name="agents">The agents, with their squads.</param>
-    /// <param name="common">The scenario's fields.</param>
-    /// <param name="roster">Finds the standbys, and reports unknown names.</param>
-    /// <param name="patience">How long a holder is missed before it is succeeded.</param>
+    /// its squad, and then anybody. It is succeeded once it has been missed for the given time.</summary>
     public static IReadOnlyDictionary<AgentId, Role> Of(
         IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, SimDuration patience)
     {

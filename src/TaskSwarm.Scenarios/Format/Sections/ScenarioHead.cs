@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
-/// <summary>The version of the format.</summary>
 internal sealed record FormatVersion(
     [Field(
         "version of the format", Key = FormatVersion.Key, Min = 1, Max = 1,
@@ -17,7 +16,6 @@ internal sealed record FormatVersion(
 /// <summary>The keyword that selects the kind; its description lists the kinds.</summary>
 internal sealed record KindName([Field("")] string Kind);
 
-/// <summary>The fields that are common to all kinds.</summary>
 internal sealed record CommonSections(
     [Name("the scenario's name")] string Name,
     [Field("one-sentence description")] string? Description,
@@ -49,7 +47,6 @@ internal sealed record OriginSection(
     [Field("longitude, degrees east", Min = -180, Max = 180)] double Lon,
     [Field("ground elevation above sea level", Min = "-500m", Max = "9km")] double? Alt);
 
-/// <summary>The head of a scenario of any kind.</summary>
 internal sealed record ScenarioHead(
     [Inline] FormatVersion Format,
     [Inline] KindName Kind,

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
-/// <summary>One entry of <c>squads</c>.</summary>
 [Section("a squad")]
 internal sealed record SquadDeclaration(
     [Name("the squad's name")] Located<string> Name,
@@ -169,9 +168,7 @@ internal sealed record SupervisionSection(
 /// <summary>The initial state of a restarted agent.</summary>
 internal enum RestartState
 {
-    /// <summary>The state of its last checkpoint.</summary>
     Checkpoint,
 
-    /// <summary>No state.</summary>
     Empty,
 }

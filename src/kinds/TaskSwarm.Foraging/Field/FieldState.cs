@@ -1,6 +1,5 @@
 namespace TaskSwarm.Foraging.Field;
 
-/// <summary>The state of a field during an episode.</summary>
 internal sealed class FieldState(FieldRules rules)
 {
     private const int MostDraws = 1000;
@@ -21,7 +20,6 @@ internal sealed class FieldState(FieldRules rules)
     /// <summary>The loads that are left, in row-major order.</summary>
     public IReadOnlyList<Piece> Loads => _loads;
 
-    /// <summary>What was collected in the last step.</summary>
     public IReadOnlyList<Collection> Collected => _collected;
 
     public int Step { get; private set; }
@@ -107,7 +105,6 @@ internal sealed class FieldState(FieldRules rules)
         return loads.Count == rules.Loads;
     }
 
-    /// <summary>Begins an episode with given pieces.</summary>
     public void Begin(ReadOnlySpan<Piece> players, IEnumerable<Piece> loads)
     {
         players.CopyTo(_players);

@@ -1,11 +1,8 @@
 namespace TaskSwarm.Foraging.Players;
 
-/// <summary>
-/// Collects everything in the fewest steps: breadth-first search over the joint states of all players, which is exact.
-/// Every player searches for itself and finds the same plan, so no messages are needed.
-/// </summary>
-/// <param name="rules">The rules; <see cref="Objection"/> is null.</param>
-/// <param name="player">The player's number on its field.</param>
+/// <summary>Collects everything in the fewest steps: breadth-first search over the joint states of all players, which
+/// is exact. Every player searches for itself and finds the same plan, so no messages are needed. The rules must have
+/// no <see cref="Objection"/>.</summary>
 internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrategy
 {
     private const double MostStates = 300_000;

@@ -22,7 +22,6 @@ internal sealed class PlayerView(FieldRules rules)
     /// <summary>The other players in sight, by number.</summary>
     public List<Piece> Others { get; } = [];
 
-    /// <summary>Takes in what a player sees.</summary>
     public void Update(in FieldSeen seen)
     {
         Percept percept = seen.Percept;

@@ -64,7 +64,6 @@ internal sealed record FormationReady(int Leg, bool Complete) : DomainEvent, INo
         new(Complete ? "has every drone in its slot" : "goes on without every drone in its slot");
 }
 
-/// <summary>A leg of the mission was completed.</summary>
 internal sealed record LegEnded(int Leg) : DomainEvent;
 
 /// <summary>A leg ends although a drone is still <paramref name="Metres"/> from its slot.</summary>

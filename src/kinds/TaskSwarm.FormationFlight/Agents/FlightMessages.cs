@@ -56,7 +56,6 @@ internal sealed record StatusReport(
 /// <summary>Why a drone has left the mission for good.</summary>
 internal enum Withdrawal
 {
-    /// <summary>It has not.</summary>
     None,
 
     /// <summary>Its battery suffices only for the way home.</summary>
@@ -72,7 +71,6 @@ internal enum Withdrawal
     Fall,
 }
 
-/// <summary>Words for a <see cref="Withdrawal"/>.</summary>
 internal static class Withdrawals
 {
     public static string Text(this Withdrawal withdrawal) => withdrawal switch

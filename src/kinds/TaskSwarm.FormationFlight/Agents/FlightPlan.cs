@@ -36,7 +36,6 @@ internal sealed record FlightPlan
     /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
-    /// <summary>Who is called for a slot.</summary>
     public SlotCall Call { get; init; }
 
     /// <summary>The drones, by ascending number.</summary>
@@ -99,7 +98,6 @@ internal sealed record FlightPlan
     public MissionLeg LegOf(TaskId task) => Legs[Sorted.LastUpTo(Legs, task.Number, static leg => leg.FirstTask)];
 }
 
-/// <summary>The cost measure of a drone's bid for a slot.</summary>
 internal enum BidMeasure
 {
     /// <summary>Flight time to the slot, acceleration and braking included, s.</summary>

@@ -195,7 +195,6 @@ internal sealed class Course
         return seen.Length < 0.1 ? 0 : Math.Atan2(seen.Y + 0.0, seen.X);
     }
 
-    /// <summary>A straight part of a course.</summary>
     internal readonly record struct Line(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile);
 
     /// <summary>Angle from the first heading and its rate at an instant; the rate is linear in between.</summary>

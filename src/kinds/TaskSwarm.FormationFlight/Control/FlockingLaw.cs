@@ -123,7 +123,6 @@ internal sealed record FlockingParameters(
     public double ClusterRange => RepulsionRange + BrakingCurve.Distance(Speed, FrictionDeceleration, FrictionGain);
 }
 
-/// <summary>The field <c>flock.arena</c>.</summary>
 [Section("an arena")]
 internal sealed record ArenaSize(
     [Field("distance from the middle to a wall", Min = "0m", Max = "500km")] double Radius) : IShaped<ArenaSize>

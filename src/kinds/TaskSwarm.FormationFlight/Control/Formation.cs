@@ -94,7 +94,6 @@ internal sealed record GridPlan([Spacing] double Spacing) : FormationPlan
     }
 }
 
-/// <summary>Offsets as declared.</summary>
 [Section("a custom formation", Word = "custom")]
 internal sealed record CustomPlan(
     [Place(
@@ -106,7 +105,6 @@ internal sealed record CustomPlan(
     public override Formation Make(int count) => new("custom", [.. Offsets.Take(count)]);
 }
 
-/// <summary>The field <c>spacing</c> of formations.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class SpacingAttribute : FieldAttribute
 {

@@ -55,7 +55,6 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         (_holders[task], _isBusy[drone.Index]) = (drone, true);
     }
 
-    /// <summary>Frees the holder of a task, if it has one.</summary>
     public void Release(TaskId task)
     {
         if (_holders.Remove(task, out AgentId drone))

@@ -54,7 +54,6 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         }
     }
 
-    /// <summary>The drones to call for a slot now.</summary>
     public IReadOnlyList<AgentId> Candidates(int slot, TaskSpec task)
     {
         if (slot >= _matched.Length)

@@ -5,11 +5,8 @@ using System.Xml.Linq;
 
 namespace TaskSwarm.FormationFlight.Import;
 
-/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>.
-/// </summary>
-/// <param name="name">Its name for messages.</param>
-/// <param name="bytes">Its content.</param>
-/// <param name="note">Receives what was left out or guessed.</param>
+/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>. Notes say
+/// what was left out or guessed.</summary>
 internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 {
     /// <summary>Size of a mission, map or picture.</summary>
@@ -55,19 +52,12 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public void Note(string sentence) =>
         note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
 
-    /// <summary>Adds a note that names the file already.</summary>
     public void AddNote(string complete) => note(complete);
 
-    /// <summary>The error to throw.</summary>
-    /// <param name="line">From 1; 0 for the whole file.</param>
-    /// <param name="what">The part of the file.</param>
-    /// <param name="found">What was found, as a noun phrase.</param>
-    /// <param name="expected">What would be right, as a noun phrase.</param>
-    /// <param name="hint">The remedy.</param>
+    /// <summary>The error to throw. Lines count from 1, and 0 is the whole file; see <see cref="Problem"/>.</summary>
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
-    /// <summary>The error to throw, at an element.</summary>
     public InputException Error(XElement at, string found, string expected) =>
         Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
 

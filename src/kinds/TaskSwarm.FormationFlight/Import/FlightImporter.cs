@@ -6,9 +6,6 @@ namespace TaskSwarm.FormationFlight.Import;
 
 /// <summary>Makes a scenario of a mission, a map, a table of places or a show. The content of a file decides how it is
 /// read; the name of a format matters only for what the places of a table are.</summary>
-/// <param name="name">The format on the command line.</param>
-/// <param name="description">What it is.</param>
-/// <param name="recognises">Whether a path is of the format.</param>
 internal sealed class FlightImporter(string name, string description, Func<string, bool> recognises)
     : IScenarioImporter
 {

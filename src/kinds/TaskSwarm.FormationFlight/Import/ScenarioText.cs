@@ -17,10 +17,7 @@ internal sealed class ScenarioText
     private readonly FlightFile _file;
     private readonly StringBuilder _text = new();
 
-    /// <summary>Writes the head.</summary>
-    /// <param name="file">The imported file.</param>
-    /// <param name="seconds">The duration of the run.</param>
-    /// <param name="map">The origin; null for a file in metres.</param>
+    /// <summary>Writes the head. A file in metres has no map.</summary>
     public ScenarioText(FlightFile file, double seconds, MapProjection? map)
     {
         _file = file;

@@ -1,11 +1,7 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>The part of a mission that a fork finds flown, and so cannot change.</summary>
-/// <param name="Begun">Number of legs that have begun.</param>
-/// <param name="Ended">Number of legs that are over.</param>
-/// <param name="Found">The targets that are found.</param>
-/// <param name="Departure">When the frame of the last formation sets off.</param>
-/// <param name="Now">The time of the fork.</param>
+/// <summary>The part of a mission that a fork finds flown, and so cannot change. It counts legs; the departure is that
+/// of the last formation's frame.</summary>
 internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found, SimTime Departure, SimTime Now)
 {
     /// <summary>Places that are nearer are the same, m.</summary>

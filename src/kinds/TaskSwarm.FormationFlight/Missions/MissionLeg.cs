@@ -8,24 +8,18 @@ internal abstract record MissionLeg(string Name, int Tasks)
     /// <summary>Its position in the mission, from 0.</summary>
     public int Number { get; init; }
 
-    /// <summary>The number of its first task.</summary>
     public int FirstTask { get; init; }
 
     public TaskId TaskOf(int index) => new(FirstTask + index);
 
     public int IndexOf(TaskId task) => task.Number - FirstTask;
 
-    /// <summary>One of its tasks, released now.</summary>
     public TaskSpec MakeTask(int index, string what, SimTime now, params Vec3[] places) =>
         new(TaskOf(index), Invariant($"leg-{Number + 1}-{Name}-{what}")) { Release = now, Locations = places };
 }
 
-/// <summary>A formation that is flown along a course; each slot is a task.</summary>
-/// <param name="Shape">The formation.</param>
-/// <param name="Route">The leg as written.</param>
-/// <param name="Course">The motion of its frame.</param>
-/// <param name="Slots">Number of slots while enough drones are left.</param>
-/// <param name="Joules">What a drone needs to follow the course.</param>
+/// <summary>A formation that is flown along a course; each slot is a task. It has these slots while enough drones are
+/// left; the joules are those of one drone.</summary>
 internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules)
     : MissionLeg(Shape.Name, Slots)
 {

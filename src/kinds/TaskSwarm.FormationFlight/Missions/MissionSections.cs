@@ -82,7 +82,6 @@ internal sealed record LegSection(
     }
 }
 
-/// <summary>Where drones land.</summary>
 internal enum LandingPlace
 {
     /// <summary>Each on its own pad.</summary>
@@ -109,7 +108,6 @@ internal sealed record SearchSection(
     [Field("number of drones called to a find", Min = 0, Max = 12, Default = 1)] int Call,
     [Field("time that each drone spends at a find", Default = "10s")] SimDuration Inspect);
 
-/// <summary>An entry of <c>search.sensors</c>.</summary>
 [Section("a sensor")]
 internal sealed record SensorSection(
     [Name("name of the sensor")] string Name,

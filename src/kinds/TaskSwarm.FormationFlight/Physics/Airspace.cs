@@ -90,11 +90,8 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance)
     }
 }
 
-/// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence.</summary>
-/// <param name="obstacles">The obstacles.</param>
-/// <param name="clearance">Distance to keep from them, m.</param>
-/// <param name="fence">The fence; null for none.</param>
-/// <param name="fenceMargin">Distance to keep from the fence and its ceiling, m.</param>
+/// <summary>Where drones can be: above the ground, clear of obstacles, and within the fence. The clearance is kept from
+/// obstacles, the margin from the fence and its ceiling, m.</summary>
 [Immutable]
 internal sealed class Airspace(
     IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)

@@ -54,12 +54,8 @@ internal sealed class Navigator(FlightPlan plan)
         return length;
     }
 
-    /// <summary>What to fly in this tick.</summary>
-    /// <param name="context">The drone's context.</param>
-    /// <param name="body">The drone.</param>
-    /// <param name="track">The point to follow.</param>
-    /// <param name="fastest">Highest speed of the approach, m/s.</param>
-    /// <param name="byLaw">The velocity to fly while nothing is in the way, m/s; null to track the point.</param>
+    /// <summary>What to fly in this tick. It approaches the track at up to <paramref name="fastest"/>, or flies
+    /// <paramref name="byLaw"/> if that is given and nothing is in the way, m/s.</summary>
     public Setpoint Follow(
         AgentContext context, DroneBody body, ITrack track, double fastest = double.PositiveInfinity,
         Vec3? byLaw = null)

@@ -86,7 +86,6 @@ internal sealed record PicturePlan(
     }
 }
 
-/// <summary>The field <c>spacing</c> of texts and pictures.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class DrawnSpacingAttribute : FieldAttribute
 {
@@ -94,7 +93,6 @@ internal sealed class DrawnSpacingAttribute : FieldAttribute
         : base("distance between nearest slots; sets the size") => (Above, Max, Default) = ("0m", "1km", "6m");
 }
 
-/// <summary>The field <c>upright</c> of texts and pictures.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
 internal sealed class UprightAttribute : FieldAttribute
 {

@@ -21,7 +21,6 @@ internal static class PngPicture
     /// <summary>Pixels on each side over which an outline is averaged, against its steps.</summary>
     private const int Smoothing = 2;
 
-    /// <summary>Whether a file begins as PNG does.</summary>
     public static bool Begins(byte[] bytes) => bytes is [0x89, (byte)'P', (byte)'N', (byte)'G', ..];
 
     /// <summary>The closed outlines in pixels, with y down.</summary>

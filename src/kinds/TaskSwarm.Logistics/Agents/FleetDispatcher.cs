@@ -56,7 +56,6 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         Settle(context);
     }
 
-    /// <summary>Requests in the order of their calls.</summary>
     public static IEnumerable<TransportRequest> InOrder(FleetPlan plan, IEnumerable<TransportRequest> requests)
     {
         var depots = plan.Fleet.Select(v => v.Depot).ToHashSet();

@@ -8,7 +8,6 @@ internal sealed record FleetPlan
     /// <summary>The vehicles; the index is the vehicle's number.</summary>
     public required IReadOnlyList<VehicleSpec> Fleet { get; init; }
 
-    /// <summary>The agents of the vehicles.</summary>
     public IReadOnlyList<AgentId> Vehicles => [.. Enumerable.Range(0, Fleet.Count).Select(FleetDirectory.Vehicle)];
 
     /// <summary>The requests; the index is the request's and the task's number.</summary>
@@ -22,7 +21,6 @@ internal sealed record FleetPlan
 
     public required ContractNetOptions ContractNet { get; init; }
 
-    /// <summary>The name of the allocation strategy.</summary>
     public required string Strategy { get; init; }
 
     /// <summary>The longest delay of a message.</summary>

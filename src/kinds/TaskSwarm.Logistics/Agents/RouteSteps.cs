@@ -9,7 +9,6 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     /// <summary>The next charger, or else the first stop with its set-up time as a part of the service.</summary>
     public Stop NextStop => route.NextCharge?.Stop ?? WithSetup(route.Stops[0]);
 
-    /// <summary>The load on the way to the next stop.</summary>
     public LoadVector NextLoad => Start.InDepot ? route.InitialLoad : Start.Load;
 
     /// <summary>Where the current tour ends.</summary>

@@ -6,8 +6,6 @@ namespace TaskSwarm.Logistics.Audits;
 
 /// <summary>Follows each load from where it lay to where it was wanted, and holds each stop against its order.
 /// </summary>
-/// <param name="plan">The scenario.</param>
-/// <param name="units">The names of its dimensions of load.</param>
 internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 {
     private const string Windows = "windows";

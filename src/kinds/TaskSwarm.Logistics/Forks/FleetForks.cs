@@ -2,7 +2,6 @@ using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Logistics.Forks;
 
-/// <summary>The rules for forks of a fleet.</summary>
 internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : IForkRules
 {
     public ForkLists Lists { get; } = new("vehicles", "requests");

@@ -3,10 +3,8 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Logistics.Import;
 
-/// <summary>A scenario that an importer puts together.</summary>
 internal sealed class FleetScenario
 {
-    /// <summary>The fields before the lists.</summary>
     public JsonObject Head { get; } = new() { ["duration"] = "36h" };
 
     public JsonObject Depots { get; } = [];

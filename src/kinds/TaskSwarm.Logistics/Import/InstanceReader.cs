@@ -6,7 +6,6 @@ internal static class InstanceReader
     /// <summary>Characters that hold the first two lines of an instance.</summary>
     private const int HeadLength = 4096;
 
-    /// <summary>Reads the text of an instance in the format that <see cref="FormatOf"/> finds.</summary>
     public static InstanceReadResult Read(string text, string file) => FormatOf(text) switch
     {
         "vrplib" => VrplibReader.Read(text, file),
@@ -72,7 +71,6 @@ internal sealed record RoutingInstance(
 /// <summary>A vehicle of an instance: what it carries, and what its use and a unit of length cost.</summary>
 internal sealed record VehicleKind(double Capacity, double FixedCost, double Rate);
 
-/// <summary>The two families of public routing instances.</summary>
 internal enum RoutingFamily
 {
     /// <summary>Pickup and delivery with time windows (Li and Lim 2001).</summary>
@@ -149,10 +147,6 @@ internal static class NodeColumns
     }
 
     /// <summary>Reads all lines below the header, up to the error limit; none if there are too many nodes.</summary>
-    /// <param name="lines">The file.</param>
-    /// <param name="headerRows">Rows before the first node.</param>
-    /// <param name="required">The minimum number of nodes, and their description.</param>
-    /// <param name="read">Reads the row of the node with the given number; null if there was an error.</param>
     public static List<RoutingNode> ReadNodes(
         InstanceText lines, int headerRows, (int Least, string What) required,
         Func<InstanceToken[], int, RoutingNode?> read)

@@ -86,7 +86,6 @@ internal static partial class OrderCells
         ? DateTimeOffset.Parse(time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal).DateTime
         : null;
 
-    /// <summary>A period of the day on a date, if there is one.</summary>
     public static JsonNode OnDate(JsonNode period, string? date)
     {
         if (date is null || period is not JsonValue || period.ToString().Split('-') is not [var from, var to])

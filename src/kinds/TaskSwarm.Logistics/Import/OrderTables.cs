@@ -7,7 +7,6 @@ namespace TaskSwarm.Logistics.Import;
 /// <summary>The columns of orders and vehicles as shops and fleets export them, in English and German.</summary>
 internal static class OrderTables
 {
-    /// <summary>The default speed of vehicles.</summary>
     public const string UsualSpeed = "40km/h";
 
     /// <summary>The default ratio of street length to the straight line.</summary>
@@ -99,7 +98,6 @@ internal static class OrderTables
         Check = Check,
     };
 
-    /// <summary>A table of vehicles.</summary>
     public static TableLayout Vehicles { get; } = new(
         "vehicles",
         [

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Logistics.Import;
 
-/// <summary>Makes a scenario of a table of orders and one of vehicles.</summary>
 internal sealed class OrdersImporter : ITableImporter
 {
     /// <summary>The largest capacity that a scenario can have.</summary>

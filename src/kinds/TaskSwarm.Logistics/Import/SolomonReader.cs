@@ -40,7 +40,6 @@ internal static partial class SolomonReader
         return InstanceReadResult.Of(lines, name, RoutingFamily.DeliveryOnly, fleet, nodes) with { Notes = notes };
     }
 
-    /// <summary>Whether a row has the numbers of a node.</summary>
     public static bool IsNode(InstanceToken[] row) => row.Length == Columns && row.All(InstanceText.IsNumber);
 
     private static bool IsName(InstanceToken[] row) =>

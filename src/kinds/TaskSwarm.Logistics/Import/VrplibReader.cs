@@ -51,7 +51,6 @@ internal sealed partial class VrplibReader
         }
     }
 
-    /// <summary>Reads an instance from the text of its file.</summary>
     public static InstanceReadResult Read(string text, string file)
     {
         var reader = new VrplibReader(InstanceText.SplitAll(file, text));

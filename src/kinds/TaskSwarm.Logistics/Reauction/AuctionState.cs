@@ -42,10 +42,8 @@ internal sealed class AuctionState(IReadOnlyList<VehicleSpec> fleet) : IRestorab
 
     public int OpenCount { get; private set; }
 
-    /// <summary>Sum of the costs of all plans.</summary>
     public long TotalCost { get; private set; }
 
-    /// <summary>Number of vehicles that hold at least one request.</summary>
     public int VehiclesUsed => _members.Count(v => _held[v] > 0);
 
     /// <summary>For each vehicle the first of the fleet that equals it but for the name.</summary>

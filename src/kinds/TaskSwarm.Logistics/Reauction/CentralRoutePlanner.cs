@@ -36,7 +36,6 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Numbers of the requests that fit into no route, ascending.</summary>
     public List<int> Unplaced { get; } = [];
 
-    /// <summary>Begins a session with the available vehicles.</summary>
     public void Begin(IEnumerable<int> vehicles)
     {
         NextRound();
@@ -141,7 +140,6 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         GoOn();
     }
 
-    /// <summary>Whether two routes have the same stops in the same order.</summary>
     public static bool IsSame(IReadOnlyList<Stop> route, IReadOnlyList<Stop> other) =>
         route.Select(s => (s.Request.Id, s.Kind)).SequenceEqual(other.Select(s => (s.Request.Id, s.Kind)));
 

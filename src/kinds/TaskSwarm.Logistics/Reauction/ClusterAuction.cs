@@ -26,7 +26,6 @@ internal sealed class ClusterAuction(AuctionState state, Vec3 depot)
     /// <summary>Change of the joint plan's cost in this round.</summary>
     public long Change => CostsBefore.Sum(c => state.CostOf(c.Key) - c.Value);
 
-    /// <summary>Number of loads still to be auctioned.</summary>
     public int Left => _cluster.Count - _next;
 
     /// <summary>Whether a withdrawn load has no vehicle.</summary>

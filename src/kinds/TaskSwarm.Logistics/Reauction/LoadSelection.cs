@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Logistics.Reauction;
 
-/// <summary>The kinds of re-auction rounds.</summary>
 internal enum RoundKind
 {
     /// <summary>A cluster of related loads is withdrawn and auctioned, one load after the other.</summary>

@@ -46,7 +46,6 @@ internal sealed class ReauctionInitiator(AuctionState state, ReauctionOptions op
     /// <summary>Rounds of this session that improved the joint plan.</summary>
     public int Improvements { get; private set; }
 
-    /// <summary>Swaps among the improvements.</summary>
     public int Swaps { get; private set; }
 
     /// <summary>Asks every vehicle for the version and cost of its plan: the first step with a new state.</summary>

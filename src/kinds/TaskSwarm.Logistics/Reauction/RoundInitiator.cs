@@ -15,7 +15,6 @@ internal abstract class RoundInitiator
     /// <summary>Calls to be sent, by vehicle. The owner empties it.</summary>
     public List<(int Vehicle, RoundCall Call)> Outbox { get; } = [];
 
-    /// <summary>Current round and step.</summary>
     public RoundStep Current { get; private set; }
 
     /// <summary>Whether no round is in progress.</summary>
@@ -30,7 +29,6 @@ internal abstract class RoundInitiator
     /// <summary>Numbers the next round after one of another initiator.</summary>
     public void GoOnAfter(RoundStep last) => Current = last;
 
-    /// <summary>Starts to watch the progress of a session.</summary>
     public void WatchProgress() => (_watched, _repeats) = (Current, 0);
 
     /// <summary>

@@ -14,10 +14,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     private bool _isWatching;
 
-    /// <summary>Whether a session is in progress.</summary>
     public bool IsOpen { get; private set; }
 
-    /// <summary>The last round and step.</summary>
     public RoundStep LastRound => Rounds.Current;
 
     protected FleetPlan Plan => plan;

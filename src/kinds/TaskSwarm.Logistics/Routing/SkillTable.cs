@@ -15,7 +15,6 @@ internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
         Names.Index().Where(n => skills?.Any(s => s.Value == n.Item) == true)
             .Aggregate(0UL, (bits, n) => bits | (1UL << n.Index));
 
-    /// <summary>The names of the skills that a request requires and a vehicle lacks.</summary>
     public static string Missing(VehicleSpec vehicle, TransportRequest request, IReadOnlyList<string> names) =>
         string.Join(" and ", names.Where((_, bit) => (request.Requires & ~vehicle.Skills & (1UL << bit)) != 0));
 

@@ -27,7 +27,6 @@ internal sealed record BackgroundSection(
     }
 }
 
-/// <summary>The files of a background, as they are drawn.</summary>
 internal sealed record Background(ScenePicture? Picture, IReadOnlyList<IReadOnlyList<Vec3>> Lines)
 {
     /// <summary>A report of 5 MB has room for the pictures of two runs.</summary>

@@ -10,14 +10,8 @@ internal sealed record LegDriven(Vec3 From, Vec3 To, SimTime Departed, long Mill
     public WorkInterval? Work() => new(Departed) { Activity = "drive" };
 }
 
-/// <summary>A vehicle has served a stop; the event's time is the end of service.</summary>
-/// <param name="Request">Number of the request.</param>
-/// <param name="Kind">Pickup, delivery or drop-off.</param>
-/// <param name="Node">Number of the node in the plan; -1 if the load was picked up from another vehicle.</param>
-/// <param name="At">Position of the stop.</param>
-/// <param name="Arrived">Arrival of the vehicle.</param>
-/// <param name="Began">Start of service.</param>
-/// <param name="LateMicros">Delay of the start after the request's original window; 0 if in time.</param>
+/// <summary>A vehicle has served a stop; the event's time is the end of service. Its node in the plan is -1 for a load
+/// picked up from another vehicle. Lateness is that of the start against the request's original window.</summary>
 internal sealed record StopServed(
     int Request, StopKind Kind, int Node, Vec3 At, SimTime Arrived, SimTime Began, long LateMicros)
     : DomainEvent, IExplainedEvent
@@ -53,7 +47,6 @@ internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) 
 /// <summary>A vehicle left its depot.</summary>
 internal sealed record TourBegan : DomainEvent;
 
-/// <summary>A vehicle has ended a tour of some length.</summary>
 internal sealed record TourEnded(long Millimetres) : DomainEvent;
 
 /// <summary>A vehicle that broke down on tour, with so many loads aboard, has been repaired.</summary>
@@ -87,11 +80,8 @@ internal sealed record ReauctionCutShort(int Rounds, int Planned) : DomainEvent,
         $"ends the re-auction after {Rounds} of {Planned} rounds, since the day begins"));
 }
 
-/// <summary>A dispatcher has planned all routes.</summary>
-/// <param name="Requests">Number of requests that could be given to any vehicle.</param>
-/// <param name="Unplaced">Number of requests that fit into no route.</param>
-/// <param name="Effort">Number of insertions evaluated.</param>
-/// <param name="Cost">Cost of all planned routes.</param>
+/// <summary>A dispatcher has planned all routes. It counts the requests that any vehicle could get, and as effort the
+/// insertions evaluated.</summary>
 internal sealed record RoutesPlanned(int Requests, int Unplaced, long Effort, long Cost)
     : DomainEvent, IExplainedEvent, INotableEvent
 {

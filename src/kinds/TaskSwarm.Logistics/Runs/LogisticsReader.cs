@@ -44,7 +44,6 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private long _lateMicros;
     private double _loadKilometres;
 
-    /// <summary>Makes the reader for route sheets.</summary>
     [Transient]
     public required Func<RouteReader> NewRoutes { get; init; }
 
@@ -230,7 +229,6 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     }
 }
 
-/// <summary>One tour of a vehicle, as driven.</summary>
 internal sealed class Tour
 {
     public SimTime Began { get; init; }
@@ -242,7 +240,6 @@ internal sealed class Tour
     public List<Vec3> Way { get; } = [];
 }
 
-/// <summary>The activities of one vehicle.</summary>
 internal sealed class VehicleLog(VehicleSpec vehicle)
 {
     internal const string Driving = "driving";
@@ -263,7 +260,6 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     public List<(Vec3 At, StopKind Kind)> Stops { get; } = [];
 
-    /// <summary>Total distance driven.</summary>
     public long Millimetres { get; private set; }
 
     /// <summary>Time on tour, microseconds.</summary>

@@ -226,7 +226,6 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     /// <summary>Whether its tour has begun, and it is still at its start.</summary>
     public bool IsLoading => _tours is [.., [_]] && _position == vehicle.Depot;
 
-    /// <summary>When the vehicle broke down last.</summary>
     public SimTime BrokeDown { get; set; } = SimTime.Never;
 
     /// <summary>Whether it broke down at a stop that it had reached but not served, and has not driven since.

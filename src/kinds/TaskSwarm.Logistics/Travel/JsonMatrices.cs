@@ -39,7 +39,6 @@ internal sealed partial class JsonMatrices
     /// <summary>The document, with a mark in place of each matrix.</summary>
     public JsonPart Root { get; }
 
-    /// <summary>Whether the document has any matrix.</summary>
     public bool HasAny => _matrices.Count > 0;
 
     /// <summary>The matrices by profile, and where their rows are.</summary>

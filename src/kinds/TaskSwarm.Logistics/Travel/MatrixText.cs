@@ -12,7 +12,6 @@ namespace TaskSwarm.Logistics.Travel;
 /// </summary>
 internal sealed class MatrixText : IDisposable
 {
-    /// <summary>Rows of a matrix at most.</summary>
     public const int MostPlaces = InstanceLimits.MaxNodes;
 
     /// <summary>Bytes of a row, and of all text beside the matrices, at most.</summary>

@@ -1,6 +1,5 @@
 namespace TaskSwarm.Logistics.Travel;
 
-/// <summary>The section <c>travel</c>.</summary>
 [Section("travel times")]
 internal sealed record TravelSection(
     [Inline] TravelProfile Usual,
@@ -35,7 +34,6 @@ internal sealed record TravelProfile(
     }
 }
 
-/// <summary>An entry of <c>hours</c>.</summary>
 [Section("a period of travel times")]
 internal sealed record TravelHours(
     [Field("start and end, as times of day")] Located<DayWindow> During,

@@ -15,7 +15,6 @@ internal static class ShopJson
     private const string Durations = "duration_matrix";
     private const string Machines = "machines_matrix";
 
-    /// <summary>Converts an instance of a file; the parameters are those of <see cref="ShopText.Convert"/>.</summary>
     public static ImportResult Convert(
         string text, string file, string? wanted, Func<ShopInstance, ImportResult> convert)
     {

@@ -158,10 +158,8 @@ internal sealed record StepTimer(int Step) : IMessage;
 /// <summary>Computes a consensus step, in double precision.</summary>
 internal static class ConsensusStep
 {
-    /// <summary>Moves towards each neighbour's model.</summary>
-    /// <param name="own">The member's own model.</param>
-    /// <param name="others">The neighbours' models, of the same length, by ascending member number.</param>
-    /// <param name="step">Step size towards each.</param>
+    /// <summary>Moves towards each neighbour's model. All have the same length, and come by ascending member
+    /// number.</summary>
     public static ImmutableArray<float> Plain(
         ImmutableArray<float> own, IEnumerable<ImmutableArray<float>> others, double step)
     {
@@ -177,14 +175,9 @@ internal static class ConsensusStep
         return Moved(own, sum, step);
     }
 
-    /// <summary>
-    /// Byzantine-resilient step: for each parameter, discards the neighbours' values farthest above and below the
-    /// member's own (W-MSR: LeBlanc, Zhang, Koutsoukos and Sundaram, IEEE J. Sel. Areas Commun. 31(4), 2013).
-    /// </summary>
-    /// <param name="own">The member's own model.</param>
-    /// <param name="others">The neighbours' models, of the same length.</param>
-    /// <param name="step">Step size towards each remaining model.</param>
-    /// <param name="trim">Maximum number of values discarded above, and below.</param>
+    /// <summary>Byzantine-resilient step: for each parameter, discards the neighbours' values farthest above and below
+    /// the member's own (W-MSR: LeBlanc, Zhang, Koutsoukos and Sundaram, IEEE J. Sel. Areas Commun. 31(4), 2013). At
+    /// most <paramref name="trim"/> go on each side.</summary>
     public static ImmutableArray<float> Trimmed(
         ImmutableArray<float> own, IReadOnlyList<ImmutableArray<float>> others, double step, int trim)
     {
@@ -221,13 +214,8 @@ internal static class ConsensusStep
     }
 }
 
-/// <summary>
-/// Overlay repair: replaces failed neighbours by their own neighbours, so that a failure does not partition the
-/// network.
-/// </summary>
-/// <param name="graph">The declared topology.</param>
-/// <param name="self">The member.</param>
-/// <param name="patience">Steps without a message after which a neighbour counts as failed; 0: never.</param>
+/// <summary>Overlay repair: replaces failed neighbours by their own neighbours, so that a failure does not partition
+/// the network. A neighbour counts as failed after a number of steps without a message; 0: never.</summary>
 internal sealed class TopologyRepair(InteractionGraph graph, int self, int patience)
 {
     private readonly SortedDictionary<int, int> _silent = [];

@@ -110,18 +110,13 @@ internal enum FieldType
     /// <summary>An image, one byte per pixel.</summary>
     Pixels,
 
-    /// <summary>A byte.</summary>
     Byte,
 
-    /// <summary>A 32-bit integer.</summary>
     Int32,
 
-    /// <summary>A 64-bit integer.</summary>
     Int64,
 
-    /// <summary>A single-precision number.</summary>
     Float32,
 
-    /// <summary>A double-precision number.</summary>
     Float64,
 }

@@ -13,7 +13,6 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     private readonly SortedSet<int> _refused = [];
     private readonly int[] _perClass = new int[plan.Shape.Classes];
 
-    /// <summary>Number of records of each class.</summary>
     public IReadOnlyList<int> PerClass => _perClass;
 
     public int Collected => _held[number].Count;
@@ -120,6 +119,5 @@ internal sealed class RecordStore(SharingPlan plan, int number)
 internal sealed record RecordRun(
     int Origin, int First, int Version, int RecordBytes, bool IsLast, ImmutableArray<int> Images)
 {
-    /// <summary>Size in a message, bytes: a header, and the records.</summary>
     public int SizeBytes => 24 + (RecordBytes * Images.Length);
 }

@@ -157,7 +157,6 @@ internal record CompressionSection(int Bits = 0, double Top = 0) : IShaped<Compr
     /// <summary>Whether members send model differences instead of models.</summary>
     public bool IsOfChanges => Bits > 0 || Top > 0;
 
-    /// <summary>Encoded size of a number of parameters, bytes.</summary>
     public int BytesOf(int parameters) =>
         Bits > 0 ? QuantisedVector.SizeOf(Bits, parameters)
         : Top > 0 ? SparseVector.SizeOf(new TopSparsification(Top).Sent(parameters))
@@ -234,12 +233,10 @@ internal sealed record FederatedPlan : ModelPlan
     /// number of members.</summary>
     public FixedPoint Fixed => new(FractionBits, Math.Pow(2, 62 - FractionBits) / Members.Count, Members.Count);
 
-    /// <summary>Size of a member's update, bytes.</summary>
     public int UpdateBytes => Options.Secure is null
         ? UpdateHead + Options.Compression.Value.BytesOf(Shape.ParameterCount)
         : UpdateHead + (sizeof(ulong) * (Shape.ParameterCount + 1));
 
-    /// <summary>Size of a whole model, bytes.</summary>
     public int ModelBytes => UpdateHead + (sizeof(float) * Shape.ParameterCount);
 
     /// <summary>How long a server waits for members.</summary>

@@ -48,7 +48,6 @@ internal abstract class RoundAggregator(ScatterGather members)
     protected abstract void Clear(int count);
 }
 
-/// <summary>Aggregates individual model updates.</summary>
 internal sealed class PlainAggregator(ScatterGather members, IAggregationRule rule) : RoundAggregator(members)
 {
     private readonly SortedDictionary<int, ModelUpdate> _updates = [];

@@ -138,13 +138,11 @@ internal sealed class SecureAggregator(ScatterGather members, SecureAggregationS
         members.Select(m => new AdvertisedKey(m, _keys[m]));
 }
 
-/// <summary>The steps of a round of secure aggregation.</summary>
 internal enum SecureStep
 {
     /// <summary>Public keys of members that have finished training.</summary>
     Keys,
 
-    /// <summary>Secret shares.</summary>
     Shares,
 
     /// <summary>Masked models.</summary>

@@ -60,7 +60,6 @@ internal sealed record FusionSection(
     }
 }
 
-/// <summary>Fusion rules for predictions.</summary>
 internal enum FusionForm
 {
     /// <summary>Weighted mean with the least squared error on held-out images.</summary>

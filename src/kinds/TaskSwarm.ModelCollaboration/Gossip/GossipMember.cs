@@ -140,7 +140,6 @@ internal sealed class GossipMember(PeerPlan plan, GossipSection options, int num
         EvaluateIfDone(context);
     }
 
-    /// <summary>Begins an exchange, unless one is open.</summary>
     private void BeginExchange(AgentContext context)
     {
         if (!IsAsking)

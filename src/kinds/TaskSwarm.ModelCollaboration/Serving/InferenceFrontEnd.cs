@@ -326,10 +326,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost
     }
 }
 
-/// <summary>The front end's state of an undecided request.</summary>
-/// <param name="Image">Index of the test image.</param>
-/// <param name="Came">Arrival time.</param>
-/// <param name="Posterior">Current probability of each class.</param>
+/// <summary>The front end's state of an undecided request. Its image is an index of the test set.</summary>
 internal sealed record OpenRequest(int Image, SimTime Came, ImmutableArray<float> Posterior)
 {
     /// <summary>Whether the front end's own member predicts first and has not been asked yet.</summary>

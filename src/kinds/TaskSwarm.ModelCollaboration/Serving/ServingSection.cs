@@ -109,7 +109,6 @@ internal sealed record ServingSection(
     }
 }
 
-/// <summary>The member that predicts first.</summary>
 internal enum FirstPredictor
 {
     /// <summary>The member with the best bid.</summary>
@@ -222,5 +221,4 @@ internal sealed record EnsemblePlan : ModelPlan
     }
 }
 
-/// <summary>A request for inference.</summary>
 internal readonly record struct InferenceRequest(SimTime At, int Image);

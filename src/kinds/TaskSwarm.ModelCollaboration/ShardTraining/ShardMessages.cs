@@ -8,11 +8,7 @@ using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 
-/// <summary>A member requests the data that it lacks for training on a shard.</summary>
-/// <param name="Round">The round, from 1.</param>
-/// <param name="Shard">The awarded shard.</param>
-/// <param name="NeedsModel">Whether it lacks the round's model.</param>
-/// <param name="NeedsImages">Whether it lacks the images.</param>
+/// <summary>A member requests the data that it lacks for training on a shard. Rounds count from 1.</summary>
 internal sealed record WorkWanted(int Round, int Shard, bool NeedsModel, bool NeedsImages) : IMessage
 {
     public int SizeBytes => 48;
@@ -31,7 +27,6 @@ internal sealed record WorkSent(int Round, int Shard, ImmutableArray<float> Para
     public int SizeBytes => 72 + (sizeof(float) * Parameters.Length) + ImageBytes;
 }
 
-/// <summary>A member's model trained on a shard.</summary>
 internal sealed record ShardModel(int Round, int Shard, ImmutableArray<float> Parameters) : IDataMessage
 {
     string? IDataMessage.Content => "update";

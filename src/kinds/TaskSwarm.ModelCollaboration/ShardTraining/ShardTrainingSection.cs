@@ -70,7 +70,6 @@ internal sealed record ShardPlan : ModelPlan
     /// <summary>The image indices of each shard.</summary>
     public IReadOnlyList<int[]> Pieces { get; }
 
-    /// <summary>Size of a model, bytes.</summary>
     public int ModelBytes => sizeof(float) * Shape.ParameterCount;
 
     /// <summary>The shards stored at a member initially.</summary>

@@ -17,7 +17,6 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
     /// <summary>What a late answer loses.</summary>
     private const double Loss = 0.05;
 
-    /// <summary>The strategy: the contract net, with learned bids.</summary>
     public static readonly Strategy Strategy =
         new ControlMethod(LearningPlan.Strategy, "bids raised or lowered as instances have learnt").Strategy with
         {
@@ -93,7 +92,6 @@ internal sealed class LearnedBids(ServingPlan plan, InstancePlan self) : IStrate
         }
     }
 
-    /// <summary>The factor on the bid for a request.</summary>
     public double FactorFor(AgentContext context, StreamSection stream, LatencyEstimate expected, EngineLoad load)
     {
         int span = SpanAt(context.Now);

@@ -2,10 +2,6 @@ using TaskSwarm.Serving.Fleet;
 
 namespace TaskSwarm.Serving.Agents;
 
-/// <summary>The terms of a call or an award for a request.</summary>
-/// <param name="Request">Its number; its text is simulated by its size.</param>
-/// <param name="ExpectedOutput">Tokens of output that the router expects.</param>
-/// <param name="PromptTokens">Tokens of its prompt.</param>
 internal sealed record RequestTerms(int Request, double ExpectedOutput, int PromptTokens) : IMessage
 {
     private const int BytesPerToken = 4;
@@ -13,7 +9,6 @@ internal sealed record RequestTerms(int Request, double ExpectedOutput, int Prom
     public int SizeBytes => 16 + (BytesPerToken * PromptTokens);
 }
 
-/// <summary>An instance reports its load.</summary>
 internal sealed record LoadReport(SimTime SentAt, ModelState Model, EngineLoad Load) : IMessage;
 
 /// <summary>What an instance does with its model. Only a ready one takes requests; a draining one serves those that it
@@ -52,7 +47,6 @@ internal sealed record RequestAnswered(
             + $", with its first token at {FirstToken}");
 }
 
-/// <summary>An engine has worked for some time.</summary>
 internal sealed record EngineWorked(SimTime From, SimTime Until) : DomainEvent, IExplainedEvent
 {
     public WorkInterval? Work() => new(From, Until);

@@ -382,6 +382,5 @@ internal sealed class Sequence(Request request)
     public bool IsFinished => Generated >= Request.Output;
 }
 
-/// <summary>A request that an engine has served.</summary>
 internal readonly record struct ServedRequest(
     int Request, SimTime FirstToken, SimTime End, int Cached, int Preemptions);

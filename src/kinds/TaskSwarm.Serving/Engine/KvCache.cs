@@ -19,7 +19,6 @@ internal sealed class KvCache(int blocks)
     private readonly SortedDictionary<long, long> _idle = [];
     private long _uses;
 
-    /// <summary>Blocks that sequences use.</summary>
     public int Used { get; private set; }
 
     /// <summary>Blocks of cached segments that no sequence uses.</summary>
@@ -55,7 +54,6 @@ internal sealed class KvCache(int blocks)
         return true;
     }
 
-    /// <summary>Tokens of a prompt that are cached.</summary>
     public int CachedTokens(Request request) => Find(request).Tokens;
 
     public void Reset()
@@ -79,7 +77,6 @@ internal sealed class KvCache(int blocks)
         return true;
     }
 
-    /// <summary>The blocks that a sequence lacks for a number of tokens.</summary>
     public static int Lacking(Sequence sequence, int tokens) =>
         Math.Max(0, BlocksFor(tokens) - (sequence.SharedTokens / BlockTokens) - sequence.Blocks);
 

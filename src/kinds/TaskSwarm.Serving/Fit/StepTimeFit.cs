@@ -8,7 +8,6 @@ namespace TaskSwarm.Serving.Fit;
 /// <param name="Millis">Its time, ms.</param>
 internal readonly record struct MeasuredStep(double Prompt, double Done, double Decodes, double Context, double Millis)
 {
-    /// <summary>All tokens of the step.</summary>
     public double Tokens => Prompt + Decodes;
 
     /// <summary>Pairs of tokens in the attention of prompts.</summary>

@@ -14,7 +14,6 @@ internal sealed record ModelShape(
     [Field("key and value heads", Min = 1, Max = 10_000)] int KeyValueHeads,
     [Field("size of a head", Min = 1, Max = 10_000, Default = 128)] int HeadSize)
 {
-    /// <summary>Public models by name.</summary>
     public static IReadOnlyList<(string Name, ModelShape Shape)> Known { get; } =
     [
         ("Qwen2.5-3B", new(36, 2048, 11_008, 151_936, 16, 2, 128)),
@@ -64,7 +63,6 @@ internal sealed record ModelShape(
         ((count * ((0.9 * accelerator.Memory) - 1.7) * (1L << 30)) - WeightBytes) / TokenBytes;
 }
 
-/// <summary>An entry of <c>accelerators</c>.</summary>
 [Section("an accelerator")]
 internal sealed record AcceleratorSection(
     [Name("name of the accelerator")] string Name,

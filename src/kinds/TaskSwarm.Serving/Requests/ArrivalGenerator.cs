@@ -8,11 +8,8 @@ namespace TaskSwarm.Serving.Requests;
 /// </summary>
 internal static class ArrivalGenerator
 {
-    /// <summary>Draws requests without numbers, in order of conversations.</summary>
-    /// <param name="arrivals">The section.</param>
-    /// <param name="stream">Index of the stream.</param>
-    /// <param name="longest">The longest context that every model can hold, tokens.</param>
-    /// <param name="random">The stream's random numbers.</param>
+    /// <summary>Draws requests without numbers, in order of conversations. None exceeds the longest context that every
+    /// model can hold, in tokens.</summary>
     public static IEnumerable<Request> Draw(ArrivalsSection arrivals, int stream, int longest, RandomStream random)
     {
         foreach ((SimTime at, List<Request> turns) in Conversations(arrivals, longest, random))

@@ -1,6 +1,5 @@
 namespace TaskSwarm.Serving.Requests;
 
-/// <summary>An entry of <c>requests</c>: requests of one sort, from a trace or drawn at random.</summary>
 [Section("a stream of requests")]
 internal sealed record StreamSection(
     [Name("prefix of the names of its requests")] string Name,
@@ -39,7 +38,6 @@ internal sealed record StreamSection(
     public SimDuration LevelFor(int output) => FirstToken + (PerToken * (output - 1));
 }
 
-/// <summary>The section <c>trace</c>.</summary>
 [Section("a trace")]
 internal sealed record TraceSection(
     [Field(
@@ -53,7 +51,6 @@ internal sealed record TraceSection(
     [Field("factor on the load: gaps between arrivals are divided by it", Above = 0, Max = 1e6, Default = 1)]
     double Load);
 
-/// <summary>The section <c>arrivals</c>.</summary>
 [Section("arrivals")]
 internal sealed record ArrivalsSection(
     [Field("mean time between arrivals", Above = "0s", Max = "3650d")] SimDuration Every,

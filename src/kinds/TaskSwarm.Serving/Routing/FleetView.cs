@@ -8,8 +8,6 @@ namespace TaskSwarm.Serving.Routing;
 /// What a router knows of the instances: their last reports, and the requests that it has sent since. Other routers'
 /// requests show only in the next report.
 /// </summary>
-/// <param name="plan">The plan.</param>
-/// <param name="router">The router's place among the routers.</param>
 internal sealed class FleetView(ServingPlan plan, int router)
 {
     private readonly List<KnownInstance> _known =
@@ -109,15 +107,10 @@ internal sealed class FleetView(ServingPlan plan, int router)
     public double CostOf(SimTime now, int instance, Request request, double expectedOutput) =>
         Expect(instance, LoadOf(instance, now), request, expectedOutput).Cost;
 
-    /// <summary>
-    /// The allocation problem of some requests: the agents are the candidates that have a model. For batches,
+    /// <summary>The allocation problem of some requests: the agents are the candidates that have a model. For batches,
     /// the budget of an instance is the time for computing prompts that its service level leaves it, so that requests
-    /// wait at the router, where they can still go elsewhere.
-    /// </summary>
-    /// <param name="now">The time.</param>
-    /// <param name="requests">The requests.</param>
-    /// <param name="expectedOutput">Expected tokens of output of a request.</param>
-    /// <param name="candidates">Instances that are believed to be up.</param>
+    /// wait at the router, where they can still go elsewhere. Candidates are believed to be up; output is in
+    /// tokens.</summary>
     public AllocationProblem ProblemOf(
         SimTime now, IReadOnlyList<Request> requests, Func<Request, double> expectedOutput, IEnumerable<int> candidates)
     {

@@ -198,7 +198,6 @@ internal sealed class ServingLog(ServingPlan plan, string title) : IRunReader, I
     }
 }
 
-/// <summary>A request with its answer.</summary>
 internal readonly record struct AnsweredRequest(
     SimTime Arrival, SimTime FirstToken, SimTime End, int Output, int Model, bool IsRight, bool IsWithinLevel)
 {

@@ -165,7 +165,6 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
         }
     }
 
-    /// <summary>Bids for green at the end of the road.</summary>
     private void Bid(AgentContext context, in RoadEntered entered)
     {
         if (plan.Control != SignalMethod.Auction || entered.Exit < 0)

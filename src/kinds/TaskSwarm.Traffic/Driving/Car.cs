@@ -33,7 +33,6 @@ internal sealed class Car
     /// <summary>m/s.</summary>
     public double Speed { get; set; }
 
-    /// <summary>Factor on its highest speed.</summary>
     public double SpeedFactor { get; set; } = 1;
 
     /// <summary>The second in which it entered the crossing; <see cref="int.MaxValue"/> outside.</summary>
@@ -61,7 +60,6 @@ internal sealed class Car
 
     public bool IsStopped => Speed < TripLog.Stopped;
 
-    /// <summary>Something that blocks a lane.</summary>
     public static Car Blocking(double metres) => new() { Number = -1, Type = Obstacle, Metres = metres };
 
     /// <summary>Takes over the state at the end of the present second.</summary>

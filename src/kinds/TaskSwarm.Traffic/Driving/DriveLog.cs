@@ -48,7 +48,6 @@ internal sealed class DriveLog(TrafficMeter meter)
         }
     }
 
-    /// <summary>Adds a drive on a lane that ends now.</summary>
     public void AddDrive(Car car, Drivable lane, double metres, bool isHalt = false) => Drives.Add((
         car.Number,
         new DriveEnded(lane.Road!.Number, isHalt, new Movement(

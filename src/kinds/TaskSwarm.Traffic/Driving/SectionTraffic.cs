@@ -33,7 +33,6 @@ internal sealed class SectionTraffic(SectionPlan plan)
     /// <summary>The vehicles on a lane or path, the first one first; of lanes ahead only the last one.</summary>
     public IReadOnlyList<Car> On(int drivable) => _cars[drivable];
 
-    /// <summary>Vehicles that stand on a lane.</summary>
     public int QueueOn(int lane)
     {
         int queued = 0;

@@ -40,11 +40,8 @@ internal sealed record VehicleType(
     /// <summary>The way on which it can stop, m.</summary>
     public double StoppingDistance(double speed) => 0.5 * speed * speed / Braking;
 
-    /// <summary>The highest speed after a second behind another vehicle, m/s.</summary>
-    /// <param name="speed">Speed now.</param>
-    /// <param name="leader">Speed of the vehicle ahead.</param>
-    /// <param name="leaderBraking">Its hardest braking, m/s².</param>
-    /// <param name="gap">Distance to its rear, m.</param>
+    /// <summary>The highest speed after a second behind another vehicle, m/s. The gap is to its rear, m; its braking is
+    /// the hardest, m/s².</summary>
     public double Follow(double speed, double leader, double leaderBraking, double gap)
     {
         double stop = 0.5 * leader * leader / leaderBraking;
@@ -71,10 +68,7 @@ internal sealed record VehicleType(
         return seconds >= 1 ? speed - (speed / (int)seconds) : speed - Braking;
     }
 
-    /// <summary>Whole seconds in which it reaches a point if it speeds up.</summary>
-    /// <param name="speed">Speed now.</param>
-    /// <param name="distance">Distance of the point, m.</param>
-    /// <param name="limit">Speed up to which it accelerates, m/s.</param>
+    /// <summary>Whole seconds in which it reaches a point if it speeds up. Metres, and m/s.</summary>
     public int SecondsTo(double speed, double distance, double limit)
     {
         if (distance <= 0)

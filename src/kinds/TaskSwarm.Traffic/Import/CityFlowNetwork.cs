@@ -188,7 +188,6 @@ internal sealed class CityFlowNetwork
         }
     }
 
-    /// <summary>What a lane is for, by the links that begin on it.</summary>
     private static LaneUse UseOf(int lane, RoadLink[] links)
     {
         Turn[] turns = [.. links.Where(link => link.Lanes.Contains(lane)).Select(link => link.Turn)];

@@ -1,6 +1,5 @@
 namespace TaskSwarm.Traffic.Roads;
 
-/// <summary>Makes the movements and phases of crossings.</summary>
 internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
 {
     private readonly SignalSection _signals = scenario.Sections.Signals;

@@ -1,6 +1,5 @@
 namespace TaskSwarm.Traffic.Roads;
 
-/// <summary>Makes the road network of a scenario.</summary>
 internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 {
     /// <summary>Unknown names that get a suggestion; each is compared with all names of the city.</summary>

@@ -175,10 +175,8 @@ internal sealed class SectionPlan
     ];
 }
 
-/// <summary>A lane, or a path through a crossing: vehicles drive on it in single file (CityFlow's term).</summary>
-/// <param name="index">Its index in the section.</param>
-/// <param name="length">Length, m.</param>
-/// <param name="limit">Speed limit, m/s.</param>
+/// <summary>A lane, or a path through a crossing: vehicles drive on it in single file (CityFlow's term). Its length is
+/// in m, its limit in m/s.</summary>
 [Immutable]
 internal sealed class Drivable(int index, double length, double limit)
 {
@@ -231,10 +229,7 @@ internal sealed class Drivable(int index, double length, double limit)
 /// <param name="OtherTurn">The turn of the other path.</param>
 internal readonly record struct ConflictPoint(double At, int Own, int Other, Turn OtherTurn);
 
-/// <summary>A neighbouring crossing.</summary>
-/// <param name="Crossing">Its number.</param>
-/// <param name="Entrances">Lanes from it to this crossing, in the order in which it knows them.</param>
-/// <param name="Exits">Lanes from this crossing to it.</param>
+/// <summary>A neighbouring crossing. The entrances from it are in the order in which it knows them.</summary>
 internal sealed record AdjacentSection(int Crossing, ImmutableArray<int> Entrances, ImmutableArray<int> Exits);
 
 internal static class LaneUses

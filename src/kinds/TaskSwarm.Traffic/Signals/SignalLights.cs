@@ -50,7 +50,6 @@ internal sealed class SignalLights
     /// <summary>Whether the lights are off: everybody may drive, and gives way.</summary>
     public bool IsDark { get; set; }
 
-    /// <summary>For each movement whether it has green.</summary>
     public ReadOnlySpan<bool> IsGreen =>
         IsDark ? _greens[^1] : _step is null ? _greens[Shown + 1] : _step.IsGreen.AsSpan();
 

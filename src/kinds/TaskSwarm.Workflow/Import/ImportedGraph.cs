@@ -3,10 +3,7 @@ using System.Text;
 
 namespace TaskSwarm.Workflow.Import;
 
-/// <summary>A task of an imported task graph.</summary>
-/// <param name="Name">Its name in the scenario.</param>
-/// <param name="Seconds">Its duration.</param>
-/// <param name="Inputs">Its predecessors by node number, with the bytes to transfer.</param>
+/// <summary>A task of an imported task graph. Its inputs name nodes by number.</summary>
 internal sealed record GraphNode(string Name, double Seconds, IReadOnlyList<(int From, double Bytes)> Inputs)
 {
     /// <summary>Its id in the file, if it differs from the name; else null.</summary>

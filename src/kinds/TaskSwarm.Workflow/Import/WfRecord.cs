@@ -24,7 +24,6 @@ internal sealed class WfRecord
     /// <summary>The position of a task, by each text that others may call it.</summary>
     public Dictionary<string, int> Numbers { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What was assumed.</summary>
     public List<string> Notes { get; } = [];
 
     /// <summary>Whether it has the layout of version 1.5.</summary>

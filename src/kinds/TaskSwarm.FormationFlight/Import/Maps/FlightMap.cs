@@ -53,7 +53,6 @@ internal sealed record FlightMap
         };
     }
 
-    /// <summary>Only what has a name.</summary>
     public FlightMap Named(string name) => this with
     {
         Routes = [.. Routes.Where(route => route.Name == name)],
@@ -85,7 +84,6 @@ internal sealed record MapRoute(string Name, IReadOnlyList<Vec3> Waypoints)
     public RouteEnd End { get; init; }
 }
 
-/// <summary>What follows the last waypoint of a route.</summary>
 internal enum RouteEnd
 {
     /// <summary>The next route.</summary>
@@ -101,7 +99,6 @@ internal enum RouteEnd
 /// <summary>A single place with its name, which may be empty.</summary>
 internal readonly record struct MapPoint(string Name, Vec3 At);
 
-/// <summary>What a file says a polygon is for.</summary>
 internal enum ZoneRole
 {
     /// <summary>It does not say.</summary>

@@ -2,10 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
-/// <summary>A geometry of a map, in degrees.</summary>
-/// <param name="Name">The name of its feature; may be empty.</param>
-/// <param name="Form">What it is.</param>
-/// <param name="Places">Its places; at least one.</param>
+/// <summary>A geometry of a map, in degrees. It has at least one place, and may have no name.</summary>
 internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOnlyList<GeoPlace> Places)
 {
     /// <summary>The properties that may give a polygon's height, m.</summary>

@@ -30,7 +30,6 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
         return new MapFence(allowed.FirstOrDefault(), [.. zones.Where(z => z.Role == ZoneRole.Exclusion), .. inner]);
     }
 
-    /// <summary>The section <c>fence</c>.</summary>
     public JsonObject ToJson() => new(new KeyValuePair<string, JsonNode?>[]
     {
         new("area", Area is null ? null : PlaceJson.Level(Area.Corners)),

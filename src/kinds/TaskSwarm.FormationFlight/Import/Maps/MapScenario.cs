@@ -9,7 +9,6 @@ internal static class MapScenario
     /// <summary>The format of a table of slots.</summary>
     public const string Offsets = "offsets";
 
-    /// <summary>The format of a table of pads.</summary>
     public const string Pads = "pads";
 
     /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
@@ -22,11 +21,7 @@ internal static class MapScenario
     /// <summary>A place is four values of a scenario.</summary>
     private const int MostPlaces = ScenarioLimits.Nodes / 4;
 
-    /// <summary>The scenario.</summary>
-    /// <param name="file">The file; it receives what was guessed.</param>
-    /// <param name="map">What it holds.</param>
-    /// <param name="origin">Where that is; null for a table in metres.</param>
-    /// <param name="format">The format that the user named.</param>
+    /// <summary>The scenario. A table in metres has no origin; the format is the one that the user named.</summary>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
         if (map.Waypoints.Count is > MostPlaces and var count)

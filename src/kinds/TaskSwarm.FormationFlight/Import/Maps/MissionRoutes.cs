@@ -22,12 +22,8 @@ internal sealed class MissionRoutes
     private MissionRoutes(FlightFile file, MapSite site, Vec3 home, double? speed) =>
         (_file, _site, _home, _at, _usualSpeed, _speed) = (file, site, home, home, speed, speed);
 
-    /// <summary>The flight and the fence of a mission.</summary>
-    /// <param name="file">Its file.</param>
-    /// <param name="site">Gets the mission's origin.</param>
-    /// <param name="home">The launch point; null to take the first place.</param>
-    /// <param name="items">The items in order.</param>
-    /// <param name="speed">The speed until an item changes it, m/s.</param>
+    /// <summary>The flight and the fence of a mission. Without a home, it is launched at the first place. The speed,
+    /// m/s, holds until an item changes it. The site gets the origin.</summary>
     public static FlightMap Read(
         FlightFile file, MapSite site, GeoPlace? home, IReadOnlyList<MissionItem> items, double? speed)
     {
