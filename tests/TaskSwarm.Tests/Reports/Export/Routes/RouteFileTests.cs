@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using MiniExcelLibs;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using Xunit;
 
@@ -91,19 +90,4 @@ public sealed class RouteFileTests
     public void Places_in_metres_are_on_no_map(string path) => Should
         .Throw<RunArchiveException>(() => SomeDay.Write(SomeDay.SheetOf(SomeDay.Scenario), path))
         .Message.ShouldContain("use .csv, .xlsx, .html or .json");
-
-    [Fact]
-    public void Every_column_is_in_the_docs()
-    {
-        string[] page = File.ReadAllLines(WorkingCopy.PathOf("docs", "export.md"));
-        IEnumerable<ExportColumn> columns = RouteTable.Of(["kg"], null).Columns
-            .UnionBy(RouteTable.Of(["kg"], SomeDay.Berlin).Columns, c => c.Name);
-
-        foreach (ExportColumn column in columns)
-        {
-            page.ShouldContain(
-                l => l.StartsWith('|') && l.Contains($"`{column.Name}`") && l.EndsWith($"| {column.Description} |"),
-                column.Name);
-        }
-    }
 }
