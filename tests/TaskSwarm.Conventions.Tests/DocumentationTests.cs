@@ -4,12 +4,16 @@ using Xunit;
 
 namespace TaskSwarm.Conventions.Tests;
 
-/// <summary>Checks that files, types and programs named in the documentation exist.</summary>
+/// <summary>Checks the size and shape of the manual, and that what the documentation names exists.</summary>
 public sealed partial class DocumentationTests
 {
+    private const int MaxWords = 36_000;
+
     private static readonly string[] GeneratedFolders = ["/bin/", "/obj/", "/node_modules/"];
 
     private static readonly string[] Folders = ["docs", "src", "samples", "scenarios", "tests"];
+
+    private static readonly string[] ShippedFolders = ["src", "scenarios", "samples", "deploy", "config"];
 
     /// <summary>Grimm et al., JASSS 23(2) 7, 2020.</summary>
     private static readonly string[] OddHeadings =
@@ -18,13 +22,36 @@ public sealed partial class DocumentationTests
         "Design concepts", "Initialization", "Input data", "Submodels",
     ];
 
-    private static IEnumerable<(string Name, string Text)> Pages => Folders
-        .SelectMany(f => Directory.EnumerateFiles(Source.At(f), "*.md", SearchOption.AllDirectories))
-        .Concat(Directory.EnumerateFiles(Source.Root, "*.md"))
-        .Select(f => Path.GetRelativePath(Source.Root, f).Replace('\\', '/'))
-        .Where(f => !GeneratedFolders.Any(folder => f.Contains(folder, StringComparison.Ordinal)))
-        .Order(StringComparer.Ordinal)
-        .Select(f => (f, File.ReadAllText(Source.At(f))));
+    private static IEnumerable<(string Name, string Text)> Pages =>
+        Read(FilesIn(Folders, "*.md").Concat(Directory.EnumerateFiles(Source.Root, "*.md")));
+
+    private static IEnumerable<(string Name, string Text)> Manual => Read(FilesIn(["docs"], "*.md"));
+
+    [Fact]
+    public void The_manual_has_at_most_36000_words() =>
+        Manual.Sum(page => NonBlank().Count(page.Text)).ShouldBeLessThanOrEqualTo(MaxWords);
+
+    [Fact]
+    public void Every_page_but_the_index_is_in_one_of_four_folders() => Manual
+        .Select(page => page.Name.Split('/')[1]).Distinct()
+        .ShouldBe(["README.md", "explanation", "how-to", "reference", "tutorials"]);
+
+    [Fact]
+    public void Every_page_is_within_two_links_of_the_front_page()
+    {
+        string[] near = [.. PagesLinkedFrom("README.md")];
+
+        Manual.Select(page => page.Name).Except(near.Concat(near.SelectMany(PagesLinkedFrom))).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Every_page_and_heading_that_a_shipped_file_mentions_exists() => (
+        from file in Read(FilesIn(ShippedFolders, "*"))
+        from mention in Mention().Matches(file.Text)
+        let page = Source.At(mention.Groups["file"].Value)
+        let anchor = mention.Groups["anchor"]
+        where !File.Exists(page) || (anchor.Success && !HasHeading(page, anchor.Value))
+        select $"{file.Name}: {mention.Value}").ShouldBeEmpty();
 
     [Fact]
     public void Every_link_leads_to_a_file() => (
@@ -39,10 +66,8 @@ public sealed partial class DocumentationTests
         from page in Pages
         from link in AnchorLink().Matches(page.Text)
         let file = link.Groups["file"].Value
-        let text = file.Length == 0
-            ? page.Text
-            : File.ReadAllText(Source.At(Path.GetDirectoryName(page.Name)!, file))
-        where !Heading().Matches(text).Any(heading => AnchorOf(heading.Groups[1].Value) == link.Groups["anchor"].Value)
+        let target = file.Length == 0 ? Source.At(page.Name) : Source.At(Path.GetDirectoryName(page.Name)!, file)
+        where !HasHeading(target, link.Groups["anchor"].Value)
         select $"{page.Name}: {link.Value}").ShouldBeEmpty();
 
     [Fact]
@@ -71,13 +96,41 @@ public sealed partial class DocumentationTests
     public void The_front_page_and_the_readme_of_the_library_show_one_program() =>
         FirstProgram("README.md").ShouldBe(FirstProgram("src/TaskSwarm/README.md"));
 
+    private static IEnumerable<string> FilesIn(string[] folders, string pattern) =>
+        folders.SelectMany(f => Directory.EnumerateFiles(Source.At(f), pattern, SearchOption.AllDirectories));
+
+    private static IEnumerable<(string Name, string Text)> Read(IEnumerable<string> files) => files
+        .Select(NameOf)
+        .Where(f => !GeneratedFolders.Any(folder => f.Contains(folder, StringComparison.Ordinal)))
+        .Order(StringComparer.Ordinal)
+        .Select(f => (f, File.ReadAllText(Source.At(f))));
+
+    private static string NameOf(string file) => Path.GetRelativePath(Source.Root, file).Replace('\\', '/');
+
+    private static IEnumerable<string> PagesLinkedFrom(string page) =>
+        from link in Link().Matches(File.ReadAllText(Source.At(page)))
+        let target = Source.At(Path.GetDirectoryName(page)!, link.Groups[1].Value)
+        where target.EndsWith(".md", StringComparison.Ordinal) && File.Exists(target)
+        select NameOf(target);
+
+    private static bool HasHeading(string file, string anchor) => File.Exists(file)
+        && Heading().Matches(File.ReadAllText(file)).Any(heading => AnchorOf(heading.Groups[1].Value) == anchor);
+
     private static string AnchorOf(string heading) => string.Concat(
         heading.ToLowerInvariant().Replace(' ', '-').Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
 
     private static string FirstProgram(string page) => File.ReadAllText(Source.At(page)).Split("```")[1];
 
-    [GeneratedRegex(@"\]\((?!https?:|mailto:)([^)#\s]+)(?:#[^)]*)?\)")]
+    [GeneratedRegex(@"\]\((?!https?:|mailto:)([^)#\s]+)(?:#[^)]*)?\)|<img src=""(?<1>[^""]+)")]
     private static partial Regex Link();
+
+    /// <summary>A path into the manual, unless it is part of another project's URL.</summary>
+    [GeneratedRegex(@"(?<file>docs/(?<!://\S*)[\w/-]+\.md)(?:#(?<anchor>[\w-]+))?")]
+    private static partial Regex Mention();
+
+    /// <summary>A word as <c>wc -w</c> counts it.</summary>
+    [GeneratedRegex(@"\S+")]
+    private static partial Regex NonBlank();
 
     [GeneratedRegex(@"\]\((?!https?:)(?<file>[^)#\s]*)#(?<anchor>[^)]*)\)")]
     private static partial Regex AnchorLink();

@@ -16,6 +16,7 @@ public sealed class CloneTests : IDisposable
     public CloneTests()
     {
         Copy("");
+        Copy("eng");
         Copy("src/TaskSwarm.App/buildTransitive");
         foreach (string project in Projects)
         {
@@ -72,7 +73,7 @@ public sealed class CloneTests : IDisposable
         await WriteProjectAsync("Whole", "System.Console.WriteLine(new Part());", """
             <PropertyGroup><OutputType>Exe</OutputType><UseAppHost>false</UseAppHost></PropertyGroup>
             <ItemGroup><ProjectReference Include="../Part/Part.csproj" /></ItemGroup>
-            <Import Project="../TaskSwarm/src/TaskSwarm.Cli/ReadyToRun/ReadyToRun.targets" />
+            <Import Project="../TaskSwarm/eng/ReadyToRun/ReadyToRun.targets" />
             """);
 
         string output = await _stranger.TypeAsync(

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace TaskSwarm.Library.Tests;
 
-/// <summary>Follows <c>docs/packages.md</c> like a user who has only the SDK: in an empty home folder.</summary>
+/// <summary>Follows the manual like a user who has only the SDK: in an empty home folder.</summary>
 [Collection(nameof(WorkingCopy))]
 public sealed class PackageTests : IDisposable
 {
@@ -62,11 +62,12 @@ public sealed class PackageTests : IDisposable
     private Task<string> RunProjectAsync(string name, string args) => _stranger.TypeAsync(
         $"dotnet build {name} -warnaserror", $"dotnet run --no-build --project {name} -- {args}");
 
-    /// <summary>The page's program, and the sample Warehouse with the commands of <c>taskswarm</c>.</summary>
+    /// <summary>The tutorial's program, and the sample Warehouse with the commands of <c>taskswarm</c>.</summary>
     private async Task TryProgramsOfOneFileAsync()
     {
-        await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramOf("docs/packages.md"));
-        (await _stranger.TypeAsync(Stranger.CommandsUnder("Programs of one file"))).ShouldContain("cheapest-first");
+        const string Tutorial = "docs/tutorials/own-agents.md";
+        await File.WriteAllTextAsync(_stranger.PathOf("cheapest.cs"), Stranger.ProgramOf(Tutorial));
+        (await _stranger.TypeAsync(Stranger.CommandsUnder("Add a strategy", Tutorial))).ShouldContain("cheapest-first");
 
         string program = await File.ReadAllTextAsync(WorkingCopy.PathOf("samples", "Warehouse", "Program.cs"));
         await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.2.0\n" + program);

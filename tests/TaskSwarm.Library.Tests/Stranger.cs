@@ -5,9 +5,11 @@ using Xunit;
 
 namespace TaskSwarm.Library.Tests;
 
-/// <summary>A user who has only the SDK, an empty home folder and <c>docs/packages.md</c>.</summary>
+/// <summary>A user who has only the SDK, an empty home folder and the install page.</summary>
 internal sealed class Stranger : IDisposable
 {
+    private const string InstallPage = "docs/how-to/install.md";
+
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-package-").FullName;
 
     private string Home => PathOf("home");
@@ -16,10 +18,10 @@ internal sealed class Stranger : IDisposable
     public static string ProgramOf(string page) =>
         File.ReadAllText(WorkingCopy.PathOf(page)).Split("```csharp\n")[1].Split("```")[0];
 
-    /// <summary>The commands under a heading of <c>docs/packages.md</c>: indented lines outside programs.</summary>
-    public static string[] CommandsUnder(string heading) =>
+    /// <summary>The commands under a heading of a page: indented lines outside programs.</summary>
+    public static string[] CommandsUnder(string heading, string page = InstallPage) =>
     [
-        .. File.ReadAllText(WorkingCopy.PathOf("docs", "packages.md")).Split("```")
+        .. File.ReadAllText(WorkingCopy.PathOf(page)).Split("```")
             .Where((_, i) => i % 2 == 0).SelectMany(text => text.Split('\n'))
             .SkipWhile(line => !line.EndsWith("# " + heading, StringComparison.Ordinal)).Skip(1)
             .TakeWhile(line => !line.StartsWith("##", StringComparison.Ordinal))
@@ -45,7 +47,7 @@ internal sealed class Stranger : IDisposable
         return EndAsync(start);
     }
 
-    /// <summary>Writes the settings of <c>docs/packages.md</c>, with this machine's sources in place of nuget.org.
+    /// <summary>Writes the settings of the install page, with this machine's sources in place of nuget.org.
     /// </summary>
     /// <param name="withInstalled">Whether this machine's packages are used instead of being downloaded again.</param>
     public async Task WriteNuGetConfigAsync(bool withInstalled = true)
@@ -56,7 +58,7 @@ internal sealed class Stranger : IDisposable
                 .Where(line => line.StartsWith("E ", StringComparison.Ordinal)).Select(line => line[2..].Trim()),
         ];
         string installed = (await OwnerTypesAsync("dotnet nuget locals global-packages --list")).Split(": ")[1].Trim();
-        string[] mapping = File.ReadAllText(WorkingCopy.PathOf("docs", "packages.md")).Split("```xml\n")[1]
+        string[] mapping = File.ReadAllText(WorkingCopy.PathOf(InstallPage)).Split("```xml\n")[1]
             .Split("```")[0].Split('\n');
         IEnumerable<string> mapped = mapping.SelectMany(line => line.Contains("nuget.org", StringComparison.Ordinal)
             ? sources.Select((_, i) => line.Replace("nuget.org", $"machine-{i}", StringComparison.Ordinal))

@@ -9,8 +9,7 @@ internal static class InProcess
 {
     static InProcess()
     {
-        Environment.SetEnvironmentVariable("XDG_DATA_HOME", TaskSwarmProcess.Data);
-        Directory.SetCurrentDirectory(Repository.Root);
+        MoveTo(Repository.Root, TaskSwarmProcess.Data);
     }
 
     /// <summary>Runs a command to its end.</summary>
@@ -21,5 +20,26 @@ internal static class InProcess
         var terminal = new Terminal { Out = output, Error = new StatusWriter(error, watched: false) };
         int code = CommandLine.Run(args, terminal, Shipped.Catalog);
         return new TaskSwarmProcess.Ended(code, output.ToString(), error.ToString());
+    }
+
+    /// <summary>Runs a command in a folder that also holds its default store. Both belong to the whole process, so no
+    /// other test may run meanwhile.</summary>
+    public static TaskSwarmProcess.Ended RunIn(string folder, string[] args)
+    {
+        MoveTo(folder, folder);
+        try
+        {
+            return Run(args);
+        }
+        finally
+        {
+            MoveTo(Repository.Root, TaskSwarmProcess.Data);
+        }
+    }
+
+    private static void MoveTo(string folder, string data)
+    {
+        Environment.SetEnvironmentVariable("XDG_DATA_HOME", data);
+        Directory.SetCurrentDirectory(folder);
     }
 }
