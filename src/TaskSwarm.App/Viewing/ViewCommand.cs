@@ -13,7 +13,7 @@ namespace TaskSwarm.App.Viewing;
 internal sealed class ViewCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string?> _run = Options.Optional(
-        "RUN", $"Run ID, unique prefix or 'last' (default: {(ShippedScenarios.Exist ? "the start page" : "last")})");
+        "RUN", "Run ID, unique prefix or 'last' (default: the start page; without shipped scenarios, last)");
 
     private readonly Option<string?> _with = Options.Text("--with", "RUN2", "Show a second run side by side");
 

@@ -20,7 +20,7 @@ internal sealed record AllocationSection(
         Min = 1, Max = 1000)]
     int? MissedHeartbeats,
     [Field(
-        "maximum re-announcements of a task before it fails (default: as long as it can still be done)", Min = 0,
+        "maximum re-announcements of a task (default: 10; crews, logistics, serving: while feasible)", Min = 0,
         Max = 1_000_000)]
     int? MaxReannouncements,
     [Field(
@@ -38,13 +38,13 @@ internal sealed record AllocationSection(
     [Name("assignment for the strategy static: agent names by task name", Default = "{}")]
     IReadOnlyList<KeyValuePair<string, Located<string>>> Table,
     [Field(
-        "maximum rounds of a call (iterated strategies) or improvement (auctions)", Min = 1, Max = 1000, Default = 3)]
+        "maximum rounds of an iterated call, or of a contract net's re-auction", Min = 1, Max = 1000, Default = 3)]
     int MaxRounds,
     [Field(
         "search budget: deterministic seconds of a solver, or a factor on the "
         + "iterations of a search", Above = 0, Max = 10_000, Default = 1)]
     double Effort,
-    [Field("population size; 0: the strategy's default", Min = 0, Max = 10_000, Default = 0)]
+    [Field("population size; 0: 30, fewer in job shops", Min = 0, Max = 10_000, Default = 0)]
     int Population,
     [Field("number of generations or sweeps; 0: the strategy's default", Min = 0, Max = 1_000_000, Default = 0)]
     int Generations,
