@@ -2,9 +2,15 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 
-/// <summary>Executes a run on the calling thread: opens a window, has the workers execute its regions and the
-/// supervisors handle agents that crashed, lets the kernel commit it, and repeats. Without actors, the workers call the
-/// agents directly. Cancellation ends the run after a window, or in a strategy's computation.</summary>
+/// <summary>
+/// Executes a run on the calling thread: opens a window, has the workers execute its regions and the supervisors handle
+/// agents that crashed, lets the kernel commit it, and repeats.
+/// </summary>
+/// <param name="run">The run.</param>
+/// <param name="workers">The threads that execute the regions.</param>
+/// <param name="actors">The agents' actors; null if the workers call the agents directly.</param>
+/// <param name="pace">Limits the run to a multiple of real time; null: no limit.</param>
+/// <param name="cancellation">Ends the run after a window, or in a strategy's computation.</param>
 internal sealed class RunLoop(
     RunCore run, WorkerTeam workers, ActorTree? actors, RunPace? pace, CancellationToken cancellation)
 {

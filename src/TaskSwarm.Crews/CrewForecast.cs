@@ -56,6 +56,7 @@ internal sealed class CrewForecast
         return forecast.AppendHeld(held);
     }
 
+    /// <summary>One agent's queue, as <see cref="ScheduleQueues"/> sees it.</summary>
     public static QueueForecast QueueOf(CrewState crew, SimTime now, int agent)
     {
         (CrewForecast forecast, IEnumerable<int> held) = OfBegun(crew, now, [agent]);

@@ -7,6 +7,9 @@ internal sealed class Link
     private readonly List<(SimTime From, SimTime Until)> _used = [];
 
     /// <summary>When some inputs of an agent have all arrived, if no others are on their way.</summary>
+    /// <param name="plan">The plan.</param>
+    /// <param name="agent">The receiver.</param>
+    /// <param name="inputs">The sender of each, its size, and when it can be sent.</param>
     public static SimTime ArrivalOf(
         CrewPlan plan, int agent, IEnumerable<(int From, double Bytes, SimTime Since)> inputs)
     {

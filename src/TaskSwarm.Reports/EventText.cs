@@ -86,6 +86,7 @@ internal sealed record RecordProperty(string Name, string Words, Func<object, ob
     /// <summary>The properties of a type, without computed ones.</summary>
     public static IReadOnlyList<RecordProperty> Of(Type type) => Known.GetOrAdd(type, static t => [.. Find(t)]);
 
+    /// <summary>The value of a property by name; null if there is no such property.</summary>
     public static object? Find(object record, string name) =>
         Of(record).FirstOrDefault(p => p.Name == name)?.Value(record);
 

@@ -6,6 +6,10 @@ using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 
+/// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
+/// <param name="calm">The run without a trouble.</param>
+/// <param name="result">What the search has found.</param>
+/// <param name="commandOf">The command that repeats a trouble.</param>
 internal sealed class StressReport(RunResult calm, StressResult result, Func<Trouble, string> commandOf)
 {
     /// <summary>Whether the scenario has links that the troubles of the whole network may not reach.</summary>

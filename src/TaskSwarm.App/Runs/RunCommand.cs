@@ -153,6 +153,7 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
+    /// <summary>Whether to print one JSON object instead of a summary.</summary>
     public bool Json { get; init; }
 
     public bool ShowsAll { get; init; }

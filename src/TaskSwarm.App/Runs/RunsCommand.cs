@@ -107,6 +107,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 }
 
+/// <summary>Stored runs as text and as JSON.</summary>
 internal static class RunListText
 {
     private static readonly string[] Headers =

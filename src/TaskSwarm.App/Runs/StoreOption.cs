@@ -41,7 +41,10 @@ internal sealed class StoreOption : Option<string?>
     public static Task<RunStore> OpenAsync(Terminal terminal, string? uri, bool create) => RunStore.OpenAsync(
         AddressOf(uri), new StoreOptions { CreateIfMissing = create, OnTrouble = terminal.Error.WriteLine });
 
-    /// <summary>Opens the store for an action. Without an action for a missing store, that is an error.</summary>
+    /// <summary>Opens the store for an action.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="use">The action; returns the exit code.</param>
+    /// <param name="missing">The action if there is no store yet; null to report an error.</param>
     /// <returns>The exit code.</returns>
     /// <exception cref="StoreException">The store cannot be opened, or the action failed.</exception>
     public int Use(ParseResult parsed, Func<RunArchive, int> use, Func<int>? missing = null)

@@ -138,6 +138,11 @@ internal static class ScenarioCommands
 
     /// <summary>The text of a scenario, or the scenario made of a table or of a file that an importer knows.
     /// </summary>
+    /// <param name="terminal">Receives what was assumed.</param>
+    /// <param name="catalog">The importers.</param>
+    /// <param name="file">The scenario or table.</param>
+    /// <param name="other">The table that belongs to it, such as one of vehicles.</param>
+    /// <param name="choices">How to read both.</param>
     public static ImportResult ReadText(
         Terminal terminal, ScenarioCatalog catalog, string file, string? other, TableChoices? choices) =>
         Require(terminal, Read(catalog, file, other, choices), file);

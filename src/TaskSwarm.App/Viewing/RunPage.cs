@@ -49,8 +49,13 @@ internal sealed class RunPage : IDisposable
         }
     }
 
-    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C. The run may not be in the
-    /// store yet; a store of null is the user's default one.</summary>
+    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C.</summary>
+    /// <param name="terminal">Receives the address.</param>
+    /// <param name="catalog">The kinds of scenarios and strategies.</param>
+    /// <param name="archive">The runs.</param>
+    /// <param name="store">The store option; null for the user's default store.</param>
+    /// <param name="run">The run's id, which may not be in the store yet.</param>
+    /// <param name="make">Makes the run and reports it; returns the exit code.</param>
     /// <returns>The exit code.</returns>
     public static int During(
         Terminal terminal, ScenarioCatalog catalog, RunArchive archive, string? store, string run, Func<int> make)

@@ -109,6 +109,7 @@ internal static class ObjectLayout
         }
     }
 
+    /// <summary>The fields of a type that are not marked <see cref="TransientAttribute"/>.</summary>
     public static IEnumerable<FieldInfo> NonTransientOf(Type type) =>
         FieldTypes.FieldsOf(type).Where(static f => !IsTransient(f));
 

@@ -49,7 +49,10 @@ internal sealed class PeerBoard(SwarmPlan plan, AgentId self)
         ? plan[task].Spec with { Locations = [place, plan[task].Spec.Locations[^1]] }
         : plan[task].Spec;
 
-    /// <summary>Adds a task, unless it is known. The first peer to learn of it calls for it.</summary>
+    /// <summary>Adds a task, unless it is known.</summary>
+    /// <param name="now">The present instant.</param>
+    /// <param name="task">The task.</param>
+    /// <param name="isFirst">Whether the peer learns of it before others, and so calls for it.</param>
     /// <returns>Null if it is closed.</returns>
     public KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
     {

@@ -38,6 +38,7 @@ internal sealed class CallRound(string market, int announcement, int number, Age
             .ThenBy(e => e.Agent.Index),
     ];
 
+    /// <summary>The exchange with an agent; null if there was none.</summary>
     public Exchange? Find(AgentId agent) => _exchanges.GetValueOrDefault(agent.Index);
 
     /// <summary>The exchange with an agent; a new one if there was none.</summary>

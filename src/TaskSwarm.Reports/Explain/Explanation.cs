@@ -90,6 +90,7 @@ internal enum Cause
     /// <summary>A bid arrived after the round was decided.</summary>
     BidTooLate,
     Crash,
+    /// <summary>Another agent's bid was better.</summary>
     Outbid,
     NobodyCalled,
 

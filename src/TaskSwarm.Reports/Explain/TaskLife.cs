@@ -60,6 +60,7 @@ internal sealed partial class TaskLife(TaskId id)
     /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
     public int Parts { get; private set; }
 
+    /// <summary>The current or last award; null if there was none.</summary>
     public AwardRecord? LastAward => Awards.Count == 0 ? null : Awards[^1];
 
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
@@ -68,7 +69,9 @@ internal sealed partial class TaskLife(TaskId id)
     private AwardRecord? Find(int attempt, AgentId holder) =>
         Awards.FindLast(a => a.Attempt == attempt && a.Winner == holder) ?? Find(attempt);
 
-    /// <summary>The agent that lost the task when it was announced again for a reason, or ended (null).</summary>
+    /// <summary>The agent that lost the task at an instant; null if none held it.</summary>
+    /// <param name="at">The instant.</param>
+    /// <param name="reason">Why the task was announced again; null if it ended.</param>
     public AgentId? LostBy(SimTime at, Reason? reason) =>
         Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
 

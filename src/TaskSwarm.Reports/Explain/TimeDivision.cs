@@ -15,6 +15,12 @@ internal sealed class TimeDivision
     private readonly RunTimes _times;
     private readonly long[] _micros = new long[Enum.GetValues<TimeUse>().Length];
 
+    /// <summary>Divides the time of a task.</summary>
+    /// <param name="task">The task.</param>
+    /// <param name="times">What the agents did.</param>
+    /// <param name="facts">Its metadata.</param>
+    /// <param name="awards">When a failed award began to cost time.</param>
+    /// <param name="until">Divides only the time up to this instant.</param>
     public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards, SimTime? until = null)
     {
         (_task, _times) = (task, times);

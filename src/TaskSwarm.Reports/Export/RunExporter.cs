@@ -11,6 +11,9 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;
 
+/// <summary>The options of an export.</summary>
+/// <param name="Format">The format of all files.</param>
+/// <param name="Folder">The output folder; created if missing.</param>
 internal sealed record ExportRequest(ExportFormat Format, string Folder)
 {
     /// <summary>Whether to replace files of an earlier export.</summary>
@@ -27,8 +30,11 @@ internal sealed record ExportRequest(ExportFormat Format, string Folder)
 
 internal enum ExportFormat
 {
+    /// <summary>Apache Parquet: typed columns in row groups, compressed with Snappy.</summary>
     Parquet,
+    /// <summary>Comma-separated values (RFC 4180) in UTF-8, with a header.</summary>
     Csv,
+    /// <summary>JSON Lines: one object per row, in UTF-8.</summary>
     JsonLines,
 }
 

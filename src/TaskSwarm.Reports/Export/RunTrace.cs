@@ -18,7 +18,11 @@ namespace TaskSwarm.Reports.Export;
 /// </summary>
 internal sealed class RunTrace(IRunHistory history)
 {
-    /// <summary>Writes the trace of an interval, its end included. The output stays open.</summary>
+    /// <summary>Writes the trace.</summary>
+    /// <param name="output">The output; not closed.</param>
+    /// <param name="from">Start of the interval to be written.</param>
+    /// <param name="to">End of the interval, inclusive.</param>
+    /// <param name="cancellation">Cancels the export between two windows.</param>
     /// <exception cref="RunArchiveException">The run was stored without its events.</exception>
     /// <exception cref="Store.StoreException">The stored data cannot be read.</exception>
     /// <exception cref="OperationCanceledException">The export was cancelled.</exception>

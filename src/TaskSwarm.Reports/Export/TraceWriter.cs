@@ -156,7 +156,9 @@ internal enum TrackContent
 }
 
 /// <summary>The tracks of a trace: agents as threads of their squads. Slices that overlap get tracks of their own.
-/// Faults and losses of the whole run are on those of <see cref="AgentId.None"/>.</summary>
+/// </summary>
+/// <param name="run">Provides the names.</param>
+/// <param name="writer">Receives the names of tracks when they are used first.</param>
 internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 {
     /// <summary>The process of the run as a whole.</summary>
@@ -172,10 +174,17 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 
     private int _threads = FirstThread;
 
+    /// <summary>The first of an agent's tracks with a content.</summary>
+    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
+    /// <param name="content">The content.</param>
     public TraceTrack First(AgentId agent, TrackContent content) => AllOf(agent, content)[0].Track;
 
     /// <summary>The track for a slice: of those that are free, the one used last, so that rows do not change more than
-    /// needed. Slices are best added in the order of their ends.</summary>
+    /// needed.</summary>
+    /// <param name="agent">The agent; none for faults and losses of the whole run.</param>
+    /// <param name="content">The content.</param>
+    /// <param name="start">Start of the slice.</param>
+    /// <param name="end">End of the slice, best in ascending order.</param>
     public TraceTrack For(AgentId agent, TrackContent content, SimTime start, SimTime end)
     {
         List<(TraceTrack Track, SimTime FreeFrom)> tracks = AllOf(agent, content);

@@ -33,8 +33,13 @@ internal sealed class ActivityColumns
         _numbers = _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
     }
 
-    /// <summary>Writes the file's bars, given by agent and start, and at most <paramref name="limit"/> bars for states.
-    /// <paramref name="numberOf"/> is -1 for a task that is not in the file.</summary>
+    /// <summary>Writes the columns.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="run">What was collected.</param>
+    /// <param name="bars">The bars that the file has, by agent and start.</param>
+    /// <param name="now">The end of the run so far.</param>
+    /// <param name="numberOf">The number of a task in the file; -1 if it is not there.</param>
+    /// <param name="limit">The largest number of bars for states.</param>
     public static void Write(
         PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, SimTime now, Func<int, int> numberOf, int limit)
     {

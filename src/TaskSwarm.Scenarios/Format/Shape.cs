@@ -37,6 +37,7 @@ public abstract class Shape
     /// <summary>The empty list or map for which a key without a value stands; null if a value is needed.</summary>
     internal virtual SourceNode? Empty(SourcePlace place) => null;
 
+    /// <summary>Creates the JSON Schema of the shape.</summary>
     internal abstract JsonObject Schema();
 
     /// <summary>Reads a node. False if it is invalid; problems were then reported.</summary>
@@ -147,6 +148,7 @@ public abstract class Shape<T> : Shape
     }
 }
 
+/// <summary>Derives shapes from types and <see cref="FieldAttribute"/>s.</summary>
 internal static class TypeShapes
 {
     private static readonly ConcurrentDictionary<Type, Shape> Known = [];

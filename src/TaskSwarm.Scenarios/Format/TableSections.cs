@@ -15,7 +15,12 @@ internal static class TableSections
     private const string SheetKey = "sheet";
     private const string NotesKey = "\0notes";
 
-    /// <summary>The same scenario with the rows of its tables. Without a layout, the columns are the fields.</summary>
+    /// <summary>The same scenario with the rows of its tables.</summary>
+    /// <param name="root">The scenario.</param>
+    /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
+    /// <param name="folder">The folder of the scenario.</param>
+    /// <param name="problems">Receives errors in the tables.</param>
+    /// <param name="notes">Receives what was understood.</param>
     public static MapNode Read(
         MapNode root, IReadOnlyList<TableLayout> layouts, string folder, Problems problems, List<string> notes) =>
         (MapNode)root.Rewrite(node =>

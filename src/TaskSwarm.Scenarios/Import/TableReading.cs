@@ -73,6 +73,8 @@ internal sealed partial class TableReading
         Table.Refuse(line, column, found, expected, _choices is null ? null : remedy);
 
     /// <summary>The items of the rows.</summary>
+    /// <param name="file">The file's name, for the notes.</param>
+    /// <param name="notes">Receives what was understood and what was not.</param>
     public List<TableItem> Read(string file, ICollection<string> notes)
     {
         _skipped.AddRange(OtherRows.Take(this, _readers));

@@ -6,6 +6,10 @@ using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;
 
+/// <summary>The common inputs for building a protocol.</summary>
+/// <param name="Scenario">The scenario, to which problems are reported.</param>
+/// <param name="Plan">The static configuration common to all protocols.</param>
+/// <param name="Names">The members' names, by member number.</param>
 internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan, IReadOnlyList<string> Names)
 {
     /// <summary>Builds the simulation of the members, followed by the protocol's other agents.</summary>

@@ -2,7 +2,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 
-/// <summary>An agent and its light (0xRRGGBB), some milliseconds after the start of the export.</summary>
+/// <summary>The state of an agent at an instant.</summary>
+/// <param name="Millis">Milliseconds since the start of the export.</param>
+/// <param name="Body">Position and velocity.</param>
+/// <param name="Rgb">Its light, 0xRRGGBB.</param>
 internal readonly record struct TrajectoryPoint(long Millis, Body Body, int Rgb)
 {
     public double Seconds => Millis / 1000.0;

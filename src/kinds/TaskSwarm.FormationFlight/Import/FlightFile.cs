@@ -54,7 +54,12 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     public void AddNote(string complete) => note(complete);
 
-    /// <summary>The error to throw. Lines count from 1, and 0 is the whole file; see <see cref="Problem"/>.</summary>
+    /// <summary>The error to throw.</summary>
+    /// <param name="line">From 1; 0 for the whole file.</param>
+    /// <param name="what">The part of the file.</param>
+    /// <param name="found">What was found, as a noun phrase.</param>
+    /// <param name="expected">What would be right, as a noun phrase.</param>
+    /// <param name="hint">The remedy.</param>
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 

@@ -147,6 +147,10 @@ internal static class NodeColumns
     }
 
     /// <summary>Reads all lines below the header, up to the error limit; none if there are too many nodes.</summary>
+    /// <param name="lines">The file.</param>
+    /// <param name="headerRows">Rows before the first node.</param>
+    /// <param name="required">The minimum number of nodes, and their description.</param>
+    /// <param name="read">Reads the row of the node with the given number; null if there was an error.</param>
     public static List<RoutingNode> ReadNodes(
         InstanceText lines, int headerRows, (int Least, string What) required,
         Func<InstanceToken[], int, RoutingNode?> read)

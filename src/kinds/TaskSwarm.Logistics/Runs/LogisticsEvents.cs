@@ -10,8 +10,14 @@ internal sealed record LegDriven(Vec3 From, Vec3 To, SimTime Departed, long Mill
     public WorkInterval? Work() => new(Departed) { Activity = "drive" };
 }
 
-/// <summary>A vehicle has served a stop; the event's time is the end of service. Its node in the plan is -1 for a load
-/// picked up from another vehicle. Lateness is that of the start against the request's original window.</summary>
+/// <summary>A vehicle has served a stop; the event's time is the end of service.</summary>
+/// <param name="Request">Number of the request.</param>
+/// <param name="Kind">Pickup, delivery or drop-off.</param>
+/// <param name="Node">Number of the node in the plan; -1 if the load was picked up from another vehicle.</param>
+/// <param name="At">Position of the stop.</param>
+/// <param name="Arrived">Arrival of the vehicle.</param>
+/// <param name="Began">Start of service.</param>
+/// <param name="LateMicros">Delay of the start after the request's original window; 0 if in time.</param>
 internal sealed record StopServed(
     int Request, StopKind Kind, int Node, Vec3 At, SimTime Arrived, SimTime Began, long LateMicros)
     : DomainEvent, IExplainedEvent

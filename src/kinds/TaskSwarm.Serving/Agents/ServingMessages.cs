@@ -2,6 +2,10 @@ using TaskSwarm.Serving.Fleet;
 
 namespace TaskSwarm.Serving.Agents;
 
+/// <summary>The terms of a call or an award for a request.</summary>
+/// <param name="Request">Its number; its text is simulated by its size.</param>
+/// <param name="ExpectedOutput">Tokens of output that the router expects.</param>
+/// <param name="PromptTokens">Tokens of its prompt.</param>
 internal sealed record RequestTerms(int Request, double ExpectedOutput, int PromptTokens) : IMessage
 {
     private const int BytesPerToken = 4;

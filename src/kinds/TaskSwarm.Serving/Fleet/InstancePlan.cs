@@ -37,6 +37,10 @@ internal sealed record InstancePlan(
 }
 
 /// <summary>The load of an engine.</summary>
+/// <param name="Running">Sequences that run.</param>
+/// <param name="Waiting">Requests that wait.</param>
+/// <param name="Tokens">Tokens of all their contexts.</param>
+/// <param name="PromptTokens">Tokens of their prompts that are still to be computed.</param>
 internal readonly record struct EngineLoad(int Running, int Waiting, long Tokens, long PromptTokens)
 {
     public EngineLoad With(int prompt) => new(Running, Waiting + 1, Tokens + prompt, PromptTokens + prompt);

@@ -57,8 +57,13 @@ internal sealed class MaxPressure(SectionPlan section) : SignalControl(section)
     }
 }
 
-/// <summary>Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody
-/// waits for are left out. Bounds are in seconds; the longest holds while others wait.</summary>
+/// <summary>
+/// Actuated control: green lasts while vehicles follow each other closely, within bounds; phases that nobody waits for
+/// are left out.
+/// </summary>
+/// <param name="section">The crossing with its roads.</param>
+/// <param name="shortest">Least green, s.</param>
+/// <param name="longest">Greatest green while others wait, s.</param>
 internal sealed class Actuated(SectionPlan section, int shortest, int longest) : SignalControl(section)
 {
     /// <summary>A gap of more seconds ends the green.</summary>

@@ -21,7 +21,11 @@ internal static class MapScenario
     /// <summary>A place is four values of a scenario.</summary>
     private const int MostPlaces = ScenarioLimits.Nodes / 4;
 
-    /// <summary>The scenario. A table in metres has no origin; the format is the one that the user named.</summary>
+    /// <summary>The scenario.</summary>
+    /// <param name="file">The file; it receives what was guessed.</param>
+    /// <param name="map">What it holds.</param>
+    /// <param name="origin">Where that is; null for a table in metres.</param>
+    /// <param name="format">The format that the user named.</param>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
         if (map.Waypoints.Count is > MostPlaces and var count)

@@ -9,7 +9,10 @@ internal enum HeightDatum
     Either,
 }
 
-/// <summary>A place as a file has it. Its height is in metres, or NaN.</summary>
+/// <summary>A place as a file has it.</summary>
+/// <param name="Point">Its degrees.</param>
+/// <param name="Height">Its height, m; NaN if it has none.</param>
+/// <param name="Datum">What the height is measured from.</param>
 internal readonly record struct GeoPlace(
     GeoPoint Point, double Height = double.NaN, HeightDatum Datum = HeightDatum.Ground)
 {

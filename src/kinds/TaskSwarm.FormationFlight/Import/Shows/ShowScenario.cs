@@ -10,7 +10,11 @@ internal static class ShowScenario
     /// <summary>The distance that the drones of a show in the open keep, m.</summary>
     private const double OutdoorGap = 1.5;
 
-    /// <summary>The scenario. A show in metres has no origin.</summary>
+    /// <summary>The scenario.</summary>
+    /// <param name="file">The show; it receives what was guessed.</param>
+    /// <param name="path">What the scenario calls it.</param>
+    /// <param name="paths">Its paths.</param>
+    /// <param name="origin">Where it is; null for a show in metres.</param>
     public static string Write(FlightFile file, string path, IReadOnlyList<TimedPath> paths, MapProjection? origin)
     {
         double seconds = paths.Max(drone => drone.End);
