@@ -56,7 +56,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
                 Cause.BidTooLate,
                 $"the {(all.Length == 1 ? "bid" : "bids")} of "
                 + $"{Names(facts, [.. all.Select(e => e.Agent)])} came after the reply-by time "
-                + $"{InSeconds(late.Round.ReplyBy)}");
+                + $"{late.Round.ReplyBy}");
         }
 
         if (furthest.FirstOrDefault(e => e.Answer is { IsBid: true }) is Exchange lost)
@@ -227,7 +227,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
             Cause.MessageLost,
             $"the {Term.Heartbeats} of {name}, which was up, did not arrive and it {Term.TakenForLost}"),
         ReasonCode.AwardNotConfirmed => new Diagnosis(
-            Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {InSeconds(award.At)}"),
+            Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {award.At}"),
         _ => new Diagnosis(CallDiagnosis.CauseOf(reason), $"it was taken from {name}: {reason}"),
     };
 }

@@ -37,9 +37,6 @@ internal static class ExplanationText
 
     public static Sentence? If(bool applies, Sentence clause) => applies ? clause : null;
 
-    /// <summary>An instant that is shown in seconds even if the run has a clock.</summary>
-    public static string InSeconds(SimTime time) => time.ToString();
-
     /// <summary>A reason in plain words for every reader.</summary>
     public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
 

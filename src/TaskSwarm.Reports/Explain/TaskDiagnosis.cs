@@ -265,7 +265,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             + $"{Number(won)})";
         if (best.IsLate)
         {
-            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {InSeconds(round.ReplyBy)}");
+            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {round.ReplyBy}");
         }
 
         return times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
