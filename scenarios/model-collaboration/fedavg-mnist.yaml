@@ -24,5 +24,5 @@ collaboration:
   share: 10%
   batch: 10
   epochs: 1
-  rate: 0.2    # by the sweep of docs/federated-learning.md
+  rate: 0.2    # chosen by a sweep
   target: 97%

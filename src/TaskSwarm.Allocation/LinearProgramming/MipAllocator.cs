@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm.Allocation.LinearProgramming;
 
 /// <summary>
-/// The exact model, solved by CP-SAT within deterministic time; see docs/optimisation.md. Warm-started from the best of
+/// The exact model, solved by CP-SAT within deterministic time. Warm-started from the best of
 /// several heuristic plans, including <c>heft</c>, <c>lp</c> and <c>static</c>, and never worse than it.
 /// <see cref="Assignment.Bound"/> is CP-SAT's bound; <see cref="Assignment.IsOptimal"/> is set if it is reached.
 /// </summary>

@@ -275,6 +275,7 @@ internal sealed class ReportLinks : IDisposable
     {
         lock (_lock)
         {
+            // The division's id is random and known only to its nodes, so it keeps strangers out.
             bool wanted = _part?.Division == division && (uint)from < (uint)_links.Length && from != _part.Me
                 && _links[from] is null;
             if (wanted)

@@ -176,6 +176,7 @@ internal static class RunSpan
 /// <summary>Records windows as spans in real time, with their simulated time as attributes.</summary>
 internal static class WindowSpans
 {
+    // Windows are chosen by number, so that all nodes export the same ones.
     private const int First = 1000;
     private const int Step = 100;
 

@@ -1,7 +1,7 @@
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>
-/// The constants of the time that one step of an inference engine takes, as people write them; see docs/serving.md for
+/// The constants of the time that one step of an inference engine takes, as people write them; see DECLARATION.md for
 /// the model and where its values come from.
 /// </summary>
 /// <remarks>Large steps hide the reading of weights behind computing. The skew accounts for a kernel being done only

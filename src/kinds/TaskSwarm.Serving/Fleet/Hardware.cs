@@ -40,7 +40,7 @@ internal sealed record ModelShape(
     public long TokenBytes => 4L * Layers * KeyValueHeads * HeadSize;
 
     /// <summary>The constants of a step on <paramref name="count"/> accelerators of one kind (tensor parallelism);
-    /// docs/serving.md has the formulas.</summary>
+    /// DECLARATION.md has the formulas.</summary>
     public StepConstants On(AcceleratorSection accelerator, int count)
     {
         double read = count * accelerator.Bandwidth * 1e12;

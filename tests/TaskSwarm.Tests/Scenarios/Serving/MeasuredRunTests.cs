@@ -9,7 +9,7 @@ using Xunit;
 namespace TaskSwarm.Tests.Scenarios.Serving;
 
 /// <summary>Replays requests that were measured on vLLM, with constants from timings of operators, none of which was
-/// fitted to these runs. docs/serving.md lists the deviations.</summary>
+/// fitted to these runs.</summary>
 public sealed class MeasuredRunTests
 {
     [SkippableTheory]
