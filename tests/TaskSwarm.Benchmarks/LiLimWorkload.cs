@@ -16,16 +16,17 @@ public static class LiLimWorkload
     /// <summary>The name on the command line.</summary>
     public const string Name = "li-lim";
 
-    /// <summary>Runs all instances; prints a line for each and the means.</summary>
+    /// <summary>Runs one in <paramref name="every"/> instances; prints a line for each and the means.</summary>
     /// <returns>0 if every request of every instance was served in time, else 1.</returns>
-    public static int Run(string[] args)
+    public static int Run(string[] args, int every)
     {
         string folder = Option(args, "--set") ?? Path.Combine("..", "shared", "benchmarks", "pdptw-lilim");
         string only = Option(args, "--only") ?? "";
         string[] chosen = Option(args, "--instances")?.Split(',') ?? [];
         var gaps = new List<(double Vehicles, double Distance)>();
         bool isComplete = true;
-        foreach (string? line in File.ReadLines(Path.Combine(folder, "best_known.csv")).Skip(1))
+        foreach (string line in File.ReadLines(Path.Combine(folder, "best_known.csv")).Skip(1)
+            .Where((_, index) => index % every == 0))
         {
             string[] row = line.Split(',');
             if (!row[0].StartsWith(only, StringComparison.Ordinal) || (chosen.Length > 0 && !chosen.Contains(row[0])))
@@ -45,8 +46,13 @@ public static class LiLimWorkload
         }
 
         (double vehicleGap, double distanceGap) = (gaps.Average(g => g.Vehicles), gaps.Average(g => g.Distance));
-        Print($"mean of {gaps.Count}: vehicles {vehicleGap:+0.00;-0.00}  distance {distanceGap:+0.00;-0.00}%");
-        Print($"worst distance {gaps.Max(g => g.Distance):+0.00;-0.00}%");
+        string strategy = Option(args, "--strategy") ?? (args.Contains("--plain") ? "without re-auction" : "default");
+        Console.WriteLine("| strategy | instances | extra vehicles | distance | worst distance |");
+        Console.WriteLine("|---|---:|---:|---:|---:|");
+        Console.WriteLine(string.Create(
+            CultureInfo.InvariantCulture,
+            $"| {strategy} | {gaps.Count} | {vehicleGap:0.00} | {distanceGap:+0.0;-0.0} % "
+            + $"| {gaps.Max(g => g.Distance):+0.0;-0.0} % |"));
         Print($"{(isComplete ? "every request was served in time" : "NOT every request was served in time")}");
         return isComplete ? 0 : 1;
     }

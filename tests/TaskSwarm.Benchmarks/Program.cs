@@ -19,135 +19,65 @@ if (at < 0)
     return 0;
 }
 
-string? name = Option("--workload");
-if (name == LiLimWorkload.Name)
-{
-    return LiLimWorkload.Run(args);
-}
+int save = Array.IndexOf(args, "--save");
+return Option("--save") is { } file
+    ? await ResultFile.SaveAsync(file, [.. args[..save], .. args[(save + 2)..]], RunAsync)
+    : await RunAsync();
 
-if (name == TrafficWorkload.Name)
+async Task<int> RunAsync() => (Option("--workload") ?? "") switch
 {
-    return TrafficWorkload.Run(
-        Option("--set"), Option("--only") ?? "", Option("--policy"), Math.Max(1, Number("--repeats", 3)));
-}
+    LiLimWorkload.Name => LiLimWorkload.Run(args, Count("--every", 1)),
+    TrafficWorkload.Name => TrafficWorkload.Run(
+        Option("--set"), Option("--only") ?? "", Option("--policy"), Count("--repeats", 3)),
+    ThroughputWorkload.Name => ThroughputWorkload.Run(Count("--repeats", 3), Number("--most", int.MaxValue)),
+    StartWorkload.Name => StartWorkload.Run(Count("--repeats", 10)),
+    PersistenceWorkload.Name => await PersistenceWorkload.RunAsync(Count("--repeats", 4), Option("--only") ?? ""),
+    LargeStateWorkload.Name => await LargeStateWorkload.RunAsync(
+        Option("--store"), Number("--megabytes", 3072), Number("--nodes", 3)),
+    ClusterWorkload.Name => await ClusterWorkload.RunAsync(
+        Number("--nodes", 2), Number("--agents", 50_000), Count("--repeats", 3)),
+    BarrierWorkload.Name => await BarrierWorkload.RunAsync(
+        Numbers("--nodes", "1,2,3,4,6,8"), Number("--windows", 3000), Count("--repeats", 3)),
+    ScalingWorkload.Name => await ScalingWorkload.RunAsync(Option("--out"), Option("--points"), Count("--repeats", 2)),
+    DirectoryWorkload.Name => DirectoryWorkload.Run(
+        Numbers("--agents", "100,300,1000,10000"), Number("--most", 1000), Count("--first", 8), Count("--seeds", 5)),
+    IdleWorkload.Name => await IdleWorkload.RunAsync(
+        Number("--nodes", 3), Number("--agents", 1_000_000), Number("--windows", 500)),
+    BenchmarkNode.Name => await BenchmarkNode.ServeAsync(Option("--seed")!),
+    EnduranceWorkload.Name => await EnduranceWorkload.RunAsync(1_000_000L * Count("--millions", 100)),
+    LearningWorkload.Name => LearningWorkload.Run(Count("--repeats", 5)),
+    GrowthWorkload.Name => GrowthWorkload.Run(Option),
+    StrategyGrowthWorkload.Name => StrategyGrowthWorkload.Run(args),
+    RegretWorkload.Name => RegretWorkload.Run(Option, Number),
+    SurvivalWorkload.Name => SurvivalWorkload.Run(Option, Number),
+    BiddingWorkload.Name => BiddingWorkload.Run(Option("--benchmarks"), Count("--every", 1)),
+    string name when QualityWorkload.Names.Contains(name) => QualityWorkload.Run(name, args, Count("--every", 1)),
+    string name => RunKernelWorkload(name),
+};
 
-if (name == StartWorkload.Name)
+int RunKernelWorkload(string name)
 {
-    return StartWorkload.Run(Math.Max(1, Number("--repeats", 10)));
-}
+    if (WorkloadRunner.All.FirstOrDefault(w => w.Name == name) is not { } workload)
+    {
+        Console.Error.WriteLine($"There is no workload {name}; see tests/TaskSwarm.Benchmarks/README.md.");
+        return 2;
+    }
 
-if (name == PersistenceWorkload.Name)
-{
-    return await PersistenceWorkload.RunAsync(Math.Max(1, Number("--repeats", 5)));
+    int workers = Number("--workers", Math.Min(2, Environment.ProcessorCount));
+    WorkloadResult result = WorkloadRunner.Measure(new WorkloadOptions
+    {
+        Workload = workload,
+        Agents = Number("--agents", 1000),
+        Workers = workers,
+        Regions = Option("--regions") is null ? null : Number("--regions", workers),
+        Host = Option("--host") ?? "actors",
+        Repeats = Count("--repeats", 3),
+        Peer = args.Contains("--peer"),
+        Memory = !args.Contains("--no-memory"),
+    });
+    Console.WriteLine(JsonSerializer.Serialize(result, args.Contains("--json") ? Json.OneLine : Json.Indented));
+    return 0;
 }
-
-if (name == LargeStateWorkload.Name)
-{
-    return await LargeStateWorkload.RunAsync(Option("--store"), Number("--megabytes", 3072), Number("--nodes", 3));
-}
-
-if (name == ClusterWorkload.Name)
-{
-    return await ClusterWorkload.RunAsync(
-        Number("--nodes", 2), Number("--agents", 50_000), Math.Max(1, Number("--repeats", 3)));
-}
-
-if (name == BarrierWorkload.Name)
-{
-    int[] counts = [.. (Option("--nodes") ?? "1,2,3,4,6,8").Split(',').Select(n => int.Parse(
-        n, CultureInfo.InvariantCulture))];
-    return await BarrierWorkload.RunAsync(
-        counts, Number("--windows", 3000), Math.Max(1, Number("--repeats", 3)));
-}
-
-if (name == ScalingWorkload.Name)
-{
-    return await ScalingWorkload.RunAsync(
-        Option("--out"), Option("--points"), Math.Max(1, Number("--repeats", 2)));
-}
-
-if (name == DirectoryWorkload.Name)
-{
-    return DirectoryWorkload.Run(
-        [.. (Option("--agents") ?? "100,300,1000,10000").Split(',').Select(n => int.Parse(
-            n, CultureInfo.InvariantCulture))],
-        Number("--most", 1000), Math.Max(1, Number("--first", 8)), Math.Max(1, Number("--seeds", 5)));
-}
-
-if (name == IdleWorkload.Name)
-{
-    return await IdleWorkload.RunAsync(
-        Number("--nodes", 3), Number("--agents", 1_000_000), Number("--windows", 500));
-}
-
-if (name == BenchmarkNode.Name)
-{
-    return await BenchmarkNode.ServeAsync(Option("--seed")!);
-}
-
-if (name == EnduranceWorkload.Name)
-{
-    return await EnduranceWorkload.RunAsync(1_000_000L * Math.Max(1, Number("--millions", 100)));
-}
-
-if (name == LearningWorkload.Name)
-{
-    return LearningWorkload.Run(Math.Max(1, Number("--repeats", 5)));
-}
-
-if (name == GrowthWorkload.Name)
-{
-    return GrowthWorkload.Run(Option);
-}
-
-if (name == StrategyGrowthWorkload.Name)
-{
-    return StrategyGrowthWorkload.Run(args);
-}
-
-if (name == RegretWorkload.Name)
-{
-    return RegretWorkload.Run(Option, Number);
-}
-
-if (name == SurvivalWorkload.Name)
-{
-    return SurvivalWorkload.Run(Option, Number);
-}
-
-if (name == BiddingWorkload.Name)
-{
-    return BiddingWorkload.Run(Option("--benchmarks"));
-}
-
-if (QualityWorkload.Names.Contains(name))
-{
-    return QualityWorkload.Run(name!, args);
-}
-
-IWorkload? workload = WorkloadRunner.All.FirstOrDefault(w => w.Name == name);
-if (workload is null)
-{
-    Console.Error.WriteLine(
-        $"There is no workload {name}; there are {string.Join(", ", WorkloadRunner.All.Select(w => w.Name))}.");
-    return 2;
-}
-
-int workers = Number("--workers", Math.Min(2, Environment.ProcessorCount));
-WorkloadResult result = WorkloadRunner.Measure(new WorkloadOptions
-{
-    Workload = workload,
-    Agents = Number("--agents", 1000),
-    Workers = workers,
-    Regions = Option("--regions") is null ? null : Number("--regions", workers),
-    Host = Option("--host") ?? "actors",
-    Repeats = Math.Max(1, Number("--repeats", 3)),
-    Peer = args.Contains("--peer"),
-    Memory = !args.Contains("--no-memory"),
-});
-bool json = args.Contains("--json");
-Console.WriteLine(JsonSerializer.Serialize(result, json ? Json.OneLine : Json.Indented));
-return 0;
 
 string? Option(string option)
 {
@@ -157,3 +87,8 @@ string? Option(string option)
 
 int Number(string option, int otherwise) =>
     int.TryParse(Option(option), NumberStyles.Integer, CultureInfo.InvariantCulture, out int n) ? n : otherwise;
+
+int Count(string option, int otherwise) => Math.Max(1, Number(option, otherwise));
+
+int[] Numbers(string option, string otherwise) =>
+    [.. (Option(option) ?? otherwise).Split(',').Select(n => int.Parse(n, CultureInfo.InvariantCulture))];

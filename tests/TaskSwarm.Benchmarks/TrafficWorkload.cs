@@ -31,7 +31,7 @@ internal static class TrafficWorkload
         string[][] rows = [.. File.ReadLines(Path.Combine(folder, "best_known.csv")).Skip(1).Select(l => l.Split(','))];
         var gaps = new List<double>();
         var ratios = new List<double>();
-        Row("instance", "control", "travel time, s", "CityFlow, s", "", "run, s", "CityFlow, s");
+        Row("instance", "control", "travel time, s", "CityFlow, s", "difference", "run, s", "CityFlow's run, s");
         Row([.. Enumerable.Repeat("---", 7)]);
         foreach (IGrouping<string, string[]> instance in rows
             .Where(r => r[0].StartsWith(only, StringComparison.Ordinal)).GroupBy(r => r[0]))

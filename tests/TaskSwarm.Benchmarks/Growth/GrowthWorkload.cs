@@ -52,7 +52,7 @@ internal static class GrowthWorkload
         DirectoryInfo folder = Directory.CreateTempSubdirectory("taskswarm-growth-");
         int limit = Whole(option("--limit") ?? "600");
         string columns = string.Join(", ", sizes);
-        Console.WriteLine($"| case | usual size | seconds at {columns} | ratio | MB at {columns} | ratio "
+        Console.WriteLine($"| case | usual size | seconds at {columns} | time ratio | MB at {columns} | MB ratio "
             + $"| messages a task at {columns} |");
         Console.WriteLine("|---|---|---|---:|---|---:|---|");
         int failed = cases.Count(one => !PrintRow(one, sizes, program, limit, folder.FullName));

@@ -12,11 +12,13 @@ internal static class BiddingWorkload
 
     /// <summary>Prints a table.</summary>
     /// <param name="benchmarks">The folder of the public benchmarks; null for that beside the working copy.</param>
+    /// <param name="every">One in so many cases is run.</param>
     /// <returns>0 if every task of every case was done without a violation, else 1.</returns>
-    public static int Run(string? benchmarks)
+    public static int Run(string? benchmarks, int every)
     {
         string folder = Path.Combine(benchmarks ?? Path.Combine("..", "shared", "benchmarks"), "dag-stg");
-        IReadOnlyDictionary<string, string>[] cases = [.. Table.Read(folder, "best_known.csv")];
+        IReadOnlyDictionary<string, string>[] cases =
+            [.. Table.Read(folder, "best_known.csv").Where((_, index) => index % every == 0)];
         Console.WriteLine("| agents that bid | cases | mean gap | worst |\n|---|---:|---:|---:|");
         bool isComplete = true;
         foreach ((string title, string[] set) in new (string, string[])[]

@@ -30,9 +30,9 @@ public static class QualityWorkload
     /// <summary>The names on the command line.</summary>
     public static IEnumerable<string> Names => Sets.Select(k => k.Name).Distinct().Prepend("quality");
 
-    /// <summary>Solves every case with every strategy and prints the table.</summary>
+    /// <summary>Solves one in <paramref name="every"/> cases with each strategy and prints the table.</summary>
     /// <returns>0 if every assignment is feasible, else 1.</returns>
-    public static int Run(string workload, string[] args)
+    public static int Run(string workload, string[] args, int every)
     {
         ArgumentNullException.ThrowIfNull(args);
         string benchmarks = Option(args, "--benchmarks") ?? Path.Combine("..", "shared", "benchmarks");
@@ -47,7 +47,8 @@ public static class QualityWorkload
         {
             QualityCase[] cases = [.. kind.Read(Path.Combine(benchmarks, kind.Folder))
                 .Where(c => c.Name.StartsWith(only, StringComparison.Ordinal)
-                    || c.Set.StartsWith(only, StringComparison.Ordinal))];
+                    || c.Set.StartsWith(only, StringComparison.Ordinal))
+                .Where((_, index) => index % every == 0)];
             foreach (string strategy in (Option(args, "--strategies") ?? kind.Strategies).Split(','))
             {
                 IAllocator allocator = Shipped.Strategies.CreateAllocator(strategy, options);

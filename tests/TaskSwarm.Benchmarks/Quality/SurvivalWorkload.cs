@@ -19,8 +19,8 @@ internal static class SurvivalWorkload
     {
         (int instants, int agents) = (number("--instants", 10), number("--agents", 1));
         Console.WriteLine(
-            "| scenarios | leader lost: runs with 95 % done | least done | another agent lost | least done | "
-            + "25 % of messages lost: runs with 95 % done in twice the time | least done | longest |");
+            "| scenarios | leader lost | least done without leader | worker lost | least done without worker | "
+            + "messages lost | least done with loss | longest |");
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|");
         int shortRuns = 0;
         foreach ((string name, Func<Survival?>[] scenarios) in Groups(option, number("--count", 40)))

@@ -19,6 +19,8 @@ internal static class IdleWorkload
     public static async Task<int> RunAsync(int nodes, int agents, int windows)
     {
         var work = new Work("pulse", agents, SleepMicros, windows);
+        Console.WriteLine("| nodes | events | seconds with start and end | ms a window | peak GB of each node |");
+        Console.WriteLine("|---:|---:|---:|---:|---|");
         (Measurement one, long[] alone) = await MeasureAsync(work, 1);
         (Measurement many, long[] together) = await MeasureAsync(work, nodes);
         // A node holds an actor and a cell for each of its own agents, but only a cell for each remote agent.
@@ -42,9 +44,8 @@ internal static class IdleWorkload
         long[] peaks = cluster.PeakMemory();
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{nodes} node processes, {work.Agents:N0} agents, {run.Result.Windows} windows, {run.Result.Events:N0} "
-            + $"events: {seconds:0.0} s with start and end, {run.Milliseconds:0.00} ms a window; peak memory "
-            + $"{string.Join(" + ", peaks.Select(static p => Gigabytes(p)))} = {Gigabytes(peaks.Sum())} GB"));
+            $"| {nodes} | {run.Result.Events:N0} | {seconds:0.0} | {run.Milliseconds:0.00} "
+            + $"| {string.Join(", ", peaks.Select(Gigabytes))} |"));
         return (run, peaks);
     }
 

@@ -42,10 +42,10 @@ internal static class ClusterWorkload
         }
 
         (double a, double b) = (Median(one), Median(many));
+        Console.WriteLine("| one process | cluster | ratio | range |\n|---:|---:|---:|---:|");
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"contract-net {agents}: one process {a / 1e6:0.00} M messages/s, {nodes} nodes {b / 1e6:0.00} M, "
-            + $"ratio {b / a:0.00}; by pairs {Median(ratios):0.00} ({ratios.Min():0.00} to {ratios.Max():0.00})"));
+            $"| {a / 1e6:0.0} | {b / 1e6:0.0} | {Median(ratios):0.00} | {ratios.Min():0.00} to {ratios.Max():0.00} |"));
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"reports: {last.Cost.BytesSent / 1e6:0.0} MB, {last.Cost.BytesPerMessage(last.Result.Messages):0.00} "

@@ -18,9 +18,14 @@ internal static class PersistenceWorkload
 
     private const int Participants = 50_000;
 
-    /// <summary>Measures every case.</summary>
-    public static async Task<int> RunAsync(int repeats)
+    /// <summary>The least time of the warm-up, and of the measurement. Tiered compilation goes on speeding a short run
+    /// up for many repetitions, which favours whichever variant runs later.</summary>
+    private static readonly TimeSpan MinPhase = TimeSpan.FromSeconds(5);
+
+    /// <summary>Measures the cases whose name starts with <paramref name="only"/>.</summary>
+    public static async Task<int> RunAsync(int repeats, string only)
     {
+        var cases = new List<(string Name, Simulation Simulation)>();
         foreach (string file in (string[])["logistics/city-couriers", "formation-flight/flock-300"])
         {
             Simulation? simulation = Shipped.Loader
@@ -31,15 +36,21 @@ internal static class PersistenceWorkload
                 return 2;
             }
 
-            await MeasureAsync(file, simulation, repeats);
+            cases.Add((Path.GetFileName(file), simulation));
         }
 
         Simulation bare = new ContractNetWorkload().Build(Participants);
-        await MeasureAsync($"contract-net {Participants}", bare, repeats);
-        await MeasureAsync($"contract-net {Participants}, every message kept", bare with
+        cases.Add(("contract-net", bare));
+        cases.Add((
+            "contract-net, all messages", bare with { CreateReaders = () => [new MessageTaker(long.MaxValue)] }));
+        Console.WriteLine("| run | pairs | unstored, s | stored, s | ratio | quartiles | reading, s | MB | events |");
+        Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|---:|");
+        foreach ((string name, Simulation simulation) in
+            cases.Where(each => each.Name.StartsWith(only, StringComparison.Ordinal)))
         {
-            CreateReaders = () => [new MessageTaker(long.MaxValue)],
-        }, repeats);
+            await MeasureAsync(name, simulation, repeats);
+        }
+
         return 0;
     }
 
@@ -48,39 +59,56 @@ internal static class PersistenceWorkload
         DirectoryInfo folder = Directory.CreateTempSubdirectory("taskswarm-persistence-");
         await using RunStore store = await RunStore.OpenAsync(
             StoreAddress.Parse(Path.Combine(folder.FullName, "runs.db")), new StoreOptions());
-        var without = new List<double>();
-        var with = new List<double>();
-        var reading = new List<double>();
-        (RunResult result, RunRecord record) = await KeptAsync(store, simulation);
-        for (int i = 0; i < repeats; i++)
+        (RunResult Result, RunRecord Record) last = default;
+        await PairsAsync(1);
+        List<Pair> pairs = await PairsAsync(repeats);
+        RunRecord record = await store.FindAsync(last.Record.Id);
+        double Quantile(Func<Pair, double> value, double share)
         {
-            GC.Collect();
-            long begun = Stopwatch.GetTimestamp();
-            Run(simulation, null);
-            without.Add(Stopwatch.GetElapsedTime(begun).TotalSeconds);
-            GC.Collect();
-            begun = Stopwatch.GetTimestamp();
-            (result, record) = await KeptAsync(store, simulation);
-            with.Add(Stopwatch.GetElapsedTime(begun).TotalSeconds);
-            GC.Collect();
-            begun = Stopwatch.GetTimestamp();
-            await ReadAsync(store, record);
-            reading.Add(Stopwatch.GetElapsedTime(begun).TotalSeconds);
+            double[] sorted = [.. pairs.Select(value).Order()];
+            double at = share * (sorted.Length - 1);
+            return double.Lerp(sorted[(int)at], sorted[(int)Math.Ceiling(at)], at % 1);
         }
 
-        record = await store.FindAsync(record.Id);
-        (double a, double b, double c) = (Median(without), Median(with), Median(reading));
+        double Ratio(double share) => Quantile(p => p.Stored / p.Unstored, share);
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
-            $"{name}: without {a:0.000} s, kept {b:0.000} s, ratio {b / a:0.00}; read back in {c:0.000} s, "
-            + $"{a / c:0.0} times as fast as the run; {record.Bytes / 1e6:0.00} MB, "
-            + $"{(double)record.Bytes / result.Events:0.00} bytes an event of {result.Events}"));
+            $"| {name} | {pairs.Count} | {Quantile(p => p.Unstored, 0.5):0.00} | {Quantile(p => p.Stored, 0.5):0.00} "
+            + $"| {Ratio(0.5):0.00} | {Ratio(0.25):0.00}, {Ratio(0.75):0.00} | {Quantile(p => p.Reading, 0.5):0.000} "
+            + $"| {record.Bytes / 1e6:0.00} | {last.Result.Events:N0} |"));
         folder.Delete(recursive: true);
+
+        Task<double> UnstoredAsync() => SecondsAsync(() => Task.FromResult(Run(simulation, null)));
+
+        async Task<List<Pair>> PairsAsync(int count)
+        {
+            var measured = new List<Pair>();
+            long begun = Stopwatch.GetTimestamp();
+            while (measured.Count < count || Stopwatch.GetElapsedTime(begun) < MinPhase)
+            {
+                // The variants take turns to go first, so that a drift in speed cancels out.
+                double? before = measured.Count % 2 == 0 ? await UnstoredAsync() : null;
+                double stored = await SecondsAsync(async () => last = await KeptAsync(store, simulation));
+                double unstored = before ?? await UnstoredAsync();
+                measured.Add(new Pair(unstored, stored, await SecondsAsync(() => ReadAsync(store, last.Record))));
+            }
+
+            return measured;
+        }
     }
 
+    private static async Task<double> SecondsAsync(Func<Task> work)
+    {
+        GC.Collect();
+        long begun = Stopwatch.GetTimestamp();
+        await work();
+        return Stopwatch.GetElapsedTime(begun).TotalSeconds;
+    }
+
+    /// <summary>The host chooses the regions, as it does for <c>taskswarm run</c>.</summary>
     private static RunResult Run(Simulation simulation, IRunRecorder? recorder) => ActorHost.Run(
-        new RunCore(simulation, 2) { Recorder = recorder },
-        new ActorHostOptions { Workers = 2 });
+        new RunCore(simulation, 1) { Recorder = recorder },
+        new ActorHostOptions { Workers = 2, AdaptsRegions = true });
 
     /// <summary>Runs and stores everything up to the last commit.</summary>
     internal static async Task<(RunResult Result, RunRecord Record)> KeptAsync(RunStore store, Simulation simulation)
@@ -117,9 +145,5 @@ internal static class PersistenceWorkload
         }
     }
 
-    private static double Median(List<double> seconds)
-    {
-        seconds.Sort();
-        return seconds[seconds.Count / 2];
-    }
+    private sealed record Pair(double Unstored, double Stored, double Reading);
 }

@@ -1,0 +1,114 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using Xunit;
+
+namespace TaskSwarm.Tests.Manual;
+
+/// <summary>Generates the commands and tables of the benchmark page from the benchmarks' saved results.</summary>
+public sealed class BenchmarkPageTests
+{
+    private const string Page = "reference/benchmarks.md";
+
+    private static readonly SortedDictionary<string, BenchmarkResult> Results = BenchmarkResult.ReadAll();
+
+    /// <summary>A part shows the results whose file names start with its name.</summary>
+    private static readonly (string Name, Func<JsonObject[], string> Show)[] Parts =
+    [
+        ("regret", Regret),
+        ("survival", Survival),
+        ("li-lim", Without()),
+        ("bidding", Without()),
+        ("quality", Quality),
+        ("traffic", Traffic),
+        ("directory", Without("km", "processor, s")),
+        ("throughput", Without()),
+        ("persistence", Without("pairs", "stored, s", "events")),
+        ("start", Without("fastest", "times an empty program")),
+        ("barrier", Without("of it waiting", "processor time", "bytes")),
+        ("cluster", Without()),
+        ("idle", Without("events", "seconds", "ms")),
+        ("growth", Without("usual size", "time ratio", "MB ratio", "messages")),
+        ("strategy-growth", Without("10 x 10", "100 x 100", "1,000 x 1,000")),
+    ];
+
+    [Fact]
+    public void The_benchmark_tables_show_the_saved_results()
+    {
+        foreach ((string part, Func<JsonObject[], string> show) in Parts)
+        {
+            BenchmarkResult[] results = [.. Results.Where(file => Starts(file.Key, part)).Select(file => file.Value)];
+            string commands = string.Concat(
+                results.Select(result => $"    {result.Command.Replace("--workload", "bench")}\n"));
+            string text = results is []
+                ? "No result has been saved."
+                : $"{commands}\n{show([.. results.SelectMany(result => result.Rows)])}";
+            ManualPage.ShouldHave(Page, part, text);
+        }
+    }
+
+    [Fact]
+    public void The_benchmark_page_names_the_machines_of_the_saved_results() => ManualPage.ShouldHave(
+        Page, "machine", $"Measured on {string.Join(" and on ", Results.Values.Select(r => r.Machine).Distinct())}.");
+
+    [Fact]
+    public void Every_saved_result_is_shown_in_exactly_one_table() =>
+        Results.Keys.Where(file => Parts.Count(part => Starts(file, part.Name)) != 1).ShouldBeEmpty();
+
+    private static Func<JsonObject[], string> Without(params string[] hidden) => rows =>
+    {
+        string[] columns = [.. rows[0].Select(cell => cell.Key).Where(name => !hidden.Any(h => Starts(name, h)))];
+        return Table(columns, rows.Select(row => columns.Select(column => Cell(row, column))));
+    };
+
+    private static string Regret(JsonObject[] rows) => Table(
+        ["kind", "regret within 5%", "worst", "best rule"],
+        rows.Select(row => (string[])
+        [
+            Cell(row, "kind"), Cell(row, "within 5 % of the best rule"), Cell(row, "worst"),
+            Cell(row, "rules against the default").Split(',')[0],
+        ]));
+
+    private static string Survival(JsonObject[] rows)
+    {
+        static string Runs(JsonObject row, string trouble, string least) =>
+            $"{Cell(row, trouble).Replace(" of ", "/")} ({Cell(row, $"least done {least}")})";
+
+        return Table(
+            ["kind", "leader lost", "worker lost", "messages lost"],
+            rows.Select(row => (string[])
+            [
+                Cell(row, "scenarios"), Runs(row, "leader lost", "without leader"),
+                Runs(row, "worker lost", "without worker"), Runs(row, "messages lost", "with loss"),
+            ]));
+    }
+
+    private static string Quality(JsonObject[] rows)
+    {
+        const string Total = "all of ";
+        static string Gap(JsonObject row) =>
+            $"`{Cell(row, "strategy")}` {Cell(row, "mean gap")} ({Cell(row, "worst")}"
+            + Note(row, "left over", "incomplete") + Note(row, "refused", "refused") + ")";
+        static string Note(JsonObject row, string column, string word) =>
+            Cell(row, column) == "0" ? "" : $", {Cell(row, column)} {word}";
+
+        return string.Join('\n', rows.Where(row => Starts(Cell(row, "set"), Total))
+            .GroupBy(row => $"- **{Cell(row, "set")[Total.Length..]}**, {Cell(row, "cases")} cases:", Gap)
+            .Select(set => $"{set.Key}\n  {string.Join(",\n  ", set)}."));
+    }
+
+    private static string Traffic(JsonObject[] rows) => Table(
+        ["instance", .. rows.Select(row => Cell(row, "control")).Distinct()],
+        rows.GroupBy(row => Cell(row, "instance"), row => Cell(row, "difference"))
+            .Select(instance => instance.Prepend(instance.Key)));
+
+    private static string Table(string[] columns, IEnumerable<IEnumerable<string>> rows) =>
+        $"{Line(columns)}|---|{string.Concat(columns.Skip(1).Select(_ => "---:|"))}\n"
+        + string.Concat(rows.Select(Line));
+
+    private static string Line(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
+
+    private static string Cell(JsonObject row, string column) =>
+        ((string?)row[column]).ShouldNotBeNull($"There is no column '{column}' in {row}").Replace(" %", "%");
+
+    private static bool Starts(string text, string prefix) => text.StartsWith(prefix, StringComparison.Ordinal);
+}
