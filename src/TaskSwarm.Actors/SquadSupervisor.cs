@@ -123,7 +123,7 @@ internal sealed class SquadTree
         int number = Enumerable.Range(0, _squads.Count).FirstOrDefault(i => _squads[i].Name == name, -1);
         return number >= 0
             ? number
-            : throw new ArgumentException($"Squad {child} lies in squad {name}, which is not declared.");
+            : throw new ArgumentException($"Squad {child} has the undeclared parent squad {name}.");
     }
 }
 

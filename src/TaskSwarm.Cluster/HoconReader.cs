@@ -13,7 +13,7 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
 {
     private const int MostLevels = 100;
 
-    private const string Quotes = "a text with special characters needs quotes, and a backslash in it another";
+    private const string Quotes = "quote text that has special characters, and double its backslashes";
 
     private readonly string _text = text;
     private readonly List<string> _path = [];

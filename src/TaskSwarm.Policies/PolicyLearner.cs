@@ -44,7 +44,7 @@ internal sealed class PolicyLearner(LearningPlan plan) : Agent
         long fingerprint = ModelFingerprint.Of(parameters.AsSpan());
         if (!Perceptron.AreFinite(parameters.AsSpan()) || !double.IsFinite(loss))
         {
-            throw new InvalidOperationException("The weights grew beyond all numbers; try a lower learning.rate.");
+            throw new InvalidOperationException("Training diverged; try a lower learning.rate.");
         }
 
         context.Emit(new PolicyImproved(totals.Ended, totals.Return, loss, entropy, fingerprint));

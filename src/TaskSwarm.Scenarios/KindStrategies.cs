@@ -35,7 +35,7 @@ public static class KindStrategies
     /// <summary>Why a learning strategy cannot select a strategy for a kind, for users; null if it can.</summary>
     internal static string? ArmObjection(this IScenarioKind kind, Strategy arm) =>
         arm.Name == Learner ? "adaptive cannot choose itself"
-        : arm.Family != StrategyFamily.Central ? $"adaptive chooses among central strategies, and {arm.Name} is none"
+        : arm.Family != StrategyFamily.Central ? $"adaptive chooses among central strategies, not {arm.Name}"
         : arm.Router is not null ? $"{arm.Name} plans routes, and adaptive chooses who does which task"
         : kind.Objection(arm);
 }

@@ -95,7 +95,7 @@ public sealed class ActorHostTests
             Squads = [new SquadSpec("swarm", SupervisionPolicy.Default) { Parent = "nowhere" }],
         };
         Should.Throw<ArgumentException>(() => Run(simulation)).Message
-            .ShouldContain("Squad swarm lies in squad nowhere, which is not declared.");
+            .ShouldContain("Squad swarm has the undeclared parent squad nowhere.");
     }
 
     [Fact]

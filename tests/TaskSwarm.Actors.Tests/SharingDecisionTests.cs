@@ -20,7 +20,7 @@ public sealed class SharingDecisionTests
     }
 
     [Fact]
-    public void The_other_way_is_tried_again_since_the_machine_may_change()
+    public void The_choice_to_share_work_among_threads_is_measured_again_later()
     {
         var decision = new SharingDecision();
         Execute(decision, 1000, events: 1000, alone: 100, shared: 150);

@@ -38,7 +38,7 @@ public sealed class ChartTests(WatchedStore store) : PageTest(store)
 
     [SkippableFact]
     [Trait("Category", "Exhaustive")]
-    public Task So_it_has_on_a_desktop() =>
+    public Task Time_axes_line_up_on_a_desktop() =>
         An_instant_has_one_place_in_the_bar_of_time_the_Gantt_chart_and_the_curves(1920);
 
     [SkippableFact]
@@ -88,7 +88,7 @@ public sealed class ChartTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    public async Task Phones_that_learn_begin_with_their_accuracy()
+    public async Task A_federated_run_opens_on_its_accuracy_curve()
     {
         IPage page = await ShowAsync(await Store.RunOfAsync("model-collaboration/phones", "duration=12s"));
 
@@ -98,7 +98,7 @@ public sealed class ChartTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
-    public async Task A_thumb_seeks_scrolls_the_rows_and_finds_every_tab()
+    public async Task Seeking_scrolling_and_all_tabs_work_by_touch()
     {
         IPage page = await ShowAsync(Store.Run, width: WatchedStore.Phone);
         LocatorBoundingBoxResult track = await BoxAsync(page, ".track"), tabs = await BoxAsync(page, "#below .tabs");

@@ -46,7 +46,7 @@ public sealed partial class StartPageTests(WatchedStore store) : PageTest(store)
     [Trait("Category", "Exhaustive")]
     [InlineData(1920)]
     [InlineData(WatchedStore.Phone)]
-    public Task The_same_on_a_desktop_and_a_phone(int width) => PickRunAndSortAsync(width);
+    public Task Picking_running_and_sorting_work_on_a_desktop_and_a_phone(int width) => PickRunAndSortAsync(width);
 
     [SkippableFact]
     public async Task A_report_has_no_way_to_a_start_page()

@@ -22,7 +22,7 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
     [Trait("Category", "Exhaustive")]
     [InlineData(1920)]
     [InlineData(WatchedStore.Phone)]
-    public async Task The_same_is_told_on_a_desktop_and_on_a_phone(int width) =>
+    public async Task Events_are_shown_as_plain_sentences_on_a_desktop_and_a_phone(int width) =>
         await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=15900", width), width);
 
     /// <summary>The run begins with ten minutes of planning, so 03:00 is after 11,400 s.</summary>

@@ -70,7 +70,7 @@ public sealed class WorldTests(WatchedStore store) : PageTest(store), IDisposabl
     [InlineData(1920)]
     [InlineData(WatchedStore.Phone)]
     [Trait("Category", "Exhaustive")]
-    public Task Streets_are_read_at_other_sizes(int width) => ShowStreetsAsync(width);
+    public Task Streets_are_legible_at_other_screen_widths(int width) => ShowStreetsAsync(width);
 
     [SkippableFact]
     public async Task Players_that_walk_are_busy_and_their_field_is_not_counted()

@@ -65,7 +65,7 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
     }
 
     [Fact]
-    public void Where_the_other_one_closed_sending_fails_soon_and_not_the_run()
+    public void TrySend_returns_false_soon_after_the_peer_has_closed_the_link()
     {
         using var nodes = new Pair();
         nodes.SendUntilTaken(0, new WindowReports(77, 0, 1, default));

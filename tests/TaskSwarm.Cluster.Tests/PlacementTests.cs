@@ -16,7 +16,7 @@ public sealed class PlacementTests
     private static readonly HashSet<string> None = [];
 
     [Fact]
-    public void Shards_are_misplaced_until_they_stand_where_the_nodes_there_are_ask_for()
+    public void Shards_count_as_misplaced_until_they_match_the_available_nodes()
     {
         var nodes = new AvailableNodes();
         var placement = new RegionPlacement(nodes, "a");

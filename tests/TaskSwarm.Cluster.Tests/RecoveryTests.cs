@@ -36,7 +36,7 @@ public sealed class RecoveryTests : IDisposable
     [Trait("Category", "Long")]
     [InlineData(1)]
     [InlineData(3)]
-    public async Task A_run_that_never_lives_to_its_last_stored_epoch_gets_on(int nodes)
+    public async Task A_run_that_keeps_failing_before_its_last_stored_epoch_still_makes_progress(int nodes)
     {
         await using RunStore store = await OpenAsync();
         RecordedRun first = await Archive(store, Never).RunAsync(Scenario, Request(1, Whole.Windows - 5));

@@ -95,7 +95,7 @@ public sealed class SetupTests(Certificates certificates) : IClassFixture<Certif
             .ShouldStartWith($"x.conf: not HOCON ({what}");
 
     [Fact]
-    public void Levels_without_end_are_refused() =>
+    public void A_configuration_nested_over_100_levels_deep_is_refused() =>
         Refusal(new() { Configuration = "a = " + new string('[', 100_000) }).ShouldContain("more than 100 levels");
 
     [Theory]

@@ -15,7 +15,7 @@ public sealed class TlsTests(Certificates certificates) : IClassFixture<Certific
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     [SkippableFact]
-    public async Task Members_meet_by_what_the_docs_say_and_nothing_else()
+    public async Task The_documented_TLS_settings_suffice_to_join_a_cluster()
     {
         var settings = new ClusterSettings { Configuration = certificates.Settings() };
         await using var first = ClusterNode.Start(settings, Shipped.Loader, Logger.None);

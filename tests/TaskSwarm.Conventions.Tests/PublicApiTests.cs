@@ -59,12 +59,13 @@ public sealed class PublicApiTests
         Breaks(type).ShouldContain(problem => problem.StartsWith($"{type}: \"{fact}\" is ", StringComparison.Ordinal));
 
     [Fact]
-    public void Only_these_changes_are_found() => Breaks(nameof(Before.Renamed)).Concat(Breaks(nameof(Before.Required)))
-        .ShouldBe(
-        [
-            "Renamed: \"static int Count()\" is gone or changed: keep it and mark it [Obsolete(\"use X\")]",
-            "Required: \"must set string Name\" is new, and programs do not: give it a default",
-        ]);
+    public void Each_breaking_change_is_reported_once_with_advice() =>
+        Breaks(nameof(Before.Renamed)).Concat(Breaks(nameof(Before.Required)))
+            .ShouldBe(
+            [
+                "Renamed: \"static int Count()\" is gone or changed: keep it and mark it [Obsolete(\"use X\")]",
+                "Required: \"must set string Name\" is new, and programs do not: give it a default",
+            ]);
 
     [Fact]
     public void A_type_that_is_gone_is_found() =>

@@ -63,12 +63,12 @@ public sealed class DataTests : IDisposable
     }
 
     [Theory]
-    [InlineData(new byte[] { 0, 0, 8, 1, 0, 0, 0, 1, 5 }, "no IDX file of images")]
+    [InlineData(new byte[] { 0, 0, 8, 1, 0, 0, 0, 1, 5 }, "not an IDX file of images")]
     [InlineData(new byte[] { 0, 0, 8, 3, 0, 0, 0, 1, 0, 0, 0, 2, 0, 0, 0, 2, 1, 2, 3 }, "announces 1 x 2 x 2")]
     [InlineData(new byte[] { 0, 0, 8, 3, 0, 0, 0, 2, 0, 0, 0, 1, 0, 0, 0, 1, 1, 2 }, "2 images and 1 labels")]
     [InlineData(new byte[] { 0, 0, 8, 3, 255, 0, 0, 2, 0, 0, 0, 1, 0, 0, 0, 1, 1, 2 }, "announces")]
-    [InlineData(new byte[] { }, "no IDX file of images")]
-    public void What_is_no_such_file_is_refused_with_the_reason(byte[] images, string reason) =>
+    [InlineData(new byte[] { }, "not an IDX file of images")]
+    public void A_malformed_IDX_file_is_refused_with_the_reason(byte[] images, string reason) =>
         Should.Throw<InvalidDataException>(() => IdxFile.Read(images, [0, 0, 8, 1, 0, 0, 0, 1, 5]))
             .Message.ShouldContain(reason);
 

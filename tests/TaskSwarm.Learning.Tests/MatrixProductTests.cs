@@ -59,7 +59,7 @@ public sealed class MatrixProductTests
         });
 
     [Fact]
-    public void Without_a_share_of_it_the_result_is_not_read()
+    public void The_old_result_is_not_read_when_its_factor_is_zero()
     {
         float[] c = [float.NaN, float.NaN];
 

@@ -34,11 +34,11 @@ public sealed class NumpyArchiveTests
         (string, string, string, byte[]) Labels(string part) => ("y_" + part, "|u1", "(1,)", [0]);
         (string, string, string, byte[]) Examples(string part) => ("x_" + part, "|u1", "(1, 2)", [1, 2]);
 
-        Refused([1, 2, 3]).ShouldBe("it is damaged or no archive of NumPy (.npz)");
+        Refused([1, 2, 3]).ShouldBe("it is damaged or not a NumPy archive (.npz)");
         Refused(Archive(Examples("train"), Labels("train"))).ShouldBe(
             "it has the arrays x_train.npy, y_train.npy and must have x_train, y_train, x_test, y_test");
         Refused(Archive(("x_train", "<U4", "(1, 2)", [1, 2]), Labels("train"), Examples("test"), Labels("test")))
-            .ShouldStartWith("x_train is no array of numbers row by row");
+            .ShouldStartWith("x_train is not a row-major numeric array");
         Refused(Archive(("x_train", "|u1", "(1, 3)", [1, 2]), Labels("train"), Examples("test"), Labels("test")))
             .ShouldBe("x_train announces the shape (1, 3) and holds 2 bytes");
         Refused(Archive(("x_train", "|u1", "(2, 1)", [1, 2]), Labels("train"), Examples("test"), Labels("test")))

@@ -91,7 +91,7 @@ public sealed class SwarmTests
     [InlineData("caller", 1)]
     [InlineData("caller", 5)]
     [InlineData("node-2", 1)]
-    public void A_name_is_given_once(string name, int count)
+    public void A_duplicate_agent_or_group_name_is_refused(string name, int count)
     {
         Swarm swarm = Pair(Latency);
         swarm.Add("node", 5, _ => new Scripted());
@@ -105,7 +105,7 @@ public sealed class SwarmTests
             .Message.ShouldBe("There is no group listeners, only: caller, listener.");
 
     [Fact]
-    public async Task Messages_need_time() =>
+    public async Task Zero_latency_is_refused() =>
         (await Should.ThrowAsync<ArgumentException>(() => Pair(SimDuration.Zero).RunAsync(1.Seconds())))
             .Message.ShouldContain("latency above zero");
 

@@ -150,7 +150,7 @@ public sealed class FaultTests : IDisposable
     }
 
     [Fact]
-    public async Task An_actor_that_throws_is_stopped_and_never_restarted_in_doubt()
+    public async Task A_store_actor_that_throws_is_stopped_and_not_restarted()
     {
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         IActorRef actor = (await store.Persistence.StartAsync()).ActorOf(

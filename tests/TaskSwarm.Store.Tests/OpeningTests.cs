@@ -71,7 +71,7 @@ public sealed class OpeningTests : IDisposable
     [InlineData("DELETE FROM taskswarm_schema", "does not hold one version")]
     [InlineData("UPDATE taskswarm_schema SET version = 'one'", "does not hold one version")]
     [InlineData("DROP TABLE taskswarm_journal", "taskswarm_journal is missing")]
-    public async Task A_schema_in_pieces_is_refused_untouched(string sql, string words)
+    public async Task An_incomplete_schema_is_refused_untouched(string sql, string words)
     {
         await using (await RunStore.OpenAsync(_folder.Address))
         {

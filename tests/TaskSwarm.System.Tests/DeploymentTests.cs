@@ -94,7 +94,7 @@ public sealed class DeploymentTests : IDisposable
     [Trait("Category", "Long")]
     [InlineData("node")]
     [InlineData("run", "scenarios/workflow/three-tasks.yaml")]
-    public void Who_waits_for_a_cluster_that_is_not_there_ends_when_told_to(params string[] command)
+    public void SIGTERM_ends_a_process_that_waits_for_a_cluster(params string[] command)
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "signals are those of Linux");
         using var process = TaskSwarmProcess.Start(
@@ -109,7 +109,7 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [SkippableFact]
-    public void The_systemd_unit_is_one()
+    public void The_systemd_unit_passes_systemd_analyze()
     {
         Skip.If(Run("systemd-analyze", "--version") is null, "there is no systemd-analyze");
         string unit = Path.Combine(_folder, "taskswarm-node.service");

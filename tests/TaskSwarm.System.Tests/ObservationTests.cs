@@ -89,7 +89,7 @@ public sealed partial class ObservationTests
     }
 
     [Fact]
-    public void What_is_no_address_of_a_collector_is_refused()
+    public void An_invalid_OTLP_address_is_refused()
     {
         TaskSwarmProcess.Ended ended = InProcess.Run("run", Couriers, "--otlp", "localhost");
 

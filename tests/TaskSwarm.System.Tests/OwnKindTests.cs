@@ -21,7 +21,7 @@ public sealed class OwnKindTests : IDisposable
     [InlineData("--host", "sequential")]
     [InlineData("--workers", "4")]
     [InlineData("--nodes", "2")]
-    public void Its_runs_are_the_same_in_every_layout_and_can_be_verified(params string[] layout)
+    public void Runs_of_a_custom_kind_have_one_digest_in_every_layout_and_can_be_verified(params string[] layout)
     {
         TaskSwarmProcess.Ended run = Run(
             ["run", Depot, "--strategy", "cheapest-first", "--store", Store, "--format", "json", .. layout]);
@@ -38,7 +38,7 @@ public sealed class OwnKindTests : IDisposable
 
     [Fact]
     [Trait("Category", "Long")]
-    public void Its_killed_runs_are_resumed()
+    public void A_killed_run_of_a_custom_kind_resumes_to_the_same_digest()
     {
         string[] run = ["run", Depot, "--set", "orders=200", "--format", "json"];
         string digest = Run([.. run, "--store", "none"]).Digest;
@@ -66,7 +66,7 @@ public sealed class OwnKindTests : IDisposable
     [InlineData("  Warehouse run scenario.yaml --nodes 3", "run", "--help")]
     [InlineData("See 'Warehouse run --help'.", "run")]
     [InlineData("cheapest-first  ", "compare", Depot, "--strategies", "lp,cheapest-first", "--seeds", "1..2")]
-    public void Every_command_knows_them(string answer, params string[] args)
+    public void Commands_know_custom_kinds_and_strategies(string answer, params string[] args)
     {
         TaskSwarmProcess.Ended ended = Run(args);
 

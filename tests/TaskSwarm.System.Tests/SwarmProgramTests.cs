@@ -47,7 +47,7 @@ public sealed class SwarmProgramTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public void It_is_stored_with_the_digest_of_the_library_and_verified()
+    public void A_swarm_program_stores_a_verifiable_run_with_the_digest_of_the_library()
     {
         TaskSwarmProcess.Ended run = Run("--format", "json");
         run.Digest.ShouldBe(Run("library").Output);
@@ -56,7 +56,7 @@ public sealed class SwarmProgramTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public void It_is_explained_forked_compared_and_swept()
+    public void A_swarm_program_supports_explain_fork_compare_and_sweep()
     {
         TaskSwarmProcess.Ended run = Run("run", "--format", "json");
         Run("replay", run.Run).Output.ShouldContain("Greeted");

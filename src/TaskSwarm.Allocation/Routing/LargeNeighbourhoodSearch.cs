@@ -49,9 +49,9 @@ internal sealed class LargeNeighbourhoodSearch : IRouter
     {
         long pairs = (long)problem.Requests.Count * problem.Vehicles.Count;
         return pairs > MostPairs
-            ? Invariant($"{Name} reaches {MostPairs} pairs of a load and a vehicle, the problem has {pairs}")
+            ? Invariant($"{Name} supports up to {MostPairs} load-vehicle pairs, the problem has {pairs}")
             : problem.Places().Count is > MostPlaces and int places
-                ? Invariant($"{Name} reaches {MostPlaces} places, the problem has {places}")
+                ? Invariant($"{Name} supports up to {MostPlaces} places, the problem has {places}")
                 : null;
     }
 

@@ -21,7 +21,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Argument<string> _file = Options.FileArgument("Scenario file");
 
     private readonly Option<int?> _runs = Options.WholeNumber(
-        "--runs", MostRuns, $"Maximum number of runs with a trouble (default: {UsualRuns})");
+        "--runs", MostRuns, $"Maximum number of runs with a fault (default: {UsualRuns})");
 
     private readonly Option<string?> _seed = Options.Seed();
     private readonly Option<string?> _strategy = Options.Strategy();
@@ -38,7 +38,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string?> _format = Options.Format("a report");
 
     private readonly Option<bool> _strict = Options.Flag(
-        "--strict", "Exit with 1 if a trouble leaves more tasks undone or makes the run fail");
+        "--strict", "Exit with 1 if a fault leaves more tasks undone or makes the run fail");
 
     public Command Build() => new DocumentedCommand(
         "stress", "Find the crashes and network troubles that cost a scenario most",

@@ -97,7 +97,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         if (parsed.GetValue(_plot) is string plot)
         {
-            throw new UsageException($"--plot {plot}: seeds make no axis; expected another setting to --set or --vary");
+            throw new UsageException($"--plot {plot}: cannot plot seeds; expected another setting to --set or --vary");
         }
 
         return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds }.Make(

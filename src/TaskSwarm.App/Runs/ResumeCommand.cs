@@ -146,7 +146,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
         {
             if (fork is not null && scenario.Changes.Count > 0 && report.Result.Digest == run.Record.Digest)
             {
-                terminal.Error.WriteLine($"The changes made no agent act otherwise than in run {run.Record.Id}.");
+                terminal.Error.WriteLine($"The changes had no effect on any agent of run {run.Record.Id}.");
             }
 
             return output.Show(report);

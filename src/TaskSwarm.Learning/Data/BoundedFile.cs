@@ -32,5 +32,5 @@ internal static class BoundedFile
     }
 
     public static InvalidDataException TooLarge(long length, int mostBytes) =>
-        new($"it is of {length} bytes and must be of at most {mostBytes}");
+        new($"it has {length} bytes; the limit is {mostBytes}");
 }

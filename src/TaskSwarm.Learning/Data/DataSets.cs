@@ -135,7 +135,7 @@ internal static class IdxFile
         if (file.Length < head || file[0] != 0 || file[1] != 0 || file[2] != ByteElements || file[3] != dimensions)
         {
             throw new InvalidDataException(
-                $"this is no IDX file of {what}: it must begin with 00 00 08 {dimensions:00} and {dimensions} sizes");
+                $"it is not an IDX file of {what}: it must begin with 00 00 08 {dimensions:00} and {dimensions} sizes");
         }
 
         int[] sizes = new int[dimensions];

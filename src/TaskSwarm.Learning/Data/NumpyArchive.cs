@@ -37,7 +37,7 @@ public static partial class NumpyArchive
         if (!training.Sizes.SequenceEqual(testing.Sizes))
         {
             throw new InvalidDataException(
-                $"its examples are of unlike shapes, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
+                $"its examples differ in shape, {Text(training.Sizes)} in x_train and {Text(testing.Sizes)} in "
                 + "x_test");
         }
 
@@ -59,7 +59,7 @@ public static partial class NumpyArchive
             found = entries.Contains(null)
                 ? $"it has the arrays {string.Join(", ", archive.Entries.Take(8).Select(entry => entry.Name))} and "
                     + $"must have {string.Join(", ", Names)}"
-                : $"its arrays are of {size} bytes and must be of at most {MostBytes}";
+                : $"its arrays have {size} bytes; the limit is {MostBytes}";
             if (!entries.Contains(null) && size <= MostBytes)
             {
                 return [.. entries.Select(entry => Unpack(entry!))];
@@ -67,7 +67,7 @@ public static partial class NumpyArchive
         }
         catch (Exception error) when (error is InvalidDataException or IOException or NotSupportedException)
         {
-            throw new InvalidDataException("it is damaged or no archive of NumPy (.npz)", error);
+            throw new InvalidDataException("it is damaged or not a NumPy archive (.npz)", error);
         }
 
         throw new InvalidDataException(found);
@@ -125,7 +125,7 @@ public static partial class NumpyArchive
         {
             int head = file.Length > 12 && file[0] == 0x93 && Encoding.ASCII.GetString(file, 1, 5) == "NUMPY"
                 ? file[6] == 1 ? 10 : 12
-                : throw new InvalidDataException($"{name} is no array of NumPy");
+                : throw new InvalidDataException($"{name} is not a NumPy array");
             long length = head == 10
                 ? BinaryPrimitives.ReadUInt16LittleEndian(file.AsSpan(8))
                 : BinaryPrimitives.ReadUInt32LittleEndian(file.AsSpan(8));
@@ -135,7 +135,7 @@ public static partial class NumpyArchive
             if (!found.Success || !Kinds.Contains(kind) || found.Groups["order"].Value != "False")
             {
                 throw new InvalidDataException(
-                    $"{name} is no array of numbers row by row: {found.Value}; before saving, convert it with "
+                    $"{name} is not a row-major numeric array: {found.Value}; before saving, convert it with "
                     + "numpy.ascontiguousarray(..., dtype='float32')");
             }
 

@@ -76,7 +76,7 @@ internal static class ExternalWeights
         if (offset < 0 || length < 0 || offset > bytes.Length - length)
         {
             throw new InvalidDataException(
-                $"it keeps weights at {offset} to {offset + length} of {file}, which is of {bytes.Length} bytes");
+                $"it keeps weights at {offset} to {offset + length} of {file}, which has {bytes.Length} bytes");
         }
 
         return whole.Add(9, bytes.AsSpan((int)offset, (int)length));

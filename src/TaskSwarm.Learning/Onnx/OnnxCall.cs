@@ -54,7 +54,7 @@ internal sealed class OnnxCall : IDisposable
         if (Windows == 0 || _overlap > Numbers)
         {
             throw new InvalidDataException(
-                $"its window is of {_window} numbers, after {_overlap} before it, and an example of {Numbers} only");
+                $"its window has {_window} numbers and an overlap of {_overlap}, but an example only {Numbers}");
         }
     }
 
@@ -126,7 +126,7 @@ internal sealed class OnnxCall : IDisposable
             ? each
             : throw new InvalidDataException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"what it gives for a blank image sums up to {sum:0.####} and not to 1 as probabilities must; as "
+                $"its output for a blank image sums to {sum:0.####} and not to 1 as probabilities must; as "
                 + $"logits any numbers will do"));
     }
 

@@ -31,7 +31,7 @@ public sealed record OnnxFacts(string Producer, long OperatorVersion, long Param
         string producer = $"{model[2].Text} {model[3].Text}".Trim();
         return results.Length > 0
             ? new OnnxFacts(producer, operators, contents.Parameters, contents.OperatorOf(results[0]))
-            : throw new InvalidDataException("it is not of ONNX: it holds no graph with outputs");
+            : throw new InvalidDataException("it is not an ONNX file: it has no graph with outputs");
     }
 }
 
@@ -78,7 +78,7 @@ internal sealed class OnnxContents
     {
         if (depth > Deepest)
         {
-            throw new InvalidDataException($"its graphs lie in each other more than {Deepest} deep");
+            throw new InvalidDataException($"its graphs are nested more than {Deepest} deep");
         }
 
         foreach (ProtoValue node in graph.Repeated(1))
@@ -139,7 +139,7 @@ internal sealed class OnnxContents
         {
             product = size >= 0 && (Int128)product * size <= most
                 ? product * size
-                : throw new InvalidDataException($"its weights are of a size that cannot be, {size}");
+                : throw new InvalidDataException($"its weights have an invalid dimension, {size}");
         }
 
         return product;

@@ -27,7 +27,7 @@ internal static class OnnxSession
                 or TypeInitializationException)
         {
             throw new InvalidDataException(
-                "ONNX Runtime has no program for this system; it has some for Linux (glibc), macOS and Windows", error);
+                "ONNX Runtime is not available on this system, only on Linux (glibc), macOS and Windows", error);
         }
     }
 

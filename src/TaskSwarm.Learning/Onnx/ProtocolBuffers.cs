@@ -66,7 +66,7 @@ internal readonly record struct ProtoValue(
     }
 
     private static InvalidDataException Damaged(Exception? cause) =>
-        new("it is damaged or not of ONNX: its bytes are no message of Protocol Buffers", cause);
+        new("it is damaged or not an ONNX file: invalid Protocol Buffers data", cause);
 }
 
 /// <summary>Writes a Protocol Buffers message, with its fields in the order of the calls.</summary>

@@ -58,7 +58,7 @@ internal sealed record PublicData(
     /// <summary>The problem of a scenario that needs it while it is missing.</summary>
     public Problem Missing(SourcePlace place, string field) => new(
         place, field, $"the data set {Name}, which is not installed",
-        $"a data set that is there: taskswarm data get {Name}")
+        $"an installed data set: taskswarm data get {Name}")
     {
         MissingDataSet = Name,
     };

@@ -206,7 +206,7 @@ public abstract partial class ScenarioReading
     /// <summary>Rejects the scenario because its strategy does not support it.</summary>
     /// <param name="reason">The reason, for users.</param>
     public void RefuseStrategy(string reason) => _problems.Add(_allocation.Strategy.Or(Place).Problem(
-        $"\"{_allocation.Strategy.Value}\"", "a strategy that can answer this scenario", reason));
+        $"\"{_allocation.Strategy.Value}\"", "a strategy that supports this scenario", reason));
 
     /// <summary>Reports a problem; the scenario is then rejected. A problem with a default value is reported at the
     /// start of the scenario.</summary>

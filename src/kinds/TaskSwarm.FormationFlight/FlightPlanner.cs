@@ -138,7 +138,7 @@ internal static class FlightPlanner
         {
             scenario.Problem(control.Tick.Problem(
                 control.Tick.Value.ToString(), $"at least the network's latency {scenario.Link.Latency}",
-                "drones see each other once in a latency, and would fly on what is out of date"));
+                "positions are updated once per latency, so drones would steer by stale ones"));
         }
     }
 
@@ -173,7 +173,7 @@ internal static class FlightPlanner
             scenario.Problem(control.Gain.Problem(
                 Invariant($"{control.Gain.Value}"),
                 Invariant($"less than 2 / (tick x largest eigenvalue) = {limit:0.###}"),
-                "with more the drones never agree"));
+                "a larger gain does not converge"));
         }
         else if (excess > -1e-12)
         {

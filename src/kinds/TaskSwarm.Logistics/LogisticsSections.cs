@@ -215,7 +215,7 @@ internal sealed record DayWindow(SimDuration From, SimDuration To) : IShaped<Day
     {
         if (To < From)
         {
-            problems.Add(member, $"[{From}, {To}]", "an end that is not before the begin");
+            problems.Add(member, $"[{From}, {To}]", "an end that is not before the start");
         }
     }
 

@@ -24,14 +24,14 @@ internal sealed class CollaborationForkLimitsAttribute : ForkLimitsAttribute
 
         Keep("collaboration.heldOut", p => (p as FusionSection)?.HeldOut, "images are held out at the start");
         Keep("collaboration.shards", p => (p as ShardTrainingSection)?.Shards.Value, "shards are cut at the start");
-        Keep("collaboration.learnAt", p => (p as DataSharingSection)?.LearnAt?.Value, "members note it at the start");
+        Keep("collaboration.learnAt", p => (p as DataSharingSection)?.LearnAt?.Value, "members read it at the start");
 
         // A member that restarts without its state trains again.
         if (fork.After.Simulation.Squads.All(squad => squad.Policy.FromCheckpoint))
         {
             Keep(
                 "collaboration", p => (p as ConsensusSection)?.Training ?? (p as GossipSection)?.Training,
-                "members train only at the start, with the rate, batch, epochs, momentum and proximal of then");
+                "members train only at the start, with the initial rate, batch, epochs, momentum and proximal");
         }
 
         // Members that share data make their models at the end.

@@ -84,7 +84,7 @@ internal sealed record MemberGroup(
     /// <summary>A model from a file is not trained: rejects fields that configure training.</summary>
     private void RefuseLearning(SectionProblems problems)
     {
-        const string Hint = "the file holds a model that has learnt already";
+        const string Hint = "the file holds a pretrained model";
         if (Hidden is not null)
         {
             problems.Add(nameof(Hidden), "hidden beside onnx", "one of them", Hint);
@@ -98,8 +98,8 @@ internal sealed record MemberGroup(
         if (Poison is { LabelShift: > 0 })
         {
             problems.Add(
-                nameof(Poison), "labels beside onnx", "noise, if it is to lie",
-                "it learns nothing, so nothing wrong either");
+                nameof(Poison), "labels beside onnx", "noise as the poison",
+                "a pretrained model does not train on labels");
         }
     }
 }

@@ -73,7 +73,7 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
             string found = $"\"{source.Value}\", but {error.Message}";
             scenario.Problem(_data.File is null
                 ? source.Problem(
-                    found, $"a data set that is there: taskswarm data get {source.Value}",
+                    found, $"an installed data set: taskswarm data get {source.Value}",
                     $"or {DataSets.Subset}, which is built in") with
                 { MissingDataSet = source.Value }
                 : source.Problem(

@@ -55,7 +55,7 @@ internal sealed record ProtocolContext(ScenarioReading Scenario, ModelPlan Plan,
         Refuse(
             t => t.Hidden is not null, "members with hidden layers of their own",
             $"one shape with the protocol {protocol}",
-            "models are combined number by number; models of unlike shapes can share what they say: protocol fusion");
+            "models are combined weight by weight; different shapes can combine their predictions: protocol fusion");
         Refuse(
             t => t.Onnx is not null, "members with an ONNX file", $"members that learn with the protocol {protocol}",
             "such a model answers and does not learn: it can take part in fusion and serving");

@@ -60,7 +60,7 @@ public sealed class CompressionTests
     }
 
     [Fact]
-    public void Levels_themselves_come_back_exactly()
+    public void Values_on_a_quantisation_level_round_trip_exactly()
     {
         float[] vector = [-7, -3, 0, 1, 5, 7];
         new Quantisation(4).Compress(vector, Updates.Stream(1)).Decompress().ShouldBe(vector);
@@ -109,7 +109,7 @@ public sealed class CompressionTests
 
     /// <summary>Integers are not rounded, so the total is exact.</summary>
     [Property(MaxTest = 100)]
-    public Property In_the_long_run_nothing_is_lost() => Prop.ForAll(
+    public Property Sent_values_plus_error_feedback_equal_the_sum_of_all_inputs() => Prop.ForAll(
         Gen.Choose(0, int.MaxValue).ToArbitrary(),
         seed =>
         {

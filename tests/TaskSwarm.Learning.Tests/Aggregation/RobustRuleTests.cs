@@ -88,7 +88,7 @@ public sealed class RobustRuleTests
     [InlineData(float.NaN)]
     [InlineData(float.PositiveInfinity)]
     [InlineData(float.NegativeInfinity)]
-    public void Liars_do_not_get_beyond_what_the_honest_say(float lie)
+    public void Robust_rules_stay_within_the_range_of_honest_updates(float lie)
     {
         ModelUpdate[] updates = Updates.Draw(5, 11, 200);
         int[] liars = [1, 4, 6, 9];

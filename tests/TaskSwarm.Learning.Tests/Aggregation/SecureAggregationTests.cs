@@ -14,7 +14,7 @@ public sealed class SecureAggregationTests
     private static readonly int[] Six = [0, 1, 2, 5, 7, 8];
 
     [Property(MaxTest = 100)]
-    public Property Whoever_drops_out_when_the_sum_is_exact() => Prop.ForAll(
+    public Property The_unmasked_sum_is_exact_for_any_pattern_of_dropouts() => Prop.ForAll(
         Gen.Choose(0, int.MaxValue).ToArbitrary(), Gen.Choose(1, 9).ToArbitrary(),
         (seed, count) =>
         {
@@ -163,7 +163,7 @@ public sealed class SecureAggregationTests
     }
 
     [Fact]
-    public void Masks_come_off_again()
+    public void Subtracting_a_mask_restores_the_vector()
     {
         ulong[] vector = [1, 2, ulong.MaxValue];
         var seed = new MaskSeed(3, 4);
@@ -176,7 +176,7 @@ public sealed class SecureAggregationTests
     }
 
     [Fact]
-    public void What_is_no_round_is_refused()
+    public void Invalid_participants_keys_and_shares_are_refused()
     {
         var round = new SecureRound(2, 10, threshold: 2, Six, Six);
         RevealedShares[] answers = round.Answers(Six, Six);

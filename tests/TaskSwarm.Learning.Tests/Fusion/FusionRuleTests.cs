@@ -25,7 +25,7 @@ public sealed class FusionRuleTests
     }
 
     [Fact]
-    public void One_expert_alone_rules_nothing_out() => new ProductOfExperts()
+    public void One_expert_cannot_veto_a_class() => new ProductOfExperts()
         .Fuse([[0, 1], [0.999999f, 0.000001f]], 2)[0].ShouldBe(0.5f, 1e-3f);
 
     [Property(MaxTest = 25)]
@@ -96,7 +96,7 @@ public sealed class FusionRuleTests
     }
 
     [Fact]
-    public void Stacking_learns_what_a_member_means_by_other_names()
+    public void Stacking_corrects_a_member_with_shifted_labels()
     {
         double[] skills = [0.5, 4];
         (float[][] heldOut, byte[] labels) = Ensemble.Draw(1, 400, Classes, skills, shift: 1);

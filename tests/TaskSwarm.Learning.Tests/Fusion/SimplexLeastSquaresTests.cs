@@ -35,7 +35,7 @@ public sealed class SimplexLeastSquaresTests
         });
 
     [Property(MaxTest = 300)]
-    public Property It_is_never_worse_than_a_member_their_mean_or_nothing() => Prop.ForAll(
+    public Property The_fit_is_never_worse_than_one_member_the_mean_or_zero_weights() => Prop.ForAll(
         Gen.Choose(0, int.MaxValue).ToArbitrary(), Gen.Choose(1, 20).ToArbitrary(),
         (seed, members) =>
         {
@@ -111,7 +111,7 @@ public sealed class SimplexLeastSquaresTests
     }
 
     [Fact]
-    public void Nothing_said_gets_nothing()
+    public void An_all_zero_problem_gets_zero_weights()
     {
         SimplexFit fit = SimplexLeastSquares.Solve(NormalEquations.Of([[0, 0], [0, 0]], [0, 0]));
 
@@ -139,7 +139,7 @@ public sealed class SimplexLeastSquaresTests
     }
 
     [Fact]
-    public void A_residual_tells_what_is_no_optimum()
+    public void The_KKT_residual_is_zero_only_at_the_optimum()
     {
         double[] gram = [2, 0, 0, 2];
         double[] moments = [1, 1];
@@ -151,7 +151,7 @@ public sealed class SimplexLeastSquaresTests
     }
 
     [Fact]
-    public void What_is_no_problem_is_refused()
+    public void Empty_mismatched_or_non_finite_input_is_refused()
     {
         Should.Throw<ArgumentException>(() => SimplexLeastSquares.Solve([1, 2, 3], [1, 2]))
             .Message.ShouldContain("3 elements are no matrix for 2 members");

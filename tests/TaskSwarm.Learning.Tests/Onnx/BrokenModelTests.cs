@@ -11,9 +11,9 @@ public sealed class BrokenModelTests
     [Fact]
     public void Bytes_of_something_else_are_refused()
     {
-        Refused([]).ShouldBe("it is not of ONNX: it holds no graph with outputs");
+        Refused([]).ShouldBe("it is not an ONNX file: it has no graph with outputs");
         Refused(Encoding.UTF8.GetBytes("taskswarm: 1\nkind: workflow\n"))
-            .ShouldBe("it is damaged or not of ONNX: its bytes are no message of Protocol Buffers");
+            .ShouldBe("it is damaged or not an ONNX file: invalid Protocol Buffers data");
     }
 
     [Theory]
@@ -51,7 +51,7 @@ public sealed class BrokenModelTests
         Refused(SomeGraph.Flattening([0, 16]), new OnnxSettings { Window = 8 }, [64])
             .ShouldBe("its input is image: float[batch, 16], which is no window of 8 numbers (window and overlap)");
         Refused(SomeGraph.Flattening([0, 16]), new OnnxSettings { Window = 16 }, [4])
-            .ShouldBe("its window is of 16 numbers, after 0 before it, and an example of 4 only");
+            .ShouldBe("its window has 16 numbers and an overlap of 0, but an example only 4");
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class BrokenModelTests
             "it gives float[2, 4, 4] for 2 images and must give [2, classes]; with output: features members learn what "
             + "such numbers mean");
         Refused(SomeGraph.Flattening([0, 16]), new OnnxSettings { Output = OnnxOutput.Probabilities }).ShouldStartWith(
-            "what it gives for a blank image sums up to ");
+            "its output for a blank image sums to ");
         Refused(SomeGraph.Of([0, 16], [new OnnxNode("Log", ["image"], "out")], []) with
         {
             Outputs = [new OnnxValue("out", [0, 16])],

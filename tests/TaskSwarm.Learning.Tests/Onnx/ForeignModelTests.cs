@@ -114,7 +114,7 @@ public sealed class ForeignModelTests
     [Theory]
     [InlineData("Sigmoid", null)]
     [InlineData(null, OnnxOutput.Logits)]
-    public void A_single_number_is_that_of_the_second_of_two_classes(string? last, OnnxOutput? output)
+    public void A_single_output_is_read_as_class_1_of_a_binary_classifier(string? last, OnnxOutput? output)
     {
         float[] weights = [.. Enumerable.Range(0, 16).Select(i => (i - 8) / 8f)];
         OnnxGraph graph = SomeGraph.Of([0, 16],

@@ -43,7 +43,7 @@ public sealed class OnnxFileTests
     }
 
     [Fact]
-    public void A_file_that_is_not_there_or_too_large_is_said_to_be()
+    public void A_missing_oversized_or_unreadable_file_is_refused_with_the_reason()
     {
         string folder = Directory.CreateTempSubdirectory("taskswarm-tests-").FullName;
         try
@@ -57,7 +57,7 @@ public sealed class OnnxFileTests
             Should.Throw<InvalidDataException>(() => OnnxFile.Read(Path.Combine(folder, "none.onnx")))
                 .Message.ShouldBe("there is no such file");
             Should.Throw<InvalidDataException>(() => OnnxFile.Read(large))
-                .Message.ShouldBe("it is of 67108865 bytes and must be of at most 67108864");
+                .Message.ShouldBe("it has 67108865 bytes; the limit is 67108864");
             Should.Throw<InvalidDataException>(() => OnnxFile.Read(folder)).Message.ShouldBe("it cannot be read");
         }
         finally

@@ -128,7 +128,7 @@ public sealed class OnnxModelTests
     }
 
     [Fact]
-    public void Pixels_that_are_not_of_so_many_images_are_refused()
+    public void A_pixel_count_that_does_not_match_the_batch_is_refused()
     {
         using var model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
 

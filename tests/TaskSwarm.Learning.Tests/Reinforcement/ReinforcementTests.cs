@@ -71,7 +71,7 @@ public sealed class ReinforcementTests
     }
 
     [Fact]
-    public void Policy_optimisation_finds_the_way()
+    public void PPO_learns_the_best_action_in_every_cell_of_a_corridor()
     {
         var corridor = new Corridor(8);
         var shape = new PerceptronShape(8, 16, 3);

@@ -26,7 +26,7 @@ public sealed class AdaptiveTests
     }
 
     [Fact]
-    public void What_it_has_learnt_survives_capture_and_restore()
+    public void The_state_of_the_bandit_survives_capture_and_restore()
     {
         ILearningAllocator taught = Adaptive(new() { Window = 10 });
         for (int i = 0; i < 20; i++)
@@ -80,7 +80,7 @@ public sealed class AdaptiveTests
     [InlineData("contract-net")]
     [InlineData("adaptive")]
     [InlineData("no-such-strategy")]
-    public void It_refuses_to_choose_what_is_no_central_strategy(string arm) => Adaptive(new() { Arms = ["heft", arm] })
+    public void An_arm_that_is_not_a_central_strategy_is_refused(string arm) => Adaptive(new() { Arms = ["heft", arm] })
         .Objection(ManyShort(0)).ShouldBe($"adaptive chooses among central strategies, and '{arm}' is none");
 
     private static ILearningAllocator Adaptive(StrategyOptions options) =>

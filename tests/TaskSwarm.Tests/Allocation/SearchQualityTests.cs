@@ -87,7 +87,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("longest-path", 0.02, 1)]
     [InlineData("heft", 0.02, 1)]
     [InlineData("quantum-annealing", 0.15, 20)]
-    public void Lists_and_annealed_bits_lie_within_what_is_known_of_them_on_task_graphs(
+    public void List_scheduling_and_annealing_stay_within_their_known_gaps_on_task_graphs(
         string name, double mostGap, int every)
     {
         Skip.If(Benchmarks is null, "the public instances are not here");

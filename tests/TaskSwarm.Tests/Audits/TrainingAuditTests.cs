@@ -51,7 +51,7 @@ public sealed class TrainingAuditTests
     [InlineData(Averaging + ", target: 15%")]
     [InlineData("federated-averaging, rate: 1e-9, adjust: { after: 2, atMost: 1 }")]
     [InlineData("fusion, rate: 1e-9, patience: 2, otherwise: [soft-vote]")]
-    public void An_early_end_that_the_scenario_asks_for_is_none(string protocol) =>
+    public void An_early_stop_that_the_scenario_asks_for_is_not_a_shortfall(string protocol) =>
         Shortfall.Of(TextRuns.Run(Training(protocol))).Text.ShouldBeEmpty();
 
     [Theory]

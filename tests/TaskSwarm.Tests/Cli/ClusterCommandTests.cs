@@ -50,7 +50,7 @@ public sealed class ClusterCommandTests : IDisposable
     [InlineData("--seed-nodes: found \"\"; expected HOST:PORT", "--seed-nodes", "")]
     [InlineData("--config nope.conf: cannot be read", "--nodes", "2", "--config", "nope.conf")]
     [InlineData("--join-timeout: found \"0\"; expected a time above 0", "--nodes", "2", "--join-timeout", "0")]
-    public void What_no_node_could_do_is_refused_at_once(string message, params string[] options)
+    public void Invalid_cluster_options_are_a_usage_error(string message, params string[] options)
     {
         Run(["run", Scenario, "--store", "none", .. options]).Code.ShouldBe(ExitCode.Usage);
 
@@ -60,7 +60,7 @@ public sealed class ClusterCommandTests : IDisposable
     /// <summary>The run is interrupted, resumed and forked, by a node and by this process alone.</summary>
     [Fact]
     [Trait("Category", "Long")]
-    public async Task A_stored_run_goes_on_by_nodes_as_it_would_without()
+    public async Task Resume_and_fork_give_the_same_digests_on_nodes_as_in_one_process()
     {
         ScenarioLoader loader = Shipped.Loader;
         ScenarioResult loaded = loader.LoadFile(Scenario, ScenarioOverrides.None);

@@ -138,7 +138,8 @@ public sealed class CompareTests : CommandLineTest
     [InlineData(0.985, 0.98, true)]
     [InlineData(0.985, 0.9, false)]
     [InlineData(1, 0.995, false)]
-    public void Where_nobody_does_all_a_task_in_a_hundred_does_not_count(double most, double less, bool isCompared) =>
+    public void Incomplete_runs_are_compared_if_their_success_rates_are_within_one_percent(
+        double most, double less, bool isCompared) =>
         SomeComparison.Of(
             ["a", "b"],
             [
@@ -149,7 +150,7 @@ public sealed class CompareTests : CommandLineTest
             .Metrics.Single(m => m.Metric == "distance.km").Estimates[1].Count.ShouldBe(isCompared ? 1 : 0);
 
     [Fact]
-    public void What_differs_is_told_first_and_what_does_not_once()
+    public void The_summary_lists_differing_metrics_first_and_equal_ones_in_one_line()
     {
         ComparisonResult result = SomeComparison.Of(
             ["a", "b"],
@@ -197,7 +198,7 @@ public sealed class CompareTests : CommandLineTest
     [InlineData("-1")]
     [InlineData("1..99999999")]
     [InlineData("one")]
-    public void What_is_no_list_of_seeds_is_refused(string text) => SeedList.Parse(text).ShouldBeNull();
+    public void A_malformed_seed_list_is_refused(string text) => SeedList.Parse(text).ShouldBeNull();
 
     private static FirstAward Award(string task, double at, string agent) => new(
         task, SimTime.FromSeconds(at), agent, 1, SimTime.Never, SimTime.Never, SimTime.Never, "awarded");

@@ -50,7 +50,7 @@ public sealed class ModelCommandTests : CommandLineTest
         + "sequence]: give it one, such as inputs: { sr: 1 }")]
     [InlineData("window: 512, overlap: 64, deviation: 127, inputs: { sr: 16000 }", null)]
     [InlineData("windows: 512", "--with:1:")]
-    public void A_model_of_others_is_told_with_what_it_lacks(string fields, string? missing)
+    public void Model_show_names_the_missing_settings_of_a_third_party_model(string fields, string? missing)
     {
         File.WriteAllBytes(At("silero.onnx"), Needs.DataSet("silero-vad"));
         string clips = WorkingCopy.PathOf("scenarios", "model-collaboration", "on-hold", "clips.npz");
@@ -119,7 +119,7 @@ public sealed class ModelCommandTests : CommandLineTest
         Run("model", "show", At("none.onnx")).ShouldBe(ExitCode.Usage);
 
         _error.ToString().ShouldBe(
-            $"{At("notes.onnx")}: it is damaged or not of ONNX: its bytes are no message of Protocol Buffers\n"
+            $"{At("notes.onnx")}: it is damaged or not an ONNX file: invalid Protocol Buffers data\n"
             + $"{At("none.onnx")}: there is no such file\n");
     }
 

@@ -48,7 +48,7 @@ public sealed class OutputFileTests : IDisposable
     }
 
     [Fact]
-    public void A_link_stays_one_and_its_file_is_written()
+    public void Writing_through_a_symbolic_link_keeps_the_link()
     {
         string file = Path.Combine(_folder, "plan.json");
         string link = Path.Combine(_folder, "latest.json");
@@ -62,7 +62,7 @@ public sealed class OutputFileTests : IDisposable
     }
 
     [Fact]
-    public void What_speaks_against_a_path_is_said_before()
+    public void An_unusable_output_path_is_reported_before_writing()
     {
         string file = Path.Combine(_folder, "there.txt");
         File.WriteAllText(file, "");

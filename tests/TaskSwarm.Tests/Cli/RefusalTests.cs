@@ -87,7 +87,7 @@ public sealed class RefusalTests : CommandLineTest
     [InlineData("--set path=a,b,c or --vary", "sweep", "FILE")]
     [InlineData("path=LOW..HIGH", "sweep", "FILE", "--vary", "size=9..1")]
     [InlineData("expected distinct seeds", "sweep", "FILE", "--set", "seed=1,1")]
-    [InlineData("seeds make no axis", "sweep", "FILE", "--set", "seed=1,2", "--plot", "a.png")]
+    [InlineData("cannot plot seeds", "sweep", "FILE", "--set", "seed=1,2", "--plot", "a.png")]
     [InlineData("two lists", "sweep", "FILE", "--vary", "size=1..9", "--set", "size=1,2")]
     [InlineData("several", "sweep", "FILE", "--set", "size=1", "--design", "morris")]
     [InlineData("combinations", "sweep", "FILE", "--vary", "size=1..9", "--design", "morris", "--points", "600")]

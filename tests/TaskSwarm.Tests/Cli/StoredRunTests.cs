@@ -160,7 +160,7 @@ public sealed class StoredRunTests : CommandLineTest
     [InlineData("replay", "--from")]
     [InlineData("replay", "--to")]
     [InlineData("fork", "--at")]
-    public void The_longest_time_is_a_time_like_any_other(string command, string option)
+    public void The_maximum_duration_as_an_option_does_not_overflow(string command, string option)
     {
         string run = Make();
 

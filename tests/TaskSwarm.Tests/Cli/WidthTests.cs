@@ -80,7 +80,7 @@ public class WidthTests
     [InlineData(1)]
     [InlineData(5)]
     [InlineData(41)]
-    public void Help_ends_on_every_screen(int width)
+    public void Help_is_rendered_at_every_terminal_width(int width)
     {
         var screen = new StringWriter();
         var terminal = new Terminal { Out = screen, Error = new StatusWriter(screen, watched: false), Width = width };

@@ -53,7 +53,8 @@ public sealed class StatisticsTests
     [InlineData(1.0, 0, 0, 0)]
     [InlineData(2.0 / 8, 1, 0, 1, 1)]
     [InlineData(1.0, 1, 1, -1)]
-    public void Signed_ranks_are_counted_out(double expected, params int[] differences) =>
+    public void The_signed_rank_test_gives_exact_p_values_for_small_samples(
+        double expected, params int[] differences) =>
         SignedRank.TwoSided([.. differences.Select(d => (double)d)]).ShouldBe(expected, 1e-12);
 
     [Property(MaxTest = 60)]

@@ -46,7 +46,7 @@ public sealed class SweepDesignTests
     [InlineData("a=..2")]
     [InlineData("=1..2")]
     [InlineData("1..2")]
-    public void What_is_no_range_is_refused(string assignment) => RangeParameter.Parse(assignment).ShouldBeNull();
+    public void A_malformed_range_is_refused(string assignment) => RangeParameter.Parse(assignment).ShouldBeNull();
 
     /// <summary>The points in the example of Joe and Kuo's program.</summary>
     [Fact]

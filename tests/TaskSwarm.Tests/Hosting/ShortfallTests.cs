@@ -25,7 +25,7 @@ public sealed class ShortfallTests
     }
 
     [Fact]
-    public void A_run_that_did_all_has_none() => Of("""
+    public void A_run_that_completes_all_tasks_has_no_shortfall() => Of("""
         kind: workflow
         duration: 10min
         units: [ { name: node } ]

@@ -30,7 +30,7 @@ public sealed class EnumeratedTroubleTests
     [Trait("Category", "Long")]
     [InlineData("centre")]
     [InlineData("peers")]
-    public void Nor_does_any_lost_message_on_top(string initiator) =>
+    public void No_crash_with_any_partition_and_one_lost_message_loses_a_task(string initiator) =>
         Enumerate(initiator, mostLost: 1).ShouldBeGreaterThan(2_000);
 
     [Theory]
@@ -38,7 +38,8 @@ public sealed class EnumeratedTroubleTests
     [Trait("Category", "Exhaustive")]
     [InlineData("centre")]
     [InlineData("peers")]
-    public void Nor_do_any_two(string initiator) => Enumerate(initiator, mostLost: 2).ShouldBeGreaterThan(50_000);
+    public void No_crash_with_any_partition_and_two_lost_messages_loses_a_task(string initiator) =>
+        Enumerate(initiator, mostLost: 2).ShouldBeGreaterThan(50_000);
 
     /// <returns>The number of runs.</returns>
     private static int Enumerate(string initiator, int mostLost)

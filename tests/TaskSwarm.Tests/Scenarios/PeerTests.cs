@@ -119,7 +119,7 @@ public sealed class PeerTests
 
     /// <summary>Each has two tasks of 50 s. a needs 410 s for its first, and keeps no other.</summary>
     [Fact]
-    public void So_does_a_peer_that_is_slowed_down() => TextRuns.Run(Robots(
+    public void A_slowed_peer_passes_tasks_on_to_another() => TextRuns.Run(Robots(
             "contract-net", string.Join(", ", Enumerable.Range(1, 6).Select(t => $"{{ name: t{t}, duration: 50s }}")),
             "faults: [{ at: 20s, slow: a, factor: 0.1 }]"))
         .Metrics.Values["crew.makespan.seconds"].ShouldBe(410, tolerance: 0.1);
@@ -264,7 +264,7 @@ public sealed class PeerTests
     [InlineData("formation-flight/v-formation", "in a search only")]
     [InlineData("traffic/crossing", "no form without a centre")]
     [InlineData("workflow/map-reduce-stragglers", "only a dispatcher does")]
-    public void So_are_scenarios_that_need_a_centre(string name, string reason) =>
+    public void Scenarios_that_need_a_centre_refuse_peers_with_the_reason(string name, string reason) =>
         Load(name, "allocation.initiator=peers").Problems.ShouldHaveSingleItem().ToString().ShouldContain(reason);
 
     /// <summary>One repair is over before the dispatcher is lost, and twelve are in the valley with the majority.
@@ -273,7 +273,7 @@ public sealed class PeerTests
     [InlineData(1, "allocation.initiator=centre", "supervision.succession=none")]
     [InlineData(12, "allocation.initiator=centre")]
     [InlineData(24)]
-    public void In_two_valleys_the_form_of_the_swarm_decides(int done, params string[] set) =>
+    public void Tasks_done_in_two_valleys_depend_on_the_kind_of_initiator(int done, params string[] set) =>
         SequentialHost.Run(Load("assignment/two-valleys", set).Simulation!).Ledger.Done.ShouldBe(done);
 
     [Theory]

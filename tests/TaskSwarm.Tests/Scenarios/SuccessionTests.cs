@@ -120,7 +120,8 @@ public sealed class SuccessionTests
     [InlineData("{ at: 250s, partition: [[dispatcher, a, b], [c]] }")]
     [InlineData("{ at: 250s, partition: [[dispatcher, a], [b], [c]] }")]
     [InlineData("{ at: 250s, cut: { between: [dispatcher] }, for: 25s }")]
-    public void It_stays_if_no_other_side_has_a_majority_for_long(string fault) => Run(fault).Terms.ShouldBeEmpty();
+    public void A_leader_keeps_its_role_unless_another_side_has_a_lasting_majority(string fault) =>
+        Run(fault).Terms.ShouldBeEmpty();
 
     /// <summary>From 350 s on the role is cut off with its holder, and moves on 30 s later.</summary>
     [Fact]

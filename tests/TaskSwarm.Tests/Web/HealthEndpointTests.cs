@@ -41,7 +41,7 @@ public sealed class HealthEndpointTests : IAsyncLifetime, IDisposable
     [InlineData("GET /live HTTP/1.1\r\nHost: a\r\n", "X: y\r\n")]
     [InlineData("POST /live HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n", "1\r\na\r\n")]
     [InlineData("\0\u0001\u0016\u0003", "\0")]
-    public async Task Whoever_sends_without_an_end_is_cut_off_and_the_node_lives(string head, string endless)
+    public async Task An_endless_request_is_cut_off_and_the_endpoint_stays_live(string head, string endless)
     {
         using Socket socket = await ConnectAsync(head);
         byte[] more = Encoding.Latin1.GetBytes(string.Concat(Enumerable.Repeat(endless, 10_000)));

@@ -77,7 +77,7 @@ internal sealed class SquadPlan
         foreach (SquadDeclaration squad in _declared.Where(squad => !seen.Add(squad.Name.Value)))
         {
             _problems.Add(squad.Name.Problem(
-                $"\"{squad.Name.Value}\", the name of another squad", "a name of its own for every squad"));
+                $"\"{squad.Name.Value}\", the name of another squad", "a unique name for every squad"));
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed class SquadPlan
             else if (IsOnCycle(parent.Value, parents))
             {
                 _problems.Add(parent.Problem(
-                    $"\"{parent.Value}\", which is above itself", "squads without a circle of parents"));
+                    $"\"{parent.Value}\", which is its own ancestor", "squads without a cycle of parents"));
             }
         }
     }

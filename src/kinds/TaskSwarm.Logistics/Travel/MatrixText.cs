@@ -134,7 +134,7 @@ internal sealed class MatrixText : IDisposable
             var text when float.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out float value)
                 && value > -slack && value != -1 => Math.Max(value, 0),
             _ => throw new InvalidDataException(Invariant(
-                $"{InstanceText.Quoted(cell.Trim())} as number {column} of row {row}, which is no number from 0")),
+                $"{InstanceText.Quoted(cell.Trim())} as number {column} of row {row}, which is not a number >= 0")),
         };
 
     /// <summary>The rows as a matrix.</summary>

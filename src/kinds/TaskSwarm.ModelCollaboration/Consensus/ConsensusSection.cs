@@ -47,7 +47,7 @@ internal sealed record ConsensusSection(
             context.Scenario.Problem(Step.Problem(
                 string.Create(CultureInfo.InvariantCulture, $"{Step.Value}"),
                 string.Create(CultureInfo.InvariantCulture, $"less than 2 / largest eigenvalue = {limit:0.####}"),
-                "with more the models never agree"));
+                "a larger step does not converge"));
         }
 
         if (Every.Value <= plan.TalkTime)

@@ -84,13 +84,13 @@ internal sealed record FederatedSection(
         {
             context.Scenario.Problem(Compression.Problem(
                 "compression", "none, with secure",
-                "masks are as long as the model, and under them no number is small or left out"));
+                "masked updates look random, so they cannot be compressed"));
         }
 
         if (Edges is { } edges)
         {
             context.Scenario.Problem(edges.Problem(
-                "edges", "none, with secure", "masks are taken off by the server of the members themselves"));
+                "edges", "none, with secure", "only the members' own server can remove the masks"));
         }
 
         int drawn = ScatterGather.SampleSize(Share, context.Names.Count);

@@ -44,7 +44,7 @@ internal sealed record FusionSection(
 
     internal override Simulation? Build(ProtocolContext context)
     {
-        context.RefuseScaling("fusion", "what is combined is what members say");
+        context.RefuseScaling("fusion", "fusion combines predictions, not weights");
         ModelPlan plan = context.Plan;
         SimDuration deadline = default;
         Simulation simulation = context.Assemble(

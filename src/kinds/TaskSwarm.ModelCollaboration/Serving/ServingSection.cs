@@ -63,7 +63,7 @@ internal sealed record ServingSection(
             return null;
         }
 
-        context.RefuseScaling("serving", "what counts is what members say");
+        context.RefuseScaling("serving", "serving uses predictions, not weights");
         RequestSection[] cases = [.. context.Plan.Traits.Select(t => t.Cases).OfType<RequestSection>()];
         int[] groups = [.. context.Plan.Traits.CountBy(t => t.Name.Value).Select(group => group.Value)];
 

@@ -161,7 +161,7 @@ internal sealed class WfRecord
         string?[] texts = Array.ConvertAll(list.OptionalList(MaxFiles), item => item.Text);
         if (texts.Contains(null))
         {
-            list.Refuse("a list of texts", "an item that is no text");
+            list.Refuse("a list of texts", "an item that is not text");
         }
 
         return [.. texts.OfType<string>()];

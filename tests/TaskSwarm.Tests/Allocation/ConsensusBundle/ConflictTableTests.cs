@@ -78,7 +78,7 @@ public sealed class ConflictTableTests
     }
 
     [Fact]
-    public void Who_was_never_heard_of_is_older_than_any_news()
+    public void A_missing_time_stamp_is_older_than_any_other()
     {
         (TimeStamps sk, TimeStamps si) = (new TimeStamps(), new TimeStamps());
         sk.Raise(M, 0);

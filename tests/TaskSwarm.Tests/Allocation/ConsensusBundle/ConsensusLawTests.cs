@@ -27,7 +27,7 @@ public sealed class ConsensusLawTests
         });
 
     [Property(MaxTest = 200)]
-    public Property It_is_worth_at_least_half_of_the_optimum() => Prop.ForAll(
+    public Property CBBA_reaches_at_least_half_of_the_optimum() => Prop.ForAll(
         Problems(agents: 3, tasks: 4).ToArbitrary(),
         problem =>
         {

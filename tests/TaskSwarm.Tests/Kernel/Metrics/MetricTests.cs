@@ -24,7 +24,7 @@ public sealed class MetricTests
     }
 
     [Fact]
-    public void Without_samples_there_is_nothing_to_tell()
+    public void An_empty_distribution_reports_no_metrics()
     {
         var metrics = new MetricSet();
         new Distribution().Report(metrics, "x");

@@ -20,7 +20,7 @@ public sealed class ContractNetMonitorTests
 
     [Property(MaxTest = 150)]
     [Trait("Category", "Long")]
-    public Property No_fault_makes_a_sound_agent_a_suspect() => Prop.ForAll(
+    public Property Faults_cause_no_false_violations() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         Gen.Elements(1, 3).ToArbitrary(),
         (shop, rounds) =>
@@ -53,7 +53,7 @@ public sealed class ContractNetMonitorTests
         });
 
     [Fact]
-    public void Nobody_is_watched_from_the_middle_of_a_conversation()
+    public void The_limit_on_watched_conversations_causes_no_false_violations()
     {
         RunResult result = SequentialHost.Run(new Workshop { Jobs = 40 }.Build() with
         {

@@ -48,7 +48,7 @@ public sealed class ConversationLaws
     }
 
     [Fact]
-    public void The_monitor_tells_a_breach()
+    public void The_monitor_reports_protocol_violations()
     {
         var monitor = new FipaMonitor();
         var id = new ConversationId(new AgentId(0), new TaskId(1), 1);

@@ -26,7 +26,7 @@ public sealed class DutyScheduleTests
     }
 
     [Fact]
-    public void Most_random_days_can_be_kept() =>
+    public void Random_test_days_include_feasible_and_infeasible_ones() =>
         Enumerable.Range(0, 300).Count(seed => TimesOf(seed, isListed: false).IsInTime).ShouldBeInRange(60, 290);
 
     private static (bool IsInTime, long[] Times) TimesOf(int seed, bool isListed)

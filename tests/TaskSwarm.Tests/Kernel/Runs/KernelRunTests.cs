@@ -152,7 +152,7 @@ public sealed class KernelRunTests
     }
 
     [Fact]
-    public void Who_stops_is_gone_from_world_and_run_and_what_still_arrives_is_counted()
+    public void A_stopped_agent_leaves_the_world_and_messages_to_it_count_as_undelivered()
     {
         StageRun run = new Stage
         {

@@ -40,7 +40,7 @@ public sealed class ReaderCaptureLaws
     }
 
     [Fact]
-    public void A_full_list_of_violations_is_restored_with_its_last_word()
+    public void A_truncated_list_of_violations_is_restored_with_its_truncation_notice()
     {
         var list = new ViolationList();
         for (int i = 0; i < ViolationList.Most + 5; i++)

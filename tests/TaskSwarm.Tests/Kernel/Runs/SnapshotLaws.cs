@@ -11,7 +11,7 @@ namespace TaskSwarm.Tests.Kernel.Runs;
 public sealed class SnapshotLaws
 {
     [Law(10)]
-    public Property A_run_goes_on_from_a_snapshot_of_any_window_as_if_nothing_had_been() => Prop.ForAll(
+    public Property A_run_restored_from_a_snapshot_of_any_window_equals_the_uninterrupted_run() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         Gen.Choose(1, 80).ToArbitrary(),
         Gen.Choose(1, 5).ToArbitrary(),
@@ -29,7 +29,7 @@ public sealed class SnapshotLaws
     [InlineData("scenarios/logistics/lc101.yaml")]
     [InlineData("scenarios/model-collaboration/secure-phones.yaml")]
     [InlineData("scenarios/workflow/map-reduce-stragglers.yaml")]
-    public void A_scenario_of_each_kind_goes_on_from_its_snapshots_as_if_nothing_had_been(string scenario)
+    public void A_scenario_of_each_kind_restored_from_snapshots_equals_the_uninterrupted_run(string scenario)
     {
         RunResult whole = ShippedRuns.Of(Needs.Scenario(scenario));
         int every = (int)Math.Max(1, whole.Windows / 7);

@@ -42,7 +42,7 @@ public sealed class TaskLedgerTests
     [InlineData(TaskState.Started, "fail", TaskState.Failed)]
     [InlineData(TaskState.Started, "expire", TaskState.Expired)]
     [InlineData(TaskState.Started, "cancel", TaskState.Cancelled)]
-    public void Legal_steps_lead_on(TaskState from, string step, TaskState to)
+    public void Legal_transitions_reach_the_expected_state(TaskState from, string step, TaskState to)
     {
         TaskLedger ledger = After(PathTo[from], step);
         ledger.Violations.ShouldBeEmpty();

@@ -44,7 +44,7 @@ public sealed class SimTimeTests
     }
 
     [Fact]
-    public void Never_stays_never()
+    public void Adding_to_or_subtracting_from_Never_gives_Never()
     {
         (SimTime.Never + new SimDuration(1)).ShouldBe(SimTime.Never);
         (SimTime.Never - new SimDuration(1)).ShouldBe(SimTime.Never);
@@ -89,7 +89,7 @@ public sealed class SimTimeTests
     }
 
     [Fact]
-    public void People_read_seconds()
+    public void Times_and_durations_are_formatted_as_seconds()
     {
         SimTime.FromSeconds(1.25).ToString().ShouldBe("1.25s");
         SimTime.Never.ToString().ShouldBe("never");

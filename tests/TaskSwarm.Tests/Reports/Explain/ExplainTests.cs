@@ -270,7 +270,7 @@ public sealed class ExplainTests
     }
 
     [Fact]
-    public void What_a_strangers_event_tells_of_itself_is_part_of_the_history_and_of_the_working_time()
+    public void Custom_events_count_in_the_history_and_the_working_time()
     {
         var job = new TaskId(0);
         var history = LiveHistory.Of(new Stage

@@ -39,7 +39,7 @@ public sealed class RecordJsonTests
             .ShouldBe("""{"task":7,"attempt":2,"by":"van \"1\"","completed_at_s":1.5}""");
 
     [Fact]
-    public void What_never_happens_and_who_is_nobody_is_null()
+    public void Never_None_and_infinity_are_written_as_null()
     {
         Of(new AgentCrashed("rain", SupervisionDirective.Restart, SimTime.Never))
             .ShouldBe("""{"cause":"rain","directive":"Restart","up_at_s":null}""");
@@ -53,7 +53,7 @@ public sealed class RecordJsonTests
         Of(new TaskAwarded(new TaskId(0), 1, new AgentId(0), 0.1 + 0.2)).ShouldContain("\"cost\":0.30000000000000004");
 
     [Fact]
-    public void What_a_record_holds_is_told_too()
+    public void Nested_records_lists_and_tuples_are_written()
     {
         var call = new CallForProposals(
             new ConversationId(new AgentId(0), new TaskId(3), 1), 1,

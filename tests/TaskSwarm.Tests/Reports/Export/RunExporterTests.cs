@@ -61,7 +61,7 @@ public sealed class RunExporterTests(StoredRun store) : IClassFixture<StoredRun>
     }
 
     [Fact]
-    public async Task Rows_say_what_the_run_says()
+    public async Task Exported_rows_match_the_events_and_metrics_of_the_run()
     {
         EventRecord[] events = [.. (await store.WindowsAsync()).SelectMany(w => w.Events)];
         RunResult result = store.Whole.Ending!.Result;

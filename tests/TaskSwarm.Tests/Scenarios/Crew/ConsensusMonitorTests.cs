@@ -42,7 +42,7 @@ public sealed class ConsensusMonitorTests
     }
 
     [Fact]
-    public void Nobody_is_blamed_where_a_message_was_lost_or_late_or_an_agent_crashed()
+    public void Conflicts_after_lost_or_late_messages_or_a_crash_are_not_violations()
     {
         Call();
         Talk(received: null);

@@ -31,7 +31,7 @@ public sealed class CrewLaws
 
     /// <summary>Rounding errors made the search swap two identical tasks, one unplaced, up to its limit.</summary>
     [Fact]
-    public void Rounding_is_no_gain_to_go_on_thinking_for() => Check(20922497);
+    public void A_rounding_error_does_not_count_as_an_improvement_of_the_plan() => Check(20922497);
 
     [Property(MaxTest = 40)]
     [Trait("Category", "Long")]

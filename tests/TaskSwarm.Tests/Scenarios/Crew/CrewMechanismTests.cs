@@ -153,7 +153,7 @@ public sealed class CrewMechanismTests
     }
 
     [Fact]
-    public void Work_that_is_certain_keeps_its_slot_through_a_crash_that_is_over_before_its_end()
+    public void Committed_work_keeps_its_slot_through_a_short_crash()
     {
         // Each task is committed 10 ms before its end; the crash and the repair fall within those 10 ms.
         CrewPlan plan = SomeCrews.PlanOf("static", new AllocationProblem

@@ -90,7 +90,7 @@ public sealed class OptimumReaderTests
     }
 
     [Fact]
-    public void Who_is_sped_up_may_be_faster() => Forged(
+    public void Beating_the_optimum_with_a_speed_up_fault_is_not_a_violation() => Forged(
         [new Fault.SlowDown(new AgentId(2), SimTime.Zero, SimTime.Never, 2)], out _,
         Done(0, 0, 5), Done(1, 5, 7.5), Done(2, 7.5, 12.5)).Violations.ShouldBeEmpty();
 
@@ -111,7 +111,7 @@ public sealed class OptimumReaderTests
         OfCost(optimum, achieved).Find("optimum.ratio")!.Value.ShouldBe(ratio, 1e-9);
 
     [Fact]
-    public void Against_an_optimum_of_nothing_the_difference_is_told()
+    public void An_optimum_of_zero_gives_an_excess_instead_of_a_ratio()
     {
         MetricSet metrics = OfCost(0, 7);
         metrics.Find("optimum.ratio").ShouldBeNull();

@@ -62,7 +62,7 @@ public sealed class ReauctionTests
     }
 
     [Fact]
-    public void Whoever_is_silent_keeps_what_it_holds()
+    public void A_silent_agent_keeps_its_tasks_in_a_re_auction()
     {
         // The silence starts after the calls for proposals and ends before a failure is detected.
         CrewPlan plan = Tight("contract-net");
@@ -78,7 +78,7 @@ public sealed class ReauctionTests
     }
 
     [Fact]
-    public void New_tasks_are_called_for_at_once_whatever_is_thought_about()
+    public void A_pending_re_auction_does_not_delay_calls_for_new_tasks()
     {
         var known = SimTime.FromSeconds(10);
         CrewPlan graph = SomeCrews.RandomGraph("contract-net", 3, 4, 20);

@@ -92,7 +92,7 @@ public sealed class CrewForkTests
     [InlineData(Unit, "units[0].price=5", "crew.cost", 700)]
     [InlineData(Shop, "jobs[0].weight=2", "jobs.tardiness.weighted", 100)]
     [InlineData(Shop, "jobs[0]=null", "jobs.late", 0)]
-    public void Metrics_follow_and_work_keeps_the_price_at_which_it_began(
+    public void Metrics_follow_a_fork_and_started_work_keeps_its_price(
         string scenario, string set, string metric, double value) => Array.ForEach(
         Ways, way => Forked.Of(scenario, way).At(Middle, set).End().Metrics.Find(metric)!.Value.ShouldBe(value, 0.5));
 

@@ -98,7 +98,7 @@ public sealed class FleetForkTests
     [InlineData("vehicles[0].costPerKm=10", 42)]
     [InlineData("vehicles[0].costPerHour=36", 16)]
     [InlineData("vehicles[0].fixedCost=50", 6)]
-    public void The_past_keeps_its_prices(string set, double cost) =>
+    public void A_fork_does_not_reprice_costs_already_incurred(string set, double cost) =>
         Forked.Of(Road).At(300, set).End().Metrics.Find("cost.total")!.Value.ShouldBe(cost, 0.01);
 
     [Theory]

@@ -59,7 +59,7 @@ public class QuantityTests
     [InlineData("~", "found nothing")]
     [InlineData("[1s]", "found a list of 1 item")]
     [InlineData("{a: 1s}", "found a map with a")]
-    public void Times_that_are_not_are_refused(string text, string message) =>
+    public void Invalid_durations_are_refused(string text, string message) =>
         Refusal(Shape.Duration(), text).ShouldContain(message);
 
     [Theory]
@@ -137,7 +137,7 @@ public class QuantityTests
     [InlineData("1e30", "found 1e30")]
     [InlineData("0", "a whole number from 1 to 5")]
     [InlineData("true", "found true")]
-    public void Whole_numbers_that_are_not_are_refused(string text, string message) =>
+    public void Invalid_whole_numbers_are_refused(string text, string message) =>
         Refusal(Shape.WholeNumber(1, 5), text).ShouldContain(message);
 
     private static T Parse<T>(Shape<T> shape, string text)

@@ -131,7 +131,7 @@ public class ScenarioLoaderTests
     }
 
     [Fact]
-    public void Faults_become_the_kernels()
+    public void Fault_entries_are_converted_to_kernel_faults()
     {
         Simulation simulation = Load(Head + """
             faults:

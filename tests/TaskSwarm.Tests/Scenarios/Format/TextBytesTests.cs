@@ -28,7 +28,7 @@ public sealed class TextBytesTests
     }
 
     [Fact]
-    public void Only_a_guess_is_told_and_with_a_word_to_check_it_by()
+    public void Only_a_guessed_encoding_gets_a_note_with_a_sample_word()
     {
         var notes = new List<string>();
 

@@ -59,7 +59,7 @@ public sealed class BatchFlightTests
     }
 
     [Fact]
-    public void What_the_station_learns_is_its_own_and_survives_it()
+    public void The_adaptive_state_of_the_station_is_captured_and_not_shared_between_runs()
     {
         Simulation flight = SomeFlight.Of(
             SomeFlight.Small, "allocation.strategy=adaptive", "allocation.arms=[static, edd, lp]", Crash);

@@ -59,7 +59,7 @@ public sealed class FailsafeTests
     }
 
     [Fact]
-    public void A_station_in_the_middle_reaches_them() =>
+    public void A_station_halfway_along_the_route_keeps_all_drones_in_radio_range() =>
         FlownMission.Of(OutAndBack, "network.range=300m", "ground.at=[250, 0, 0]").Troubles.ShouldBeEmpty();
 
     [Fact]

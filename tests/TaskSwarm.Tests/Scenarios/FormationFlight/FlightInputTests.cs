@@ -85,7 +85,7 @@ public sealed class FlightInputTests
         + "control: { law: flocking, tick: 10ms }\n"
         + "network: { latency: 20ms }",
         "test.yaml:6:33: control.tick: found 0.01s; expected at least the network's latency 0.02s; "
-        + "drones see each other once in a latency, and would fly on what is out of date")]
+        + "positions are updated once per latency, so drones would steer by stale ones")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "control: { law: flocking, separation: 0.5m }",
@@ -110,7 +110,7 @@ public sealed class FlightInputTests
         + "control: { law: consensus, gain: 11 }\n"
         + "mission: { at: [0, 0, 9], legs: [{ formation: l }] }",
         "test.yaml:7:34: control.gain: found 11; expected less than 2 / (tick x largest eigenvalue) = "
-        + "10; with more the drones never agree")]
+        + "10; a larger gain does not converge")]
     [InlineData(
         "drones: { count: 4 }\n"
         + "obstacles: [{ name: a, cone: [0, 0, 0] }]\n"

@@ -27,13 +27,14 @@ public sealed class RandomMissionLaws
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Many))]
-    public void So_they_do_on_fifty_missions(int seed) => Judge(seed);
+    public void Drones_stay_apart_and_arrive_or_are_reported_on_fifty_missions(int seed) => Judge(seed);
 
     [Theory]
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(More))]
-    public void So_they_do_on_the_rest_of_two_hundred_missions(int seed) => Judge(seed);
+    public void Drones_stay_apart_and_arrive_or_are_reported_on_the_rest_of_two_hundred_missions(int seed) =>
+        Judge(seed);
 
     private static void Judge(int seed)
     {

@@ -16,7 +16,7 @@ public sealed class SeparationGuardTests
     private static readonly GuardParameters Distances = new(Separation: 3, Downwash: 4.5, Comfort: 3, FromParked: 3);
 
     [Fact]
-    public void Nobody_near_means_nothing_changes()
+    public void A_distant_drone_does_not_change_the_command()
     {
         var guard = new SeparationGuard(BrakingSeconds, 0.05, Acceleration);
         guard.Begin(new Body(new Vec3(0, 0, 20), new Vec3(5, 0, 0)));

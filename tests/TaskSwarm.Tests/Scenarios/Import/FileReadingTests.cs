@@ -20,7 +20,7 @@ public sealed class FileReadingTests
         SomeFile.Refusal(() => JsonInstance.Read("f", text)["a"][1]["b"].Number(0, 9)).ShouldBe(message);
 
     [Fact]
-    public void Only_half_a_character_is_replaced() =>
+    public void Only_unpaired_surrogates_are_replaced() =>
         JsonInstance.Read("f", """["\ud83d \ude9a \ud83d\ude9a \\ud83d"]""")[0].Text
             .ShouldBe("\uFFFD \uFFFD \U0001F69A \\ud83d");
 
@@ -78,7 +78,7 @@ public sealed class FileReadingTests
     [InlineData("PAR1\u0015\u0004", "a Parquet file")]
     [InlineData("\0\0'\n", "a shapefile")]
     [InlineData("<?xml version='1.0'?><gpx/>", "a GPX file")]
-    public void What_is_no_table_is_called_by_its_name(string content, string found)
+    public void A_file_that_is_not_a_table_is_refused_with_its_actual_format(string content, string found)
     {
         List<Problem> problems = [];
 
@@ -104,7 +104,7 @@ public sealed class FileReadingTests
     [InlineData("min,a,b,\na,0,2,\nb,2,0,")]
     [InlineData("Travel times in minutes\nO/D,a,b\na,0,2\nb,,0")]
     [InlineData("""{"durations": [[0, 1], [120, 0]], "distances": [[-0.1, 5], [5, -2.4]]}""")]
-    public void The_way_back_takes_two_minutes(string text)
+    public void Every_matrix_notation_gives_the_same_travel_time(string text)
     {
         MatrixFile file = MatrixOf(text);
 

@@ -43,7 +43,7 @@ public sealed class BatchLogisticsTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public void What_a_dispatcher_learns_is_its_own_and_survives_it()
+    public void The_adaptive_state_of_the_dispatcher_is_captured_and_not_shared_between_runs()
     {
         for (int seed = 1; seed <= 4; seed++)
         {
@@ -58,8 +58,9 @@ public sealed class BatchLogisticsTests
     [Theory]
     [InlineData("logistics")]
     [InlineData("formation-flight")]
-    public void The_usual_arms_can_decide_over_bids(string kind) => BatchStrategies.Arms.ShouldBeSubsetOf(
-        Shipped.Kind(kind).ArmsFrom(Shipped.Strategies).Select(s => s.Name));
+    public void The_default_arms_of_adaptive_support_batches_of_bids(string kind) =>
+        BatchStrategies.Arms.ShouldBeSubsetOf(
+            Shipped.Kind(kind).ArmsFrom(Shipped.Strategies).Select(s => s.Name));
 
     [Fact]
     public void What_cannot_decide_over_bids_is_refused_with_the_reason()

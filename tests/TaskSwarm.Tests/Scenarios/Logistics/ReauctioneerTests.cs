@@ -27,7 +27,7 @@ public sealed class ReauctioneerTests
     }
 
     [Property(MaxTest = 40)]
-    public void The_book_agrees_with_the_vehicles_after_every_round(int seed)
+    public void The_initiator_and_the_vehicles_agree_on_holders_after_every_round(int seed)
     {
         (ReauctionInitiator market, VehicleBidder[] planners) = Planned(seed, vehicles: 3, requests: 9);
         RandomStream random = SomeLogistics.Stream(seed, "market");

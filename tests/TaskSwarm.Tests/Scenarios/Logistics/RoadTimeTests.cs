@@ -146,7 +146,7 @@ public sealed class RoadTimeTests : DispatcherTest
     [InlineData("from,to,min\nyard,a,5\nyard,b,5\na,b,5", "the only spare row, yard, is taken for hub")]
     [InlineData(Times, "table has no distances")]
     [InlineData(Times, "they are taken in the order depots, stops")]
-    public void What_is_guessed_is_said(string table, string note)
+    public void Assumptions_about_a_matrix_are_reported_as_notes(string table, string note)
     {
         Save("table", table);
 

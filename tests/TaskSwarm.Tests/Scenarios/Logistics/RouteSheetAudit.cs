@@ -51,7 +51,8 @@ public sealed class RouteSheetAudit : DispatcherTest
     [Trait("Category", "Long")]
     [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Seeds))]
-    public void They_add_up_on_many_days(int seed) => Driving_service_breaks_and_waiting_add_up(seed);
+    public void Driving_service_breaks_and_waiting_add_up_on_many_days(int seed) =>
+        Driving_service_breaks_and_waiting_add_up(seed);
 
     private void Drive(Dictionary<string, string>[] tour)
     {

@@ -18,7 +18,7 @@ public sealed partial class TableHabitTests : DispatcherTest
     private bool _hasDecimalComma;
 
     [Fact]
-    public void A_day_comes_back_the_same_or_as_a_question()
+    public void Randomly_formatted_tables_import_the_same_day_or_are_refused_as_ambiguous()
     {
         IScenarioImporter importer = Shipped.Catalog.Importers.Single(i => i.ReadsTables);
         int asked = 0;

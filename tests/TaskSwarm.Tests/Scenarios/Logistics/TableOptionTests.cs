@@ -38,7 +38,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("lat;lon;window;Deadline\n48.1;11.5;8-18;09:00", Van, "window: 08:00-18:00")]
     [InlineData("lat;lon;window;Due Date\n48.1;11.5;8-18;2026-03-02", Van, "\"2026-03-02 18:00\"")]
     [InlineData("lat;lon;lbs\n48.1;11.5;6", "vehicle;speed\nvan;30", "speed: 48.28")]
-    public void The_first_option_of_a_question_answers_it(string orders, string vehicles, string written)
+    public void The_first_suggested_column_option_resolves_an_ambiguity(string orders, string vehicles, string written)
     {
         Import(orders, vehicles).ShouldBe(ExitCode.Usage);
         string[] options =
@@ -61,7 +61,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("--column", "range=Own", "\"70km\"")]
     [InlineData("--depot", "-33.9,18.4", "North: { lat: -33.9, lon: 18.4 }")]
     [InlineData("--depot", "north=48,11", "North: { lat: 48, lon: 11 }")]
-    public void The_user_has_the_last_word(string option, string value, string written)
+    public void Explicit_options_override_what_is_inferred_from_a_table(string option, string value, string written)
     {
         Import("lat;lon;kg;Own: a\n48.1;11.5;5;1", "depot;lat;lon;Own\nNorth;48.2;11.6;70", option, value)
             .ShouldBe(ExitCode.Done, Said);
@@ -113,7 +113,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     [InlineData("Shift", "7-12, 13-17", "shift: 07:00-17:00, breaks: [{ window: 12:00-12:00, duration: 60min }]")]
     [InlineData("Break Start;Break End", "12:00;12:45", "breaks: [{ window: 12:00-12:00, duration: 45min }]")]
     [InlineData("Cost per Mile", "3.218688", "costPerKm: 2 ")]
-    public void So_are_vehicles(string titles, string cells, string read)
+    public void Common_notations_in_vehicle_tables_are_read(string titles, string cells, string read)
     {
         Import(Order, $"vehicle;{titles}\nvan;{cells}").ShouldBe(ExitCode.Done, Said);
 
@@ -202,7 +202,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     }
 
     [Fact]
-    public void A_scenario_is_asked_and_answers_in_its_own_notation()
+    public void An_ambiguous_table_in_a_scenario_gets_a_hint_in_YAML_that_resolves_it()
     {
         TableHabitTests.SaveWorkbook(
             PathOf("week.xlsx"), ("Mon", [["lat", "lon"], ["48.1", "11.5"]]),

@@ -47,7 +47,7 @@ public sealed class CompressedUpdateTests
     }
 
     [Fact]
-    public void What_all_numbers_are_handed_in_of_is_what_no_compression_hands_in()
+    public void Sending_the_top_100_percent_equals_no_compression()
     {
         double whole = CollaborationRun.Run(Ten, "rounds: 3, share: 1").Of<RoundJudged>().Last().Loss;
         double changes = CollaborationRun.Run(Ten, "rounds: 3, share: 1, compression: { top: 100% }")

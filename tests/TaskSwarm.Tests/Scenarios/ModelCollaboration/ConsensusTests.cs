@@ -61,7 +61,7 @@ public sealed class ConsensusTests
     /// within the range of honest values.</summary>
     [Fact]
     [Trait("Category", "Long")]
-    public void Who_trims_extremes_is_not_led_astray_by_liars()
+    public void Trimming_keeps_honest_members_accurate_despite_poisoned_models()
     {
         const string members = "[{ name: honest, count: 8 }, { name: liar, count: 2, poison: { noise: 5 } }]";
         const string terms = "graph: complete, step: 0.05, steps: 30, epochs: 3";

@@ -92,7 +92,7 @@ public sealed class DataSharingTests
     }
 
     [Fact]
-    public void Who_may_not_wait_learns_from_what_there_is()
+    public void An_early_learnAt_trains_on_the_records_received_so_far()
     {
         var run = CollaborationRun.RunShipped(Stations, Quick, "collaboration.learnAt=30s");
 
@@ -103,7 +103,7 @@ public sealed class DataSharingTests
     }
 
     [Fact]
-    public void Records_of_one_that_is_gone_for_good_are_the_only_ones_that_are_not_there()
+    public void The_other_members_finish_training_after_a_permanent_crash()
     {
         var run = CollaborationRun.RunShipped(
             Stations, Quick, "duration=3min", "collaboration.learnAt=2min",

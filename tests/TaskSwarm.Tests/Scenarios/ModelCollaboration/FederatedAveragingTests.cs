@@ -58,7 +58,7 @@ public sealed class FederatedAveragingTests
     }
 
     [Fact]
-    public void Terms_change_when_accuracy_no_longer_rises_and_in_the_end_it_is_over()
+    public void A_plateau_adjusts_rate_and_share_and_finally_stops_the_training()
     {
         var run = CollaborationRun.Run(
             Twenty, "rounds: 500, share: 10%, rate: 1e-6, adjust: { after: 2, rate: 0.5, share: 2, atMost: 2 }");
@@ -127,7 +127,7 @@ public sealed class FederatedAveragingTests
     }
 
     [Fact]
-    public void A_model_that_has_come_apart_is_refused()
+    public void A_diverged_update_is_refused()
     {
         var run = CollaborationRun.Run(
             "[{ name: client, count: 4 }]", "rounds: 6, share: 1, rate: 1000, proximal: 1000");

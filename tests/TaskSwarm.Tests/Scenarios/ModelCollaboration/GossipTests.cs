@@ -89,7 +89,7 @@ public sealed class GossipTests
         GossipTheory.FactorOf(GraphShapes.Complete(members)).ShouldBe(factor, 1e-12);
 
     [Fact]
-    public void What_is_to_be_expected_of_an_exchange_is_the_mean_over_all_that_may_come()
+    public void The_expected_contraction_is_the_mean_over_all_possible_exchanges()
     {
         InteractionGraph star = GraphShapes.Star(4);
         double[][] models = [[1, 0], [4, 2], [-3, 1], [2, 2]];
@@ -239,7 +239,7 @@ public sealed class GossipTests
     }
 
     [Fact]
-    public void Members_that_sleep_on_now_and_then_agree_all_the_same()
+    public void Models_converge_despite_dropouts()
     {
         var run = CollaborationRun.RunProtocol(
             "gossip", "[{ name: model, count: 6, dropOut: 40% }]", "graph: ring, exchanges: 40");

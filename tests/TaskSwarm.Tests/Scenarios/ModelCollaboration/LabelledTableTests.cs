@@ -39,7 +39,7 @@ public sealed class LabelledTableTests
     [InlineData("x,label\n1,a\n2,a\n3,b\n4,b", "sort", "no classes in a column \"sort\"")]
     [InlineData("class,label\n1,a\n2,a\n1,b\n2,b", null, "both class and label")]
     [InlineData("x,label\n1,a\n2,a\n3o,b\n4,b\n5,b\n6,b", null, "t.csv:4:1: x")]
-    public void What_is_unclear_is_named(string text, string? label, string said)
+    public void An_ambiguous_table_is_refused_with_the_reason(string text, string? label, string said)
     {
         Read(text, label, scales: true).ShouldBeNull();
 
@@ -47,7 +47,7 @@ public sealed class LabelledTableTests
     }
 
     [Fact]
-    public void Counters_slips_and_rows_without_a_label_are_named()
+    public void Index_columns_label_typos_and_unlabelled_rows_get_notes()
     {
         List<string> notes = [];
         IEnumerable<string> rows = "OK,OK,ok ,OK,OK,,AA,AA,Aa,Aa,AA,Aa".Split(',').Select((c, i) => $"{i},{i % 3},{c}");

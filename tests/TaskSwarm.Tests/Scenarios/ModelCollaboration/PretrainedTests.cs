@@ -78,7 +78,7 @@ public sealed class PretrainedTests
 
     [Theory]
     [InlineData("none.npz", "but there is no such file")]
-    [InlineData("digits.onnx", "but it is damaged or no archive of NumPy (.npz)")]
+    [InlineData("digits.onnx", "but it is damaged or not a NumPy archive (.npz)")]
     public void Data_that_cannot_be_read_is_named_with_its_place(string file, string reason) =>
         Shipped.Loader.LoadText(
             Path.Combine(Folder, "own.yaml"), Text(Members, "fusion") + $"data: {{ file: {file} }}",

@@ -179,7 +179,7 @@ public sealed class ServingTests
     }
 
     [Fact]
-    public void Who_disagrees_too_often_is_no_longer_asked()
+    public void A_member_that_disagrees_too_often_is_no_longer_asked()
     {
         var run = CollaborationRun.RunShipped("clinic");
 
@@ -201,7 +201,7 @@ public sealed class ServingTests
     /// <summary>The detector was exported by PyTorch; the model of old telephones only guesses.</summary>
     [SkippableFact]
     [Trait("Category", "Long")]
-    public void A_model_of_others_answers_where_that_costs_least()
+    public void A_pretrained_model_serves_cases_where_that_costs_least()
     {
         Needs.DataSet("silero-vad");
         var run = CollaborationRun.RunShipped("on-hold");

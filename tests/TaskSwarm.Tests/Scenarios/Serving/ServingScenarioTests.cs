@@ -174,7 +174,7 @@ public sealed class ServingScenarioTests
 
     /// <summary>Doubtful answers have a code; what an instance says in words sends nobody to a dearer model.</summary>
     [Fact]
-    public void A_cascade_asks_a_model_as_cheap_after_a_failure_in_words()
+    public void A_cascade_does_not_escalate_after_a_failure_with_a_free_text_reason()
     {
         Simulation simulation = TextRuns.Load("""
             taskswarm: 1

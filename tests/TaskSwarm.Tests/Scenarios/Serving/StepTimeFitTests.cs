@@ -36,7 +36,7 @@ public sealed class StepTimeFitTests
     }
 
     [Fact]
-    public void Noise_in_the_measurements_changes_them_little()
+    public void Fitted_constants_are_robust_to_measurement_noise()
     {
         (StepConstants found, double error) = StepTimeFit.Of([.. Steps(0.05)]);
 

@@ -49,7 +49,7 @@ public sealed class SplittingTests
     }
 
     [Fact]
-    public void What_one_family_has_learnt_is_nothing_to_another()
+    public void Each_task_family_adapts_its_own_granularity()
     {
         RunResult result = Run("heft", Unlike + """
             tasks:
