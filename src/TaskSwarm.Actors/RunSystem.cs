@@ -11,7 +11,7 @@ internal sealed class RunSystem
 {
     private const string RunsName = "runs";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>For runs that name no system and want no log: starting and ending one takes longer than a small run.
     /// </summary>
@@ -139,7 +139,7 @@ internal sealed class RunSystem
         System.EventStream.Publish(end);
 
         // A blocked log receiver must not prevent the shutdown.
-        end.Reached.Task.Wait(Patience);
+        end.Reached.Task.Wait(StopTimeout);
     }
 }
 

@@ -12,8 +12,8 @@ namespace TaskSwarm.Actors;
 internal sealed class WorkerTeam : IDisposable
 {
     /// <summary>Age at which helpers join a window: 1 ms if windows are shared, 20 ms if only long ones are.</summary>
-    private static readonly long Patience = Stopwatch.Frequency / 1000;
-    private static readonly long LongPatience = Stopwatch.Frequency / 50;
+    private static readonly long JoinAge = Stopwatch.Frequency / 1000;
+    private static readonly long LateJoinAge = Stopwatch.Frequency / 50;
 
     /// <summary>Duration of a window in which agents compute, instead of code being loaded: 100 ms.</summary>
     private static readonly long VeryLong = Stopwatch.Frequency / 10;
@@ -99,7 +99,7 @@ internal sealed class WorkerTeam : IDisposable
         else
         {
             bool isAtOnce = _decision.IsShared && events >= SharingDecision.ManyEvents;
-            Share(begun + (isAtOnce ? 0 : _decision.IsShared ? Patience : LongPatience));
+            Share(begun + (isAtOnce ? 0 : _decision.IsShared ? JoinAge : LateJoinAge));
         }
 
         // Before the process is warm, only very long windows say something about the agents.

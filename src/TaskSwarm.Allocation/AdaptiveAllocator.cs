@@ -127,7 +127,7 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
 internal static class LoadContext
 {
     // A sample of agents is representative enough, and cheap next to the fastest strategy.
-    private const int MostAgentsSeen = 16;
+    private const int MaxAgentsSeen = 16;
 
     /// <summary>Context names by number, such as <c>crowded graph heavy</c>.</summary>
     public static readonly string[] Names =
@@ -155,6 +155,6 @@ internal static class LoadContext
     }
 
     private static double MeanSeconds(AllocationProblem problem, int task) =>
-        Enumerable.Range(0, Math.Min(MostAgentsSeen, problem.Agents.Count))
+        Enumerable.Range(0, Math.Min(MaxAgentsSeen, problem.Agents.Count))
             .Select(a => problem.Duration[a, task]).Where(double.IsFinite).DefaultIfEmpty(0).Average() / 1e6;
 }

@@ -53,12 +53,12 @@ internal static class AllocationExtensions
         objective is { Makespan: > 0, Cost: 0, Tardiness: 0, Response: 0, Imbalance: 0, Worth: 0 };
 
     /// <summary>Why a problem is too large for a strategy; null if it is not.</summary>
-    public static string? SizeObjection(this AllocationProblem problem, string strategy, long mostPairs)
+    public static string? SizeObjection(this AllocationProblem problem, string strategy, long maxPairs)
     {
         long pairs = (long)problem.Agents.Count * problem.Tasks.Count;
-        return pairs <= mostPairs ? null : string.Create(
+        return pairs <= maxPairs ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"{strategy} supports up to {mostPairs:N0} pairs of agent and task, the problem has {pairs:N0}");
+            $"{strategy} supports up to {maxPairs:N0} pairs of agent and task, the problem has {pairs:N0}");
     }
 
     /// <summary>Why a strategy that forms no coalitions does not support a problem; null if it does.</summary>

@@ -10,7 +10,7 @@ namespace TaskSwarm.Cluster;
 /// <summary>A cluster member that carries no regions and submits runs.</summary>
 public sealed class ClusterClient : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
 
     private readonly ClusterSettings _settings;
@@ -189,14 +189,14 @@ public sealed class ClusterClient : IAsyncDisposable
                 },
                 answer => answer is NodeReport report && reports.TryAdd(report.Node, report)
                     && reports.Count == nodes.Count,
-                Patience);
+                AnswerTimeout);
         }
 
         return reports;
     }
 
     /// <summary>Repeats a query until the answers are complete or the timeout expires.</summary>
-    private async Task AskAsync(Action<IActorRef> ask, Func<ClusterMessage, bool> completes, TimeSpan patience)
+    private async Task AskAsync(Action<IActorRef> ask, Func<ClusterMessage, bool> completes, TimeSpan timeout)
     {
         var complete = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Action<ClusterMessage> take = answer =>
@@ -208,7 +208,7 @@ public sealed class ClusterClient : IAsyncDisposable
         };
 
         IActorRef asker = _system.ActorOf(Props.Create(() => new QueryActor(AskTime, ask, take)));
-        await Task.WhenAny(complete.Task, Task.Delay(patience));
+        await Task.WhenAny(complete.Task, Task.Delay(timeout));
         _system.Stop(asker);
     }
 

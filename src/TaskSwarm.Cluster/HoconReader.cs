@@ -11,7 +11,7 @@ namespace TaskSwarm.Cluster;
 /// </remarks>
 internal sealed class HoconReader(string text) : HoconTokenizer(text)
 {
-    private const int MostLevels = 100;
+    private const int MaxLevels = 100;
 
     private const string Quotes = "quote text that has special characters, and double its backslashes";
 
@@ -200,9 +200,9 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
 
     private void CheckLevel(int level)
     {
-        if (level > MostLevels)
+        if (level > MaxLevels)
         {
-            throw Wrong($"more than {MostLevels} levels");
+            throw Wrong($"more than {MaxLevels} levels");
         }
     }
 

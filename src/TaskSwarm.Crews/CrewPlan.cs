@@ -32,10 +32,10 @@ public sealed partial record CrewPlan
 
     /// <summary>The largest crew in which a contract net always calls all agents unless the scenario says otherwise.
     /// </summary>
-    internal int MostAsked { get; init; } = 100;
+    internal int MaxAsked { get; init; } = 100;
 
     /// <summary>Whether the crew is too large for a dispatcher to consider all of it for each task.</summary>
-    internal bool IsLarge => Whole.Agents.Count > MostAsked;
+    internal bool IsLarge => Whole.Agents.Count > MaxAsked;
 
     /// <summary>The earliest start of work. The time before it is for planning.</summary>
     public SimTime Opening { get; init; }
@@ -135,7 +135,7 @@ public sealed partial record CrewPlan
         {
             // A directory does not know set-up times: with 8 machines called, jobs spend 5% longer in a shop.
             int? first = Whole.Travel is null ? null : 16;
-            directory = scenario.ForFleet(Whole.Agents.Count, MostAsked, first).ContractNet.Directory;
+            directory = scenario.ForFleet(Whole.Agents.Count, MaxAsked, first).ContractNet.Directory;
         }
 
         return IsLarge && directory is not null

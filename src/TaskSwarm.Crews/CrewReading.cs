@@ -33,7 +33,7 @@ public static class CrewReading
 /// <summary>Assigns a bit to each skill that a scenario names, in the order of first use.</summary>
 public sealed class SkillCatalog(ScenarioReading scenario)
 {
-    private const int Most = 64;
+    private const int MaxSkills = 64;
 
     private readonly List<string> _names = [];
 
@@ -45,9 +45,10 @@ public sealed class SkillCatalog(ScenarioReading scenario)
     {
         foreach (string skill in skills.Value.Where(skill => !_names.Contains(skill)))
         {
-            if (_names.Count == Most)
+            if (_names.Count == MaxSkills)
             {
-                scenario.Problem(skills.Problem($"another skill, \"{skill}\"", $"at most {Most} different skills"));
+                scenario.Problem(
+                    skills.Problem($"another skill, \"{skill}\"", $"at most {MaxSkills} different skills"));
                 break;
             }
 

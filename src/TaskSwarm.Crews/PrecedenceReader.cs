@@ -10,7 +10,7 @@ namespace TaskSwarm.Crews;
 /// <param name="names">The tasks' names.</param>
 public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Located<string>> names)
 {
-    private const int MostShown = 8;
+    private const int MaxShown = 8;
 
     private readonly SortedDictionary<string, int> _numbers = new(StringComparer.Ordinal);
 
@@ -95,8 +95,8 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
 
     private void Report(int[] cycle)
     {
-        string rest = cycle.Length > MostShown ? Invariant($" after {cycle.Length - MostShown} others") : "";
-        IEnumerable<string> shown = cycle.Take(MostShown).Select(t => $"\"{names[t].Value}\"");
+        string rest = cycle.Length > MaxShown ? Invariant($" after {cycle.Length - MaxShown} others") : "";
+        IEnumerable<string> shown = cycle.Take(MaxShown).Select(t => $"\"{names[t].Value}\"");
         Refuse(
             names[cycle[0]], $"a cycle: {string.Join(" after ", shown)}{rest} after \"{names[cycle[0]].Value}\"",
             "tasks that do not depend on themselves");

@@ -11,7 +11,7 @@ namespace TaskSwarm.Crews;
 /// programming over sets of skills. For more skills greedy, with redundant members removed.</remarks>
 internal sealed class TeamBids(AllocationProblem problem, int task)
 {
-    private const int MostExact = 10;
+    private const int MaxExact = 10;
 
     private readonly List<(int Agent, double Cost, double Time)> _bids = [];
 
@@ -50,7 +50,7 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
                 continue;
             }
 
-            Team team = BitOperations.PopCount(needed) <= MostExact ? Exact(last, needed) : Greedy(last, needed);
+            Team team = BitOperations.PopCount(needed) <= MaxExact ? Exact(last, needed) : Greedy(last, needed);
             best = best is null || team.Preference.CompareTo(best.Preference) < 0 ? team : best;
             bool rises = last + 1 < _bids.Count && _bids[last + 1].Time > _bids[last].Time;
             if (rises && _bids.TrueForAll(static b => b.Cost == 0))

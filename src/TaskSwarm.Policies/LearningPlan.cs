@@ -81,7 +81,7 @@ public sealed record LearningPlan
     /// <param name="section">Its section.</param>
     /// <param name="agents">The names of the deciding agents.</param>
     /// <param name="inputs">Numbers of an observation.</param>
-    /// <param name="actions">Number of actions, 1 to <see cref="ActionChoice.MostActions"/>.</param>
+    /// <param name="actions">Number of actions, 1 to <see cref="ActionChoice.MaxActions"/>.</param>
     /// <param name="learner">The number that the learner gets among the run's agents. If it is lower than that of the
     /// environment, agents get new parameters before the observation of the same instant.</param>
     /// <param name="critic">The number that <see cref="Critic"/> gets, so that two processors train the networks at the

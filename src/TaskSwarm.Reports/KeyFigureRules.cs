@@ -7,7 +7,7 @@ namespace TaskSwarm.Reports;
 internal static class KeyFigureRules
 {
     /// <summary>Figures that are shown of one run.</summary>
-    public const int Most = 5;
+    public const int MaxFigures = 5;
 
     /// <summary>Whether a figure means nothing in a run in which no task is due.</summary>
     public static bool NeedsDueTimes(this KeyFigure figure) =>

@@ -66,13 +66,13 @@ public sealed class RunStore : IAsyncDisposable
     /// <summary>A random id for a new run, easy to type; collisions are very unlikely.</summary>
     public static string NewId() => RunIds.Create();
 
-    /// <summary>Adds a run and opens it for writing. Retries within the patience if the database fails.</summary>
+    /// <summary>Adds a run and opens it for writing. Retries within the timeout if the database fails.</summary>
     /// <param name="draft">The run's properties.</param>
     /// <param name="cancellation">Cancels the creation.</param>
     /// <exception cref="StoreException">The id is taken or invalid, or the parent ends before the fork
     /// epoch.</exception>
     /// <exception cref="RunNotFoundException">There is no such parent.</exception>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     public async Task<RunWriter> CreateAsync(RunDraft draft, CancellationToken cancellation = default)
     {
         if (draft.Id is not null)
@@ -97,7 +97,7 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="RunOwnedException">Another writer owns it.</exception>
     /// <exception cref="StoreException">The run has ended; there is nothing to resume.</exception>
     /// <exception cref="StoreCorruptException">The last epoch is damaged, or epochs are missing.</exception>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     public async Task<RunWriter> ContinueAsync(string runId, CancellationToken cancellation = default)
     {
         var claim = new RunClaim();

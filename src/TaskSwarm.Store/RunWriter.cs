@@ -63,7 +63,7 @@ public sealed class RunWriter : IAsyncDisposable
     /// </remarks>
     /// <param name="block">The epoch; its number follows that of the previous one.</param>
     /// <param name="cancellation">Cancels the wait; the epoch is then not queued.</param>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     /// <exception cref="RunOwnedException">Another writer took the run over.</exception>
     /// <exception cref="StoreCorruptException">The database reported that it is damaged.</exception>
     public async ValueTask WriteAsync(EpochBlock block, CancellationToken cancellation = default)
@@ -94,7 +94,7 @@ public sealed class RunWriter : IAsyncDisposable
     /// <param name="block">The snapshot; its epoch is the last written one, or one up to <see cref="LastEpoch"/>
     /// that the caller has repeated. It replaces a snapshot of the same epoch.</param>
     /// <param name="cancellation">Cancels the wait; the snapshot is then not queued.</param>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     /// <exception cref="RunOwnedException">Another writer took the run over.</exception>
     /// <exception cref="StoreCorruptException">The database reported that it is damaged.</exception>
     public async ValueTask SaveSnapshotAsync(SnapshotBlock block, CancellationToken cancellation = default)
@@ -130,7 +130,7 @@ public sealed class RunWriter : IAsyncDisposable
     /// <param name="id">Its id. This writer looks up each id only once.</param>
     /// <param name="content">Provides the content; called only if the store lacks it.</param>
     /// <param name="cancellation">Cancels the storing.</param>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     public async Task KeepLayoutAsync(
         string id, Func<ReadOnlyMemory<byte>> content, CancellationToken cancellation = default)
     {
@@ -150,7 +150,7 @@ public sealed class RunWriter : IAsyncDisposable
     /// </summary>
     /// <param name="ending">The run's ending.</param>
     /// <param name="cancellation">Cancels the wait; the store continues in the background.</param>
-    /// <exception cref="StoreUnavailableException">The database failed for longer than the patience.</exception>
+    /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     /// <exception cref="RunOwnedException">Another writer took the run over.</exception>
     /// <exception cref="StoreCorruptException">The database is damaged, or parts of the run are missing.</exception>
     public async Task CompleteAsync(RunEnding ending, CancellationToken cancellation = default)

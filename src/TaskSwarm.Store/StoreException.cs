@@ -16,7 +16,7 @@ public class StoreException(string message, Exception? cause = null) : Exception
 public sealed class StoreMissingException(string message) : StoreException(message);
 
 /// <summary>
-/// The database did not commit an epoch within <see cref="StoreOptions.Patience"/>; the run can be resumed.
+/// The database did not commit an epoch within <see cref="StoreOptions.RetryTimeout"/>; the run can be resumed.
 /// </summary>
 public sealed class StoreUnavailableException(string message, Exception? cause = null)
     : StoreException(message, cause)

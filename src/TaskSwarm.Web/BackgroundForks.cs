@@ -17,7 +17,7 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
     : IAsyncDisposable
 {
     /// <summary>Most runs that go on at the same time.</summary>
-    public const int Most = 8;
+    public const int MaxForks = 8;
 
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(10);
 
@@ -90,10 +90,11 @@ internal sealed class BackgroundForks(RunArchive archive, string version, Func<s
     {
         lock (_admission)
         {
-            if (_running.Count >= Most)
+            if (_running.Count >= MaxForks)
             {
                 throw new RequestException(
-                    StatusCodes.Status429TooManyRequests, $"{Most} runs are in progress; wait until one has ended.");
+                    StatusCodes.Status429TooManyRequests,
+                    $"{MaxForks} runs are in progress; wait until one has ended.");
             }
 
             Task<ScenarioResult> run = LowPriority.Run(make);

@@ -11,7 +11,7 @@ namespace TaskSwarm.Web;
 internal sealed class ReportFile(RunArchive archive)
 {
     /// <summary>Largest size of a file, in bytes.</summary>
-    public const int MostBytes = 5_000_000;
+    public const int MaxBytes = 5_000_000;
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
 
@@ -31,7 +31,7 @@ internal sealed class ReportFile(RunArchive archive)
 
         string Data() => JsonSerializer.Serialize(
             new { mode = "file", runs = runs.Select(r => r.Record.Id), files, difference }, Json);
-        int room = MostBytes - Encoding.UTF8.GetByteCount(html) - Encoding.UTF8.GetByteCount(Data());
+        int room = MaxBytes - Encoding.UTF8.GetByteCount(html) - Encoding.UTF8.GetByteCount(Data());
         foreach (PersistedRun run in runs)
         {
             await AddStoriesAsync(run, files[run.Record.Id].Stories, room / runs.Count);

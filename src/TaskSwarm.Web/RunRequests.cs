@@ -51,7 +51,7 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
             r.Run, new PlaybackLimits { Width = r.Pixels("width"), Height = r.Pixels("height") }, r.Text("after"),
             r.Gone)),
         ["GET /api/runs/{run}/events"] = async (own, r) => await WriteAsync(r.Context, await own.Runs.EventsAsync(
-            r.Run, r.Number("after"), (int)r.Number("count", WatchedRuns.MostEvents), r.Gone)),
+            r.Run, r.Number("after"), (int)r.Number("count", WatchedRuns.MaxEvents), r.Gone)),
         ["GET /api/runs/{run}/story"] = async (own, r) => await WriteAsync(
             r.Context, await own.Runs.StoryAsync(r.Run, r.Text("agent"), r.Text("task"), r.Gone)),
         ["GET /api/runs/{run}/difference"] = async (own, r) => await WriteAsync(
@@ -188,15 +188,15 @@ internal sealed class RunRequests(WatchedRuns runs, IReadOnlyList<string> shown,
         /// <summary>The size of a screen, within the sizes that screens have.</summary>
         public int Pixels(string name) => (int)Math.Clamp(Number(name), 100, 10_000);
 
-        /// <summary>A number, at most <paramref name="most"/> in size.</summary>
-        public double Number(string name, double most = 1e12) =>
+        /// <summary>A number, at most <paramref name="max"/> in size.</summary>
+        public double Number(string name, double max = 1e12) =>
             double.TryParse(Text(name), NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
-                && Math.Abs(number) <= most
+                && Math.Abs(number) <= max
                 ? number
                 : throw new RequestException(
                     StatusCodes.Status400BadRequest, string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{name}: found \"{Text(name)}\"; expected a number from {-most} to {most}"));
+                        $"{name}: found \"{Text(name)}\"; expected a number from {-max} to {max}"));
     }
 }
 

@@ -12,8 +12,8 @@ namespace TaskSwarm.Web;
 internal sealed class RunStories
 {
     // Each of them costs memory for its bids.
-    private const int MostTasks = 5000;
-    private const int MostAgents = 300;
+    private const int MaxTasks = 5000;
+    private const int MaxAgents = 300;
 
     private readonly RunFacts _facts;
     private readonly Explainer _explainer;
@@ -26,8 +26,8 @@ internal sealed class RunStories
     public RunStories(IRunHistory run, TaskLedger ledger)
     {
         _facts = run.Facts;
-        _tasks = [.. ledger.Tasks.OrderBy(Urgency).ThenBy(t => t.Id.Number).Take(MostTasks)];
-        _agents = [.. Enumerable.Range(0, Math.Min(_facts.AgentNames.Count, MostAgents)).Select(i => new AgentId(i))];
+        _tasks = [.. ledger.Tasks.OrderBy(Urgency).ThenBy(t => t.Id.Number).Take(MaxTasks)];
+        _agents = [.. Enumerable.Range(0, Math.Min(_facts.AgentNames.Count, MaxAgents)).Select(i => new AgentId(i))];
         _explainer = new Explainer(run, _tasks.Select(t => t.Id), _agents);
     }
 

@@ -21,9 +21,9 @@ namespace TaskSwarm.Web;
 internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, BackgroundForks forks) : IAsyncDisposable
 {
     /// <summary>Most events in one answer.</summary>
-    public const int MostEvents = 1000;
+    public const int MaxEvents = 1000;
 
-    private const int MostOpen = 16;
+    private const int MaxOpen = 16;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, OpenRun> _open = [];
@@ -218,7 +218,7 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
 
         lock (_lock)
         {
-            if (_open.Count >= MostOpen && !_open.ContainsKey(id))
+            if (_open.Count >= MaxOpen && !_open.ContainsKey(id))
             {
                 _open.Clear();
             }

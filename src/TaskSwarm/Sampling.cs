@@ -15,7 +15,7 @@ internal sealed record SampleSpec(
 /// same with and without them.</summary>
 internal sealed class SampleSeries(SampleSpec spec) : IAgentInspector
 {
-    private const int MostValues = 1_000_000;
+    private const int MaxValues = 1_000_000;
 
     private readonly List<double> _values = [];
 
@@ -39,10 +39,10 @@ internal sealed class SampleSeries(SampleSpec spec) : IAgentInspector
         try
         {
             long count = ((next.Micros - 1) / spec.Every.Micros) + 1;
-            if (count > MostValues)
+            if (count > MaxValues)
             {
                 throw new InvalidOperationException(FormattableString.Invariant(
-                    $"A sample every {spec.Every} has more than {MostValues:N0} values; take it less often."));
+                    $"A sample every {spec.Every} has more than {MaxValues:N0} values; take it less often."));
             }
 
             double value = spec.Measure(

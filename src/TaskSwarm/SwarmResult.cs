@@ -12,8 +12,8 @@ namespace TaskSwarm;
 /// <summary>The result of a run of a <see cref="Swarm"/>.</summary>
 public sealed class SwarmResult
 {
-    private const int MostListed = 10;
-    private const int MostNamed = 3;
+    private const int MaxListed = 10;
+    private const int MaxNamed = 3;
 
     private readonly Agent[] _agents;
     private readonly Lazy<Dictionary<Agent, AgentId>> _numbers;
@@ -115,7 +115,7 @@ public sealed class SwarmResult
             var lines = new List<string>();
             void Add(string name, FormattableString value) =>
                 lines.Add(name.PadRight(10) + FormattableString.Invariant(value));
-            foreach (AuditFinding finding in Run.Audit?.Findings.Take(MostListed) ?? [])
+            foreach (AuditFinding finding in Run.Audit?.Findings.Take(MaxListed) ?? [])
             {
                 Add("audit", $"{finding.Subject} {finding.Text}");
             }
@@ -130,10 +130,10 @@ public sealed class SwarmResult
             }
 
             foreach (IGrouping<string, TaskRecord> undone in
-                Run.Ledger.Undone(isOver: Run.Outcome != RunOutcome.Interrupted).Take(MostListed))
+                Run.Ledger.Undone(isOver: Run.Outcome != RunOutcome.Interrupted).Take(MaxListed))
             {
-                string names = string.Join(", ", undone.Take(MostNamed).Select(static t => t.Name));
-                string more = undone.Count() > MostNamed ? ", ..." : "";
+                string names = string.Join(", ", undone.Take(MaxNamed).Select(static t => t.Name));
+                string more = undone.Count() > MaxNamed ? ", ..." : "";
                 Add("not done", $"{undone.Count():N0} {undone.Key} ({names}{more})");
             }
 
@@ -149,7 +149,7 @@ public sealed class SwarmResult
                 Add("emitted", $"{events.Count():N0} {events.Key}");
             }
 
-            foreach (Violation violation in Run.Violations.Take(MostListed))
+            foreach (Violation violation in Run.Violations.Take(MaxListed))
             {
                 Add("violation", $"{violation.ToText(Run.AgentNames)}");
             }

@@ -11,7 +11,7 @@ namespace TaskSwarm.Chaos;
 internal sealed partial class Strikes(Launcher launcher, INetwork network, Random random) : IDisposable
 {
     private const int FewestNodes = 3;
-    private const int MostNodes = 5;
+    private const int MaxNodes = 5;
 
     /// <summary>Time after which the cluster has removed lost nodes and admitted new ones.</summary>
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(14);
@@ -65,7 +65,7 @@ internal sealed partial class Strikes(Launcher launcher, INetwork network, Rando
         int kind = random.Next(network.Wire is null ? 4 : 8);
         if (kind == 3 || (!mayHarm && (kind < 3 || kind > 5)))
         {
-            if (alive.Count < MostNodes)
+            if (alive.Count < MaxNodes)
             {
                 Deeds.Add("join");
                 Join();

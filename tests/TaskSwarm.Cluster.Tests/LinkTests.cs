@@ -12,7 +12,7 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>Direct connections between nodes, over loopback.</summary>
 public sealed class LinkTests(Certificates certificates) : IClassFixture<Certificates>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(20);
 
     private const string Node = "akka.tcp://taskswarm@127.0.0.1:1";
 
@@ -72,7 +72,7 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
 
         nodes.Links[1].Close(77);
 
-        SpinWait.SpinUntil(() => !nodes.Links[0].TrySend(1, new WindowReports(77, 0, 2, default)), Patience)
+        SpinWait.SpinUntil(() => !nodes.Links[0].TrySend(1, new WindowReports(77, 0, 2, default)), WaitLimit)
             .ShouldBeTrue();
     }
 
@@ -107,11 +107,11 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
         public ReportLinks[] Links { get; }
 
         public void SendUntilTaken(int from, WindowReports reports) =>
-            SpinWait.SpinUntil(() => Links[from].TrySend(1 - from, reports), Patience).ShouldBeTrue();
+            SpinWait.SpinUntil(() => Links[from].TrySend(1 - from, reports), WaitLimit).ShouldBeTrue();
 
         public WindowReports Take(int node)
         {
-            _arrived[node].TryTake(out WindowReports? reports, Patience).ShouldBeTrue();
+            _arrived[node].TryTake(out WindowReports? reports, WaitLimit).ShouldBeTrue();
             return reports!;
         }
 

@@ -66,7 +66,7 @@ public sealed class MessageFragmentTests
             }
 
             mail.Add(pieces[^1]).ShouldBeOfType<WindowReports>().Reports.Span.SequenceEqual(bytes).ShouldBeTrue();
-            pieces.ShouldAllBe(p => p.Bytes.Length <= MessageFragment.MostBytes);
+            pieces.ShouldAllBe(p => p.Bytes.Length <= MessageFragment.MaxBytes);
         });
 
     [Fact]

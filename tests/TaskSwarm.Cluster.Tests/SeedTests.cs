@@ -11,7 +11,7 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>How nodes become one cluster, and what is said when members go.</summary>
 public sealed class SeedTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(90);
 
     [Theory]
     [InlineData("a", "a", "", false, true)]
@@ -103,13 +103,13 @@ public sealed class SeedTests
         await using ClusterNode first = Start(new());
         await using ClusterNode second = Start(new() { SeedNodes = [first.Seed] });
         await using ClusterNode third = Start(new() { SeedNodes = [first.Seed] });
-        await Task.WhenAll(second.Up, third.Up).WaitAsync(Patience);
+        await Task.WhenAll(second.Up, third.Up).WaitAsync(WaitLimit);
         int port = MemberAddress.Parse(first.Seed).Port;
         first.Leave();
-        await first.Ended.WaitAsync(Patience);
+        await first.Ended.WaitAsync(WaitLimit);
 
         await using ClusterNode again = Start(new() { Port = port });
-        await again.Ended.WaitAsync(Patience);
+        await again.Ended.WaitAsync(WaitLimit);
 
         (first.IsAskedToLeave, first.Removal).ShouldBe((true, null));
         again.IsAskedToLeave.ShouldBeFalse();

@@ -12,7 +12,7 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>TLS between members, with the shipped settings and certificates from the shipped script.</summary>
 public sealed class TlsTests(Certificates certificates) : IClassFixture<Certificates>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     [SkippableFact]
     public async Task The_documented_TLS_settings_suffice_to_join_a_cluster()
@@ -21,7 +21,7 @@ public sealed class TlsTests(Certificates certificates) : IClassFixture<Certific
         await using var first = ClusterNode.Start(settings, Shipped.Loader, Logger.None);
         await using var client = ClusterClient.Start(settings with { SeedNodes = [first.Seed] });
 
-        ClusterStatus status = await client.StatusAsync().WaitAsync(Patience);
+        ClusterStatus status = await client.StatusAsync().WaitAsync(WaitLimit);
 
         first.Address.ShouldStartWith("akka.ssl.tcp://");
         status.Members.ShouldContain(m => m.Address == first.Seed && m.State == "up");
@@ -64,7 +64,7 @@ public sealed class TlsTests(Certificates certificates) : IClassFixture<Certific
 
         Should.Throw<ClusterSetupException>(() => ClusterNode.Start(stranger, Shipped.Loader, Logger.None))
             .Message.ShouldBe($"cannot join {first.Seed}: it refuses this process's certificate \"CN=localhost\"");
-        (await warnings.Next.WaitAsync(Patience)).ShouldContain("is signed by no authority in");
+        (await warnings.Next.WaitAsync(WaitLimit)).ShouldContain("is signed by no authority in");
         first.Ended.IsCompleted.ShouldBeFalse();
     }
 

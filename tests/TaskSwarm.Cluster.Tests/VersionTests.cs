@@ -10,7 +10,7 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>Members of different versions never compute one run.</summary>
 public sealed class VersionTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
     private static readonly ProgramVersion Later = new("0.3.0+beef", "0badc0de");
 
     [Theory]
@@ -31,7 +31,7 @@ public sealed class VersionTests
     {
         var warnings = new Warnings();
         await using var node = ClusterNode.Start(new ClusterSettings(), Shipped.Loader, warnings.Log);
-        await node.Up.WaitAsync(Patience);
+        await node.Up.WaitAsync(WaitLimit);
         var later = new ClusterSettings { SeedNodes = [node.Seed], Version = Later };
         await using var stranger = ClusterNode.Start(later, Shipped.Loader, Serilog.Core.Logger.None);
         await using var client = ClusterClient.Start(later);
@@ -41,13 +41,13 @@ public sealed class VersionTests
             "run-1", "a.yaml", loaded.Document, loaded.Companions, null, 0, 1, 1, 2, Later.Name, "run", false);
 
         ClusterRunOutcome outcome =
-            await client.RunAsync(order, static _ => { }, static _ => { }, default).WaitAsync(Patience);
-        await stranger.Ended.WaitAsync(Patience);
+            await client.RunAsync(order, static _ => { }, static _ => { }, default).WaitAsync(WaitLimit);
+        await stranger.Ended.WaitAsync(WaitLimit);
 
         outcome.Failure.ShouldBe(RunFailureKind.Invalid);
         client.Nodes().ShouldBeEmpty();
         string?[] messages =
-            [outcome.Reason, client.VersionObjection(), stranger.Refusal, await warnings.Next.WaitAsync(Patience)];
+            [outcome.Reason, client.VersionObjection(), stranger.Refusal, await warnings.Next.WaitAsync(WaitLimit)];
         messages.ShouldAllBe(m => m!.Contains($"version {Later}") && m.Contains($"version {ProgramVersion.Own}"));
     }
 }

@@ -12,7 +12,7 @@ namespace TaskSwarm.Cluster.Tests;
 public sealed class WaitingTests
 {
     private static readonly ScenarioLoader Loader = Shipped.Loader;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private readonly ScenarioResult _loaded = Loader.LoadFile(
         WorkingCopy.PathOf("scenarios", "workflow", "three-tasks.yaml"), ScenarioOverrides.None);
@@ -25,15 +25,15 @@ public sealed class WaitingTests
     public async Task A_run_says_which_nodes_are_missing_and_is_given_up_if_none_joins()
     {
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);
-        await node.Up.WaitAsync(Patience);
+        await node.Up.WaitAsync(WaitLimit);
         await using var client = ClusterClient.Start(new ClusterSettings { SeedNodes = [node.Seed] });
         RunOrder impossible = Order with { Nodes = 2, Role = "gpu", JoinTimeout = TimeSpan.FromSeconds(5) };
         var waits = new HashSet<string?>();
 
         ClusterRunOutcome missing = await client.RunAsync(
-            impossible, p => waits.Add(p.WaitsFor), static _ => { }, default).WaitAsync(Patience);
+            impossible, p => waits.Add(p.WaitsFor), static _ => { }, default).WaitAsync(WaitLimit);
         ClusterRunOutcome next = await client.RunAsync(
-            Order with { RunId = "run-4" }, static _ => { }, static _ => { }, default).WaitAsync(Patience);
+            Order with { RunId = "run-4" }, static _ => { }, static _ => { }, default).WaitAsync(WaitLimit);
 
         waits.ShouldBe(["nodes with the role gpu (0 of 2 so far)"]);
         missing.Reason.ShouldNotBeNull().ShouldStartWith("The run needs 2 nodes with the role gpu and has 0; ");
@@ -57,10 +57,10 @@ public sealed class WaitingTests
                     stop.Cancel();
                 }
             },
-            static _ => { }, stop.Token).WaitAsync(Patience);
+            static _ => { }, stop.Token).WaitAsync(WaitLimit);
         ClusterRunOutcome invalid = await client.RunAsync(
             Order with { RunId = "run-4", Document = "{}" }, static _ => { }, static _ => { }, default)
-            .WaitAsync(Patience);
+            .WaitAsync(WaitLimit);
 
         stopped.Failure.ShouldBe(RunFailureKind.Stopped);
         invalid.Failure.ShouldBe(RunFailureKind.Invalid);
@@ -84,10 +84,10 @@ public sealed class WaitingTests
         await using var node = ClusterNode.Start(new ClusterSettings(), Loader, Serilog.Core.Logger.None);
         await using var client = ClusterClient.Start(new ClusterSettings { SeedNodes = [node.Seed] });
         await client.RunAsync(Order, static _ => { }, static _ => { }, new CancellationToken(canceled: true))
-            .WaitAsync(Patience);
+            .WaitAsync(WaitLimit);
 
         ClusterRunOutcome outcome = await client.RunAsync(Order, static _ => { }, static _ => { }, default)
-            .WaitAsync(Patience);
+            .WaitAsync(WaitLimit);
 
         StoredEnding.Read(_loaded.Simulation!, outcome.Ending).Result.Digest
             .ShouldBe(SequentialHost.Run(_loaded.Simulation!).Digest);

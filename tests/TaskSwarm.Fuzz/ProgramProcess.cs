@@ -6,7 +6,7 @@ namespace TaskSwarm.Fuzz;
 /// <summary>The program as a separate process, for tests of ports, signals and stack overflows.</summary>
 internal sealed class ProgramProcess : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(120);
 
     private readonly Process _process;
     private readonly string[] _args;
@@ -44,7 +44,7 @@ internal sealed class ProgramProcess : IDisposable
     /// <summary>Waits for its exit; kills it after a time limit.</summary>
     public Answer End()
     {
-        bool ended = _process.WaitForExit(Patience);
+        bool ended = _process.WaitForExit(WaitLimit);
         if (!ended)
         {
             _process.Kill(entireProcessTree: true);

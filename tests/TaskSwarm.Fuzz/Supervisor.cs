@@ -8,17 +8,17 @@ namespace TaskSwarm.Fuzz;
 /// and the next process continues with the next trial.</summary>
 internal sealed class Supervisor(FuzzOptions options)
 {
-    private const long MostBytes = 3L << 30;
+    private const long MaxBytes = 3L << 30;
     private const int LongestQuote = 20;
 
     // On a busy machine a process gets only a part of the time: processor time counts in full, wall time is divided by
     // this number.
-    private const int MostNeighbours = 2;
+    private const int MaxNeighbours = 2;
 
     private static readonly TimeSpan LongestRound = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan UntilInterrupt = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(120);
 
     private readonly SortedDictionary<string, (int Made, int Bad)> _counts = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
@@ -99,10 +99,10 @@ internal sealed class Supervisor(FuzzOptions options)
                 (of, workedBefore, signals) = (since, worked, 0);
             }
 
-            TimeSpan counted = Longer(worked - workedBefore, taken / MostNeighbours);
-            string? wrong = bytes > MostBytes
+            TimeSpan counted = Longer(worked - workedBefore, taken / MaxNeighbours);
+            string? wrong = bytes > MaxBytes
                 ? FormattableString.Invariant($"took {bytes >> 20} MiB of memory")
-                : counted > Patience
+                : counted > WaitLimit
                     ? FormattableString.Invariant($"did not end within {taken.TotalSeconds:n0} s")
                     : null;
             if (wrong is not null || _isInterrupted)

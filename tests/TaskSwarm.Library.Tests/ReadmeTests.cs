@@ -11,7 +11,7 @@ namespace TaskSwarm.Library.Tests;
 [Collection(nameof(WorkingCopy))]
 public sealed partial class ReadmeTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(10);
 
     /// <summary>The indented lines outside programs.</summary>
     private static readonly string[] Commands =
@@ -69,7 +69,8 @@ public sealed partial class ReadmeTests : IDisposable
             string said = "";
             while (!said.Contains("Ctrl-C", StringComparison.Ordinal))
             {
-                said += (await process.StandardOutput.ReadLineAsync().WaitAsync(Patience)).ShouldNotBeNull(said) + "\n";
+                said += (await process.StandardOutput.ReadLineAsync().WaitAsync(WaitLimit))
+                    .ShouldNotBeNull(said) + "\n";
             }
 
             using var web = new HttpClient();

@@ -153,7 +153,7 @@ public sealed class CorruptionTests : IDisposable
     public async Task Whatever_a_column_holds_is_damage_and_never_a_crash(string value)
     {
         await using RunStore store = await RunStore.OpenAsync(
-            _folder.Address, new StoreOptions { Patience = TimeSpan.Zero });
+            _folder.Address, new StoreOptions { RetryTimeout = TimeSpan.Zero });
         await WriteAsync(store);
         _folder.Execute("DROP TRIGGER taskswarm_snapshots_refence");
         byte[] before = await SaveAsync();

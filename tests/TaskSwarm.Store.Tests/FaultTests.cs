@@ -57,7 +57,7 @@ public sealed class FaultTests : IDisposable
     {
         var troubled = new Trouble();
         await using RunStore store = await RunStore.OpenAsync(
-            _folder.Address, troubled.Options() with { Patience = TimeSpan.FromMilliseconds(300) });
+            _folder.Address, troubled.Options() with { RetryTimeout = TimeSpan.FromMilliseconds(300) });
         await using (RunWriter writer = await store.CreateAsync(Some.Draft("stuck")))
         {
             await Some.WriteUpToAsync(writer, 3);
@@ -109,7 +109,7 @@ public sealed class FaultTests : IDisposable
         var troubled = new Trouble();
         StoreOptions small = troubled.Options() with
         {
-            Patience = TimeSpan.FromMilliseconds(300),
+            RetryTimeout = TimeSpan.FromMilliseconds(300),
             SqlitePageLimit = 60,
         };
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address, small))

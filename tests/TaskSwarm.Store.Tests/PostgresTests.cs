@@ -104,7 +104,8 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         var troubled = new Trouble();
         StoreAddress address = postgres.NewDatabase();
         await using RunStore store = await RunStore.OpenAsync(
-            address, troubled.Options() with { Patience = TimeSpan.FromSeconds(1), Lease = TimeSpan.FromSeconds(5) });
+            address,
+            troubled.Options() with { RetryTimeout = TimeSpan.FromSeconds(1), Lease = TimeSpan.FromSeconds(5) });
         RunWriter writer = await store.CreateAsync(Some.Draft("gone"));
         await Some.WriteUpToAsync(writer, 10);
         postgres.Server.Crash();

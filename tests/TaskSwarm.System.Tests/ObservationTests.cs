@@ -13,7 +13,7 @@ public sealed partial class ObservationTests
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
     private const string CouriersDigest = "9e221e5f0479086e84e16c42f0bf42da";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 
     [Fact]
     [Trait("Category", "Long")]
@@ -110,7 +110,7 @@ public sealed partial class ObservationTests
                 return node;
             }
 
-            clock.Elapsed.ShouldBeLessThan(Patience);
+            clock.Elapsed.ShouldBeLessThan(WaitLimit);
         }
     }
 
@@ -128,7 +128,7 @@ public sealed partial class ObservationTests
         using var http = new HttpClient();
         http.DefaultRequestHeaders.Accept.ParseAdd("text/plain");
         using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
-        for (var clock = Stopwatch.StartNew(); clock.Elapsed < Patience;)
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < WaitLimit;)
         {
             await pause.WaitForNextTickAsync();
             try
@@ -145,7 +145,7 @@ public sealed partial class ObservationTests
             }
         }
 
-        throw new TimeoutException($"{url} did not say what was expected within {Patience}.");
+        throw new TimeoutException($"{url} did not say what was expected within {WaitLimit}.");
     }
 
     /// <summary>The value of a metric; 0 if it is missing.</summary>

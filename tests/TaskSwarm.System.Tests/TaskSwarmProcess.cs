@@ -8,7 +8,7 @@ namespace TaskSwarm.System.Tests;
 internal sealed class TaskSwarmProcess : IDisposable
 {
     // Far above any expected duration; it only ends a hang.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(5);
 
     /// <summary>Folder of the tests' default store.</summary>
     internal static readonly string Data = Directory.CreateTempSubdirectory("taskswarm-data-").FullName;
@@ -82,7 +82,7 @@ internal sealed class TaskSwarmProcess : IDisposable
                 return [.. children.Select(id => new Child(id))];
             }
 
-            if (clock.Elapsed > Patience || _process.WaitForExit(50))
+            if (clock.Elapsed > WaitLimit || _process.WaitForExit(50))
             {
                 throw new TimeoutException($"{children.Length} of {count} processes were started.");
             }
@@ -98,7 +98,7 @@ internal sealed class TaskSwarmProcess : IDisposable
         var clock = Stopwatch.StartNew();
         while (!Said().Contains(words, StringComparison.Ordinal))
         {
-            if (clock.Elapsed > Patience || _process.WaitForExit(20))
+            if (clock.Elapsed > WaitLimit || _process.WaitForExit(20))
             {
                 throw new TimeoutException($"The program did not say '{words}': {Said()}");
             }
@@ -118,10 +118,10 @@ internal sealed class TaskSwarmProcess : IDisposable
     /// <summary>Waits for its exit.</summary>
     public Ended End()
     {
-        if (!_process.WaitForExit(Patience))
+        if (!_process.WaitForExit(WaitLimit))
         {
             _process.Kill(entireProcessTree: true);
-            throw new TimeoutException($"The program did not end within {Patience}: {_error.Result}");
+            throw new TimeoutException($"The program did not end within {WaitLimit}: {_error.Result}");
         }
 
         return new Ended(_process.ExitCode, _output.Result, _error.Result);

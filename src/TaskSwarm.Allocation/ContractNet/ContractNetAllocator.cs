@@ -22,7 +22,7 @@ internal sealed class ContractNetAllocator(string name, StrategyOptions options,
     // Limit on placements tried per re-auction round. With a cost-only objective they are cheap, and a round should
     // cover all pairs of tasks except in the largest problems.
     private const long TriesEach = 1_500_000;
-    private const long MostTriesEach = 50_000_000;
+    private const long MaxTriesEach = 50_000_000;
 
     private readonly int _rounds = options.RuleAmong(Rules) == StrategyOptions.PlainRule ? 0 : options.MaxRounds;
     private readonly long _maxTries = options.MaxTries > 0 ? options.MaxTries : long.MaxValue;
@@ -35,12 +35,12 @@ internal sealed class ContractNetAllocator(string name, StrategyOptions options,
     {
         bool isCost = GapModel.Fits(problem);
         IReauction market = isCost ? new CostReauction(problem, _maxTries) : new ScheduleReauction(problem);
-        int most = (goesOn ? 3 : 1) * _rounds;
+        int max = (goesOn ? 3 : 1) * _rounds;
         long pairs = isCost ? 40L * problem.Tasks.Count * problem.Tasks.Count : 0;
-        long tries = (long)(Math.Clamp(pairs, TriesEach, MostTriesEach) * options.Effort);
-        tries = Math.Min(tries, Math.Max(1, _maxTries / Math.Max(1, most)));
+        long tries = (long)(Math.Clamp(pairs, TriesEach, MaxTriesEach) * options.Effort);
+        tries = Math.Min(tries, Math.Max(1, _maxTries / Math.Max(1, max)));
         int idle = 0;
-        for (int round = 0; idle < _rounds && round < most; round++)
+        for (int round = 0; idle < _rounds && round < max; round++)
         {
             bool fell = market.Round(random, tries);
             idle += fell && goesOn ? 0 : 1;

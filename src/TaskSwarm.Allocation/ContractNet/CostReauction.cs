@@ -13,7 +13,7 @@ namespace TaskSwarm.Allocation.ContractNet;
 internal sealed class CostReauction : IReauction
 {
     private readonly GapModel _model;
-    private readonly long _mostBids;
+    private readonly long _maxBids;
     private GapSolution _now;
     private GapSolution _best;
     private long _tried;
@@ -21,7 +21,7 @@ internal sealed class CostReauction : IReauction
     /// <summary>Announces each task once, with about <paramref name="maxTries"/> placements tried at most.</summary>
     public CostReauction(AllocationProblem problem, long maxTries)
     {
-        (_model, _mostBids) = (new GapModel(problem), Math.Min(30_000_000, maxTries / 4));
+        (_model, _maxBids) = (new GapModel(problem), Math.Min(30_000_000, maxTries / 4));
         _now = _best = new GapSolution(_model);
         if (problem.Tasks.Any(static t => t.Holder >= 0))
         {
@@ -75,7 +75,7 @@ internal sealed class CostReauction : IReauction
     // The task with the largest regret, the gap between its best and second bid, is awarded first.
     private void Call(List<int> open, int kind)
     {
-        bool once = (long)open.Count * open.Count * _model.Nobody > _mostBids;
+        bool once = (long)open.Count * open.Count * _model.Nobody > _maxBids;
         while (open.Count > 0)
         {
             var calls = open.Select(t => (Task: t, Call: Bids(t, kind))).OrderByDescending(c => c.Call.Regret).ToList();

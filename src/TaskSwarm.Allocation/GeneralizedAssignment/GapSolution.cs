@@ -7,7 +7,7 @@ namespace TaskSwarm.Allocation.GeneralizedAssignment;
 internal sealed class GapSolution
 {
     // Limit on placements tried in one local search: about a second. Only problems of 100,000 pairs or more reach it.
-    private const long MostTries = 100_000_000;
+    private const long MaxTries = 100_000_000;
 
     private readonly GapModel _model;
     private readonly double[] _room;
@@ -116,7 +116,7 @@ internal sealed class GapSolution
     /// <summary>Local search by shifts, swaps and ejections, until no move lowers the cost.</summary>
     public void Improve()
     {
-        _until = Effort + MostTries;
+        _until = Effort + MaxTries;
         while (Effort < _until && (TryShifts() || TrySwaps() || TryEjections()))
         {
             Interruption.ThrowIfRequested();

@@ -11,7 +11,7 @@ namespace TaskSwarm.Allocation.GeneralizedAssignment;
 /// </summary>
 internal sealed class LinearRelaxation
 {
-    private const int MostIterations = 100_000;
+    private const int MaxIterations = 100_000;
 
     private readonly GapModel _model;
     private readonly double[,] _share;
@@ -73,7 +73,7 @@ internal sealed class LinearRelaxation
     {
         using var solver = Solver.CreateSolver("GLOP");
         solver.SetSolverSpecificParametersAsString(string.Create(
-            CultureInfo.InvariantCulture, $"max_number_of_iterations: {MostIterations} random_seed: 1"));
+            CultureInfo.InvariantCulture, $"max_number_of_iterations: {MaxIterations} random_seed: 1"));
         var take = new Variable?[_model.Nobody, _model.Tasks];
         Objective sum = solver.Objective();
         (double constant, bool mustPlace) = (0, double.IsPositiveInfinity(leftOver));

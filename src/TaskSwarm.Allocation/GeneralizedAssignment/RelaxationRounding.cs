@@ -6,8 +6,8 @@ namespace TaskSwarm.Allocation.GeneralizedAssignment;
 /// <summary>Rounds a <see cref="LinearRelaxation"/>, then improves the result by shifts and swaps.</summary>
 internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxation)
 {
-    private const int MostPasses = 100;
-    private const long MostTried = 500_000_000;
+    private const int MaxPasses = 100;
+    private const long MaxTried = 500_000_000;
 
     private readonly GapSolution _solution = new(model);
     private long _tried;
@@ -43,10 +43,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
     private void Improve()
     {
         bool better = true;
-        for (int pass = 0; better && pass < MostPasses; pass++)
+        for (int pass = 0; better && pass < MaxPasses; pass++)
         {
             better = false;
-            for (int t = 0; t < model.Tasks && _tried < MostTried; t++)
+            for (int t = 0; t < model.Tasks && _tried < MaxTried; t++)
             {
                 better |= IsPlaced(t) && Shift(t);
                 for (int u = 0; u < t; u++)
@@ -73,16 +73,16 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
 
     private void FillUp()
     {
-        while (MostRegretted() is var (task, agent) && task >= 0)
+        while (MaxRegretted() is var (task, agent) && task >= 0)
         {
             Interruption.ThrowIfRequested();
             _solution.Move(task, agent);
         }
     }
 
-    private (int Task, int Agent) MostRegretted()
+    private (int Task, int Agent) MaxRegretted()
     {
-        (int Task, int Agent, double Regret) most = (-1, -1, double.NegativeInfinity);
+        (int Task, int Agent, double Regret) max = (-1, -1, double.NegativeInfinity);
         foreach (int t in Tasks.Where(t => !IsPlaced(t)))
         {
             (int best, double first, double second) = (-1, double.PositiveInfinity, double.PositiveInfinity);
@@ -95,10 +95,10 @@ internal sealed class RelaxationRounding(GapModel model, LinearRelaxation relaxa
                 }
             }
 
-            most = best >= 0 && second - first > most.Regret ? (t, best, second - first) : most;
+            max = best >= 0 && second - first > max.Regret ? (t, best, second - first) : max;
         }
 
-        return (most.Task, most.Agent);
+        return (max.Task, max.Agent);
     }
 
     /// <summary>Moves one task of an agent elsewhere, the cheapest way, so that another task fits.</summary>

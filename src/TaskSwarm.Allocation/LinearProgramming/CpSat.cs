@@ -96,13 +96,13 @@ internal sealed class IntegerObjective
 /// <summary>Scaling factors to integers, since CP-SAT only accepts integers.</summary>
 internal static class IntegerScaling
 {
-    private const int MostDigits = 9;
+    private const int MaxDigits = 9;
 
     /// <summary>The smallest power of ten that makes all numbers integers up to rounding; null if none does.</summary>
     public static double? Factor(IReadOnlyCollection<double> numbers)
     {
         double factor = 1;
-        for (int digits = 0; digits <= MostDigits; digits++, factor *= 10)
+        for (int digits = 0; digits <= MaxDigits; digits++, factor *= 10)
         {
             if (numbers.All(n => IsWhole(n * factor)))
             {

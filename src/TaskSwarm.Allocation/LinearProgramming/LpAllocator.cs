@@ -16,7 +16,7 @@ internal sealed class LpAllocator : IAllocator
     public string Name => "lp";
 
     public string? Objection(AllocationProblem problem) =>
-        problem.SizeObjection(Name, MipModel.MostPairs) ?? problem.CoalitionObjection(Name);
+        problem.SizeObjection(Name, MipModel.MaxPairs) ?? problem.CoalitionObjection(Name);
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {

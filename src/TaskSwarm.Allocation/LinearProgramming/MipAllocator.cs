@@ -16,7 +16,7 @@ internal sealed class MipAllocator : IAllocator
     private const double EffortPerSecond = 1e6;
 
     /// <summary>A shop with at least this many eligible agents per task counts as flexible.</summary>
-    private const double MostFlexible = 1.4;
+    private const double FlexibleFrom = 1.4;
 
     private readonly double _deterministicSeconds;
 
@@ -66,7 +66,7 @@ internal sealed class MipAllocator : IAllocator
         }
 
         int pairs = Enumerable.Range(0, problem.Tasks.Count).Sum(t => problem.AgentsFor(t).Count());
-        return (pairs < MostFlexible * problem.Tasks.Count ? "linearization_level:0 " : "linearization_level:1 ")
+        return (pairs < FlexibleFrom * problem.Tasks.Count ? "linearization_level:0 " : "linearization_level:1 ")
             + "use_dynamic_precedence_in_disjunctive:true use_strong_propagation_in_disjunctive:true";
     }
 }

@@ -13,9 +13,9 @@ namespace TaskSwarm.Allocation.LinearProgramming;
 /// (<c>Schedule</c>), and its value (<c>Objective</c>).</remarks>
 internal sealed partial class MipModel
 {
-    public const long MostPairs = 200_000;
+    public const long MaxPairs = 200_000;
 
-    private const long MostArcs = 200_000;
+    private const long MaxArcs = 200_000;
 
     private readonly AllocationProblem _problem;
     private readonly List<List<int>> _groups;
@@ -66,7 +66,7 @@ internal sealed partial class MipModel
     /// <summary>Why the model cannot represent a problem; null if it can.</summary>
     public static string? Objection(AllocationProblem problem)
     {
-        if (problem.SizeObjection("mip", MostPairs) is { } tooLarge)
+        if (problem.SizeObjection("mip", MaxPairs) is { } tooLarge)
         {
             return tooLarge;
         }
@@ -77,9 +77,9 @@ internal sealed partial class MipModel
         }
 
         (long agents, long stops) = (problem.Agents.Count, problem.Tasks.Count + 1);
-        if (problem.HasTravel && agents * stops * stops > MostArcs)
+        if (problem.HasTravel && agents * stops * stops > MaxArcs)
         {
-            return $"mip reaches {MostArcs} ways between tasks; the problem has {agents * stops * stops}";
+            return $"mip reaches {MaxArcs} ways between tasks; the problem has {agents * stops * stops}";
         }
 
         if (problem.HasTravel && problem.Agents.Any(a => a.Slots > 1))

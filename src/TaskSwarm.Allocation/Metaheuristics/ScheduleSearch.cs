@@ -26,7 +26,7 @@ internal sealed class ScheduleSearch
     private readonly bool _isAlone;
     private readonly RandomStream _random;
     private readonly int[] _none;
-    private readonly long _mostPlacements;
+    private readonly long _maxPlacements;
     private readonly double _leastPossible;
     private long _decodesLeft;
 
@@ -49,7 +49,7 @@ internal sealed class ScheduleSearch
         {
             _decoder = new TimetableDecoder(problem);
             _choosesAgents = true;
-            _mostPlacements = (long)(PlacementsOfTimetables * effort);
+            _maxPlacements = (long)(PlacementsOfTimetables * effort);
             _leastPossible = LowerBound(isUniform: false);
             return;
         }
@@ -57,7 +57,7 @@ internal sealed class ScheduleSearch
         var decoder = new MachineDecoder(problem);
         _decoder = decoder;
         _choosesAgents = isAlone || !decoder.AreAgentsAlike;
-        _mostPlacements = (long)(PlacementsOfArrays * effort);
+        _maxPlacements = (long)(PlacementsOfArrays * effort);
         bool isMakespan = problem.Objective is { Makespan: > 0, Tardiness: 0, Response: 0, Worth: 0, Cost: 0 };
         _mirror = isMakespan && !decoder.IsLimited ? new MachineDecoder(Mirrored()) : null;
         _critical = isMemetic && CriticalPathSearch.Fits(problem, decoder)
@@ -76,7 +76,7 @@ internal sealed class ScheduleSearch
     public ActivityList? Best { get; private set; }
 
     /// <summary>Whether to stop: the effort is spent, or the best plan reaches the lower bound.</summary>
-    public bool IsOver => _decodesLeft <= 0 || Effort >= _mostPlacements || Best?.Value <= _leastPossible;
+    public bool IsOver => _decodesLeft <= 0 || Effort >= _maxPlacements || Best?.Value <= _leastPossible;
 
     /// <summary>The tasks in descending order of their upward rank.</summary>
     public int[] RankOrder => field ??= _graph.RankOrder();

@@ -5,11 +5,11 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>A metaheuristic with one search for generalised assignment, and one for all other problems.</summary>
-internal abstract class SearchAllocator(string name, long mostPairs) : IAllocator
+internal abstract class SearchAllocator(string name, long maxPairs) : IAllocator
 {
     public string Name => name;
 
-    public string? Objection(AllocationProblem problem) => problem.SizeObjection(name, mostPairs);
+    public string? Objection(AllocationProblem problem) => problem.SizeObjection(name, maxPairs);
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random) =>
         problem.IsEmpty() ? new Timetable(problem).ToAssignment(0)

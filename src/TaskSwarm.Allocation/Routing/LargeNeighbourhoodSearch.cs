@@ -16,8 +16,8 @@ namespace TaskSwarm.Allocation.Routing;
 /// </summary>
 internal sealed class LargeNeighbourhoodSearch : IRouter
 {
-    private const int MostPlaces = 4000;
-    private const int MostPairs = 4_000_000;
+    private const int MaxPlaces = 4000;
+    private const int MaxPairs = 4_000_000;
 
     /// <summary>Base number of steps at effort 1; each request adds more.</summary>
     private const double BaseSteps = 40_000;
@@ -48,10 +48,10 @@ internal sealed class LargeNeighbourhoodSearch : IRouter
     public string? Objection(RoutingProblem problem)
     {
         long pairs = (long)problem.Requests.Count * problem.Vehicles.Count;
-        return pairs > MostPairs
-            ? Invariant($"{Name} supports up to {MostPairs} load-vehicle pairs, the problem has {pairs}")
-            : problem.Places().Count is > MostPlaces and int places
-                ? Invariant($"{Name} supports up to {MostPlaces} places, the problem has {places}")
+        return pairs > MaxPairs
+            ? Invariant($"{Name} supports up to {MaxPairs} load-vehicle pairs, the problem has {pairs}")
+            : problem.Places().Count is > MaxPlaces and int places
+                ? Invariant($"{Name} supports up to {MaxPlaces} places, the problem has {places}")
                 : null;
     }
 

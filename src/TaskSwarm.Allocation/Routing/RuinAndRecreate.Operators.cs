@@ -31,8 +31,8 @@ internal sealed partial class RuinAndRecreate
         double assigned = Movable - _absent.Count;
         double mean = Math.Max(1, 2 * assigned / Math.Max(1, _active.Count));
         double longest = Math.Min(LongestString, mean);
-        double mostStrings = (4 * MeanRemoved / (1 + longest)) - 1;
-        int strings = Math.Max(1, (int)_random.NextUniform(1, mostStrings + 1));
+        double maxStrings = (4 * MeanRemoved / (1 + longest)) - 1;
+        int strings = Math.Max(1, (int)_random.NextUniform(1, maxStrings + 1));
         int centre = _absent.Count > 0 && _random.NextInt(2) == 0
             ? _absent[_random.NextInt(_absent.Count)]
             : _random.NextInt(Movable);

@@ -10,7 +10,7 @@ namespace TaskSwarm.App.Clusters;
 /// <param name="seeds">The description of the seed nodes option.</param>
 internal sealed class ClusterOptions(string seeds)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(20);
 
     public Option<string?> SeedNodes { get; } = Options.Text("--seed-nodes", "HOST:PORT,...", seeds);
 
@@ -54,12 +54,12 @@ internal sealed class ClusterOptions(string seeds)
         await using var client = ClusterClient.Start(settings);
         try
         {
-            return await client.StatusAsync().WaitAsync(Patience);
+            return await client.StatusAsync().WaitAsync(WaitLimit);
         }
         catch (TimeoutException)
         {
             throw new ClusterException(
-                $"No cluster answered at {string.Join(", ", settings.SeedNodes)} within {Patience.TotalSeconds} s.");
+                $"No cluster answered at {string.Join(", ", settings.SeedNodes)} within {WaitLimit.TotalSeconds} s.");
         }
     }
 
@@ -76,10 +76,10 @@ internal sealed class ClusterRunOptions
     /// </summary>
     public static readonly TimeSpan LocalJoinTimeout = TimeSpan.FromMinutes(5);
 
-    public const int MostLocalNodes = 64;
+    public const int MaxLocalNodes = 64;
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
-        "--nodes", MostLocalNodes,
+        "--nodes", MaxLocalNodes,
         "Run on N local node processes; with --seed-nodes, wait for N nodes; affects only speed");
 
     private readonly ClusterOptions _cluster = new(

@@ -13,12 +13,12 @@ namespace TaskSwarm.App.Clusters;
 /// </summary>
 internal sealed class LocalNodes : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The exit code of a process that an unhandled exception has ended: SIGABRT.</summary>
     private const int Aborted = 134;
 
-    private const int MostLines = 10;
+    private const int MaxLines = 10;
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _gone = new();
@@ -87,7 +87,7 @@ internal sealed class LocalNodes : IDisposable
             nodes = [.. _nodes];
         }
 
-        using var limit = new CancellationTokenSource(HasBegun && !isUrgent ? Patience : TimeSpan.Zero);
+        using var limit = new CancellationTokenSource(HasBegun && !isUrgent ? ExitTimeout : TimeSpan.Zero);
         foreach (Process node in nodes)
         {
             try
@@ -125,7 +125,7 @@ internal sealed class LocalNodes : IDisposable
             {
                 isUp |= line.EndsWith(NodeCommand.IsUp, StringComparison.Ordinal);
                 last.Enqueue(line);
-                if (last.Count > MostLines)
+                if (last.Count > MaxLines)
                 {
                     last.Dequeue();
                 }

@@ -16,7 +16,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     /// <summary>The end of the line by which a node reports that it has joined.</summary>
     public const string IsUp = " is up";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
 
     private readonly Option<string?> _host = Options.Text(
         "--host", "NAME", "Name or address at which other nodes reach this one (default: 127.0.0.1)");
@@ -159,9 +159,9 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         Task joined = Task.WhenAny(node.Up, node.Ended);
         string seeds = string.Join(" or ", settings.SeedNodes);
-        if (timeout > Patience && !settings.EndsWithClients && !await IsDoneAsync(joined, Patience))
+        if (timeout > WarnAfter && !settings.EndsWithClients && !await IsDoneAsync(joined, WarnAfter))
         {
-            timeout -= Patience;
+            timeout -= WarnAfter;
             terminal.Error.WriteLine(
                 $"Not yet joined to a cluster at {seeds}; trying for another {timeout.TotalSeconds} s.");
         }

@@ -20,7 +20,7 @@ internal static class ComparisonSummary
 
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
-    private const int MostNames = 8;
+    private const int MaxNames = 8;
 
     public static string NameOf(string metric)
     {
@@ -90,9 +90,9 @@ internal static class ComparisonSummary
     private static string[] First(IEnumerable<string> names)
     {
         string[] all = [.. names];
-        return all.Length <= MostNames
+        return all.Length <= MaxNames
             ? all
-            : [.. all.Take(MostNames), $"{Readable.Count(all.Length - MostNames)} more"];
+            : [.. all.Take(MaxNames), $"{Readable.Count(all.Length - MaxNames)} more"];
     }
 
     /// <summary>The first award in which a column differs from the reference, and its consequence.</summary>

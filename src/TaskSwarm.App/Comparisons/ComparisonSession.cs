@@ -31,7 +31,7 @@ internal sealed class ComparisonOptions
         "--metric", "NAME", "Metric to show (repeatable; default: the main metrics)");
 
     private readonly Option<int?> _nodes = Options.WholeNumber(
-        "--nodes", ClusterRunOptions.MostLocalNodes, "Distribute the runs over N local node processes");
+        "--nodes", ClusterRunOptions.MaxLocalNodes, "Distribute the runs over N local node processes");
 
     private readonly ClusterOptions _cluster = new(
         $"Distribute the runs over the nodes of this cluster (see '{CommandLine.Program} node')");
@@ -76,7 +76,7 @@ internal sealed class ComparisonOptions
         return (parsed.GetValue(_nodes), cluster.SeedNodes.Count > 0) switch
         {
             (null, false) => null,
-            (null, true) => new ClusterRunSettings(cluster, FreeNodes.Most, timeout ?? RunOrder.UsualJoinTimeout),
+            (null, true) => new ClusterRunSettings(cluster, FreeNodes.MaxNodes, timeout ?? RunOrder.UsualJoinTimeout),
             (int nodes, false) => new ClusterRunSettings(cluster, nodes, timeout ?? ClusterRunOptions.LocalJoinTimeout),
             _ => throw new UsageException("--nodes starts local nodes and --seed-nodes joins a cluster; use only one"),
         };
@@ -89,9 +89,9 @@ internal sealed class ComparisonSession(
     Terminal terminal, ScenarioCatalog catalog, ComparisonOptions options, ParseResult parsed)
 {
     /// <summary>The settings of a range fail for the same reason.</summary>
-    private const int MostReasons = 10;
+    private const int MaxReasons = 10;
 
-    private const int MostHints = 8;
+    private const int MaxHints = 8;
 
     /// <summary>The design of a sweep; null for a comparison of strategies.</summary>
     public SweepDesign? Design { get; init; }
@@ -278,7 +278,7 @@ internal sealed class ComparisonSession(
         [
             .. ScenarioCommands.Problems(common, first.ProblemCount - first.Problems.Count),
             .. columns.SelectMany((c, i) => problems[i].Except(common).Select(p => Reason(columnWord, c, p)))
-                .DistinctBy(r => r.Cause).Take(MostReasons).Select(r => r.Text),
+                .DistinctBy(r => r.Cause).Take(MaxReasons).Select(r => r.Text),
         ];
         terminal.Error.WriteLines(notes);
         return reasons.Length > 0 || first.Simulation is not Simulation simulation
@@ -325,7 +325,7 @@ internal sealed class ComparisonSession(
             if (names.Length == 0)
             {
                 string hint = Suggestion.DidYouMean(metric, known) ?? "expected a name such as " + string.Join(
-                    ", ", known.OrderByDescending(n => n.AsSpan().CommonPrefixLength(metric)).Take(MostHints));
+                    ", ", known.OrderByDescending(n => n.AsSpan().CommonPrefixLength(metric)).Take(MaxHints));
                 terminal.Error.WriteLine($"--metric {metric}: no such metric; {hint}");
             }
         }
@@ -372,7 +372,7 @@ internal sealed class ComparisonSession(
 /// <summary>Parses lists of seeds: <c>1..10</c>, <c>3</c>, <c>1,4,9</c>, or any mixture.</summary>
 internal static class SeedList
 {
-    public const int Most = 100_000;
+    public const int MaxSeeds = 100_000;
 
     private const ulong Largest = 9007199254740991;
 
@@ -385,7 +385,7 @@ internal static class SeedList
         {
             string[] ends = part.Split("..");
             if (ends.Length > 2 || !TryRead(ends[0], out ulong first) || !TryRead(ends[^1], out ulong last)
-                || last < first || last - first >= Most || seeds.Count + (int)(last - first) >= Most)
+                || last < first || last - first >= MaxSeeds || seeds.Count + (int)(last - first) >= MaxSeeds)
             {
                 return null;
             }

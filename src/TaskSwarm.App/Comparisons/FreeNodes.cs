@@ -14,7 +14,7 @@ namespace TaskSwarm.App.Comparisons;
 /// a lost node goes to another.</summary>
 internal sealed class FreeNodes(Terminal terminal, ClusterClient client, ScenarioLoader loader)
 {
-    public const int Most = 256;
+    public const int MaxNodes = 256;
 
     private static readonly TimeSpan LookTime = TimeSpan.FromMilliseconds(500);
 

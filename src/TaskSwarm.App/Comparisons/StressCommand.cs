@@ -16,12 +16,12 @@ namespace TaskSwarm.App.Comparisons;
 internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private const int UsualRuns = 60;
-    private const int MostRuns = 10_000;
+    private const int MaxRuns = 10_000;
 
     private readonly Argument<string> _file = Options.FileArgument("Scenario file");
 
     private readonly Option<int?> _runs = Options.WholeNumber(
-        "--runs", MostRuns, $"Maximum number of runs with a fault (default: {UsualRuns})");
+        "--runs", MaxRuns, $"Maximum number of runs with a fault (default: {UsualRuns})");
 
     private readonly Option<string?> _seed = Options.Seed();
     private readonly Option<string?> _strategy = Options.Strategy();

@@ -11,7 +11,7 @@ namespace TaskSwarm.App.Comparisons;
 internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private const string SeedIs = "seed=";
-    private const int MostColumns = 1000;
+    private const int MaxColumns = 1000;
     private const int UsualSteps = 5;
     private const int UsualPoints = 64;
     private const int UsualTrajectories = 10;
@@ -28,7 +28,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         "grid", "latin-hypercube", "sobol", "morris");
 
     private readonly Option<int?> _points = Options.WholeNumber(
-        "--points", MostColumns, $"Values per range in a grid (default: {UsualSteps}), sample size (default: "
+        "--points", MaxColumns, $"Values per range in a grid (default: {UsualSteps}), sample size (default: "
         + $"{UsualPoints}), or Morris trajectories (default: {UsualTrajectories})");
 
     private readonly Option<int?> _designSeed = Options.WholeNumber(
@@ -143,13 +143,13 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             "sobol" => SweepDesign.Sobol(parameters, points ?? UsualPoints, seed),
             "morris" when parameters.All(p => p.IsFixed) => throw new UsageException(
                 "--design morris: found one value of each setting; expected several"),
-            "morris" when (points ?? UsualTrajectories) * (parameters.Length + 1L) <= MostColumns =>
+            "morris" when (points ?? UsualTrajectories) * (parameters.Length + 1L) <= MaxColumns =>
                 SweepDesign.Morris(parameters, points ?? UsualTrajectories, seed),
-            "grid" => SweepDesign.Grid(parameters, Math.Max(2, points ?? UsualSteps), MostColumns),
+            "grid" => SweepDesign.Grid(parameters, Math.Max(2, points ?? UsualSteps), MaxColumns),
             _ => null,
         };
         return design ?? throw new UsageException(
-            $"{parameters[0].Path}: found more than {MostColumns} combinations; expected fewer values or --points");
+            $"{parameters[0].Path}: found more than {MaxColumns} combinations; expected fewer values or --points");
     }
 
     private SweepPlot? Plot(ParseResult parsed, SweepDesign design)

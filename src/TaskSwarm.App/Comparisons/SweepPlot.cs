@@ -14,9 +14,9 @@ namespace TaskSwarm.App.Comparisons;
 /// <param name="Over">Index of the parameter on the horizontal axis.</param>
 internal sealed record SweepPlot(string File, int Over)
 {
-    private const int MostPanels = 6;
-    private const int MostCurves = 8;
-    private const int MostBins = 10;
+    private const int MaxPanels = 6;
+    private const int MaxCurves = 8;
+    private const int MaxBins = 10;
     private const int LeastInBin = 8;
 
     /// <summary>Draws a finished sweep.</summary>
@@ -34,7 +34,7 @@ internal sealed record SweepPlot(string File, int Over)
                 $"{result.Plan.Scenario}: effects of settings",
                 [
                     .. result.Effects.GroupBy(e => e.Metric).Where(EffectSummary.IsAffected)
-                        .Take(Math.Max(MostPanels, result.Plan.Metrics.Count)).Select(e => Effects(design, e)),
+                        .Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(e => Effects(design, e)),
                 ]);
         }
 
@@ -47,7 +47,7 @@ internal sealed record SweepPlot(string File, int Over)
             : "";
         return new RunPlot(
             $"{result.Plan.Scenario}, {Hosting.Readable.Of(result.Seeds.Count, "seed")}{curves}",
-            [.. metrics.Take(Math.Max(MostPanels, result.Plan.Metrics.Count)).Select(m => Panel(design, axis, m))]);
+            [.. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(design, axis, m))]);
     }
 
     /// <summary>Mu* and sigma of each parameter: what lies right matters; what lies high is not linear or depends on
@@ -72,7 +72,7 @@ internal sealed record SweepPlot(string File, int Over)
             .OrderBy(c => axis.Places[c])];
         IGrouping<string, int>[] groups = [.. known.GroupBy(c => OthersOf(design, c))];
         string name = ComparisonSummary.NameOf(metric.Metric);
-        if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MostCurves))
+        if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))
         {
             return new BandPanel(name, axis.Label, name + UnitOf(metric.Metric),
             [
@@ -89,10 +89,10 @@ internal sealed record SweepPlot(string File, int Over)
 
         // Other parameters change too: show the trend over all of them.
         (double X, double Mean)[] dots = [.. known.Select(c => (axis.Places[c], metric.Estimates[c].Mean))];
-        int most = Math.Clamp(dots.Length / LeastInBin, 2, MostBins);
-        IEnumerable<(double X, double Mean)[]> bins = dots.DistinctBy(d => d.X).Count() <= MostBins
+        int max = Math.Clamp(dots.Length / LeastInBin, 2, MaxBins);
+        IEnumerable<(double X, double Mean)[]> bins = dots.DistinctBy(d => d.X).Count() <= MaxBins
             ? dots.GroupBy(d => d.X).Select(g => g.ToArray())
-            : dots.Index().GroupBy(d => d.Index * most / dots.Length, d => d.Item).Select(g => g.ToArray());
+            : dots.Index().GroupBy(d => d.Index * max / dots.Length, d => d.Item).Select(g => g.ToArray());
         return new BandPanel(name, axis.Label, name + UnitOf(metric.Metric),
         [
             new Band("mean of settings", [.. bins.Select(bin => PointOf(

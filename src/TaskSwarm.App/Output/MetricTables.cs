@@ -6,7 +6,7 @@ namespace TaskSwarm.App.Output;
 /// <summary>Lays out metrics for the width of the screen.</summary>
 internal static class MetricTables
 {
-    private const int MostAgents = 20;
+    private const int MaxAgents = 20;
     private const int FigureWidth = 11;
 
     private static readonly string[] FigureNames = ["mean", "median", "95 %", "max"];
@@ -62,9 +62,9 @@ internal static class MetricTables
     public static void WriteAgents(IAnsiConsole console, ILookup<string, AgentMetric> byAgent)
     {
         string[] labels = [.. byAgent.SelectMany(a => a.Select(m => m.Format.Label)).Distinct()];
-        WriteTable(console, labels, [.. byAgent.Take(MostAgents).Select(agent => new TableLine(
+        WriteTable(console, labels, [.. byAgent.Take(MaxAgents).Select(agent => new TableLine(
             agent.Key, "", [.. labels.Select(label => Cell(agent, label))]))]);
-        WriteRest(console, byAgent.Count - MostAgents);
+        WriteRest(console, byAgent.Count - MaxAgents);
 
         static string Cell(IEnumerable<AgentMetric> agent, string label) =>
             agent.FirstOrDefault(m => m.Format.Label == label) is { } metric ? metric.Format.Write(metric.Value) : "";

@@ -14,9 +14,9 @@ namespace TaskSwarm.App.Runs;
 /// <summary>The text summary of a run.</summary>
 internal static class RunSummary
 {
-    private const int MostListed = 10;
-    private const int MostNamed = 5;
-    private const int MostFigures = 4;
+    private const int MaxListed = 10;
+    private const int MaxNamed = 5;
+    private const int MaxFigures = 4;
     private const int NameWidth = 8;
     private const string None = "none";
 
@@ -99,12 +99,12 @@ internal static class RunSummary
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
         WriteLines(console, shortfall.Findings, shortfall.FindingCount, "other findings");
-        foreach (UndoneTasks undone in shortfall.Undone.Take(MostListed))
+        foreach (UndoneTasks undone in shortfall.Undone.Take(MaxListed))
         {
             console.Write(new Padder(new Markup(Line(undone)), new Padding(2, 0, 0, 0)));
         }
 
-        MetricTables.WriteRest(console, shortfall.Undone.Count - MostListed, "other reasons");
+        MetricTables.WriteRest(console, shortfall.Undone.Count - MaxListed, "other reasons");
 
         string[] late = [.. report.Lateness];
         WriteLines(console, late, late.Length, "other delays");
@@ -116,19 +116,19 @@ internal static class RunSummary
 
     private static void WriteLines(IAnsiConsole console, IReadOnlyList<string> lines, int count, string rest)
     {
-        foreach (string line in lines.Take(MostListed))
+        foreach (string line in lines.Take(MaxListed))
         {
             console.MarkupLine($"  [yellow]{Markup.Escape(line)}[/]");
         }
 
-        MetricTables.WriteRest(console, count - MostListed, rest);
+        MetricTables.WriteRest(console, count - MaxListed, rest);
     }
 
     private static string Line(UndoneTasks undone)
     {
         string reason = Markup.Escape(RecordedText.Times(undone.Reason));
-        int more = undone.Tasks.Count - MostNamed;
-        string names = Markup.Escape(string.Join(", ", undone.Tasks.Take(MostNamed).Select(t => t.Name)));
+        int more = undone.Tasks.Count - MaxNamed;
+        string names = Markup.Escape(string.Join(", ", undone.Tasks.Take(MaxNamed).Select(t => t.Name)));
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"
             : $"{Readable.Of(undone.Tasks.Count, "task")}: {reason} "
@@ -256,7 +256,7 @@ internal static class RunSummary
         string? group = null;
         foreach (string name in new MetricCatalog(result.Simulation.MetricGoals).Rank(result.Metrics.Values.Keys)
             .Except([.. SaidAbove, "tasks.success.rate"]).DistinctBy(n => string.Join('.', n.Split('.').Take(2)))
-            .Take(MostFigures))
+            .Take(MaxFigures))
         {
             var format = MetricFormat.Of(name);
             bool isPlain = format.Label == format.Group || format.Group == group;
@@ -339,12 +339,12 @@ internal static class RunSummary
 
         console.WriteLine();
         console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")} found[/]");
-        foreach (string violation in result.Violations.Take(MostListed).Select(v => v.ToText(result.AgentNames)))
+        foreach (string violation in result.Violations.Take(MaxListed).Select(v => v.ToText(result.AgentNames)))
         {
             console.MarkupLine($"  [red]{Markup.Escape(violation)}[/]");
         }
 
-        MetricTables.WriteRest(console, result.Violations.Count - MostListed);
+        MetricTables.WriteRest(console, result.Violations.Count - MaxListed);
     }
 
     /// <summary>What limited the result or the speed, one paragraph of markup each.</summary>

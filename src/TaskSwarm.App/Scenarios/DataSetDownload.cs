@@ -17,7 +17,7 @@ internal static class DataSetDownload
     private const string Npm = "npm:";
 
     /// <summary>For one source: the largest file has 1.3 MB.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Why MNIST cannot be used; null if it can.</summary>
     public static string? MnistObstacle()
@@ -99,10 +99,10 @@ internal static class DataSetDownload
 
     private static byte[] Get(string url)
     {
-        using var web = new HttpClient(new SocketsHttpHandler { ConnectTimeout = Patience / 6 })
+        using var web = new HttpClient(new SocketsHttpHandler { ConnectTimeout = ResponseTimeout / 6 })
         {
-            Timeout = Patience,
-            MaxResponseContentBufferSize = PublicData.MostBytes,
+            Timeout = ResponseTimeout,
+            MaxResponseContentBufferSize = PublicData.MaxBytes,
         };
         web.DefaultRequestHeaders.TryAddWithoutValidation("User-Agent", $"TaskSwarm/{RunReport.Version}");
         try

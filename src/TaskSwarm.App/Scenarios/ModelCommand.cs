@@ -15,7 +15,7 @@ namespace TaskSwarm.App.Scenarios;
 /// <summary><c>taskswarm model</c>: ONNX models for members of collaborations.</summary>
 internal sealed class ModelCommand(Terminal terminal)
 {
-    private const int MostClasses = 256;
+    private const int MaxClasses = 256;
 
     private readonly Argument<string> _file = Options.FileArgument("ONNX file");
 
@@ -35,7 +35,7 @@ internal sealed class ModelCommand(Terminal terminal)
         "--seed", int.MaxValue, "Seed for the initial weights and the shuffling (default: 1)");
 
     private readonly Option<IReadOnlyList<int>?> _classes = Options.WholeNumbers(
-        "--classes", 0, MostClasses - 1, "Train only on these classes, such as 0,1,2 (default: all)");
+        "--classes", 0, MaxClasses - 1, "Train only on these classes, such as 0,1,2 (default: all)");
 
     private readonly Option<bool> _force = Options.Force();
 
@@ -77,12 +77,12 @@ internal sealed class ModelCommand(Terminal terminal)
         }
 
         double parameters = PerceptronShape.CountParameters(order.SizesFor(data.Training));
-        if (parameters > PerceptronShape.MostParameters)
+        if (parameters > PerceptronShape.MaxParameters)
         {
             throw new UsageException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"--hidden: found layers with {parameters:N0} parameters; expected at most "
-                + $"{PerceptronShape.MostParameters:N0}"));
+                + $"{PerceptronShape.MaxParameters:N0}"));
         }
 
         TrainedPerceptron model = order.Train(data.Training, members);

@@ -14,7 +14,7 @@ internal sealed class ClientActor(
 {
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan StopTime = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(20);
 
     private RunOrder _order = order;
@@ -73,12 +73,12 @@ internal sealed class ClientActor(
 
         Request();
         TimeSpan silence = Stopwatch.GetElapsedTime(_heard);
-        if (silence > _order.Patience)
+        if (silence > _order.WaitLimit)
         {
             string why = _order.HasBegun ? "it has gone down, or this process no longer reaches it" : expected;
             Fail(string.Create(
                 CultureInfo.InvariantCulture,
-                $"The cluster has not answered for {_order.Patience.TotalSeconds} s: {why}."), _order.FailureOnceLost);
+                $"The cluster has not answered for {_order.WaitLimit.TotalSeconds} s: {why}."), _order.FailureOnceLost);
         }
         else if (!_told && silence > LongSilence)
         {
@@ -86,7 +86,7 @@ internal sealed class ClientActor(
             silent(LongSilence);
         }
 
-        if (stop.IsCancellationRequested && silence > Patience)
+        if (stop.IsCancellationRequested && silence > StopTimeout)
         {
             // A stop request must not wait for an unreachable cluster.
             Fail("The coordinator does not answer; the run may not have stopped.", _order.FailureOnceLost);

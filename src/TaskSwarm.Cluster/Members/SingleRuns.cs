@@ -13,7 +13,7 @@ namespace TaskSwarm.Cluster.Members;
 internal sealed class SingleRuns(ScenarioLoader loader, ILogger log)
 {
     // Clients ask twice a second.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan AbandonAfter = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
     private Current? _current;
@@ -84,7 +84,7 @@ internal sealed class SingleRuns(ScenarioLoader loader, ILogger log)
     {
         lock (_lock)
         {
-            if (_current is { Answer: null } run && Stopwatch.GetElapsedTime(run.Asked) > Patience)
+            if (_current is { Answer: null } run && Stopwatch.GetElapsedTime(run.Asked) > AbandonAfter)
             {
                 run.Stop.Cancel();
             }

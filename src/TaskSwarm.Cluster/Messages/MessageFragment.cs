@@ -17,15 +17,15 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
 {
     /// <summary>Maximum size of a fragment: far below Akka's frame size and .NET's threshold for large
     /// objects.</summary>
-    public const int MostBytes = 64_000;
+    public const int MaxBytes = 64_000;
 
     /// <summary>Maximum number of fragments per message: 2 GB in all.</summary>
-    public const int MostPieces = 33_000;
+    public const int MaxPieces = 33_000;
 
     // A random start: a restarted process must not reuse the numbers of the former one.
     private static long _last = BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & (long.MaxValue >> 8);
 
-    public static int CountOf(int bytes) => Math.Max(1, (bytes + MostBytes - 1) / MostBytes);
+    public static int CountOf(int bytes) => Math.Max(1, (bytes + MaxBytes - 1) / MaxBytes);
 
     /// <summary>Sends a message in fragments. Thread-safe.</summary>
     public static void Send(ICanTell to, ClusterMessage message, IActorRef? from)
@@ -36,9 +36,9 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
         int count = CountOf(bytes.Length);
         for (int i = 0; i < count; i++)
         {
-            int at = i * MostBytes;
+            int at = i * MaxBytes;
             to.Tell(
-                new MessageFragment(id, i, count, bytes.AsMemory(at, Math.Min(MostBytes, bytes.Length - at))),
+                new MessageFragment(id, i, count, bytes.AsMemory(at, Math.Min(MaxBytes, bytes.Length - at))),
                 from ?? ActorRefs.NoSender!);
         }
     }
@@ -47,7 +47,7 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
 /// <summary>Reassembles messages from fragments, which may arrive in any order and repeatedly.</summary>
 internal sealed class FragmentAssembler
 {
-    private const int MostOpen = 256;
+    private const int MaxOpen = 256;
 
     private readonly Dictionary<long, (ReadOnlyMemory<byte>[] Pieces, int Left)> _open = [];
     private readonly Queue<long> _order = new();
@@ -89,7 +89,7 @@ internal sealed class FragmentAssembler
     /// <summary>Drops the oldest incomplete message; incomplete messages are requested again as a whole.</summary>
     private void MakeRoom()
     {
-        while (_open.Count >= MostOpen && _order.TryDequeue(out long oldest))
+        while (_open.Count >= MaxOpen && _order.TryDequeue(out long oldest))
         {
             _open.Remove(oldest);
         }
@@ -153,8 +153,8 @@ internal sealed class FragmentSerializer(ExtendedActorSystem system) : Serialize
 
         int index = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(8));
         int count = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(12));
-        return count is >= 1 and <= MessageFragment.MostPieces && (uint)index < (uint)count
-            && bytes.Length - Head <= MessageFragment.MostBytes
+        return count is >= 1 and <= MessageFragment.MaxPieces && (uint)index < (uint)count
+            && bytes.Length - Head <= MessageFragment.MaxBytes
             ? new MessageFragment(
                 BinaryPrimitives.ReadInt64LittleEndian(bytes), index, count, bytes.AsMemory(Head))
             : throw Unknown("a fragment with impossible numbers");

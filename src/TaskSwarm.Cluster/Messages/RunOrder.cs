@@ -59,7 +59,7 @@ public sealed record RunOrder(
     internal long Request { get; init; } = UniqueNumber();
 
     /// <summary><see cref="JoinTimeout"/>, or more if the run has begun.</summary>
-    internal TimeSpan Patience => HasBegun && JoinTimeout < RecoveryTime ? RecoveryTime : JoinTimeout;
+    internal TimeSpan WaitLimit => HasBegun && JoinTimeout < RecoveryTime ? RecoveryTime : JoinTimeout;
 
     /// <summary>The kind of failure if no node carries the run any more.</summary>
     internal RunFailureKind FailureOnceLost =>

@@ -20,9 +20,9 @@ namespace TaskSwarm.Cluster.Runs;
 internal sealed class ReportLinks : IDisposable
 {
     /// <summary>Maximum number of connections that are not identified yet; further ones are closed at once.</summary>
-    private const int MostUnknown = 64;
+    private const int MaxUnknown = 64;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Action<WindowReports> _deliver;
     private readonly TlsCredentials? _credentials;
@@ -178,7 +178,7 @@ internal sealed class ReportLinks : IDisposable
             while (true)
             {
                 Socket socket = _listener!.Accept();
-                if (Interlocked.Increment(ref _unknown) <= MostUnknown)
+                if (Interlocked.Increment(ref _unknown) <= MaxUnknown)
                 {
                     Begin("link", () => Read(stop => Welcome(socket, stop)));
                 }
@@ -234,7 +234,7 @@ internal sealed class ReportLinks : IDisposable
         ReportLink? link = null;
         try
         {
-            using var limit = new CancellationTokenSource(Patience);
+            using var limit = new CancellationTokenSource(ConnectTimeout);
             (link, long division, int from) = open(limit.Token);
             if (!Keep(division, from, link))
             {
@@ -315,7 +315,7 @@ internal sealed class ReportLink : IDisposable
     private const int BufferBytes = 1 << 16;
 
     /// <summary>Maximum frame size: far above that of a piece.</summary>
-    private const int MostBytes = 1 << 26;
+    private const int MaxBytes = 1 << 26;
 
     private readonly NetworkStream _connection;
     private readonly Stream _stream;
@@ -379,7 +379,7 @@ internal sealed class ReportLink : IDisposable
         Span<byte> head = stackalloc byte[HeadBytes];
         Fill(head);
         int length = BinaryPrimitives.ReadInt32LittleEndian(head);
-        if (length is < 0 or > MostBytes)
+        if (length is < 0 or > MaxBytes)
         {
             throw new IOException($"Received a frame of {length} bytes.");
         }

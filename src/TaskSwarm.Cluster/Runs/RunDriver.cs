@@ -311,12 +311,12 @@ internal sealed class NodeWait(RunOrder order)
         {
             (_present, _since) = (present, Stopwatch.GetTimestamp());
         }
-        else if (present < wanted && Stopwatch.GetElapsedTime(_since) > order.Patience)
+        else if (present < wanted && Stopwatch.GetElapsedTime(_since) > order.WaitLimit)
         {
             throw new NodesMissingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"The run needs {wanted} {(wanted == 1 ? "node" : "nodes")}{OfRole(order)} and has {present}; no other "
-                + $"has joined within {order.Patience.TotalSeconds} s. Start more, or wait longer with "
+                + $"has joined within {order.WaitLimit.TotalSeconds} s. Start more, or wait longer with "
                 + $"--join-timeout."));
         }
     }

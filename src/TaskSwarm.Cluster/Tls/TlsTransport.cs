@@ -30,13 +30,13 @@ internal sealed class TlsSetup(TlsCredentials credentials, Action<string> warn) 
 /// </remarks>
 internal sealed class TlsTransport : Transport, IDisposable
 {
-    private const int MostWarnings = 100;
+    private const int MaxWarnings = 100;
 
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
 
     private readonly TlsSetup _setup;
     private readonly string _host;
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<string, bool> _warned = new();
     private readonly ConcurrentDictionary<TlsAssociation, Task> _associations = new(ReferenceEqualityComparer.Instance);
     private Socket? _listener;
@@ -49,7 +49,7 @@ internal sealed class TlsTransport : Transport, IDisposable
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size") ?? 0;
         _setup = system.Settings.Setup.Get<TlsSetup>().Value;
         _host = config.GetString("hostname");
-        _patience = config.GetTimeSpan("connection-timeout");
+        _timeout = config.GetTimeSpan("connection-timeout");
     }
 
     public override bool IsResponsibleFor(Address remote) => true;
@@ -59,7 +59,7 @@ internal sealed class TlsTransport : Transport, IDisposable
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
-        using var limit = new CancellationTokenSource(_patience);
+        using var limit = new CancellationTokenSource(_timeout);
         try
         {
             return await OpenAsync(remoteAddress, limit.Token);
@@ -137,7 +137,7 @@ internal sealed class TlsTransport : Transport, IDisposable
     private async Task GreetAsync(Socket socket, IAssociationEventListener receiver)
     {
         await using var connection = new NetworkStream(socket, ownsSocket: true);
-        using var limit = new CancellationTokenSource(_patience);
+        using var limit = new CancellationTokenSource(_timeout);
         IPEndPoint? from = null;
         try
         {
@@ -173,7 +173,7 @@ internal sealed class TlsTransport : Transport, IDisposable
     private void Warn(string host, string what, string who, AuthenticationException why)
     {
         // Limited, so that repeated attempts cannot flood the log.
-        if (_warned.Count < MostWarnings && _warned.TryAdd(host + why.Message, true))
+        if (_warned.Count < MaxWarnings && _warned.TryAdd(host + why.Message, true))
         {
             _setup.Warn($"{what} {who}: {why.Message}");
         }
@@ -188,21 +188,21 @@ internal sealed class TlsAssociation : AssociationHandle
     private const int BufferBytes = 1 << 16;
 
     /// <summary>Send queue limit in frames; when it is reached, Akka waits and retries.</summary>
-    private const int MostWaiting = 1000;
+    private const int MaxWaiting = 1000;
 
     /// <summary>Timeout for closing: time to flush the send queue and for the peer to close too.</summary>
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(2);
 
     private readonly SslStream _stream;
-    private readonly int _mostBytes;
+    private readonly int _maxBytes;
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Channel<ByteString> _waiting = Channel.CreateBounded<ByteString>(
-        new BoundedChannelOptions(MostWaiting) { SingleReader = true });
+        new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
 
-    public TlsAssociation(SslStream stream, Address local, Address remote, int mostBytes)
+    public TlsAssociation(SslStream stream, Address local, Address remote, int maxBytes)
         : base(local, remote)
     {
-        (_stream, _mostBytes) = (stream, mostBytes);
+        (_stream, _maxBytes) = (stream, maxBytes);
     }
 
     public override bool Write(ByteString payload) => _waiting.Writer.TryWrite(payload);
@@ -245,7 +245,7 @@ internal sealed class TlsAssociation : AssociationHandle
             {
                 await buffer.ReadExactlyAsync(head);
                 int length = BinaryPrimitives.ReadInt32LittleEndian(head);
-                if (length < 0 || length > _mostBytes)
+                if (length < 0 || length > _maxBytes)
                 {
                     throw new IOException($"Received a frame of {length} bytes.");
                 }

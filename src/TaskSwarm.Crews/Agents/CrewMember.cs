@@ -15,7 +15,7 @@ internal sealed class CrewMember(CrewTasks tasks, int index)
     public AllocationAgent Self => Plan.Whole.Agents[index];
 
     /// <summary>Timeout for inputs and coalition members whose arrival time is unknown.</summary>
-    public SimDuration Patience => Plan.ContractNet.Lease + Plan.ContractNet.RetryAfter;
+    public SimDuration InputTimeout => Plan.ContractNet.Lease + Plan.ContractNet.RetryAfter;
 
     public bool Leads(Job job) => job.Leader == index;
 

@@ -148,7 +148,7 @@ internal sealed class JobRunner(
 
     private bool LetsOthersPass(AgentContext context, Job job) => job.WaitingSince < SimTime.Never
         && supplies.ReadyAt(job) == SimTime.Never
-        && context.Now - SimTime.Max(job.WaitingSince, job.Order.Start) > member.Patience;
+        && context.Now - SimTime.Max(job.WaitingSince, job.Order.Start) > member.InputTimeout;
 
     /// <summary>Postpones a job behind an earlier one.</summary>
     private void PutOff(AgentContext context, Job job)

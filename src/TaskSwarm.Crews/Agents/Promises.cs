@@ -10,7 +10,7 @@ internal sealed class Promises(CrewState crew)
     /// <summary>A promise is broken by work that takes this many times as long.</summary>
     private const double Tolerance = 1.1;
 
-    private const int MostBroken = 2;
+    private const int MaxBroken = 2;
 
     /// <summary>Of the agents that have promised more than the plan's pace: how many times that pace in their last bid,
     /// and how many promises they have broken in a row.</summary>
@@ -18,7 +18,7 @@ internal sealed class Promises(CrewState crew)
 
     /// <summary>The factor by which an agent's bids and reported costs are raised; 1 while it is believed.</summary>
     public double DiscountOf(int agent) =>
-        _records.TryGetValue(agent, out (double Haste, int Broken) record) && record.Broken >= MostBroken
+        _records.TryGetValue(agent, out (double Haste, int Broken) record) && record.Broken >= MaxBroken
             ? record.Haste
             : 1;
 
@@ -56,7 +56,7 @@ internal sealed class Promises(CrewState crew)
         long took = (report.CompletedAt - crew[task].Start).Micros;
         int broken = took * record.Haste > Tolerance * crew.ExpectedMicros(agent, task) ? record.Broken + 1 : 0;
         _records[agent] = (record.Haste, broken);
-        if (broken != MostBroken)
+        if (broken != MaxBroken)
         {
             return AllocationChange.None;
         }

@@ -96,7 +96,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         {
             Subscribe(context, input.Task, input.Agent);
             context.Send(DispatcherId, new WhereIs(input.Task));
-            if (context.Now - SimTime.Max(job.WaitingSince, input.Expected) > member.Patience)
+            if (context.Now - SimTime.Max(job.WaitingSince, input.Expected) > member.InputTimeout)
             {
                 // The producer may be running but unreachable; the store has the output too.
                 Subscribe(context, input.Task, InputSource.Store);

@@ -12,7 +12,7 @@ internal sealed class Teamwork(
     CrewMember member, WorkQueue queue, Supplies supplies, Alarms alarms, ContractNetParticipant participant)
 {
     /// <summary>How long a leader waits for a silent member.</summary>
-    private SimDuration Timeout => member.Patience + (member.Plan.ContractNet.RetryAfter * 2);
+    private SimDuration Timeout => member.InputTimeout + (member.Plan.ContractNet.RetryAfter * 2);
 
     public void OnJoin(AgentContext context, Join join)
     {

@@ -39,7 +39,7 @@ public sealed record ConditionModel(
     [Field("downtime per measurement", Max = "365d", Default = "0s")] SimDuration Inspection)
 {
     // The rate doubles again and again beyond the end of a life; a bound keeps times positive.
-    private const double MostDegradation = 10;
+    private const double MaxDegradation = 10;
 
     /// <summary>Draws the increase of the degradation by some work.</summary>
     internal double Wear(RandomStream stream, SimDuration work)
@@ -50,7 +50,7 @@ public sealed record ConditionModel(
 
     /// <summary>Draws the work until the next breakdown at some degradation.</summary>
     internal SimDuration UntilBreakdown(RandomStream stream, double degradation) => SimDuration.FromSeconds(
-        stream.NextExponential(Mtbf.Seconds / Math.Pow(Risk, Math.Min(degradation, MostDegradation))));
+        stream.NextExponential(Mtbf.Seconds / Math.Pow(Risk, Math.Min(degradation, MaxDegradation))));
 
     /// <summary>A gamma variate of scale 1 (Marsaglia and Tsang, ACM TOMS 26, 2000).</summary>
     private static double Gamma(RandomStream stream, double shape)

@@ -112,7 +112,7 @@ internal sealed class QueueBoard
 
     private double Total()
     {
-        (double cost, double latest, double finishes, double most, double loads) = (0, 0, 0, 0, 0);
+        (double cost, double latest, double finishes, double max, double loads) = (0, 0, 0, 0, 0);
         for (int a = 0; a < _shares.Length; a++)
         {
             ref Share share = ref _shares[a];
@@ -122,11 +122,11 @@ internal sealed class QueueBoard
             }
 
             (cost, finishes, loads) = (cost + share.Cost, finishes + share.Finish, loads + share.Load);
-            (latest, most) = (Math.Max(latest, share.Finish), Math.Max(most, share.Load));
+            (latest, max) = (Math.Max(latest, share.Finish), Math.Max(max, share.Load));
         }
 
         return cost + (_weights.Makespan * latest) + (_tasks.Objective.Tidiness * finishes)
-            + (_weights.Imbalance * (most - (loads / _shares.Length)));
+            + (_weights.Imbalance * (max - (loads / _shares.Length)));
     }
 
     /// <summary>Appends a task to the queues of its team.</summary>

@@ -37,7 +37,7 @@ internal sealed class Reauction(CrewState crew)
     private const long TriesPerAward = 30_000;
 
     /// <summary>A failure counts as so many awards, and no re-auction counts more.</summary>
-    private const int MostAwards = 4;
+    private const int MaxAwards = 4;
 
     /// <summary>From so many awards on, plans are also made from scratch.</summary>
     private const int ManyAwards = 3;
@@ -56,8 +56,8 @@ internal sealed class Reauction(CrewState crew)
 
     /// <summary>Takes note of changes, which the next re-auction may spend time on.</summary>
     public void Note(AllocationChange changes) => _awards = Math.Min(
-        MostAwards,
-        _awards + ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 ? MostAwards
+        MaxAwards,
+        _awards + ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 ? MaxAwards
             : (changes & (AllocationChange.Awarded | AllocationChange.Outdated)) != 0 ? 1
             : 0));
 

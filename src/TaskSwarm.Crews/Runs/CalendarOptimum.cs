@@ -9,7 +9,7 @@ namespace TaskSwarm.Crews.Runs;
 internal sealed class CalendarOptimum
 {
     // Some tenths of a second of processor time: a new state takes as long as ten comparisons.
-    private const int MostEffort = 2_000_000;
+    private const int MaxEffort = 2_000_000;
     private const int EffortOfState = 10;
 
     private readonly CrewTasks _tasks;
@@ -61,7 +61,7 @@ internal sealed class CalendarOptimum
                     }
 
                     Keep(alike, longer);
-                    if (_effort > MostEffort)
+                    if (_effort > MaxEffort)
                     {
                         return null;
                     }

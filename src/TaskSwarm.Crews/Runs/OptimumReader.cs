@@ -10,10 +10,18 @@ namespace TaskSwarm.Crews.Runs;
 public sealed class OptimumReader : IRunMonitor
 {
     /// <summary>Maximum number of tasks of a problem that is solved.</summary>
-    public const int MostTasks = 12;
+    public const int MaxTasks = 12;
+
+    /// <inheritdoc cref="MaxTasks"/>
+    [Obsolete("Use MaxTasks.")]
+    public const int MostTasks = MaxTasks;
 
     /// <summary>Maximum number of pairs of agent and task of a problem that is solved.</summary>
-    public const int MostPairs = 100;
+    public const int MaxPairs = 100;
+
+    /// <inheritdoc cref="MaxPairs"/>
+    [Obsolete("Use MaxPairs.")]
+    public const int MostPairs = MaxPairs;
 
     // Deterministic seconds of CP-SAT: a fraction of a second of processor time.
     private const double Effort = 0.5;
@@ -98,8 +106,8 @@ public sealed class OptimumReader : IRunMonitor
     /// every schedule, and no solver knows of them.</summary>
     private static bool IsSmall(CrewPlan plan) => plan.Divisible.Count == 0 && !plan.SharesLinks
         && plan.Buffer is null && plan.Conditions.All(c => c is null)
-        && plan.Whole.Tasks.Count <= MostTasks
-        && plan.Whole.Tasks.Count * plan.Whole.Agents.Count <= MostPairs
+        && plan.Whole.Tasks.Count <= MaxTasks
+        && plan.Whole.Tasks.Count * plan.Whole.Agents.Count <= MaxPairs
         && plan.KnownFrom.All(k => k <= plan.Opening);
 
     private static Assignment? Solve(CrewPlan plan)

@@ -95,14 +95,14 @@ internal sealed record PairedDifference(int Column, int Pairs, double Mean, doub
 }
 
 /// <summary>
-/// Wilcoxon's signed-rank test (1945) of paired differences. Exact up to <see cref="MostExact"/> differences, also with
+/// Wilcoxon's signed-rank test (1945) of paired differences. Exact up to <see cref="MaxExact"/> differences, also with
 /// ties: the permutation distribution over all signs of the observed ranks. Beyond that, the normal approximation with
 /// corrections for ties and continuity.
 /// </summary>
 internal static class SignedRank
 {
     /// <summary>Maximum number of differences for the exact distribution.</summary>
-    public const int MostExact = 60;
+    public const int MaxExact = 60;
 
     /// <summary>The two-sided p-value under the null hypothesis of symmetric differences. Zero differences are
     /// ignored.</summary>
@@ -119,7 +119,7 @@ internal static class SignedRank
         int[] ranks = [.. signed.Select(Math.Abs).Ranks(RankDefinition.Average).Select(rank => (int)(2 * rank))];
         long up = ranks.Where((_, i) => signed[i] > 0).Sum(r => (long)r);
         long smaller = Math.Min(up, ranks.Sum(r => (long)r) - up);
-        return signed.Length <= MostExact ? Exact(ranks, smaller) : Approximate(ranks, smaller);
+        return signed.Length <= MaxExact ? Exact(ranks, smaller) : Approximate(ranks, smaller);
     }
 
     private static double Exact(int[] ranks, long smaller)

@@ -10,7 +10,7 @@ namespace TaskSwarm.Experiments.Stress;
 internal static class FirstTroubles
 {
     /// <summary>The names of more agents would not fit on a command line.</summary>
-    private const int MostCutOff = 50;
+    private const int MaxCutOff = 50;
 
     private static readonly int[] Losses = [25, 50, 10];
 
@@ -58,7 +58,7 @@ internal static class FirstTroubles
     {
         ILookup<bool, AgentBlueprint> agents =
             simulation.Agents.Where(static agent => !agent.IsEnvironment).ToLookup(static agent => agent.IsLeader);
-        int half = Math.Min(MostCutOff, agents[false].Count() / 2);
+        int half = Math.Min(MaxCutOff, agents[false].Count() / 2);
         return new[] { agents[true].Take(1), agents[false].Take(half) }
             .Select(static side => side.Select(static agent => agent.Name).ToArray())
             .Where(static side => side.Length > 0);

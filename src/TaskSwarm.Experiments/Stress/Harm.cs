@@ -37,7 +37,7 @@ internal readonly record struct Harm(bool Fails, int Undone, int Late, double De
     private const double LeastDelay = 0.05;
 
     /// <summary>A milder trouble does the same harm if it does this share of it.</summary>
-    private const double Most = 0.8;
+    private const double SameHarmShare = 0.8;
 
     public (bool, int, int, double) Rank => (Fails, Undone, Late, Delay);
 
@@ -57,7 +57,7 @@ internal readonly record struct Harm(bool Fails, int Undone, int Late, double De
 
     /// <summary>Whether this has most of the worst part of another harm.</summary>
     public bool IsLike(Harm other) => other.Fails ? Fails
-        : other.Undone > 0 ? Undone >= Most * other.Undone
-        : other.Late > 0 ? Late >= Most * other.Late
-        : Delay >= Most * other.Delay;
+        : other.Undone > 0 ? Undone >= SameHarmShare * other.Undone
+        : other.Late > 0 ? Late >= SameHarmShare * other.Late
+        : Delay >= SameHarmShare * other.Delay;
 }

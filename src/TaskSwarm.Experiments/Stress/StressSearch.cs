@@ -25,8 +25,8 @@ internal sealed record StressResult(
 internal sealed class StressSearch(
     Func<Trouble, RunResult> run, int budget, int workers, CancellationToken cancellation)
 {
-    private const int MostReported = 5;
-    private const int MostPaired = 3;
+    private const int MaxReported = 5;
+    private const int MaxPaired = 3;
 
     /// <summary>The share of the runs that single troubles get.</summary>
     private const double ForSingles = 0.65;
@@ -39,13 +39,13 @@ internal sealed class StressSearch(
         var reference = Achievement.Of(calm);
         Trouble[] singles = [.. FirstTroubles.For(calm)];
         int tried = Try(singles.Take((int)Math.Ceiling(ForSingles * budget)), reference).Count;
-        Trial[] paired = [.. WorstOf(_tried).Take(MostPaired)];
+        Trial[] paired = [.. WorstOf(_tried).Take(MaxPaired)];
         Try(
             paired.SelectMany((first, i) => paired.Skip(i + 1).Select(
                 second => new Trouble.Pair(first.Trouble, second.Trouble))),
             reference);
 
-        Trial[] worst = [.. WorstOf(_tried.Where(IsWorseThanItsParts)).Take(MostReported)];
+        Trial[] worst = [.. WorstOf(_tried.Where(IsWorseThanItsParts)).Take(MaxReported)];
         Shrink(worst, reference);
         return new StressResult(
             reference, _tried, [.. worst.OrderByDescending(static trial => trial.Harm.Rank)], singles.Length - tried);

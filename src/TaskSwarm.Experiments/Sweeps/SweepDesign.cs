@@ -36,14 +36,14 @@ internal sealed record SweepDesign(
     /// <summary>All combinations, the last parameter changing fastest.</summary>
     /// <param name="parameters">The parameters.</param>
     /// <param name="steps">Number of values of each range, at least 2.</param>
-    /// <param name="most">Maximum number of points.</param>
+    /// <param name="max">Maximum number of points.</param>
     /// <returns>The design; null if it would have more points.</returns>
-    public static SweepDesign? Grid(IReadOnlyList<SweepParameter> parameters, int steps, int most)
+    public static SweepDesign? Grid(IReadOnlyList<SweepParameter> parameters, int steps, int max)
     {
         IReadOnlyList<string>[] points = [[]];
         foreach (IReadOnlyList<string> values in parameters.Select(p => p.Grid(steps)))
         {
-            if ((long)points.Length * values.Count > most)
+            if ((long)points.Length * values.Count > max)
             {
                 return null;
             }

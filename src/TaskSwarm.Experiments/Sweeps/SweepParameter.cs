@@ -89,7 +89,7 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
 
     /// <summary>Maximum number of decimal places. Times and bytes are counted in whole microseconds and bytes, of which
     /// the last place must be a multiple.</summary>
-    private static readonly SortedDictionary<string, int> MostDecimals = new(StringComparer.Ordinal)
+    private static readonly SortedDictionary<string, int> MaxDecimals = new(StringComparer.Ordinal)
     {
         ["us"] = 0,
         ["ms"] = 3,
@@ -145,8 +145,8 @@ internal sealed partial record RangeParameter(string Path, decimal Low, decimal 
 
     private string Write(decimal value)
     {
-        int decimals = 0, most = IsWhole ? 0 : MostDecimals.GetValueOrDefault(Unit, 12);
-        for (decimal place = 1; place > Span * Resolution && decimals < most; place /= 10)
+        int decimals = 0, max = IsWhole ? 0 : MaxDecimals.GetValueOrDefault(Unit, 12);
+        for (decimal place = 1; place > Span * Resolution && decimals < max; place /= 10)
         {
             decimals++;
         }

@@ -18,7 +18,7 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
     private readonly ConcurrentBag<StateWriter> _free = [];
     private StateWriter _windows = new();
     private readonly StateWriter _one = new();
-    private TimeSpan _patience = settings.FirstEpochTime;
+    private TimeSpan _timeout = settings.FirstEpochTime;
     private long _number = lastNumber;
     private long _opened = Stopwatch.GetTimestamp();
     private long _first;
@@ -51,7 +51,7 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
             _windows.Write(_one.Written.Span);
         }
 
-        return _windows.Length >= settings.EpochBytes || Stopwatch.GetElapsedTime(_opened) >= _patience;
+        return _windows.Length >= settings.EpochBytes || Stopwatch.GetElapsedTime(_opened) >= _timeout;
     }
 
     public EpochBlock Close()
@@ -66,7 +66,7 @@ internal sealed class EpochPacker(StorageSettings settings, RunKeep keep, long l
         _windows.Clear();
         _first = 0;
         _events = 0;
-        _patience = settings.EpochTime;
+        _timeout = settings.EpochTime;
         return block;
     }
 

@@ -68,13 +68,13 @@ internal sealed record ScenarioSegment(
 internal readonly record struct Sampling(SimDuration Period)
 {
     private const long Samples = 500;
-    private const long MostPositions = 2_000_000;
+    private const long MaxPositions = 2_000_000;
 
     /// <summary>A period that gives a few hundred samples per run, and fewer for very many moving agents.</summary>
     public static Sampling Of(Simulation simulation)
     {
         long bodies = simulation.Agents.Count(a => a.Body is not null) + 1L;
-        long samples = Math.Clamp(MostPositions / bodies, 10, Samples);
+        long samples = Math.Clamp(MaxPositions / bodies, 10, Samples);
         long micros = Math.Max(simulation.End.Micros / samples, simulation.Network.Lookahead.Micros);
         return new Sampling(new SimDuration(Math.Max(1, micros)));
     }

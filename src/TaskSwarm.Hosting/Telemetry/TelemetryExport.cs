@@ -17,7 +17,7 @@ internal sealed class TelemetryExport : IDisposable
     private const string QueueSize = "OTEL_BSP_MAX_QUEUE_SIZE";
 
     // Queue size for bursts of spans; further ones are dropped.
-    private const int MostWaiting = 32_768;
+    private const int MaxWaiting = 32_768;
 
     private readonly MeterProvider? _meters;
     private readonly TracerProvider? _tracers;
@@ -75,7 +75,7 @@ internal sealed class TelemetryExport : IDisposable
             direct(options);
             if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(QueueSize)))
             {
-                options.BatchExportProcessorOptions.MaxQueueSize = MostWaiting;
+                options.BatchExportProcessorOptions.MaxQueueSize = MaxWaiting;
             }
         })
         .Build();

@@ -10,9 +10,9 @@ namespace TaskSwarm.Kernel.Allocation;
 public sealed class PairTable
 {
     /// <summary>Searches and auctions read a value many times, and refuse problems with more pairs.</summary>
-    private const long MostStored = 2_000_000;
+    private const long MaxStored = 2_000_000;
 
-    private const long MostStoredByType = 10_000_000;
+    private const long MaxStoredByType = 10_000_000;
 
     private readonly double[] _values;
     private readonly Func<int, int, double>? _compute;
@@ -47,13 +47,13 @@ public sealed class PairTable
     /// differ.</param>
     public static PairTable Computed(int agents, int tasks, Func<int, int, double> value, Func<int, int>? typeOf = null)
     {
-        if ((long)agents * tasks <= MostStored)
+        if ((long)agents * tasks <= MaxStored)
         {
             return Of(agents, tasks, value);
         }
 
         IGrouping<int, int>[] types = [.. Enumerable.Range(0, agents).GroupBy(typeOf ?? (agent => agent))];
-        if ((long)types.Length * tasks > MostStoredByType)
+        if ((long)types.Length * tasks > MaxStoredByType)
         {
             return new PairTable([], 0, 0, value);
         }

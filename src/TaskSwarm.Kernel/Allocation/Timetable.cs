@@ -211,13 +211,13 @@ public sealed class Timetable
 
     private double Imbalance()
     {
-        double most = 0, sum = 0;
+        double max = 0, sum = 0;
         foreach (AgentSchedule schedule in _schedules)
         {
-            most = Math.Max(most, schedule.Load);
+            max = Math.Max(max, schedule.Load);
             sum += schedule.Load;
         }
 
-        return _schedules.Length == 0 ? 0 : most - (sum / _schedules.Length);
+        return _schedules.Length == 0 ? 0 : max - (sum / _schedules.Length);
     }
 }

@@ -17,7 +17,7 @@ internal sealed record AuditReport(
     IReadOnlyList<TaskCause> Causes)
 {
     /// <summary>A faulty agent may cause a finding with each event.</summary>
-    public const int MostListed = 1000;
+    public const int MaxListed = 1000;
 
     /// <summary>Audits a run of any kind; null if it has not reached its end.</summary>
     public static AuditReport? Of(RunResult result)
@@ -37,8 +37,8 @@ internal sealed record AuditReport(
         string[] common = [AuditFinding.Tasks, AuditFinding.Totals];
         return new AuditReport(
             [.. common.Union(audits.SelectMany(a => a.Rules))], delays[false].Count() + audits.Sum(a => a.Unlisted),
-            [.. delays[false].Take(MostListed)], [.. delays[true].Take(MostListed)],
-            [.. audits.SelectMany(audit => audit.Causes(result)).Concat(BeforeFork(result)).Take(MostListed)]);
+            [.. delays[false].Take(MaxListed)], [.. delays[true].Take(MaxListed)],
+            [.. audits.SelectMany(audit => audit.Causes(result)).Concat(BeforeFork(result)).Take(MaxListed)]);
     }
 
     /// <summary>Why a task was not done; null if nothing more is known than the ledger says.</summary>

@@ -53,7 +53,7 @@ internal abstract class RunAudit : IRunReader
 
     protected void Find(string rule, string subject, string text, SimTime at)
     {
-        if (_found.Count < AuditReport.MostListed)
+        if (_found.Count < AuditReport.MaxListed)
         {
             _found.Add(new AuditFinding(rule, subject, text, at));
         }

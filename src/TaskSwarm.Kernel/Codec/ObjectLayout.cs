@@ -202,9 +202,10 @@ internal static class ObjectLayout
         $"{field.DeclaringType!.Name}.{NameOf(field)} has the type {SourceNames.Of(field.FieldType)}, which cannot "
         + $"be kept with the agent's state: {remedy}.");
 
-    /// <summary>A member's name in source code; for a generated field, that of its property or parameter.</summary>
-    public static string NameOf(MemberInfo member) => member is FieldInfo { Name: ['<', ..] name }
-        ? name[1..name.IndexOf('>', StringComparison.Ordinal)]
+    /// <summary>A member's name in layouts; for a generated field, that of its property or parameter.</summary>
+    public static string NameOf(MemberInfo member) => member is FieldInfo { Name: string name } field
+        ? StoredAsAttribute.NameOf(
+            name[0] == '<' ? name[1..name.IndexOf('>', StringComparison.Ordinal)] : name, field.FieldType)
         : member.Name;
 }
 

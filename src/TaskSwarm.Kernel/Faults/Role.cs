@@ -10,8 +10,8 @@ namespace TaskSwarm.Kernel.Faults;
 /// fails with it.
 /// </summary>
 /// <param name="Preferred">The agents that take over first, in this order; the others follow by number.</param>
-/// <param name="Patience">How long the holder must be down or cut off; above zero.</param>
-internal sealed record Role(IReadOnlyList<AgentId> Preferred, SimDuration Patience);
+/// <param name="Timeout">How long the holder must be down or cut off; above zero.</param>
+internal sealed record Role(IReadOnlyList<AgentId> Preferred, SimDuration Timeout);
 
 /// <summary>The role of the agent that emits this has a new holder.</summary>
 /// <param name="Holder">The agent on whose machine it runs; the leader itself if it has returned to its own.</param>

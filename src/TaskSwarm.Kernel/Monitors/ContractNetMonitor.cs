@@ -17,9 +17,9 @@ namespace TaskSwarm.Kernel.Monitors;
 /// cancel a call or an award. Participants: each call is answered at most once, and only if received; a report needs
 /// its award, and is not both done and failed; an answer to a cancel needs the cancel.
 /// </remarks>
-/// <param name="mostWatched">Maximum number of participations watched at once. Once it is reached, messages of new ones
+/// <param name="maxWatched">Maximum number of participations watched at once. Once it is reached, messages of new ones
 /// are only counted: a conversation watched from its middle would cause false violations.</param>
-internal sealed class ContractNetMonitor(int mostWatched = 1_000_000) : IRunMonitor, IMessageReader
+internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonitor, IMessageReader
 {
     private const string Law = "contract net";
 
@@ -112,7 +112,7 @@ internal sealed class ContractNetMonitor(int mostWatched = 1_000_000) : IRunMoni
             return open;
         }
 
-        if (_unwatched > 0 || _open.Count >= mostWatched)
+        if (_unwatched > 0 || _open.Count >= maxWatched)
         {
             _unwatched++;
             return null;

@@ -43,7 +43,11 @@ public sealed record Violation(string Law, SimTime Time, AgentId Agent, string? 
 public sealed class ViolationList : IReadOnlyList<Violation>
 {
     /// <summary>Maximum number of violations kept; one more entry reports that there were others.</summary>
-    public const int Most = 1000;
+    public const int MaxKept = 1000;
+
+    /// <inheritdoc cref="MaxKept"/>
+    [Obsolete("Use MaxKept.")]
+    public const int Most = MaxKept;
 
     private readonly List<Violation> _items = [];
 
@@ -56,16 +60,16 @@ public sealed class ViolationList : IReadOnlyList<Violation>
     /// <summary>Adds a violation, up to the limit.</summary>
     public void Add(Violation violation)
     {
-        if (_items.Count < Most)
+        if (_items.Count < MaxKept)
         {
             _items.Add(violation);
         }
-        else if (_items.Count == Most)
+        else if (_items.Count == MaxKept)
         {
             _items.Add(violation with
             {
                 Message = violation.Message + string.Create(
-                    CultureInfo.InvariantCulture, $" (only the first {Most} violations are listed)"),
+                    CultureInfo.InvariantCulture, $" (only the first {MaxKept} violations are listed)"),
             });
         }
     }

@@ -72,7 +72,7 @@ public sealed record AgentDescription
 /// </summary>
 internal sealed class AgentDirectory : IStrategyPart
 {
-    private const int MostDoublings = 20;
+    private const int MaxDoublings = 20;
 
     private readonly SortedDictionary<int, Entry> _entries = [];
     [Transient]
@@ -136,7 +136,7 @@ internal sealed class AgentDirectory : IStrategyPart
     {
         Entry entry = Of(agent);
         entry.PostponedUntil = now + (delay * (1L << entry.Refusals));
-        entry.Refusals = Math.Min(entry.Refusals + 1, MostDoublings);
+        entry.Refusals = Math.Min(entry.Refusals + 1, MaxDoublings);
         Update(agent, entry);
     }
 

@@ -21,7 +21,7 @@ public sealed class ContractNetInitiator
     private readonly TaskBook _tasks = new();
     private readonly PeerWatch _peers;
     private readonly Accrual _accrual;
-    private readonly Patience _patience;
+    private readonly BackOff _backOff;
     private readonly Awards _awards;
     private readonly Rounds _rounds;
     private readonly Holders _holders;
@@ -43,10 +43,10 @@ public sealed class ContractNetInitiator
         (_options, _host, _peers) = (options, host, new PeerWatch(options.Lease));
         CallGroups? groups = options.Directory is null ? null : new CallGroups(options, host, _peers);
         _accrual = new Accrual(options);
-        _patience = new Patience(options, host, _tasks, _peers);
+        _backOff = new BackOff(options, host, _tasks, _peers);
         _awards = new Awards(options, host, _tasks, _peers, _accrual, groups);
-        _rounds = new Rounds(options, rule, batch, host, _tasks, _peers, _accrual, groups, _awards, _patience);
-        _holders = new Holders(options, _tasks, _peers, _accrual, groups, _awards, _rounds, _patience);
+        _rounds = new Rounds(options, rule, batch, host, _tasks, _peers, _accrual, groups, _awards, _backOff);
+        _holders = new Holders(options, _tasks, _peers, _accrual, groups, _awards, _rounds, _backOff);
     }
 
     /// <summary>How many tasks are not yet in a final state.</summary>
@@ -214,7 +214,7 @@ public sealed class ContractNetInitiator
     /// <param name="context">The initiator's context.</param>
     /// <param name="mayBeDone">Selects the tasks; null: all.</param>
     public void HurryKeptTasks(AgentContext context, Func<TaskSpec, bool>? mayBeDone = null) =>
-        _patience.Hurry(context, mayBeDone);
+        _backOff.Hurry(context, mayBeDone);
 
     /// <summary>Cancels a task for good and notifies its holder.</summary>
     public void CancelTask(AgentContext context, TaskId task, Reason reason)

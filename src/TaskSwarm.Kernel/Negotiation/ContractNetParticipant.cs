@@ -12,7 +12,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// </summary>
 public sealed class ContractNetParticipant
 {
-    private const int MostDoublings = 10;
+    private const int MaxDoublings = 10;
 
     private readonly ContractNetOptions _options;
     private readonly IParticipantHost _host;
@@ -241,7 +241,7 @@ public sealed class ContractNetParticipant
 
         // Nothing changes while an agent rests: it registers again only in case it was considered failed.
         SimDuration pause = rests ? _options.Directory!.Renew * (1L << _rests) : _options.Heartbeat;
-        (_beating, _rests) = (true, rests ? Math.Min(_rests + 1, MostDoublings) : 0);
+        (_beating, _rests) = (true, rests ? Math.Min(_rests + 1, MaxDoublings) : 0);
         _beat = context.Schedule(pause, new BeatTag());
         AgentDescription? description = _options.Directory is null ? null : _host.Describe(context);
         foreach (int initiator in _initiators)

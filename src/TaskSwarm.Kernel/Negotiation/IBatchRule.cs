@@ -38,7 +38,7 @@ public sealed record BatchCall(TaskSpec Task, IReadOnlyList<Bid> Bids);
 public sealed class AllocatorBatchRule : IBatchRule
 {
     /// <summary>Upper limit of the excess; bids may be so large that their sums are infinite.</summary>
-    private const double MostExcess = 1e9;
+    private const double MaxExcess = 1e9;
 
     private readonly IAllocator _allocator;
 
@@ -101,7 +101,7 @@ public sealed class AllocatorBatchRule : IBatchRule
         }
 
         double excess = (paid - least) / Math.Max(1e-9, Math.Abs(least));
-        return excess <= MostExcess ? excess : MostExcess;
+        return excess <= MaxExcess ? excess : MaxExcess;
     }
 
     private static AllocationProblem ProblemOf(IReadOnlyList<BatchCall> calls, SimTime now)

@@ -27,7 +27,7 @@ internal sealed class CallTurns(PeerWork work)
     private SwarmPlan Plan => Board.Plan;
 
     /// <summary>The longest time from a call until its winner's claim has arrived.</summary>
-    private SimDuration Cycle => (Plan.Options.ReplyWithin * Plan.MostRounds) + (Plan.Arrival * 3);
+    private SimDuration Cycle => (Plan.Options.ReplyWithin * Plan.MaxRounds) + (Plan.Arrival * 3);
 
     public void LookAgain()
     {

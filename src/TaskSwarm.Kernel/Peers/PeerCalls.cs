@@ -120,7 +120,7 @@ internal sealed class PeerCalls(PeerWork work) : IPeerProtocol
             return false;
         }
 
-        if (!isSettled && !call.IsAwarded && call.Awaited.Count > 0 && call.Round < Board.Plan.MostRounds)
+        if (!isSettled && !call.IsAwarded && call.Awaited.Count > 0 && call.Round < Board.Plan.MaxRounds)
         {
             CallAwaited(context, call);
             return true;

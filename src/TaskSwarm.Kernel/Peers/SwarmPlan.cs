@@ -58,7 +58,7 @@ internal abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask>
     public virtual bool AreLoads => false;
 
     /// <summary>How often a peer that does not answer is called for one task.</summary>
-    public virtual int MostRounds => 1;
+    public virtual int MaxRounds => 1;
 
     /// <summary>The tasks that the scenario no longer wants, ascending.</summary>
     public virtual IEnumerable<int> Cancelled => [];

@@ -12,7 +12,7 @@ internal sealed class RoadRoute(Route route)
 
     /// <summary>Positions in a tour that are tried at most by a vehicle that charges: each takes a search for chargers,
     /// and where the shortest detours fail, longer ones seldom fit.</summary>
-    private const int MostChargedTrials = 12;
+    private const int MaxChargedTrials = 12;
 
     private readonly Itinerary _itinerary = new();
     private readonly List<(long Estimate, int Pickup, int Delivery)> _positions = [];
@@ -210,7 +210,7 @@ internal sealed class RoadRoute(Route route)
     private void TryPositions(ref InsertionSearch search, in Hop pickup, in Hop delivery)
     {
         int due = Vehicle.Roads!.DependsOnTime || Vehicle.ChargeMicros > 0 ? FewestTrials : 0;
-        int left = Vehicle.ChargeMicros > 0 ? MostChargedTrials : int.MaxValue;
+        int left = Vehicle.ChargeMicros > 0 ? MaxChargedTrials : int.MaxValue;
         _positions.Sort();
         foreach ((long estimate, int first, int second) in _positions)
         {

@@ -21,7 +21,7 @@ public sealed partial class AgentCell
     private AgentCrash? Strike(
         RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
     {
-        if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Patience
+        if (!MayBeSucceeded || region.Run.Succession.RoleOf(Id) is not Role role || upAt <= now + role.Timeout
             || !region.Run.Succession.HasCandidates(Id))
         {
             bool isLost = directive == SupervisionDirective.Stop;
@@ -35,7 +35,7 @@ public sealed partial class AgentCell
         }
 
         Tenure.OwnUpAt = upAt;
-        return Vacate(region, now, cause, now, now + role.Patience);
+        return Vacate(region, now, cause, now, now + role.Timeout);
     }
 
     /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
@@ -58,23 +58,23 @@ public sealed partial class AgentCell
     private AgentCrash? CheckHolder(RegionCore region, SimTime now)
     {
         Succession succession = region.Run.Succession;
-        SimDuration patience = succession.RoleOf(Id)!.Patience;
+        SimDuration timeout = succession.RoleOf(Id)!.Timeout;
         SimTime soon = now + region.Run.Simulation.Network.Lookahead;
         if (Holder != Id && !succession.IsUp(Holder))
         {
             var since = SimTime.Min(region.World.DownSince(Holder), now);
             string cause = $"its holder {region.Run.NameOf(Holder)} is down";
-            return Vacate(region, now, cause, since, SimTime.Max(soon, since + patience));
+            return Vacate(region, now, cause, since, SimTime.Max(soon, since + timeout));
         }
 
         _rare?.Tenure?.IsHolderSilent = Holder != Id && succession.IsSilent(Holder, now, now);
-        if (succession.HinderedSince(Holder, now - patience, now) is not SimTime hindered || now < Tenure.NextCount)
+        if (succession.HinderedSince(Holder, now - timeout, now) is not SimTime hindered || now < Tenure.NextCount)
         {
             return null;
         }
 
-        Tenure.NextCount = now + patience;
-        return succession.IsInMinority(Id, Holder, now - patience, now)
+        Tenure.NextCount = now + timeout;
+        return succession.IsInMinority(Id, Holder, now - timeout, now)
             && succession.WithMajority(Id, now >= Tenure.OwnUpAt, now) is not null
                 ? Vacate(region, now, "cut off from most agents", hindered, soon)
                 : null;
@@ -107,7 +107,7 @@ public sealed partial class AgentCell
 
         if (succession.RoleOf(Id) is Role role && (tenure.OwnUpAt < SimTime.Never || succession.HasCandidates(Id)))
         {
-            region.Route(ToItself(now + role.Patience, new KernelCommand.Revive(Incarnation)));
+            region.Route(ToItself(now + role.Timeout, new KernelCommand.Revive(Incarnation)));
         }
         else
         {

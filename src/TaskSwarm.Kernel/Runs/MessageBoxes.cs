@@ -63,7 +63,7 @@ internal sealed class MessageBoxes
     private abstract class Shelf(Type type)
     {
         /// <summary>Boxes kept of each type; more are left to the garbage collector.</summary>
-        private const int Most = 1 << 20;
+        private const int MaxBoxes = 1 << 20;
 
         /// <summary>Prefetch distance, in boxes: a free box is rarely still in the cache.</summary>
         private const int Ahead = 8;
@@ -80,7 +80,7 @@ internal sealed class MessageBoxes
 
         public void Return(object box)
         {
-            if (_count == _boxes.Length && _count < Most)
+            if (_count == _boxes.Length && _count < MaxBoxes)
             {
                 Array.Resize(ref _boxes, _count * 2);
             }

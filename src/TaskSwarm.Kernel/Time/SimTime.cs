@@ -64,13 +64,13 @@ public readonly record struct SimTime(long Micros) : IComparable<SimTime>
 /// <param name="Micros">Microseconds; may be negative as a difference of two instants.</param>
 public readonly record struct SimDuration(long Micros) : IComparable<SimDuration>
 {
-    private const long MostMicros = (1L << 62) - 1;
+    private const long MaxMicros = (1L << 62) - 1;
 
     /// <summary>Zero duration.</summary>
     public static readonly SimDuration Zero = new(0);
 
     /// <summary>The limit at which arithmetic saturates, some 146,000 years; its negative for differences.</summary>
-    public static readonly SimDuration Longest = new(MostMicros);
+    public static readonly SimDuration Longest = new(MaxMicros);
 
     /// <summary>The longest duration of a run, 3650 days.</summary>
     public static readonly SimDuration LongestRun = new(3650L * 86_400 * 1_000_000);
@@ -96,7 +96,7 @@ public readonly record struct SimDuration(long Micros) : IComparable<SimDuration
     {
         long sum = unchecked(a + b);
         bool wrapped = ((a ^ sum) & (b ^ sum)) < 0;
-        return wrapped ? (a < 0 ? -MostMicros : MostMicros) : Math.Max(-MostMicros, Math.Min(sum, MostMicros));
+        return wrapped ? (a < 0 ? -MaxMicros : MaxMicros) : Math.Max(-MaxMicros, Math.Min(sum, MaxMicros));
     }
 
     /// <summary>A difference of microseconds, saturated at <see cref="Longest"/> either way.</summary>

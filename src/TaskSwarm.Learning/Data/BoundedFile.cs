@@ -6,14 +6,14 @@ internal static class BoundedFile
     /// <summary>Reads the bytes of a file.</summary>
     /// <exception cref="InvalidDataException">It is missing, unreadable or too large. The message is the end of a
     /// sentence.</exception>
-    public static byte[] Read(string path, int mostBytes)
+    public static byte[] Read(string path, int maxBytes)
     {
         try
         {
             using FileStream file = File.OpenRead(path);
-            if (file.Length > mostBytes)
+            if (file.Length > maxBytes)
             {
-                throw TooLarge(file.Length, mostBytes);
+                throw TooLarge(file.Length, maxBytes);
             }
 
             byte[] bytes = new byte[file.Length];
@@ -31,6 +31,6 @@ internal static class BoundedFile
         }
     }
 
-    public static InvalidDataException TooLarge(long length, int mostBytes) =>
-        new($"it has {length} bytes; the limit is {mostBytes}");
+    public static InvalidDataException TooLarge(long length, int maxBytes) =>
+        new($"it has {length} bytes; the limit is {maxBytes}");
 }

@@ -15,16 +15,20 @@ namespace TaskSwarm.Learning.Data;
 public static partial class NumpyArchive
 {
     /// <summary>Maximum size in bytes of the four arrays together.</summary>
-    public const long MostBytes = 1L << 30;
+    public const long MaxBytes = 1L << 30;
+
+    /// <inheritdoc cref="MaxBytes"/>
+    [Obsolete("Use MaxBytes.")]
+    public const long MostBytes = MaxBytes;
 
     // The file is stored with every run and sent to every node.
-    private const int MostPackedBytes = 64 * 1024 * 1024;
+    private const int MaxPackedBytes = 64 * 1024 * 1024;
 
     private static readonly string[] Names = ["x_train", "y_train", "x_test", "y_test"];
 
     /// <summary>Reads the bytes of a file.</summary>
     /// <exception cref="InvalidDataException">It is missing, unreadable or too large.</exception>
-    public static byte[] ReadFile(string path) => BoundedFile.Read(path, MostPackedBytes);
+    public static byte[] ReadFile(string path) => BoundedFile.Read(path, MaxPackedBytes);
 
     /// <summary>Reads a data set from the bytes of a file.</summary>
     /// <exception cref="InvalidDataException">It is no such file. The message is the end of a sentence, with found and
@@ -59,8 +63,8 @@ public static partial class NumpyArchive
             found = entries.Contains(null)
                 ? $"it has the arrays {string.Join(", ", archive.Entries.Take(8).Select(entry => entry.Name))} and "
                     + $"must have {string.Join(", ", Names)}"
-                : $"its arrays have {size} bytes; the limit is {MostBytes}";
-            if (!entries.Contains(null) && size <= MostBytes)
+                : $"its arrays have {size} bytes; the limit is {MaxBytes}";
+            if (!entries.Contains(null) && size <= MaxBytes)
             {
                 return [.. entries.Select(entry => Unpack(entry!))];
             }
@@ -147,7 +151,7 @@ public static partial class NumpyArchive
             ];
             ReadOnlyMemory<byte> elements = file.AsMemory((int)Math.Min(head + length, file.Length));
             long expected = sizes.Aggregate(
-                (long)(kind[1] - '0'), (product, size) => size < 0 || product > MostBytes ? -1 : product * size);
+                (long)(kind[1] - '0'), (product, size) => size < 0 || product > MaxBytes ? -1 : product * size);
             return expected == elements.Length
                 ? new NumpyArray(name, kind, sizes, elements)
                 : throw new InvalidDataException(

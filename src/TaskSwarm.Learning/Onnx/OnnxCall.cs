@@ -22,10 +22,10 @@ public sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<s
 /// <summary>Calls a graph with examples and all else that it takes.</summary>
 internal sealed class OnnxCall : IDisposable
 {
-    private const int MostRows = 100;
+    private const int MaxRows = 100;
 
     // Activations take many times the memory of the input.
-    private const int MostNumbers = 1 << 20;
+    private const int MaxNumbers = 1 << 20;
     private const double Tolerance = 1e-3;
 
     private readonly InferenceSession _session;
@@ -66,7 +66,7 @@ internal sealed class OnnxCall : IDisposable
 
     public int RowsAtOnce => Math.Max(_onlyBatch, _input.Batch) is > 0 and var batch
         ? batch
-        : Math.Clamp(MostNumbers / _input.Numbers, 1, MostRows);
+        : Math.Clamp(MaxNumbers / _input.Numbers, 1, MaxRows);
 
     public void Dispose() => _session.Dispose();
 

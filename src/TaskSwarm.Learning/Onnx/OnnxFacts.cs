@@ -133,11 +133,11 @@ internal sealed class OnnxContents
 
     private static long Product(IEnumerable<long> sizes)
     {
-        const long most = 1L << 40;
+        const long max = 1L << 40;
         long product = 1;
         foreach (long size in sizes)
         {
-            product = size >= 0 && (Int128)product * size <= most
+            product = size >= 0 && (Int128)product * size <= max
                 ? product * size
                 : throw new InvalidDataException($"its weights have an invalid dimension, {size}");
         }

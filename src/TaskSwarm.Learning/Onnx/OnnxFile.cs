@@ -8,7 +8,11 @@ namespace TaskSwarm.Learning.Onnx;
 public static class OnnxFile
 {
     /// <summary>Maximum file size in bytes: the file is sent to every node, and stored with every run.</summary>
-    public const int MostBytes = 64 * 1024 * 1024;
+    public const int MaxBytes = 64 * 1024 * 1024;
+
+    /// <inheritdoc cref="MaxBytes"/>
+    [Obsolete("Use MaxBytes.")]
+    public const int MostBytes = MaxBytes;
 
     /// <summary>Exports a classifier with the operators Gemm, Relu and Softmax, for any batch size.</summary>
     /// <returns>The bytes of the file, identical for identical parameters.</returns>
@@ -35,7 +39,7 @@ public static class OnnxFile
             AddWeights(tensor, sizes, parameters);
         }
 
-        if (sizes.Count < 2 || sizes.Exists(size => size is < 1 or > PerceptronShape.MostParameters)
+        if (sizes.Count < 2 || sizes.Exists(size => size is < 1 or > PerceptronShape.MaxParameters)
             || PerceptronShape.CountParameters(sizes) != parameters.Count)
         {
             return null;
@@ -54,9 +58,9 @@ public static class OnnxFile
     public static byte[] Read(string path)
     {
         byte[] bytes = ExternalWeights.Include(
-            BoundedFile.Read(path, MostBytes),
-            file => BoundedFile.Read(Path.Combine(Path.GetDirectoryName(path) ?? "", file), MostBytes));
-        return bytes.Length <= MostBytes ? bytes : throw BoundedFile.TooLarge(bytes.Length, MostBytes);
+            BoundedFile.Read(path, MaxBytes),
+            file => BoundedFile.Read(Path.Combine(Path.GetDirectoryName(path) ?? "", file), MaxBytes));
+        return bytes.Length <= MaxBytes ? bytes : throw BoundedFile.TooLarge(bytes.Length, MaxBytes);
     }
 
     private static byte[] Of(TrainedPerceptron model, string input, string output, bool isSoftmax)

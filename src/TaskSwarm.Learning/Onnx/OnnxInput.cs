@@ -8,7 +8,7 @@ namespace TaskSwarm.Learning.Onnx;
 /// <param name="Adapter">Converts an example.</param>
 internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes, ImageAdapter Adapter)
 {
-    private const int MostNumbers = 1 << 24;
+    private const int MaxNumbers = 1 << 24;
 
     /// <summary>The fixed batch size; 0 for any.</summary>
     public int Batch => Math.Max(0, Tensor.Sizes[0]);
@@ -26,10 +26,10 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
     {
         int[] sizes = tensor.Sizes is [_, .. { Length: > 0 } rest] ? rest : throw new InvalidDataException(
             $"its input is {tensor} and must have a first dimension for the batch, and others for an example");
-        if (sizes.Aggregate(1L, (product, size) => Math.Min(MostNumbers + 1L, product * Math.Max(1, size)))
-            > MostNumbers)
+        if (sizes.Aggregate(1L, (product, size) => Math.Min(MaxNumbers + 1L, product * Math.Max(1, size)))
+            > MaxNumbers)
         {
-            throw new InvalidDataException($"its input is {tensor}, of more than {MostNumbers} numbers an example");
+            throw new InvalidDataException($"its input is {tensor}, of more than {MaxNumbers} numbers an example");
         }
 
         bool? coloursFirst = settings.Window is null && example?.Count != 1 ? ColoursOf(sizes) : null;
@@ -42,8 +42,8 @@ internal sealed record OnnxInput(OnnxTensorInfo Tensor, IReadOnlyList<int> Sizes
             ? OfWindows(tensor, sizes, window + settings.Overlap, settings)
             : coloursFirst is { } first ? OfImages(tensor, sizes, first, example, settings)
             : OfNumbers(tensor, sizes, example, settings);
-        return input.Numbers <= MostNumbers ? input : throw new InvalidDataException(
-            $"its input is {tensor}, and an example would have {input.Numbers} numbers, of at most {MostNumbers}");
+        return input.Numbers <= MaxNumbers ? input : throw new InvalidDataException(
+            $"its input is {tensor}, and an example would have {input.Numbers} numbers, of at most {MaxNumbers}");
     }
 
     /// <summary>Whether the colours of images come before height and width, as in PyTorch, or after them, as in

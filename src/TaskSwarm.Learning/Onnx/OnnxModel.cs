@@ -116,10 +116,10 @@ public sealed class OnnxModel : IClassifier, IDisposable
     {
         PixelCount.Require(this, pixels, rows);
         float[] all = new float[rows * Outputs];
-        int most = _call.RowsAtOnce;
-        for (int at = 0; at < rows; at += most)
+        int max = _call.RowsAtOnce;
+        for (int at = 0; at < rows; at += max)
         {
-            int count = Math.Min(most, rows - at);
+            int count = Math.Min(max, rows - at);
             float[] some = Run(pixels.Slice(at * Inputs, count * Inputs), count);
             some.AsSpan(0, count * Outputs).CopyTo(all.AsSpan(at * Outputs));
         }

@@ -8,14 +8,18 @@ namespace TaskSwarm.Learning.Reinforcement;
 public static class ActionChoice
 {
     /// <summary>Maximum number of actions.</summary>
-    public const int MostActions = 64;
+    public const int MaxActions = 64;
+
+    /// <inheritdoc cref="MaxActions"/>
+    [Obsolete("Use MaxActions.")]
+    public const int MostActions = MaxActions;
 
     /// <summary>The set in which every action is allowed.</summary>
     public const ulong Any = ulong.MaxValue;
 
     /// <summary>The set of allowed actions.</summary>
     /// <param name="allowed">For each action whether it is allowed; empty if all are.</param>
-    /// <exception cref="ArgumentException">None is allowed, or there are more than <see cref="MostActions"/>.
+    /// <exception cref="ArgumentException">None is allowed, or there are more than <see cref="MaxActions"/>.
     /// </exception>
     public static ulong SetOf(ReadOnlySpan<bool> allowed)
     {
@@ -30,10 +34,10 @@ public static class ActionChoice
             set |= allowed[action] ? 1UL << action : 0;
         }
 
-        return set != 0 && allowed.Length <= MostActions
+        return set != 0 && allowed.Length <= MaxActions
             ? set
             : throw new ArgumentException(
-                $"At least one of {allowed.Length} actions must be allowed, and there are at most {MostActions}.",
+                $"At least one of {allowed.Length} actions must be allowed, and there are at most {MaxActions}.",
                 nameof(allowed));
     }
 
@@ -55,7 +59,7 @@ public static class ActionChoice
     /// <summary>An allowed action, each with the same chance; draws one random number.</summary>
     public static int Uniform(int actions, ulong allowed, RandomStream random)
     {
-        ulong open = actions == MostActions ? allowed : allowed & ((1UL << actions) - 1);
+        ulong open = actions == MaxActions ? allowed : allowed & ((1UL << actions) - 1);
         int left = random.NextInt(System.Numerics.BitOperations.PopCount(open));
         for (; left > 0; left--)
         {

@@ -57,7 +57,7 @@ internal sealed class RmsProp(int count, double decay)
 internal static class GradientNorm
 {
     /// <summary>Scales a gradient that is longer than the limit down to it.</summary>
-    public static void Limit(Span<float> gradient, double most)
+    public static void Limit(Span<float> gradient, double max)
     {
         double squares = 0;
         foreach (float slope in gradient)
@@ -66,9 +66,9 @@ internal static class GradientNorm
         }
 
         double length = Math.Sqrt(squares);
-        if (length > most)
+        if (length > max)
         {
-            TensorPrimitives.Multiply(gradient, (float)(most / length), gradient);
+            TensorPrimitives.Multiply(gradient, (float)(max / length), gradient);
         }
     }
 }

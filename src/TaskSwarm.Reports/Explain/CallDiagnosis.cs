@@ -81,14 +81,14 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 
     private Diagnosis? Refused(Exchange[] furthest)
     {
-        IGrouping<Cause, Exchange>? most = furthest.Where(e => e.Answer is { IsBid: false })
+        IGrouping<Cause, Exchange>? max = furthest.Where(e => e.Answer is { IsBid: false })
             .GroupBy(e => e.Answer!.Cause).OrderByDescending(g => g.Count()).ThenBy(g => g.Key).FirstOrDefault();
-        if (most is null)
+        if (max is null)
         {
             return null;
         }
 
-        Exchange[] refusers = [.. most];
+        Exchange[] refusers = [.. max];
         Reply first = refusers[0].Answer!;
         Sentence detail = first.UnmetConstraint is { } unmet
             ? (Sentence)$"{new Quote(unmet.Detail)}"
@@ -97,7 +97,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             ? refusers.Length == 1 ? "the only one called" : "all that were called"
             : $"{refusers.Length} of {furthest.Length} called";
         return new Diagnosis(
-            most.Key, $"{all} refused: {Describe(most.Key)}; {facts.NameOf(refusers[0].Agent)} {detail}");
+            max.Key, $"{all} refused: {Describe(max.Key)}; {facts.NameOf(refusers[0].Agent)} {detail}");
     }
 
     /// <summary>Why no agent was called, from the scenario's list of capable agents.</summary>
@@ -108,11 +108,11 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             : [];
         if (agents.Length > 0 && agents.All(a => a.Lack is not null))
         {
-            IGrouping<Cause, (AgentId Agent, UnmetConstraint? Lack)> most =
+            IGrouping<Cause, (AgentId Agent, UnmetConstraint? Lack)> max =
                 agents.GroupBy(a => CauseOf(a.Lack!.Obstacle)).OrderByDescending(g => g.Count()).First();
             return new Diagnosis(
-                most.Key, $"no agent can: {Describe(most.Key)}; {facts.NameOf(most.First().Agent)} "
-                + $"{new Quote(most.First().Lack!.Detail)}");
+                max.Key, $"no agent can: {Describe(max.Key)}; {facts.NameOf(max.First().Agent)} "
+                + $"{new Quote(max.First().Lack!.Detail)}");
         }
 
         AgentId[] able = [.. agents.Where(a => a.Lack is null).Select(a => a.Agent)];

@@ -10,7 +10,7 @@ namespace TaskSwarm.Reports.Explain;
 internal static class ExplanationText
 {
     /// <summary>Maximum number of names in a list; further ones are only counted.</summary>
-    public const int MostNames = 6;
+    public const int MaxNames = 6;
 
     /// <summary>A short description of why agents do not get a task.</summary>
     public static string Describe(Cause cause) => cause switch
@@ -56,8 +56,8 @@ internal static class ExplanationText
     {
         0 => "nobody",
         1 => words[0],
-        <= MostNames => string.Join(", ", words.SkipLast(1)) + " and " + words[^1],
-        _ => $"{string.Join(", ", words.Take(MostNames - 1))} and {words.Count - MostNames + 1} others",
+        <= MaxNames => string.Join(", ", words.SkipLast(1)) + " and " + words[^1],
+        _ => $"{string.Join(", ", words.Take(MaxNames - 1))} and {words.Count - MaxNames + 1} others",
     };
 
     /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>

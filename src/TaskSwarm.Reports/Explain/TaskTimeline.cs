@@ -12,7 +12,7 @@ namespace TaskSwarm.Reports.Explain;
 internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outages)
 {
     // For a call to thousands of agents, list only the best bids and count the others.
-    private const int MostBids = 12;
+    private const int MaxBids = 12;
 
     private readonly Timeline _timeline = new();
 
@@ -86,7 +86,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     private void AddAnswers(CallRound round)
     {
         Exchange[] bidders = [.. round.Exchanges.Where(e => e.Answer is { IsBid: true })];
-        IEnumerable<Exchange> told = bidders.OrderBy(e => e.Answer!.Cost).ThenBy(e => e.Agent.Index).Take(MostBids);
+        IEnumerable<Exchange> told = bidders.OrderBy(e => e.Answer!.Cost).ThenBy(e => e.Agent.Index).Take(MaxBids);
         foreach (Exchange bid in told)
         {
             string name = facts.NameOf(bid.Agent);
@@ -103,11 +103,11 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             }
         }
 
-        if (bidders.Length > MostBids)
+        if (bidders.Length > MaxBids)
         {
             _timeline.Add(
                 bidders.Max(b => b.Answered.SentAt), EntryKind.Bid, AgentId.None,
-                $"and {Readable.Of(bidders.Length - MostBids, "worse bid")}");
+                $"and {Readable.Of(bidders.Length - MaxBids, "worse bid")}");
         }
 
         foreach (IGrouping<Quote, Exchange> refusals in round.Exchanges
@@ -118,7 +118,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0], round.Market.Length > 0
                 ? (Sentence)$"{Names(facts, agents)}: {refusals.Key}"
                 : $"{Names(facts, agents)} {verb}: {refusals.Key}");
-            foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MostNames))
+            foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MaxNames))
             {
                 AddLoss($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered.SentAt);
             }
@@ -197,7 +197,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         IReadOnlyList<Exchange> bids = round.Bids;
         double won = round.With(award.Winner).Answer?.Cost ?? award.Cost;
-        for (int rank = 0; rank < Math.Min(bids.Count, MostBids); rank++)
+        for (int rank = 0; rank < Math.Min(bids.Count, MaxBids); rank++)
         {
             Exchange bid = bids[rank];
             if (bid.Agent == award.Winner)

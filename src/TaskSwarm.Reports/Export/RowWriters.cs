@@ -103,10 +103,10 @@ internal static class RealText
 internal sealed class ParquetRowWriter : IRowWriter
 {
     /// <summary>Maximum number of rows in a row group.</summary>
-    public const int MostRows = 50_000;
+    public const int MaxRows = 50_000;
 
     /// <summary>Maximum number of characters in a row group, not counting its last row.</summary>
-    public const int MostCharacters = 16_000_000;
+    public const int MaxCharacters = 16_000_000;
 
     private readonly DataField[] _fields;
     private readonly ParquetWriter _writer;
@@ -132,7 +132,7 @@ internal sealed class ParquetRowWriter : IRowWriter
     {
         _rows.Add(row);
         _characters += row.Sum(value => (long)((value as string)?.Length ?? 0));
-        return _rows.Count < MostRows && _characters < MostCharacters
+        return _rows.Count < MaxRows && _characters < MaxCharacters
             ? ValueTask.CompletedTask
             : FlushAsync(cancellation);
     }

@@ -166,7 +166,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
 
     // Threads and processes share no numbers: a thread with its process's number counts as its main thread.
     private const int FirstThread = 1 << 24;
-    private const int MostInOrder = 100;
+    private const int MaxInOrder = 100;
 
     private readonly Dictionary<string, int> _processes = [];
     private readonly Dictionary<(int Agent, TrackContent Content), List<(TraceTrack Track, SimTime FreeFrom)>> _tracks =
@@ -224,7 +224,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
         int order = (3 * (isOfRun ? 0 : agent.Index + 1)) + (int)content;
         writer.NameTrack(
             track, name + what + (number > 0 ? $" ({number + 1})" : ""),
-            (order * MostInOrder) + Math.Min(number, MostInOrder - 1));
+            (order * MaxInOrder) + Math.Min(number, MaxInOrder - 1));
         return track;
     }
 

@@ -18,7 +18,7 @@ namespace TaskSwarm.Reports.Export;
 internal sealed class TracedMessages(
     RunFacts facts, ExportedRun run, Outages outages, TraceTracks tracks, TraceWriter writer)
 {
-    private const int MostDescribed = 20;
+    private const int MaxDescribed = 20;
 
     // Reactions take no simulated time, but a slice without a length holds no arrow and no text.
     private readonly SimDuration _shownLength =
@@ -75,12 +75,12 @@ internal sealed class TracedMessages(
     {
         var text = new StringBuilder("{\"messages\":[");
         int described = 0;
-        for (int i = 0; i < messages.Count && described < MostDescribed; described++)
+        for (int i = 0; i < messages.Count && described < MaxDescribed; described++)
         {
             MessageRecord record = messages[i];
             MessageRecord[] same = [.. messages.Skip(i).TakeWhile(
                 m => m.IsSent == record.IsSent && ReferenceEquals(m.Message, record.Message))];
-            IEnumerable<string> peers = same.Take(MostDescribed).Select(m => run.NameOf(m.Peer));
+            IEnumerable<string> peers = same.Take(MaxDescribed).Select(m => run.NameOf(m.Peer));
             text.Append(described > 0 ? "," : "")
                 .Append(CultureInfo.InvariantCulture, $"{{\"{FormerRecord.NameOf(record.Message)}\":")
                 .Append(run.JsonOf(record.Message))

@@ -10,7 +10,7 @@ namespace TaskSwarm.Reports.Pictures;
 /// <summary>Draws a Gantt chart, one row per agent or other resource, from top to bottom.</summary>
 internal static class GanttDrawing
 {
-    private const int MostHeight = 1600;
+    private const int MaxHeight = 1600;
     private const int RowHeight = 22;
     private const int LeastRowHeight = 6;
     private const int LabelHeight = 14;
@@ -26,7 +26,7 @@ internal static class GanttDrawing
         HashSet<ActivityLook> used = [.. panel.Bars.Select(b => colours.Of(b.What))];
         LegendItem[] legend = [.. colours.All.Where(look => look.Name.Length > 0 && used.Contains(look)).Select(Item)];
         int rowHeight = Math.Max(
-            Math.Clamp(MostHeight / rows, LeastRowHeight, RowHeight),
+            Math.Clamp(MaxHeight / rows, LeastRowHeight, RowHeight),
             (int)Math.Ceiling(HeightFor(legend.Length) / (double)rows));
         foreach (GanttBar bar in panel.Bars)
         {

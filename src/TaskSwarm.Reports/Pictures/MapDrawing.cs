@@ -10,8 +10,8 @@ namespace TaskSwarm.Reports.Pictures;
 internal static class MapDrawing
 {
     private const int LeastHeight = 260;
-    private const int MostHeight = 900;
-    private const int MostLabels = 40;
+    private const int MaxHeight = 900;
+    private const int MaxLabels = 40;
     private const int ManyTracks = 40;
     private const int ManyMarks = 100;
     private const double Kilometre = 1000;
@@ -81,7 +81,7 @@ internal static class MapDrawing
     private static void DrawLabels(Plot plot, IEnumerable<Mark> marks, double unit)
     {
         IEnumerable<IGrouping<Vec3, Mark>> places = marks
-            .GroupBy(m => m.Kind).Where(g => g.Count() <= MostLabels).SelectMany(g => g)
+            .GroupBy(m => m.Kind).Where(g => g.Count() <= MaxLabels).SelectMany(g => g)
             .Where(m => m.Name.Length > 0).GroupBy(m => m.At);
         foreach (IGrouping<Vec3, Mark> place in places)
         {
@@ -106,7 +106,7 @@ internal static class MapDrawing
 
     private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit)
     {
-        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, MostHeight);
+        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, MaxHeight);
 
         // The tighter axis determines the scale; the other one shows more of the surroundings.
         double scale = Math.Max(span.X / DataWidth, span.Y / height);

@@ -122,7 +122,7 @@ internal static class PanelDrawing
     }
 
     /// <summary>A text, truncated to a maximum length.</summary>
-    public static string Shorten(string text, int most) => text.Length <= most ? text : text[..(most - 1)] + "…";
+    public static string Shorten(string text, int max) => text.Length <= max ? text : text[..(max - 1)] + "…";
 }
 
 /// <summary>The colours of plots, the faint yellow last. After it they repeat with another line pattern.</summary>

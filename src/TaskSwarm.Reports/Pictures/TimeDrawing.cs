@@ -79,9 +79,9 @@ internal static class TimeSpaceDrawing
 /// moments.</summary>
 internal sealed class TimeAxis
 {
-    private const int MostLabels = 24;
+    private const int MaxLabels = 24;
     private const int Levels = 3;
-    private const int MostTicks = 12;
+    private const int MaxTicks = 12;
     private const double Day = 86_400;
 
     /// <summary>Seconds between clock times on which people count.</summary>
@@ -151,7 +151,7 @@ internal sealed class TimeAxis
     /// <summary>Round local times on the axis, in simulated seconds; midnight is labelled with its date.</summary>
     public IEnumerable<(double Seconds, string Label)> ClockTicks(LocalClock clock)
     {
-        double least = (To - From) * _unit / MostTicks;
+        double least = (To - From) * _unit / MaxTicks;
         double step = Steps.FirstOrDefault(s => s >= least, Day * Math.Ceiling(least / Day));
         string format = step < 1 ? "HH:mm:ss.fff" : step < 60 ? "HH:mm:ss" : "HH:mm";
         string LabelOf(double seconds) =>
@@ -161,7 +161,7 @@ internal sealed class TimeAxis
 
     /// <summary>Number of label rows for some moments, from 0 to 3.</summary>
     public int LevelsOf(IReadOnlyList<Moment> moments) =>
-        moments.Count is 0 or > MostLabels ? 0 : Place(moments).Max(p => p.Level) + 1;
+        moments.Count is 0 or > MaxLabels ? 0 : Place(moments).Max(p => p.Level) + 1;
 
     /// <summary>Draws moments as vertical lines, with labels in rows. <paramref name="top"/> and the distance of rows
     /// are on the other axis; the distance is negative if that points down.</summary>
@@ -173,7 +173,7 @@ internal sealed class TimeAxis
             line.Color = Palette.Alarm.WithAlpha(0.8);
             line.LinePattern = LinePattern.Dashed;
             line.LineWidth = 1.3f;
-            if (moments.Count <= MostLabels && moment.Label.Length > 0)
+            if (moments.Count <= MaxLabels && moment.Label.Length > 0)
             {
                 AddLabel(
                     plot, Shorten(moment.Label, 28), new Coordinates(Scale(moment.Seconds), top - (level * row)),

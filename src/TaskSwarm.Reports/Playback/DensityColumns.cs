@@ -6,7 +6,7 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>Grids that show how many agents are where, if they are too many to show singly.</summary>
 internal sealed class DensityColumns
 {
-    private const int MostFrames = 60;
+    private const int MaxFrames = 60;
 
     private readonly SimTime[] _frames;
     private readonly PlaybackGrid _grid;
@@ -32,20 +32,20 @@ internal sealed class DensityColumns
             density.Count(stage.PathOf(agent));
         }
 
-        int most = Math.Max(1, density._counts.Max());
+        int max = Math.Max(1, density._counts.Max());
         file.Add("density.time", density._frames.Select(at => run.Clock.Of(at)));
-        file.Add("density.cells", density._counts.Select(n => (byte)Math.Ceiling(n * (double)byte.MaxValue / most)));
-        return new PlaybackDensity(density._width, density._height, most);
+        file.Add("density.cells", density._counts.Select(n => (byte)Math.Ceiling(n * (double)byte.MaxValue / max)));
+        return new PlaybackDensity(density._width, density._height, max);
     }
 
     /// <summary>The instants at which bodies were sampled, or some at equal distances.</summary>
     private static SimTime[] FramesOf(PlaybackBuilder run)
     {
-        var frames = new Thinned<SimTime>(MostFrames);
+        var frames = new Thinned<SimTime>(MaxFrames);
         frames.AddRange(run.Movement.SampledAt);
         return frames.Kept.Count > 1
             ? [.. frames.Kept]
-            : [.. Enumerable.Range(0, MostFrames).Select(i => new SimTime(run.Now.Micros / MostFrames * i))];
+            : [.. Enumerable.Range(0, MaxFrames).Select(i => new SimTime(run.Now.Micros / MaxFrames * i))];
     }
 
     private void Count(IReadOnlyList<Keyframe> path)

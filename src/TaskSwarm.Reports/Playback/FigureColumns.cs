@@ -21,7 +21,7 @@ internal sealed record PlaybackFigure(
 /// <summary>Writes the key figures of a run. They count all its tasks, also those that the file leaves out.</summary>
 internal static class FigureColumns
 {
-    private const int MostSteps = 10_000;
+    private const int MaxSteps = 10_000;
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
     public static PlaybackFigure[] Write(
@@ -59,7 +59,7 @@ internal static class FigureColumns
             return In($"{column}.time", column, figure.Role == FigureRole.Done ? tasks.Length : null);
         }
 
-        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(KeyFigureRules.Most)];
+        return [.. run.Simulation.KeyFigures.Select(Of).OfType<PlaybackFigure>().Take(KeyFigureRules.MaxFigures)];
     }
 
     private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, Outages outages) =>
@@ -70,7 +70,7 @@ internal static class FigureColumns
     /// <summary>Writes how many instants have passed: 0 at the start, and a step for each, or for every few.</summary>
     private static void Count(PlaybackFile file, string column, uint[] ticks)
     {
-        int steps = Math.Min(ticks.Length, MostSteps);
+        int steps = Math.Min(ticks.Length, MaxSteps);
         uint[] counts = [0, .. Enumerable.Range(1, steps).Select(step => (uint)((long)step * ticks.Length / steps))];
         file.Add($"{column}.time", counts.Select(count => count == 0 ? 0 : ticks[count - 1]));
         file.Add(column, counts);

@@ -11,7 +11,7 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>A selection of the messages of a run: awards, losses, and others.</summary>
 internal sealed class MessageLog(NetworkModel network)
 {
-    private const int MostKept = 60_000;
+    private const int MaxKept = 60_000;
     private const int FirstSweep = 20_000;
 
     // Beyond this number, only the messages of every second interval are read, then of every third...
@@ -21,9 +21,9 @@ internal sealed class MessageLog(NetworkModel network)
     private readonly WordTable _kinds = new(byte.MaxValue);
     private readonly Dictionary<string, string> _names = [];
     private readonly MessageMatcher _open = new(network);
-    private readonly Thinned<MatchedMessage> _awards = new(MostKept);
-    private readonly Thinned<MatchedMessage> _lost = new(MostKept);
-    private readonly Thinned<MatchedMessage> _others = new(MostKept);
+    private readonly Thinned<MatchedMessage> _awards = new(MaxKept);
+    private readonly Thinned<MatchedMessage> _lost = new(MaxKept);
+    private readonly Thinned<MatchedMessage> _others = new(MaxKept);
     private int _sweepAt = FirstSweep;
     private long _skipped;
     private bool _isSkipping;

@@ -12,7 +12,7 @@ internal sealed class MetricCurves(Simulation simulation)
     /// <summary>The column with the ticks of all curves.</summary>
     public const string Times = "curve.time";
 
-    private const int MostPoints = 256;
+    private const int MaxPoints = 256;
     private const int FewPoints = 64;
     private const int FirstPeriods = 1 << 17;
 
@@ -66,7 +66,7 @@ internal sealed class MetricCurves(Simulation simulation)
                 _points.Add((end, _replay.Report().Values));
             }
 
-            if (_points.Count > (isAffordable ? MostPoints : FewPoints))
+            if (_points.Count > (isAffordable ? MaxPoints : FewPoints))
             {
                 DoublePeriod();
             }

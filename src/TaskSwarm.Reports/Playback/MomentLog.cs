@@ -22,11 +22,11 @@ internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? 
 /// <param name="account">The account of the run; it reads each event first.</param>
 internal sealed class MomentLog(RunAccount account)
 {
-    private const int MostKept = 100_000;
+    private const int MaxKept = 100_000;
 
-    private readonly Thinned<TimelineMark> _awards = new(MostKept);
-    private readonly Thinned<TimelineMark> _notes = new(MostKept);
-    private readonly Thinned<TimelineMark> _faults = new(MostKept);
+    private readonly Thinned<TimelineMark> _awards = new(MaxKept);
+    private readonly Thinned<TimelineMark> _notes = new(MaxKept);
+    private readonly Thinned<TimelineMark> _faults = new(MaxKept);
 
     public void OnEvent(in EventRecord record)
     {

@@ -13,7 +13,7 @@ internal readonly record struct Keyframe(SimTime At, Vec3 Position, bool IsDepar
 /// <summary>Where agents were: movements stated by events, and sampled bodies where no event states any.</summary>
 internal sealed class MovementLog
 {
-    private const int MostWaypoints = 4_000_000;
+    private const int MaxWaypoints = 4_000_000;
 
     /// <summary>So many samples between two stated positions show more than a straight line would.</summary>
     private const int ManySamples = 4;
@@ -76,7 +76,7 @@ internal sealed class MovementLog
 
         Extent = Extent.With(movement.From).With(movement.To);
         _waypoints += path.Count - before;
-        if (_waypoints > MostWaypoints)
+        if (_waypoints > MaxWaypoints)
         {
             Simplify();
         }

@@ -5,7 +5,7 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>Converts positions into whole numbers between the corners of a box.</summary>
 internal readonly struct PlaybackGrid
 {
-    private const double Most = ushort.MaxValue;
+    private const double Max = ushort.MaxValue;
 
     /// <summary>Creates a grid for an extent; a flat side gets a width, so that every position is a number.</summary>
     public PlaybackGrid(Extent extent)
@@ -31,10 +31,10 @@ internal readonly struct PlaybackGrid
     public Vec3 UnitsIn(double pixels, int width, int height)
     {
         double metres = pixels * Math.Max(Size.X / width, Size.Y / height);
-        return new Vec3(metres / Size.X, metres / Size.Y, metres / Size.Z) * Most;
+        return new Vec3(metres / Size.X, metres / Size.Y, metres / Size.Z) * Max;
     }
 
-    private static ushort Of(double from, double size) => (ushort)Math.Clamp(Math.Round(from / size * Most), 0, Most);
+    private static ushort Of(double from, double size) => (ushort)Math.Clamp(Math.Round(from / size * Max), 0, Max);
 }
 
 /// <summary>The columns of the agents' paths, with no more points than a tolerance needs.</summary>

@@ -13,7 +13,7 @@ namespace TaskSwarm.Reports.Playback;
 /// </summary>
 internal sealed class PlaybackBuilder
 {
-    private const int MostInstants = 200_000;
+    private const int MaxInstants = 200_000;
 
     private readonly HashSet<AgentId> _coordinators;
     private long _lastInstant = -1;
@@ -126,7 +126,7 @@ internal sealed class PlaybackBuilder
 
         _lastInstant = tick;
         Instants.Add(tick);
-        if (Instants.Count > MostInstants)
+        if (Instants.Count > MaxInstants)
         {
             Instants = null;
         }

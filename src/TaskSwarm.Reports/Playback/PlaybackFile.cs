@@ -202,10 +202,10 @@ internal readonly struct PlaybackClock(SimTime planned)
 {
     public const uint Never = uint.MaxValue;
 
-    private const double MostTicks = 4e9;
+    private const double MaxTicks = 4e9;
 
     /// <summary>Seconds in one tick: a power of two, so that converting ticks to seconds and back is exact.</summary>
-    public double Tick { get; } = Math.Pow(2, Math.Ceiling(Math.Log2(Math.Max(planned.Seconds, 1e-6) / MostTicks)));
+    public double Tick { get; } = Math.Pow(2, Math.Ceiling(Math.Log2(Math.Max(planned.Seconds, 1e-6) / MaxTicks)));
 
     /// <summary>The tick of an instant; instants far beyond the planned end share the last one.</summary>
     public uint Of(SimTime at) =>
@@ -213,7 +213,7 @@ internal readonly struct PlaybackClock(SimTime planned)
 }
 
 /// <summary>Numbers words in the order of their first use. Those beyond the maximum become the first.</summary>
-internal sealed class WordTable(int most, params string[] first)
+internal sealed class WordTable(int max, params string[] first)
 {
     private readonly Dictionary<string, int> _numbers =
         first.Index().ToDictionary(w => w.Item, w => w.Index, StringComparer.Ordinal);
@@ -223,7 +223,7 @@ internal sealed class WordTable(int most, params string[] first)
 
     public int Of(string word)
     {
-        if (!_numbers.TryGetValue(word, out int number) && _words.Count < most)
+        if (!_numbers.TryGetValue(word, out int number) && _words.Count < max)
         {
             _numbers.Add(word, number = _words.Count);
             _words.Add(word);

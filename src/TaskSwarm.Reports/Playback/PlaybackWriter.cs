@@ -12,7 +12,7 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>Writes what a builder has collected, as far as a receiver can show it.</summary>
 internal sealed class PlaybackWriter
 {
-    private const int MostFindings = 10;
+    private const int MaxFindings = 10;
 
     private readonly PlaybackBuilder _run;
     private readonly RunFacts _facts;
@@ -47,9 +47,9 @@ internal sealed class PlaybackWriter
         }
 
         byte[] file = new PlaybackWriter(run, facts, limits).Write(state);
-        while (limits.PackedBytes is int most && PlaybackFile.Pack(file).Length is var length && length > most)
+        while (limits.PackedBytes is int max && PlaybackFile.Pack(file).Length is var length && length > max)
         {
-            for (; length > most; length /= 2)
+            for (; length > max; length /= 2)
             {
                 limits = limits.Halved();
             }
@@ -108,7 +108,7 @@ internal sealed class PlaybackWriter
             {
                 Description = simulation.Description,
                 Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
-                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MostFindings).Select(RecordedText.Spans)],
+                Findings = [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
                 Undone =
                 [
                     .. (state.Shortfall?.Undone ?? []).Select(

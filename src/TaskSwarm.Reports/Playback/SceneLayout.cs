@@ -10,7 +10,7 @@ namespace TaskSwarm.Reports.Playback;
 /// </summary>
 internal sealed class SceneLayout
 {
-    private const int MostOnCircle = 60;
+    private const int MaxOnCircle = 60;
     private const double Margin = 0.12;
     private const double Aspect = 1.8;
 
@@ -68,7 +68,7 @@ internal sealed class SceneLayout
                 Places.Add(agent, at);
             }
         }
-        else if (neighbours.Count > 0 || agents.Count <= MostOnCircle)
+        else if (neighbours.Count > 0 || agents.Count <= MaxOnCircle)
         {
             FillCircle(Walk(agents, neighbours));
         }

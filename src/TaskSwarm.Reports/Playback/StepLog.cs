@@ -7,7 +7,7 @@ namespace TaskSwarm.Reports.Playback;
 /// </summary>
 internal sealed class StepLog(PlaybackClock clock)
 {
-    private const int MostChanges = 4_000_000;
+    private const int MaxChanges = 4_000_000;
 
     private readonly SortedDictionary<int, List<(uint Tick, int Value)>> _changes = [];
     private int _count;
@@ -34,9 +34,9 @@ internal sealed class StepLog(PlaybackClock clock)
         }
 
         changes.Add((tick, value));
-        if (++_count > MostChanges)
+        if (++_count > MaxChanges)
         {
-            uint step = StepFor(MostChanges / 2);
+            uint step = StepFor(MaxChanges / 2);
             foreach (int other in _changes.Keys.ToList())
             {
                 _changes[other] = [.. Thinned(_changes[other], step)];

@@ -2,7 +2,7 @@ namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Keeps evenly spaced entries of a sequence of unknown length: every n-th, where n doubles whenever there are
 /// too many.</summary>
-internal sealed class Thinned<T>(int most)
+internal sealed class Thinned<T>(int max)
 {
     private long _stride = 1;
 
@@ -27,7 +27,7 @@ internal sealed class Thinned<T>(int most)
         }
 
         Kept.Add(entry);
-        if (Kept.Count > most)
+        if (Kept.Count > max)
         {
             _stride *= 2;
             int i = 0;

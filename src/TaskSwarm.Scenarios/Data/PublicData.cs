@@ -20,7 +20,7 @@ internal sealed record PublicData(
     string Name, string Credit, IReadOnlyList<string> FileNames, string Sha256, IReadOnlyList<string> Sources)
 {
     /// <summary>Most bytes of a file or archive: ten times the largest.</summary>
-    public const int MostBytes = 32 << 20;
+    public const int MaxBytes = 32 << 20;
 
     private static readonly ConcurrentDictionary<string, byte[]> Found = new(StringComparer.Ordinal);
 
@@ -73,7 +73,7 @@ internal sealed record PublicData(
             : [];
         foreach (string file in files)
         {
-            if (InstanceFile.ReadBytes(file, out _, MostBytes) is { } bytes && Extract(bytes) is { } content)
+            if (InstanceFile.ReadBytes(file, out _, MaxBytes) is { } bytes && Extract(bytes) is { } content)
             {
                 return content;
             }
@@ -96,7 +96,7 @@ internal sealed record PublicData(
         try
         {
             using var zip = new ZipArchive(new MemoryStream(file));
-            return zip.Entries.Where(entry => HasItsName(entry.Name) && entry.Length <= MostBytes)
+            return zip.Entries.Where(entry => HasItsName(entry.Name) && entry.Length <= MaxBytes)
                 .Select(entry => Verified(PackedFile.ContentOf(entry))).FirstOrDefault(content => content is not null);
         }
         catch (Exception e) when (e is InvalidDataException or IOException or NotSupportedException)

@@ -9,10 +9,10 @@ internal static class DefaultHeartbeat
     private const int BeatsPerTask = 20;
 
     /// <summary>However narrow the windows are: work that is overdue already must not make a week expensive.</summary>
-    private const int MostBeatsPerTask = 100;
+    private const int MaxBeatsPerTask = 100;
 
     /// <summary>Where short tasks are spread over a long time, agents beat no more often than this in all.</summary>
-    private const int MostBeats = 20_000;
+    private const int MaxBeats = 20_000;
 
     /// <summary>Round numbers of seconds.</summary>
     private static readonly int[] Steps = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 300, 600];
@@ -27,8 +27,8 @@ internal static class DefaultHeartbeat
     {
         double[] seconds = [.. work.Select(static length => length.Seconds).Order()];
         double median = seconds.Length == 0 ? 0 : seconds[(seconds.Length - 1) / 2];
-        double wanted = Math.Max(median / BeatsPerTask, span.Seconds / MostBeats);
-        wanted = Math.Min(wanted, Math.Max(window?.Seconds / BeatsPerTask ?? wanted, median / MostBeatsPerTask));
+        double wanted = Math.Max(median / BeatsPerTask, span.Seconds / MaxBeats);
+        wanted = Math.Min(wanted, Math.Max(window?.Seconds / BeatsPerTask ?? wanted, median / MaxBeatsPerTask));
         return Steps.LastOrDefault(step => step <= wanted, Steps[0]).Seconds();
     }
 }

@@ -13,7 +13,7 @@ internal static class ForkEdits
 {
     private const string Retired = "retired";
     private const string Cancelled = "cancelled";
-    private const int MostInGroup = 100_000;
+    private const int MaxInGroup = 100_000;
 
     public static MapNode KeepNumbers(MapNode before, MapNode after, ForkLists lists) =>
         Keep(before, Keep(before, after, lists.Tasks, Cancelled), lists.Agents, Retired);
@@ -92,7 +92,7 @@ internal static class ForkEdits
 
     private static int? CountOf(SourceNode group) =>
         int.TryParse(TextOf(group, "count"), NumberStyles.None, CultureInfo.InvariantCulture, out int count)
-        && count <= MostInGroup ? count : null;
+        && count <= MaxInGroup ? count : null;
 
     private static MapNode With(MapNode map, string key, SourceNode value) => new(map.Place, map.Find(key) is null
         ? [.. map.Entries, new MapEntry(key, value.Place, value)]

@@ -31,10 +31,10 @@ public sealed class Problems
     public const int Limit = 100;
 
     /// <summary>Maximum number of doubts that are kept.</summary>
-    private const int MostDoubts = 5;
+    private const int MaxDoubts = 5;
 
     /// <summary>Maximum number of warnings of one check.</summary>
-    private const int MostWarnings = 10;
+    private const int MaxWarnings = 10;
 
     private readonly List<string> _warnings = [];
     private readonly List<Problem> _kept = [];
@@ -58,15 +58,15 @@ public sealed class Problems
 
     /// <summary>Warns of the items whose sentence is not null. By an item's path, an import finds its row.</summary>
     internal void Warn(IEnumerable<Located<string?>> items) => _warnings.AddRange(
-        items.Where(item => item.Value is not null).Take(MostWarnings + 1).Select((item, i) =>
+        items.Where(item => item.Value is not null).Take(MaxWarnings + 1).Select((item, i) =>
             $"{item.Place}: {(item.Path.Split(']') is [var list, _, ..] ? list + "]" : item.Path)}: warning: "
-            + (i < MostWarnings ? item.Value : $"{item.Value} (further rows are not listed)")));
+            + (i < MaxWarnings ? item.Value : $"{item.Value} (further rows are not listed)")));
 
     /// <summary>Warns of text that is valid but probably a typo. The warning becomes the hint of any problem at the
     /// same value, or at a part of it.</summary>
     internal void Doubt(SourcePlace place, string sentence, SourcePlace part)
     {
-        if (_doubts.Count < MostDoubts)
+        if (_doubts.Count < MaxDoubts)
         {
             _doubts.Add((place, sentence, part));
         }

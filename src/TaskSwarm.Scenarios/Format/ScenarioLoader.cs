@@ -142,7 +142,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         inlined = null;
 
         // An override may replace a list that is too long.
-        SourceNode? root = YamlReader.Read(source, problems, overrides.Set.Count == 0 ? MostItems : null);
+        SourceNode? root = YamlReader.Read(source, problems, overrides.Set.Count == 0 ? MaxItems : null);
         if (root is not MapNode raw)
         {
             return root;
@@ -276,7 +276,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             ? TimeText.Parse(time) ?? SimDuration.Zero
             : SimDuration.Zero;
 
-    private int? MostItems(string kind, string key) => kinds.Where(k => k.Name == kind)
+    private int? MaxItems(string kind, string key) => kinds.Where(k => k.Name == kind)
         .SelectMany(k => SectionFields.Of(k.SectionsType).Fields).FirstOrDefault(field => field.Name == key)
         ?.Schema()["maxItems"]?.GetValue<int>();
 

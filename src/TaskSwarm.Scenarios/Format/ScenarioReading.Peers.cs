@@ -12,7 +12,7 @@ namespace TaskSwarm.Scenarios.Format;
 public abstract partial class ScenarioReading
 {
     /// <summary>Each peer follows all others, so a heartbeat takes time by the square of their number.</summary>
-    private const int MostPeers = 200;
+    private const int MaxPeers = 200;
 
     /// <summary>The name of the <see cref="PeerWorld"/> and of its squad; no name in a file can have brackets.
     /// </summary>
@@ -35,7 +35,7 @@ public abstract partial class ScenarioReading
         string? objection =
             !isConsensus && strategy.Name != "contract-net"
                 ? $"{strategy.Name} needs a centre; peers can use contract-net or cbba"
-            : names.Count > MostPeers ? Invariant($"there can be at most {MostPeers} peers, not {names.Count}")
+            : names.Count > MaxPeers ? Invariant($"there can be at most {MaxPeers} peers, not {names.Count}")
             : null;
         if (objection is not null)
         {

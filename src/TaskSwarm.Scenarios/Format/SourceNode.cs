@@ -164,10 +164,10 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
     private const int KeysShown = 4;
 
     /// <summary>Maps up to this size are searched linearly: an index would take more memory than the values.</summary>
-    private const int MostUnindexed = 8;
+    private const int MaxUnindexed = 8;
 
     private readonly Dictionary<string, MapEntry>? _byKey =
-        entries.Count > MostUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
+        entries.Count > MaxUnindexed ? entries.ToDictionary(entry => entry.Key, StringComparer.Ordinal) : null;
 
     public IReadOnlyList<MapEntry> Entries { get; } = entries;
 

@@ -7,7 +7,7 @@ namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>Parses YAML text into nodes with source locations: resolves anchors, aliases and merge keys, enforces
 /// limits, and rejects duplicate keys.</summary>
-internal sealed class YamlReader(SourceText source, Problems problems, Func<string, string, int?>? mostItems)
+internal sealed class YamlReader(SourceText source, Problems problems, Func<string, string, int?>? maxItems)
 {
     private const string MergeKey = "<<";
 
@@ -25,9 +25,9 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
     /// <summary>Reads a text with a single document; null if it is invalid, with problems reported.</summary>
     /// <param name="source">The text.</param>
     /// <param name="problems">Receives problems.</param>
-    /// <param name="mostItems">The limit of a list at the top of a scenario, by its kind and the list's key; null for
+    /// <param name="maxItems">The limit of a list at the top of a scenario, by its kind and the list's key; null for
     /// none. Reading stops in a list that is far too long.</param>
-    public static SourceNode? Read(SourceText source, Problems problems, Func<string, string, int?>? mostItems = null)
+    public static SourceNode? Read(SourceText source, Problems problems, Func<string, string, int?>? maxItems = null)
     {
         if (source.Text.Length > ScenarioLimits.FileBytes)
         {
@@ -44,7 +44,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         try
         {
             new YamlReader(source, problems, null).CountNodes();
-            return new YamlReader(source, problems, mostItems).ReadDocument();
+            return new YamlReader(source, problems, maxItems).ReadDocument();
         }
         catch (YamlException e)
         {
@@ -154,7 +154,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
         {
             if (items.Count == LongList && depth == 2 && _kind is not null)
             {
-                most = mostItems?.Invoke(_kind, path.ToString());
+                most = maxItems?.Invoke(_kind, path.ToString());
             }
             if (items.Count > most)
             {

@@ -12,7 +12,7 @@ public sealed class ConsensusTheory
 {
     /// <summary>Up to this many vertices, a known spectrum is computed too, so that its last digits stay as released.
     /// </summary>
-    private const int MostComputed = 1000;
+    private const int MaxComputed = 1000;
 
     /// <summary>Computes the spectrum of a graph's Laplacian: in cubic time, unless it is one that scenarios can name.
     /// </summary>
@@ -24,7 +24,7 @@ public sealed class ConsensusTheory
             throw new ArgumentException("Consensus needs at least two vertices.", nameof(graph));
         }
 
-        Spectrum = graph is { Count: > MostComputed, KnownSpectrum: { } known }
+        Spectrum = graph is { Count: > MaxComputed, KnownSpectrum: { } known }
             ? [.. known.Order()]
             : SymmetricEigenvalues.Of(graph.Laplacian());
     }

@@ -184,18 +184,18 @@ internal static class GraphShapes
 /// <param name="Edges">Pairs of slots.</param>
 public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Edges) : IShaped<GraphSection>
 {
-    private const int MostEdges = 100_000;
+    private const int MaxEdges = 100_000;
 
     /// <summary>Vertices of a complete graph, whose 400 million messages of one round then take some 40 GB.
     /// </summary>
-    private const int MostCompletelyLinked = 20_000;
+    private const int MaxCompletelyLinked = 20_000;
 
     /// <inheritdoc/>
     public static Shape<GraphSection> Shaped { get; } = Shape.Form(
         scalar: Shape.Choice(
             new[] { "ring", "path", "complete", "star", "grid", "hypercube" }
                 .Select(name => (name, new GraphSection(name, []))).ToArray()),
-        list: Shape.List(Shape.List(Shape.WholeNumber(0, MostEdges), 2, 2), 1, MostEdges).Select(
+        list: Shape.List(Shape.List(Shape.WholeNumber(0, MaxEdges), 2, 2), 1, MaxEdges).Select(
             edges => new GraphSection(null, [.. edges.Select(e => ((int)e[0], (int)e[1]))])));
 
     /// <summary>Creates the graph for a number of slots, or returns what is expected instead.</summary>
@@ -218,8 +218,8 @@ public sealed record GraphSection(string? Name, IReadOnlyList<(int A, int B)> Ed
     /// than 20,000.</summary>
     /// <inheritdoc cref="Make"/>
     public (InteractionGraph? Graph, string? Expected) MakeForMessages(int slots, string called = "slots") =>
-        Name == "complete" && slots > MostCompletelyLinked
-            ? (null, $"at most {MostCompletelyLinked} {called} for a complete graph; a grid or hypercube has room")
+        Name == "complete" && slots > MaxCompletelyLinked
+            ? (null, $"at most {MaxCompletelyLinked} {called} for a complete graph; a grid or hypercube has room")
             : Make(slots, called);
 
     /// <summary>The grid closest to a square that uses every slot.</summary>

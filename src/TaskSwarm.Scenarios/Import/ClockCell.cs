@@ -116,10 +116,10 @@ public static partial class ClockCell
     public static SimTime? Counted(double number) => number switch
     {
         < 0 => null,
-        < WritingHabits.MostSeconds => SimTime.FromSeconds(number),
-        < WritingHabits.MostMillis => SimTime.FromSeconds(number / 1000),
-        < WritingHabits.MostMillis * 1e3 => new SimTime((long)number),
-        < WritingHabits.MostMillis * 1e6 => new SimTime((long)Math.Round(number / 1000)),
+        < WritingHabits.MaxSeconds => SimTime.FromSeconds(number),
+        < WritingHabits.MaxMillis => SimTime.FromSeconds(number / 1000),
+        < WritingHabits.MaxMillis * 1e3 => new SimTime((long)number),
+        < WritingHabits.MaxMillis * 1e6 => new SimTime((long)Math.Round(number / 1000)),
         _ => null,
     };
 

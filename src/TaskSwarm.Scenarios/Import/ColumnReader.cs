@@ -11,10 +11,10 @@ namespace TaskSwarm.Scenarios.Import;
 /// of <see cref="Forms"/>, or <c>word=meaning</c>.</summary>
 internal sealed partial class ColumnReader(TableReading table, int place, TableColumn column, string[] how)
 {
-    private const double MostNumber = 1e12;
+    private const double MaxNumber = 1e12;
 
     /// <summary>Few enough for the errors of all columns to be listed.</summary>
-    private const int MostErrors = 3;
+    private const int MaxErrors = 3;
 
     private static readonly string[] Forms =
         ["decimal-comma", "decimal-point", "day-first", "month-first", "lon-lat", "lat-lon", ClockCell.AsClock, "skip"];
@@ -122,7 +122,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         if (value is null && _answers.Length > 0)
         {
             Refuse(row, _expected!, "say " + string.Join(" or ", _answers));
-            _errors = MostErrors;
+            _errors = MaxErrors;
         }
         else if (value is null && column.Otherwise is null && (_expected is not null || column.IsRequired))
         {
@@ -136,7 +136,7 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
 
     public void Refuse(TableRow row, string expected, string remedy)
     {
-        if (_errors++ < MostErrors)
+        if (_errors++ < MaxErrors)
         {
             table.Ask(Title, InstanceText.Quoted(row.Cells[place]), expected, _errors == 1 ? remedy : null, row.Line);
         }
@@ -236,9 +236,9 @@ internal sealed partial class ColumnReader(TableReading table, int place, TableC
         }
 
         double? number = isPlace ? Decimal(digits) : new WritingHabits(comma, null).Number(digits, isWhole: false);
-        if (number is not { } value || !(Math.Abs(value) <= MostNumber) || (value < 0 && !isPlace))
+        if (number is not { } value || !(Math.Abs(value) <= MaxNumber) || (value < 0 && !isPlace))
         {
-            return Not(isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MostNumber}"));
+            return Not(isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));
         }
 
         if ((unit = unit == "" ? Unit : unit) == "")

@@ -24,9 +24,9 @@ internal static class GeoJson
     /// <summary>The shapes of a collection, a feature, a geometry, or a list of these.</summary>
     public static IEnumerable<GeoShape> ShapesOf(JsonPart part) => ShapesOf(part, part);
 
-    public static GeoPoint PointOf(JsonPart position, double mostLatitude = 90) =>
+    public static GeoPoint PointOf(JsonPart position, double maxLatitude = 90) =>
         position[0].Optional is >= -180 and <= 180 and { } longitude
-        && position[1].Optional is { } latitude && Math.Abs(latitude) <= mostLatitude
+        && position[1].Optional is { } latitude && Math.Abs(latitude) <= maxLatitude
             ? new GeoPoint(latitude, longitude)
             : throw position.Error("[longitude, latitude] in degrees", "save the layer in WGS 84 (EPSG:4326)");
 

@@ -17,7 +17,7 @@ public sealed record ListedInstance(string? Name, string Size);
 /// <param name="Source">Where it comes from, such as <c>gapa.txt, instance 3</c>.</param>
 public sealed record InstanceChoice(int Index, string Name, string Source)
 {
-    private const int MostListed = 500;
+    private const int MaxListed = 500;
 
     /// <summary>Finds an instance by its name in any case, or else by its number from 1.</summary>
     /// <param name="file">The file name.</param>
@@ -77,13 +77,13 @@ public sealed record InstanceChoice(int Index, string Name, string Source)
             : $"no instance {InstanceText.Quoted(wanted)}";
         string numbers = instances.Count == 1 ? "1" : Invariant($"a number from 1 to {instances.Count}");
         string names = instances[0].Name is { } first ? $" or a name such as {ImportText.SafeName(first)}" : "";
-        IEnumerable<string> listed = instances.Take(MostListed).Select((instance, i) => Invariant(
+        IEnumerable<string> listed = instances.Take(MaxListed).Select((instance, i) => Invariant(
             $"{i + 1,4}  {(instance.Name is { } name ? InstanceText.Quoted(name) + ": " : "")}{instance.Size}"));
         return new ImportResult(
             null, [new Problem(new SourcePlace(file, 0, 0), "", found, $"--instance with {numbers}{names}")])
         {
-            Notes = instances.Count > MostListed
-                ? [.. listed, Invariant($"and {instances.Count - MostListed} more")]
+            Notes = instances.Count > MaxListed
+                ? [.. listed, Invariant($"and {instances.Count - MaxListed} more")]
                 : [.. listed],
         };
     }

@@ -52,7 +52,7 @@ public sealed partial class InstanceText
             ? value
             : double.NaN;
 
-    private static InstanceText Split(string file, string text, int mostRows, bool hasComments)
+    private static InstanceText Split(string file, string text, int maxRows, bool hasComments)
     {
         var rows = new List<InstanceToken[]>();
         var words = new List<InstanceToken>();
@@ -74,7 +74,7 @@ public sealed partial class InstanceText
                 words.Clear();
             }
 
-            if (rows.Count > mostRows)
+            if (rows.Count > maxRows)
             {
                 break;
             }

@@ -8,7 +8,7 @@ namespace TaskSwarm.Scenarios.Import;
 internal sealed class JsonTable(string path)
 {
     /// <summary>Different keys in the objects; each becomes a cell of every row.</summary>
-    private const int MostKeys = 1000;
+    private const int MaxKeys = 1000;
 
     private const string Expected = "a list of objects, one object a line, or GeoJSON";
 
@@ -144,9 +144,9 @@ internal sealed class JsonTable(string path)
 
         _cells[name.Length == 0 ? "value" : name] = part.Text
             ?? (part.IsList ? YamlOf(part) : part.Exists ? TableFile.CellOf(part.Value.GetRawText()) : "");
-        if (_cells.Count > MostKeys)
+        if (_cells.Count > MaxKeys)
         {
-            throw new InputException(path, "more different keys", Invariant($"at most {MostKeys}"));
+            throw new InputException(path, "more different keys", Invariant($"at most {MaxKeys}"));
         }
     }
 

@@ -79,17 +79,17 @@ public static class PackedFile
     /// <summary>The uncompressed content of a file; null if it has more than a number of bytes. Unzipped, a <c>.zip</c>
     /// stands for its only file.</summary>
     /// <inheritdoc cref="Read" path="/exception"/>
-    internal static byte[]? ReadAll(string path, int most, bool unzips)
+    internal static byte[]? ReadAll(string path, int max, bool unzips)
     {
         using FileStream file = File.OpenRead(path);
         if (unzips && IsZip(path))
         {
             using ZipArchive zip = Unpacking("zip", () => new ZipArchive(file));
             ZipArchiveEntry entry = OnlyFileOf(zip);
-            return (ulong)entry.Length > (ulong)most ? null : Unpacking("zip", () => ContentOf(entry));
+            return (ulong)entry.Length > (ulong)max ? null : Unpacking("zip", () => ContentOf(entry));
         }
 
-        return IsGzip(file) ? Unpacking("gzip", () => Gunzip(file, most)) : ToEnd(file, most);
+        return IsGzip(file) ? Unpacking("gzip", () => Gunzip(file, max)) : ToEnd(file, max);
     }
 
     internal static bool IsZip(string path) => path.EndsWith(".zip", StringComparison.OrdinalIgnoreCase);
@@ -140,15 +140,15 @@ public static class PackedFile
         return content;
     }
 
-    private static byte[]? Gunzip(FileStream packed, int most)
+    private static byte[]? Gunzip(FileStream packed, int max)
     {
-        if (UnpacksToMore(packed, most))
+        if (UnpacksToMore(packed, max))
         {
             return null;
         }
 
         using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
-        byte[]? bytes = ToEnd(content, most);
+        byte[]? bytes = ToEnd(content, max);
 
         // A truncated file uncompresses without an error, and would silently lose its last lines.
         return bytes is null || !packed.CanSeek || StatedLength(packed) == bytes.Length
@@ -158,10 +158,10 @@ public static class PackedFile
 
     /// <summary>Reads to the end, since pipes, compressed files and some devices have no known length; null if there
     /// are too many bytes.</summary>
-    private static byte[]? ToEnd(Stream file, int most)
+    private static byte[]? ToEnd(Stream file, int max)
     {
         long known = file.CanSeek ? file.Length - file.Position : 0;
-        if (known > most)
+        if (known > max)
         {
             return null;
         }
@@ -171,7 +171,7 @@ public static class PackedFile
         while (file.Read(chunk) is int read and > 0)
         {
             content.Write(chunk, 0, read);
-            if (content.Length > most)
+            if (content.Length > max)
             {
                 return null;
             }
@@ -182,7 +182,7 @@ public static class PackedFile
 
     /// <summary>Whether a gzip file whose trailer exceeds the limit really has that many bytes, and is not merely
     /// damaged. Counts them without keeping them, and rewinds the file.</summary>
-    private static bool UnpacksToMore(FileStream packed, int most)
+    private static bool UnpacksToMore(FileStream packed, int max)
     {
         if (!packed.CanSeek)
         {
@@ -190,19 +190,19 @@ public static class PackedFile
         }
 
         long length = 0;
-        if (StatedLength(packed) > most)
+        if (StatedLength(packed) > max)
         {
             packed.Position = 0;
             using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
             byte[] chunk = new byte[65536];
-            while (length <= most && content.Read(chunk) is int read and > 0)
+            while (length <= max && content.Read(chunk) is int read and > 0)
             {
                 length += read;
             }
         }
 
         packed.Position = 0;
-        return length > most;
+        return length > max;
     }
 
     /// <summary>The length of the data that a compressed file states at its end (RFC 1952, ISIZE); -1 if it is too

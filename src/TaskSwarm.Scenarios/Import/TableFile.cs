@@ -8,16 +8,16 @@ namespace TaskSwarm.Scenarios.Import;
 internal static class TableFile
 {
     /// <summary>Cells of a workbook or of JSON, where empty ones take memory but no room in the file.</summary>
-    private const int MostCells = 10_000_000;
+    private const int MaxCells = 10_000_000;
 
     /// <summary>Bytes of a table that are read at most: 200,000 orders with twenty columns.</summary>
-    private const int MostBytes = 64 * 1024 * 1024;
+    private const int MaxBytes = 64 * 1024 * 1024;
 
     /// <summary>Rows of a table: no list of a scenario is longer.</summary>
-    private const int MostRows = 200_000;
+    private const int MaxRows = 200_000;
 
     /// <summary>The limit on rows, including titles and the header.</summary>
-    private const int MostRowsRead = MostRows + TextTable.TitleRows;
+    private const int MaxRowsRead = MaxRows + TextTable.TitleRows;
 
     private const int LongestLine = 4 << 20;
 
@@ -32,7 +32,7 @@ internal static class TableFile
         string path, List<Problem> problems, ICollection<string> notes, string? sheet = null,
         Func<TextTable, int>? fit = null)
     {
-        if (InstanceFile.ReadContent(path, out Problem? error, MostBytes) is { } bytes)
+        if (InstanceFile.ReadContent(path, out Problem? error, MaxBytes) is { } bytes)
         {
             return Open(path, bytes, [], problems, notes, sheet, fit);
         }
@@ -72,11 +72,11 @@ internal static class TableFile
                     path, "a longer line", Invariant($"lines of at most {LongestLine >> 20} MB"));
             }
 
-            if (lines > MostRowsRead)
+            if (lines > MaxRowsRead)
             {
                 CheckSize(path, CsvText.Rows(() => TextBytes.Reader(bytes), ",")
                     .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit)))
-                    .Take(MostRowsRead + 1).Count());
+                    .Take(MaxRowsRead + 1).Count());
             }
 
             return TextTable.OpenAny(path, TextBytes.Decode(bytes, path, notes), problems, unnamed);
@@ -103,10 +103,10 @@ internal static class TableFile
     /// <exception cref="InputException">The table is too large.</exception>
     public static void CheckSize(string path, int rows, long cells = 0)
     {
-        if (rows > MostRowsRead || cells > MostCells)
+        if (rows > MaxRowsRead || cells > MaxCells)
         {
-            (string what, int most) = rows > MostRowsRead ? ("rows", MostRows) : ("cells", MostCells);
-            throw new InputException(path, $"more {what}", Invariant($"at most {most}"));
+            (string what, int max) = rows > MaxRowsRead ? ("rows", MaxRows) : ("cells", MaxCells);
+            throw new InputException(path, $"more {what}", Invariant($"at most {max}"));
         }
     }
 }

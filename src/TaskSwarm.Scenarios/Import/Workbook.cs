@@ -10,10 +10,10 @@ namespace TaskSwarm.Scenarios.Import;
 internal sealed class Workbook(string path, ZipArchive zip)
 {
     /// <summary>Bytes of a part, unpacked: 200,000 orders with twenty columns.</summary>
-    private const int MostBytes = 256 << 20;
+    private const int MaxBytes = 256 << 20;
 
     /// <summary>Characters of all texts.</summary>
-    private const int MostText = 64 << 20;
+    private const int MaxText = 64 << 20;
 
     private readonly StringBuilder _text = new();
     private readonly char[] _chunk = new char[4096];
@@ -83,9 +83,9 @@ internal sealed class Workbook(string path, ZipArchive zip)
             while (isValue && !isPhonetic && xml.ReadValueChunk(_chunk, 0, _chunk.Length) is > 0 and var length)
             {
                 _text.Append(_chunk, 0, length);
-                if ((_textRead += length) > MostText)
+                if ((_textRead += length) > MaxText)
                 {
-                    throw new InputException(path, "more text", Invariant($"at most {MostText} characters"));
+                    throw new InputException(path, "more text", Invariant($"at most {MaxText} characters"));
                 }
             }
         }
@@ -110,8 +110,8 @@ internal sealed class Workbook(string path, ZipArchive zip)
             .. sheets.Select(s => (Sheet: s, Fit: sheets is [_] ? 1 : fit(new Worksheet(this).Head(s.Part))))
                 .OrderBy(s => s.Fit <= 0).ThenBy(s => s.Sheet.IsHidden).ThenByDescending(s => s.Fit),
         ];
-        (Sheet best, int most) = ranked is [var first, ..] ? first : throw new InvalidDataException();
-        Sheet[] others = [.. ranked.Skip(1).Where(s => s.Fit >= Math.Min(most, 1)).Select(s => s.Sheet)];
+        (Sheet best, int max) = ranked is [var first, ..] ? first : throw new InvalidDataException();
+        Sheet[] others = [.. ranked.Skip(1).Where(s => s.Fit >= Math.Min(max, 1)).Select(s => s.Sheet)];
         if (sheets.Count > 1)
         {
             note($"read the {(best.IsHidden ? "hidden " : "")}sheet {Names([best])}" + (others is [var next, ..]
@@ -142,9 +142,9 @@ internal sealed class Workbook(string path, ZipArchive zip)
     {
         ZipArchiveEntry? entry = zip.Entries.FirstOrDefault(
             e => e.FullName.Replace('\\', '/').Equals(part, StringComparison.OrdinalIgnoreCase));
-        return entry is null or { Length: >= 0 and <= MostBytes } ? entry : throw new InputException(
+        return entry is null or { Length: >= 0 and <= MaxBytes } ? entry : throw new InputException(
             path, Invariant($"a workbook that unpacks to {entry.Length >> 20} MB"),
-            Invariant($"at most {MostBytes >> 20} MB"), "save the sheet as CSV");
+            Invariant($"at most {MaxBytes >> 20} MB"), "save the sheet as CSV");
     }
 
     /// <summary>Reads what the sheets share, and lists them.</summary>

@@ -9,10 +9,10 @@ namespace TaskSwarm.Scenarios.Import;
 internal sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFirst)
 {
     /// <summary>Numbers below this are seconds, and larger ones milliseconds since 1970.</summary>
-    public const double MostSeconds = 1e11;
+    public const double MaxSeconds = 1e11;
 
     /// <summary>The largest number that can be an instant.</summary>
-    public const double MostMillis = 1e14;
+    public const double MaxMillis = 1e14;
 
     private static readonly string[] DayFirst = Formats("d/M");
     private static readonly string[] MonthFirst = Formats("M/d");

@@ -12,16 +12,16 @@ internal static class RetryPolicy
     /// <param name="error">The kind of the latest failure.</param>
     /// <param name="failures">Number of consecutive failures, from 1.</param>
     /// <param name="elapsed">Time since the first of them.</param>
-    /// <param name="patience">The time limit.</param>
-    public static TimeSpan? PauseAfter(DatabaseErrorKind error, int failures, TimeSpan elapsed, TimeSpan patience)
+    /// <param name="timeout">The time limit.</param>
+    public static TimeSpan? PauseAfter(DatabaseErrorKind error, int failures, TimeSpan elapsed, TimeSpan timeout)
     {
-        if (error is DatabaseErrorKind.Permanent or DatabaseErrorKind.Corrupt || elapsed >= patience)
+        if (error is DatabaseErrorKind.Permanent or DatabaseErrorKind.Corrupt || elapsed >= timeout)
         {
             return null;
         }
 
         double backoff = Math.Min(Math.ScaleB(FirstPauseMillis, failures - 1), LongestPauseMillis);
-        return TimeSpan.FromMilliseconds(Math.Min(backoff, (patience - elapsed).TotalMilliseconds));
+        return TimeSpan.FromMilliseconds(Math.Min(backoff, (timeout - elapsed).TotalMilliseconds));
     }
 }
 
@@ -50,14 +50,14 @@ internal sealed class Retries(Database database, string during)
         }
 
         DatabaseError error = database.Explain(failure);
-        TimeSpan pause = RetryPolicy.PauseAfter(error.Kind, _failures, Elapsed, Options.Patience)
+        TimeSpan pause = RetryPolicy.PauseAfter(error.Kind, _failures, Elapsed, Options.RetryTimeout)
             ?? throw database.Translate(failure, during);
         if (error.Words != _reported)
         {
             _reported = error.Words;
             Options.OnTrouble?.Invoke(string.Create(CultureInfo.InvariantCulture,
                 $"The store {database.Address} failed ({during}): {error.Words}. "
-                + $"Retrying for up to {Options.Patience.TotalSeconds:0.#} s."));
+                + $"Retrying for up to {Options.RetryTimeout.TotalSeconds:0.#} s."));
         }
 
         return Task.Delay(pause, Options.Clock, cancellation);

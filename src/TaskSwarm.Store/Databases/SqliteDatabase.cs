@@ -14,7 +14,7 @@ namespace TaskSwarm.Store.Databases;
 /// </remarks>
 internal sealed class SqliteDatabase : Database
 {
-    private const int MostReadings = 10;
+    private const int MaxReadings = 10;
 
     private readonly string _path;
     private readonly string _connectionString;
@@ -104,7 +104,7 @@ internal sealed class SqliteDatabase : Database
             return await UseAsync(read, cancellation);
         }
 
-        for (int reading = 0; reading < MostReadings; reading++)
+        for (int reading = 0; reading < MaxReadings; reading++)
         {
             (long, DateTime) before = Stamp();
             try

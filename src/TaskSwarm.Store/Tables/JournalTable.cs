@@ -55,13 +55,13 @@ internal static class JournalTable
     /// </summary>
     private static async Task<int> RowsOfPageAsync(Session session, string run, long from, long to)
     {
-        const int MostRows = 64;
-        const long MostBytes = 8 << 20;
+        const int MaxRows = 64;
+        const long MaxBytes = 8 << 20;
         List<long> sizes = await session.Sql(
             $"SELECT coalesce(length(message), 0) {Range}",
-            ("run", run), ("from", from), ("to", to), ("most", MostRows)).RowsAsync(static r => r.GetInt64(0));
+            ("run", run), ("from", from), ("to", to), ("most", MaxRows)).RowsAsync(static r => r.GetInt64(0));
         int rows = 0;
-        for (long bytes = 0; rows < sizes.Count && bytes < MostBytes; rows++)
+        for (long bytes = 0; rows < sizes.Count && bytes < MaxBytes; rows++)
         {
             bytes += sizes[rows];
         }

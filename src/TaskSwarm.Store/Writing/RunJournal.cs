@@ -17,7 +17,7 @@ internal sealed class RunJournal(Database database, PersistenceSystem system, Cl
 
     /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
     private readonly TimeSpan _answerLimit =
-        TimeSpan.FromSeconds(Math.Clamp(database.Options.Patience.TotalSeconds, 45, 1e6));
+        TimeSpan.FromSeconds(Math.Clamp(database.Options.RetryTimeout.TotalSeconds, 45, 1e6));
 
     private int _directInserts = 2;
     private IActorRef? _actor;
@@ -82,7 +82,7 @@ internal sealed class RunJournal(Database database, PersistenceSystem system, Cl
         }
         catch (TimeoutException e)
         {
-            // A single attempt has used up the whole patience.
+            // A single attempt has used up the whole timeout.
             throw database.Translate(e, run.During);
         }
 

@@ -58,6 +58,6 @@ internal sealed class RunOutcomes(RunArchive archive)
             : null;
         return new FinalOutcome(
             shortfall.Text, shortfall.Count,
-            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(KeyFigureRules.Most)]);
+            [.. result.Simulation.KeyFigures.Select(Final).OfType<FinalFigure>().Take(KeyFigureRules.MaxFigures)]);
     }
 }

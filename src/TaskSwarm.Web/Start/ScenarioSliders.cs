@@ -22,7 +22,7 @@ internal sealed record Slider(string Name, string Label, SliderStep[] Steps)
 /// <summary>Finds what is worth trying in a scenario by the names of its fields, whatever its kind.</summary>
 internal static partial class ScenarioSliders
 {
-    private const int MostCounts = 4;
+    private const int MaxCounts = 4;
 
     /// <summary>A count goes up to twice its value, in about this many steps.</summary>
     private const int CountSteps = 24;
@@ -42,7 +42,7 @@ internal static partial class ScenarioSliders
         JsonObject scenario = JsonNode.Parse(document)!.AsObject();
         return
         [
-            .. Counts(scenario).Take(MostCounts).Concat([Load(scenario), Loss(scenario)])
+            .. Counts(scenario).Take(MaxCounts).Concat([Load(scenario), Loss(scenario)])
                 .Select(slider => Limited(slider, isValid)).Where(static slider => slider.Steps.Length > 1),
         ];
     }
@@ -69,8 +69,8 @@ internal static partial class ScenarioSliders
 
     private static Slider Count(string path, string label, int own)
     {
-        int most = Math.Max(2 * own, own + 4), stride = Math.Max(1, most / CountSteps);
-        IEnumerable<int> counts = Enumerable.Range(1, most).Where(count => (count - own) % stride == 0);
+        int max = Math.Max(2 * own, own + 4), stride = Math.Max(1, max / CountSteps);
+        IEnumerable<int> counts = Enumerable.Range(1, max).Where(count => (count - own) % stride == 0);
         return new Slider(
             path, label, [.. counts.Select(n => new SliderStep(Text(n), n == own ? [] : [$"{path}={Text(n)}"]))]);
     }

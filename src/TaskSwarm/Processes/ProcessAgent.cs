@@ -17,7 +17,7 @@ namespace TaskSwarm.Processes;
 public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
 {
     /// <summary>More steps without waiting are taken for an endless loop.</summary>
-    private const int MostStepsAtOnce = 1_000_000;
+    private const int MaxStepsAtOnce = 1_000_000;
 
     private readonly ContractNetInitiator _contracts;
     private readonly Queue<(AgentId Sender, IMessage Message)> _inbox = [];
@@ -123,10 +123,10 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
         handle();
         for (int steps = 0; _stories.Count > 0 && HasHappened(); steps++)
         {
-            if (steps == MostStepsAtOnce)
+            if (steps == MaxStepsAtOnce)
             {
                 throw new InvalidOperationException(
-                    $"{context.Name} takes {MostStepsAtOnce} steps in no time: let its loop wait for something.");
+                    $"{context.Name} takes {MaxStepsAtOnce} steps in no time: let its loop wait for something.");
             }
 
             Advance();

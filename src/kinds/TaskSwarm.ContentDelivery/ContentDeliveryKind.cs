@@ -11,8 +11,8 @@ namespace TaskSwarm.ContentDelivery;
 public sealed class ContentDeliveryKind : IScenarioKind
 {
     private const string Origin = "origin";
-    private const int MostCaches = 1000;
-    private const long MostRanks = 20_000_000;
+    private const int MaxCaches = 1000;
+    private const long MaxRanks = 20_000_000;
 
     /// <inheritdoc/>
     public string Name => "content-delivery";
@@ -74,9 +74,9 @@ public sealed class ContentDeliveryKind : IScenarioKind
                 ? former.Sections.Current
                 : ((ScenarioReading<DeliverySections>)scenario).Sections;
         int count = groups.Value.Sum(group => group.Count);
-        if (count > MostCaches)
+        if (count > MaxCaches)
         {
-            scenario.Problem(groups.Problem($"{count} caches", $"at most {MostCaches}"));
+            scenario.Problem(groups.Problem($"{count} caches", $"at most {MaxCaches}"));
             return null;
         }
 
@@ -122,10 +122,10 @@ public sealed class ContentDeliveryKind : IScenarioKind
         }
 
         long epochs = Popularity.Epochs(options.Drift?.Value, scenario.End);
-        if (options.Drift is { } drift && epochs * options.Contents.Count > MostRanks)
+        if (options.Drift is { } drift && epochs * options.Contents.Count > MaxRanks)
         {
             scenario.Problem(drift.Problem(
-                $"{epochs} changes of {options.Contents.Count} contents", $"at most {MostRanks} ranks in all",
+                $"{epochs} changes of {options.Contents.Count} contents", $"at most {MaxRanks} ranks in all",
                 "a longer time between changes, or a shorter duration"));
             return false;
         }

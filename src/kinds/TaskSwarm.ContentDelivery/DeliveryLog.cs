@@ -16,7 +16,7 @@ namespace TaskSwarm.ContentDelivery;
 internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
 {
     private const int Spans = 60;
-    private const int MostDrifts = 50;
+    private const int MaxDrifts = 50;
 
     private readonly SortedDictionary<long, DeliveryInterval> _spans = [];
     private readonly List<Moment> _moments = [];
@@ -102,7 +102,7 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
 
     private IEnumerable<Moment> Drifts()
     {
-        if (plan.Options.Drift is not { Value: var drift } || plan.End.Micros / drift.Every.Micros > MostDrifts)
+        if (plan.Options.Drift is not { Value: var drift } || plan.End.Micros / drift.Every.Micros > MaxDrifts)
         {
             yield break;
         }

@@ -16,7 +16,7 @@ namespace TaskSwarm.ContentDelivery;
 [FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.EdgeCache")]
 internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 {
-    private const int MostDoublings = 3;
+    private const int MaxDoublings = 3;
 
     /// <summary>The random stream of the times and contents of requests.</summary>
     private const string Clients = "clients";
@@ -201,8 +201,8 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
         int source = _near.NearestOf(content);
         fetch.Ask(source, context.Now);
         var expected = SimDuration.CeilingSeconds(2 * plan.Seconds(source, number, content));
-        SimDuration patience = (plan.Options.Timeout + expected) * (1L << Math.Min(fetch.Tries - 1, MostDoublings));
-        _requested.Send(context, content, new AgentId(source), new FetchContent(content), patience);
+        SimDuration timeout = (plan.Options.Timeout + expected) * (1L << Math.Min(fetch.Tries - 1, MaxDoublings));
+        _requested.Send(context, content, new AgentId(source), new FetchContent(content), timeout);
     }
 
     /// <summary>Retries a fetch; the silent neighbour is not asked again until it sends a new directory.</summary>

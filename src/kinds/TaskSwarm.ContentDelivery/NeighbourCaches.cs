@@ -174,7 +174,7 @@ internal sealed class CacheSummary
 /// <summary>Estimates the demand of a cache's own clients: request counts with exponential decay per report.</summary>
 internal sealed class DemandEstimator(int contents)
 {
-    private const int MostReported = 256;
+    private const int MaxReported = 256;
 
     private readonly double[] _asked = new double[contents];
     private double _seconds;
@@ -198,11 +198,11 @@ internal sealed class DemandEstimator(int contents)
     /// <summary>The most requested contents, in ascending order, with their requests per second.</summary>
     public (ImmutableArray<int> Contents, ImmutableArray<float> PerSecond) Report()
     {
-        int[] most =
+        int[] max =
         [
             .. Enumerable.Range(0, _asked.Length).Where(c => PerSecond(c) > 0)
-                .OrderByDescending(c => _asked[c]).ThenBy(c => c).Take(MostReported).Order(),
+                .OrderByDescending(c => _asked[c]).ThenBy(c => c).Take(MaxReported).Order(),
         ];
-        return ([.. most], [.. most.Select(c => (float)PerSecond(c))]);
+        return ([.. max], [.. max.Select(c => (float)PerSecond(c))]);
     }
 }

@@ -19,7 +19,7 @@ namespace TaskSwarm.ContentDelivery;
 [FormerName("TaskSwarm.ModelCollaboration.ContentDelivery.OriginServer")]
 internal sealed class OriginServer(DeliveryPlan plan) : Agent
 {
-    private const int MostReminders = 3;
+    private const int MaxReminders = 3;
 
     private readonly CacheSummary[] _caches = [.. plan.Caches.Select(_ => new CacheSummary())];
     private readonly PeerWatch _watch = new(plan.FailureTimeout);
@@ -178,14 +178,14 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
         _replaced.UnionWith(_failed);
         _failed.Clear();
         _lots.Clear();
-        _lots.AddRange(MostWaitedFor());
+        _lots.AddRange(MaxWaitedFor());
         context.Emit(new AuctionBegan(_auction, _lots.Count));
         Call(context, -1, -1);
     }
 
     /// <summary>Contents by total waiting time, from the caches' reports: request rate at caches without the content,
     /// times the fetch time from the nearest copy.</summary>
-    private IEnumerable<int> MostWaitedFor()
+    private IEnumerable<int> MaxWaitedFor()
     {
         var waits = new SortedDictionary<int, double>();
         foreach (int cache in Present.Select(static cache => cache.Index))
@@ -251,7 +251,7 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     private void Remind(AgentContext context, (int Content, int Cache) award)
     {
-        bool isGivenUp = _pending.TimesOf(award) > MostReminders;
+        bool isGivenUp = _pending.TimesOf(award) > MaxReminders;
         context.Emit(new AwardMissed(award.Content, new AgentId(award.Cache), isGivenUp));
         if (isGivenUp)
         {

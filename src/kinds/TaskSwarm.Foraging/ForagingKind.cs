@@ -15,7 +15,7 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
 
     private static readonly SimTime LongestTraining = SimTime.FromSeconds(10 * 365 * 86_400.0);
 
-    private const double MostTasks = 10_000_000;
+    private const double MaxTasks = 10_000_000;
 
     private const string Bidding = "contract-net";
     private const string Greedy = "greedy";
@@ -129,8 +129,8 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     {
         Optimal => OptimalPlayer.Objection(sections.Rules),
         Bidding when !sections.Rules.IsWholeSeen => "the player who calls for proposals must see the whole field",
-        Bidding when ((double)sections.Episodes + sections.Fields) * sections.Foods > MostTasks =>
-            Invariant($"each load is a task, and there are at most {MostTasks:N0}; have fewer episodes"),
+        Bidding when ((double)sections.Episodes + sections.Fields) * sections.Foods > MaxTasks =>
+            Invariant($"each load is a task, and there are at most {MaxTasks:N0}; have fewer episodes"),
         _ => null,
     };
 

@@ -33,11 +33,11 @@ public sealed record ForagingSections(
     public void Check(SectionProblems problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
-        if (Foods > FieldRules.MostLoads(Size))
+        if (Foods > FieldRules.MaxLoads(Size))
         {
             problems.Add(
                 nameof(Foods), Invariant($"{Foods}"),
-                Invariant($"at most {FieldRules.MostLoads(Size)} on a field of size {Size}"),
+                Invariant($"at most {FieldRules.MaxLoads(Size)} on a field of size {Size}"),
                 "loads lie three steps apart, and away from the border");
         }
     }

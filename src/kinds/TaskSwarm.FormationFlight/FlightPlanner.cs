@@ -6,8 +6,8 @@ internal static class FlightPlanner
 {
     /// <summary>Up to so many drones, all are called for each slot by default; by a strategy that decides batches,
     /// up to the larger number.</summary>
-    public const int MostCalled = 16;
-    private const int MostCalledInBatches = 200;
+    public const int MaxCalled = 16;
+    private const int MaxCalledInBatches = 200;
 
     /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>
     private const double FenceMargin = 1;
@@ -48,7 +48,7 @@ internal static class FlightPlanner
             Station = sections.Ground.At ?? VectorMath.Horizontal(pads.Aggregate((a, b) => a + b) / pads.Count),
             RadioRange = scenario.Link.Range,
             TalkTime = scenario.TalkTime,
-            Call = control.Call ?? (pads.Count <= (scenario.IsByAwardRule ? MostCalled : MostCalledInBatches)
+            Call = control.Call ?? (pads.Count <= (scenario.IsByAwardRule ? MaxCalled : MaxCalledInBatches)
                 ? SlotCall.All
                 : SlotCall.Matched),
         };

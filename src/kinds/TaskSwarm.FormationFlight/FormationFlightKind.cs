@@ -165,7 +165,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     private static Func<GroundAgent> GroundOf(ScenarioReading scenario, FlightPlan plan, ContractNetOptions options)
     {
         if (scenario.Allocation is { Strategy.Name: "contract-net", Options.Rule: not StrategyOptions.PlainRule }
-            && plan is { Call: SlotCall.All, Drones.Count: <= FlightPlanner.MostCalled })
+            && plan is { Call: SlotCall.All, Drones.Count: <= FlightPlanner.MaxCalled })
         {
             return () => new GroundAgent(plan, options, new JointAwards());
         }

@@ -81,7 +81,7 @@ internal sealed record StartSection(
     double Scatter,
     [Place("position of each drone, instead of a grid", MinItems = 1, MaxItems = 100_000)] IReadOnlyList<Vec3>? Pads)
 {
-    private const int MostTries = 1000;
+    private const int MaxTries = 1000;
 
     /// <summary>The start positions, or null when the square is too small for the count.</summary>
     public IReadOnlyList<Vec3>? Places(int count, ulong seed) =>
@@ -107,7 +107,7 @@ internal sealed record StartSection(
         var places = new List<Vec3>(count);
         for (int tries = 0; places.Count < count; tries++)
         {
-            if (tries > (long)count * MostTries || places.Count + clear < count)
+            if (tries > (long)count * MaxTries || places.Count + clear < count)
             {
                 return null;
             }

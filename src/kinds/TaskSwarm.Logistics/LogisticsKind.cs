@@ -18,11 +18,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     private const string CentralStrategy = "large-neighbourhood-search";
 
     /// <summary>The largest fleet in which all are called by default.</summary>
-    private const int MostWithoutDirectory = 250;
+    private const int MaxWithoutDirectory = 250;
 
     /// <summary>Where more vehicles share a depot, all are called too: their routes cover the same area, and a
     /// directory costs up to 2%.</summary>
-    private const int MostInOneDepot = 100;
+    private const int MaxInOneDepot = 100;
 
     /// <summary>How many vehicles a directory names first. They also re-auction afterwards, and fewer find worse
     /// routes.</summary>
@@ -126,8 +126,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
         UnfitRequests.Warn(scenario, found.Fleet);
         FitHeartbeat(scenario, found);
-        AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MostInOneDepot)
-            ? scenario.ForFleet(found.Fleet.Count, MostWithoutDirectory, CalledFirst)
+        AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MaxInOneDepot)
+            ? scenario.ForFleet(found.Fleet.Count, MaxWithoutDirectory, CalledFirst)
             : scenario.Allocation;
         ReauctionSection reauction = scenario.Sections.Reauction;
         long day = scenario.Sections.Planning.Micros;

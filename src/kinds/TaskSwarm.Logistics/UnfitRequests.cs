@@ -31,8 +31,8 @@ internal static class UnfitRequests
     private static string Misfit(RequestDeclaration request, VehicleGroup[] groups) =>
         "fits no vehicle: none has " + string.Join(" and ", (request.Load?.Value ?? [])
             .Select(load => Invariant($"room for {load.Value:0.###} {load.Key}")
-                + (groups.Max(g => Room(g, load.Key)) is var most && most < load.Value
-                    ? Invariant($" (the largest takes {most:0.###})")
+                + (groups.Max(g => Room(g, load.Key)) is var max && max < load.Value
+                    ? Invariant($" (the largest takes {max:0.###})")
                     : ""))
             .Concat(request.Requires?.Select(skill => $"the skill {skill.Value}") ?? []));
 }

@@ -7,7 +7,7 @@ namespace TaskSwarm.Manufacturing;
 /// checks, wear and breakdowns.</summary>
 internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenario, SimTime opening)
 {
-    private const int MostBreakdowns = 10_000;
+    private const int MaxBreakdowns = 10_000;
 
     /// <summary>Routings name the work, and lists of machines the tool.</summary>
     private static readonly string[][] Trades =
@@ -114,7 +114,7 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
         }
 
         var freeFrom = new SimTime[section.Crews];
-        while (next.Count > 0 && next.Min.At < scenario.End && faults.Count <= MostBreakdowns)
+        while (next.Count > 0 && next.Min.At < scenario.End && faults.Count <= MaxBreakdowns)
         {
             (SimTime at, int machine) = next.Min;
             next.Remove((at, machine));
@@ -128,8 +128,8 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
         }
 
         scenario.Require(
-            faults.Count <= MostBreakdowns, nameof(ManufacturingSections.Breakdowns),
-            $"more than {MostBreakdowns} breakdowns", "a longer mean time between them");
+            faults.Count <= MaxBreakdowns, nameof(ManufacturingSections.Breakdowns),
+            $"more than {MaxBreakdowns} breakdowns", "a longer mean time between them");
         return faults;
     }
 

@@ -53,7 +53,7 @@ internal sealed class OperationTimes
 /// <summary>The time that each machine needs to change over between two families of products.</summary>
 internal sealed class SetupTimes
 {
-    private const long MostEntries = 20_000_000;
+    private const long MaxEntries = 20_000_000;
 
     // By machine, then by family before (0 for none) and after. Machines with the same entries share a table.
     private readonly long[][] _micros;
@@ -77,7 +77,7 @@ internal sealed class SetupTimes
         }
 
         ILookup<string, int> alike = Enumerable.Range(0, machines).ToLookup(m => string.Join(',', own[m]));
-        if (alike.Count * (names.Length + 1L) * names.Length > MostEntries)
+        if (alike.Count * (names.Length + 1L) * names.Length > MaxEntries)
         {
             scenario.Problem(
                 nameof(ManufacturingSections.Setups), Invariant($"set-ups between {names.Length} families"),

@@ -9,7 +9,7 @@ namespace TaskSwarm.Manufacturing;
 /// a set-up is travel between tasks.</summary>
 internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
 {
-    private const int MostOperations = 100_000;
+    private const int MaxOperations = 100_000;
 
     private readonly ManufacturingSections _declared = scenario.Sections;
     private readonly SimTime _opening = SimTime.Zero + scenario.Sections.Planning;
@@ -116,15 +116,15 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         // Jobs that forks have added come last, so that all others keep their numbers.
         int first = scenario.CountAtStart(nameof(ManufacturingSections.Jobs), declared.Length);
         _jobs.AddRange(declared.Take(first));
-        _jobs.AddRange(_declared.Products.SelectMany(OrdersOf).Take(MostOperations + 1).OrderBy(o => o.Release));
+        _jobs.AddRange(_declared.Products.SelectMany(OrdersOf).Take(MaxOperations + 1).OrderBy(o => o.Release));
         _jobs.AddRange(declared.Skip(first));
         long operations = _jobs.Sum(j => (long)j.Operations);
         return scenario.Require(
             operations > 0, nameof(ManufacturingSections.Jobs), "no job, and no order in the time of the run",
             "at least one of either")
             && scenario.Require(
-                operations <= MostOperations, nameof(ManufacturingSections.Jobs),
-                $"more than {MostOperations} operations", $"at most {MostOperations}");
+                operations <= MaxOperations, nameof(ManufacturingSections.Jobs),
+                $"more than {MaxOperations} operations", $"at most {MaxOperations}");
     }
 
     /// <summary>Orders at random are drawn for the whole time and count if they fall into a shift, so that within
@@ -136,7 +136,7 @@ internal sealed class ShopPlans(ScenarioReading<ManufacturingSections> scenario)
         {
             var stream = new RandomStream(scenario.Seed, "products/" + product.Name.Value, "orders");
             SimTime end = product.Until is SimDuration until ? _opening + until : scenario.End;
-            for (SimTime at = _opening; at < end && times.Count <= MostOperations;)
+            for (SimTime at = _opening; at < end && times.Count <= MaxOperations;)
             {
                 at += SimDuration.FromSeconds(stream.NextExponential(every.Seconds));
                 if (at < end && (_declared.Shifts?.Calendar.FirstFrom(at, _opening) ?? at) == at)

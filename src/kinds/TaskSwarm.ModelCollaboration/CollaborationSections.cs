@@ -34,7 +34,7 @@ internal abstract record ProtocolSection
     /// <summary>Share of the training images withheld from all members.</summary>
     internal virtual double HeldOutShare => 0;
 
-    internal virtual int MostMembers => ScenarioLimits.Agents;
+    internal virtual int MaxMembers => ScenarioLimits.Agents;
 
     internal abstract TrainingTerms Terms { get; }
 
@@ -106,9 +106,9 @@ internal sealed record PerceptronSection(
 
     /// <summary>Why a model with these layers would not fit into memory; null if it would.</summary>
     public static (string Found, string Expected)? Excess(IReadOnlyList<int> layers) =>
-        PerceptronShape.CountParameters(layers) is > PerceptronShape.MostParameters and var parameters
+        PerceptronShape.CountParameters(layers) is > PerceptronShape.MaxParameters and var parameters
             ? (string.Create(CultureInfo.InvariantCulture, $"layers with {parameters:N0} parameters"),
-                string.Create(CultureInfo.InvariantCulture, $"at most {PerceptronShape.MostParameters:N0}"))
+                string.Create(CultureInfo.InvariantCulture, $"at most {PerceptronShape.MaxParameters:N0}"))
             : null;
 }
 

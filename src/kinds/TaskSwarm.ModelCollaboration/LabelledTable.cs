@@ -11,9 +11,9 @@ namespace TaskSwarm.ModelCollaboration;
 /// <param name="note">Receives what was understood.</param>
 internal sealed class LabelledTable(string file, List<Problem> problems, Action<string> note)
 {
-    private const int MostClasses = 256;
-    private const int MostCategories = 50;
-    private const int MostNumbers = 32_000_000;
+    private const int MaxClasses = 256;
+    private const int MaxCategories = 50;
+    private const int MaxNumbers = 32_000_000;
 
     /// <summary>Every fifth example of a class is for tests, whatever the seed: runs are judged by the same ones.
     /// </summary>
@@ -49,7 +49,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             return Refuse(
                 named.Length > 1 ? $"both {named[0].Name} and {named[1].Name}"
                     : $"no classes in a column \"{chosen ?? named.LastOrDefault(columns[^1]).Name}\"",
-                $"one column of 2 to {MostClasses} classes: call it label, or run with --set data.label="
+                $"one column of 2 to {MaxClasses} classes: call it label, or run with --set data.label="
                     + string.Join(" or ", fit.DefaultIfEmpty("NAME")));
         }
 
@@ -70,7 +70,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         }
 
         long size = (long)rows * inputs.Sum(c => c.Width);
-        return size is 0 or > MostNumbers ? Refuse(Invariant($"{size} numbers to learn from"), $"1 to {MostNumbers}")
+        return size is 0 or > MaxNumbers ? Refuse(Invariant($"{size} numbers to learn from"), $"1 to {MaxNumbers}")
             : problems.Count > 0 ? null
             : Split(table, label, inputs, scales);
     }
@@ -78,7 +78,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
     private DataSet? Split(TextTable table, Column label, Column[] inputs, bool scales)
     {
         (List<float> Numbers, List<byte> Classes) training = ([], []), testing = ([], []);
-        int[] seen = new int[MostClasses];
+        int[] seen = new int[MaxClasses];
         List<int> skipped = [];
         foreach (TableRow row in table.Rows)
         {
@@ -136,14 +136,14 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         /// <summary>A few words among numbers are slips, which are refused.</summary>
         public bool IsNumeric => _numbers.Count > 0.8 * Count;
 
-        public bool AreClasses => _values.Count <= MostClasses && Values.Length > 1 && 2 * Values.Length <= Count
+        public bool AreClasses => _values.Count <= MaxClasses && Values.Length > 1 && 2 * Values.Length <= Count
             && _values.Values.All(value => double.IsInteger(value.Number ?? 0));
 
         /// <summary>Its number of inputs. An id has none: in a sorted table it would give the class away.</summary>
         public int Width => Key.Split('_') is [.., "id"] or ["index" or "no" or "nr" or "row"] or ["unnamed", _]
             || name.EndsWith("Id", StringComparison.Ordinal) || _counter.Steps > Math.Max(8, 0.9 * Count) ? 0
             : IsNumeric ? 1
-            : _values.Count <= Math.Min(MostCategories, Count / 2) ? Values.Length : 0;
+            : _values.Count <= Math.Min(MaxCategories, Count / 2) ? Values.Length : 0;
 
         public void Add(TableRow row)
         {
@@ -156,7 +156,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             double? number = NumberIn(row);
             bool isNew = !_values.TryGetValue(row.Cells[place], out (double? Number, int Count) seen);
             _counter = (number, _counter.Steps + (isNew && number - _counter.Last == 1 ? 1 : 0));
-            if (_values.Count <= MostClasses)
+            if (_values.Count <= MaxClasses)
             {
                 _values[row.Cells[place]] = (number, seen.Count + 1);
             }

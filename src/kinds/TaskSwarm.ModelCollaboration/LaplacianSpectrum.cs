@@ -7,9 +7,9 @@ namespace TaskSwarm.ModelCollaboration;
 /// <summary>The eigenvalues of a graph's Laplacian that determine how fast averaging converges.</summary>
 internal readonly record struct LaplacianSpectrum(double Second, double Largest)
 {
-    private const int MostSteps = 2000;
+    private const int MaxSteps = 2000;
     private const int FewestSteps = 100;
-    private const int MostEdgeVisits = 200_000_000;
+    private const int MaxEdgeVisits = 200_000_000;
 
     /// <summary>
     /// Computes them by the Lanczos method (Golub and Van Loan, Matrix Computations, 4th ed., 10.1), in time linear in
@@ -21,7 +21,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
     public static LaplacianSpectrum Of(InteractionGraph graph, Func<int, int, double> weightOf)
     {
         (int A, int B, double Weight)[] edges = [.. graph.Edges.Select(e => (e.A, e.B, weightOf(e.A, e.B)))];
-        int steps = Math.Min(4 * graph.Count, Math.Clamp(MostEdgeVisits / edges.Length, FewestSteps, MostSteps));
+        int steps = Math.Min(4 * graph.Count, Math.Clamp(MaxEdgeVisits / edges.Length, FewestSteps, MaxSteps));
         var random = new RandomStream(0, "graph", "spectrum");
         double[] current = [.. Enumerable.Range(0, graph.Count).Select(_ => random.NextDouble())];
         double[] other = new double[graph.Count];

@@ -85,9 +85,9 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     {
         (_, _, IReadOnlyList<MemberGroup> groups, ProtocolSection protocol) = scenario.Sections;
         int count = groups.Sum(g => g.Count);
-        if (count > protocol.MostMembers)
+        if (count > protocol.MaxMembers)
         {
-            scenario.Problem(nameof(scenario.Sections.Members), $"{count} members", $"at most {protocol.MostMembers}");
+            scenario.Problem(nameof(scenario.Sections.Members), $"{count} members", $"at most {protocol.MaxMembers}");
             return null;
         }
 

@@ -147,7 +147,7 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         return split;
     }
 
-    private int[] Limited(int[] part, int? most, int member) => most is int count && count < part.Length
+    private int[] Limited(int[] part, int? max, int member) => max is int count && count < part.Length
         ? ModelPlan.Shuffled(part, new RandomStream(scenario.Seed, "data", $"images of {member}"))[..count]
         : part;
 }

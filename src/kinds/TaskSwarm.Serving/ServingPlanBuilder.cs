@@ -22,7 +22,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     private const int ManySegments = 50_000_000;
 
     /// <summary>A billion pairs of a router and an instance take more than 16 GB before the run has begun.</summary>
-    private const int Most = 1_000_000_000;
+    private const int MaxPairs = 1_000_000_000;
 
     private readonly ServingSections _sections = scenario.Sections;
 
@@ -110,16 +110,17 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
         long watched = (agents - _sections.Routing.Routers) * _sections.Routing.Routers;
         string found = $"{watched} pairs of a router and an instance";
-        if (watched > Most)
+        if (watched > MaxPairs)
         {
-            scenario.Problem(nameof(_sections.Routing), found, $"at most {Most}", "each router watches all instances");
+            scenario.Problem(
+                nameof(_sections.Routing), found, $"at most {MaxPairs}", "each router watches all instances");
         }
         else if (watched > ManyWatched)
         {
             scenario.Note($"warning: {found} may take much time and memory; each router watches all instances");
         }
 
-        return watched <= Most;
+        return watched <= MaxPairs;
     }
 
     /// <summary>No request wants more quality than the best model has.</summary>
@@ -186,7 +187,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// <param name="ends">Receives their ends: after the arrivals there is as much time again for the answers.</param>
     private Request[]? Requests(int longest, int episodes, List<SimTime> ends)
     {
-        int most = episodes > 0 ? RequestReader.MostDrawn : RequestReader.Most;
+        int max = episodes > 0 ? RequestReader.MaxDrawn : RequestReader.MaxRequests;
         var all = new List<Request>();
         List<Request>? drawn = null;
         SimDuration begin = SimDuration.Zero;
@@ -211,13 +212,13 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             begin += ((last - SimTime.Zero) * 2) + 1.Seconds();
             ends.Add(SimTime.Zero + begin);
         }
-        while (ends.Count < episodes && all.Count > 0 && all.Count <= most);
+        while (ends.Count < episodes && all.Count > 0 && all.Count <= max);
 
-        if (all.Count == 0 || all.Count > most)
+        if (all.Count == 0 || all.Count > max)
         {
             scenario.Problem(
                 nameof(_sections.Requests), all.Count == 0 ? "no request" : "more requests",
-                Invariant($"1 to {most} in all{(episodes > 0 ? " episodes" : "")}"));
+                Invariant($"1 to {max} in all{(episodes > 0 ? " episodes" : "")}"));
             return null;
         }
 
@@ -257,7 +258,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
                 return null;
             }
 
-            drawn.AddRange(requests.Take(RequestReader.Most + 1 - drawn.Count));
+            drawn.AddRange(requests.Take(RequestReader.MaxRequests + 1 - drawn.Count));
         }
 
         return drawn;
@@ -271,7 +272,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         (long requests, long segments) = (streams.Sum(s => (long)s.Arrivals!.Count), 0);
         using IEnumerator<int> lengths = streams.Where(s => s.Arrivals!.Turns > 1)
             .SelectMany(s => ArrivalGenerator.Lengths(s.Arrivals!, longest, RandomOf(s, draw))).GetEnumerator();
-        while (requests <= RequestReader.MostDrawn && lengths.MoveNext())
+        while (requests <= RequestReader.MaxDrawn && lengths.MoveNext())
         {
             requests += lengths.Current - 1;
             segments += (long)lengths.Current * (lengths.Current + 1) / 2;
@@ -282,8 +283,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             scenario.Note("warning: the prompts of so long conversations may take much time and memory");
         }
 
-        return requests > RequestReader.MostDrawn
-            ? ("more requests", Invariant($"1 to {RequestReader.MostDrawn} in all"))
+        return requests > RequestReader.MaxDrawn
+            ? ("more requests", Invariant($"1 to {RequestReader.MaxDrawn} in all"))
             : null;
     }
 

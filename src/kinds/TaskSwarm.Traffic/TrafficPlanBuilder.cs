@@ -37,7 +37,7 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
         SignalMethod control = SignalMethod.All.First(method => method.Strategy == scenario.Allocation.Strategy);
         LearningPlan? learning = control != SignalMethod.Learned ? null : LearningPlan.Of(
             scenario, _sections.Learning, [.. network.Crossings.Select(c => c.Junction.Name)], LearnedControl.Inputs,
-            LearnedControl.MostPhases, new AgentId(agents.Count));
+            LearnedControl.MaxPhases, new AgentId(agents.Count));
         if (control == SignalMethod.Learned && learning is null)
         {
             return null;

@@ -7,7 +7,7 @@ namespace TaskSwarm.Traffic;
 internal sealed class TripBuilder(
     ScenarioReading<TrafficSections> scenario, RoadNetwork network, NetworkBuilder names)
 {
-    private const int MostVehicles = 500_000;
+    private const int MaxVehicles = 500_000;
 
     private readonly Dictionary<(int, int), ImmutableArray<int>> _known = [];
     private readonly Dictionary<int, Dictionary<string, ImmutableArray<int>>> _fromJunctions = [];
@@ -34,16 +34,16 @@ internal sealed class TripBuilder(
             isGood &= type >= 0 && !route.IsEmpty;
             if (isGood)
             {
-                trips.AddRange(StartsOf(stream, i).Take(MostVehicles + 1 - trips.Count)
+                trips.AddRange(StartsOf(stream, i).Take(MaxVehicles + 1 - trips.Count)
                     .Select(start => new PlannedTrip(stream.Name.Value, type, start, route)));
             }
         }
 
-        if (isGood && trips.Count is 0 or > MostVehicles)
+        if (isGood && trips.Count is 0 or > MaxVehicles)
         {
             scenario.Problem(
                 nameof(scenario.Sections.Vehicles), trips.Count == 0 ? "no vehicle" : "more vehicles",
-                Invariant($"1 to {MostVehicles} in all that start before the end"));
+                Invariant($"1 to {MaxVehicles} in all that start before the end"));
             isGood = false;
         }
 

@@ -8,7 +8,7 @@ namespace TaskSwarm.Workflow;
 /// </summary>
 internal sealed class JobPlans(ScenarioReading scenario, JobsSection jobs, UnitPool units)
 {
-    private const int MostTasks = 200_000;
+    private const int MaxTasks = 200_000;
     private const string Section = nameof(WorkflowSections.Jobs);
 
     private readonly List<JobArrival> _arrivals = [];
@@ -29,7 +29,7 @@ internal sealed class JobPlans(ScenarioReading scenario, JobsSection jobs, UnitP
         DrawArrivals();
         long count = _arrivals.Sum(a => (long)jobs.Templates[a.Template].Value.Tasks.Count);
         if (!_isSound
-            || !scenario.Require(count <= MostTasks, Section, $"jobs of {count} tasks in all", $"at most {MostTasks}"))
+            || !scenario.Require(count <= MaxTasks, Section, $"jobs of {count} tasks in all", $"at most {MaxTasks}"))
         {
             return null;
         }

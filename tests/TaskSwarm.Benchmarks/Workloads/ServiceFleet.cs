@@ -28,7 +28,7 @@ internal sealed record ServiceFleet(int Technicians, ulong Seed, DirectoryOption
     private static readonly string[] Trades = ["heating", "water", "power", "lifts"];
     private static readonly SimDuration Every = 8.Minutes();
     private static readonly SimDuration MeanRepair = 4.Minutes();
-    private static readonly SimDuration Patience = 20.Minutes();
+    private static readonly SimDuration DueAfter = 20.Minutes();
 
     public Simulation Build()
     {
@@ -75,7 +75,7 @@ internal sealed record ServiceFleet(int Technicians, ulong Seed, DirectoryOption
             Locations = [Place(random)],
             Duration = SimDuration.CeilingSeconds(random.NextExponential(MeanRepair.Seconds)),
             Release = release,
-            Due = release + Patience,
+            Due = release + DueAfter,
         };
     }
 

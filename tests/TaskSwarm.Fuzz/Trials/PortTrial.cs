@@ -12,12 +12,12 @@ namespace TaskSwarm.Fuzz.Trials;
 /// request.</summary>
 internal sealed class PortTrial : ITrial
 {
-    private const int MostBytes = 4 << 20;
+    private const int MaxBytes = 4 << 20;
 
     private static readonly string[] Tables = ["tcp", "tcp6"];
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     public string Name => "ports";
 
@@ -62,7 +62,7 @@ internal sealed class PortTrial : ITrial
         long begun = Stopwatch.GetTimestamp();
         while (!Listening(node.Id).Contains(port))
         {
-            if (node.HasEnded(Glance) || Stopwatch.GetElapsedTime(begun) > Patience)
+            if (node.HasEnded(Glance) || Stopwatch.GetElapsedTime(begun) > WaitLimit)
             {
                 return false;
             }
@@ -78,7 +78,7 @@ internal sealed class PortTrial : ITrial
         while (!node.HasEnded(TimeSpan.Zero))
         {
             var status = Answer.Of("node", "status", "--seed-nodes", "127.0.0.1:" + port);
-            if (status.Code == ExitCode.Done || Stopwatch.GetElapsedTime(begun) > Patience)
+            if (status.Code == ExitCode.Done || Stopwatch.GetElapsedTime(begun) > WaitLimit)
             {
                 return status.Code == ExitCode.Done ? null : status;
             }
@@ -94,7 +94,7 @@ internal sealed class PortTrial : ITrial
         byte[] sent = random.Next(5) switch
         {
             0 => garbage,
-            1 => [.. Encoding.ASCII.GetBytes("GET /"), .. Enumerable.Repeat((byte)'a', random.Next(MostBytes))],
+            1 => [.. Encoding.ASCII.GetBytes("GET /"), .. Enumerable.Repeat((byte)'a', random.Next(MaxBytes))],
             2 => [.. Encoding.ASCII.GetBytes("GET /live HTTP/1.1\r\nHost: localhost\r\nX: "), .. garbage],
             3 => [0x7F, 0xFF, 0xFF, 0xFF, .. garbage],
             _ => [.. BitConverter.GetBytes(garbage.Length), .. garbage],

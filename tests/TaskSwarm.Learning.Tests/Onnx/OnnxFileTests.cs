@@ -51,7 +51,7 @@ public sealed class OnnxFileTests
             string large = Path.Combine(folder, "large.onnx");
             using (FileStream file = File.Create(large))
             {
-                file.SetLength(OnnxFile.MostBytes + 1);
+                file.SetLength(OnnxFile.MaxBytes + 1);
             }
 
             Should.Throw<InvalidDataException>(() => OnnxFile.Read(Path.Combine(folder, "none.onnx")))

@@ -20,7 +20,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("genetic", 0.01, 0)]
     [InlineData("annealing", 0.02, 0)]
     [InlineData("quantum-annealing", 0.05, 2)]
-    public void Generalised_assignment_comes_close_to_the_optimum(string name, double mostGap, int mostIncomplete)
+    public void Generalised_assignment_comes_close_to_the_optimum(string name, double maxGap, int maxIncomplete)
     {
         Skip.If(Benchmarks is null, "the public instances are not here");
         var gaps = new List<double>();
@@ -38,9 +38,9 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
             gaps.Add(Math.Abs(Math.Abs(answer.Objective) - best) / best);
         }
 
-        incomplete.ShouldBeLessThanOrEqualTo(mostIncomplete);
+        incomplete.ShouldBeLessThanOrEqualTo(maxIncomplete);
 
-        Report(name, gaps, mostGap);
+        Report(name, gaps, maxGap);
     }
 
     [SkippableTheory]
@@ -49,7 +49,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("annealing", 0.01, 20)]
     [InlineData("mip", 0.01, 80)]
     public void Task_graphs_come_close_to_the_shortest_makespan_and_are_never_longer_than_by_heft(
-        string name, double mostGap, int every) => BeatHeft(name, mostGap, every);
+        string name, double maxGap, int every) => BeatHeft(name, maxGap, every);
 
     [SkippableTheory]
     [Trait("Category", "Long")]
@@ -58,9 +58,9 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("annealing", 0.01, 3)]
     [InlineData("mip", 0.01, 10)]
     public void Many_task_graphs_come_close_to_the_shortest_makespan_and_are_never_longer_than_by_heft(
-        string name, double mostGap, int every) => BeatHeft(name, mostGap, every);
+        string name, double maxGap, int every) => BeatHeft(name, maxGap, every);
 
-    private void BeatHeft(string name, double mostGap, int every)
+    private void BeatHeft(string name, double maxGap, int every)
     {
         Skip.If(Benchmarks is null, "the public instances are not here");
         var gaps = new List<double>();
@@ -76,7 +76,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
             gaps.Add((answer.Objective - best) / best);
         }
 
-        Report(name, gaps, mostGap);
+        Report(name, gaps, maxGap);
     }
 
     [SkippableTheory]
@@ -88,7 +88,7 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
     [InlineData("heft", 0.02, 1)]
     [InlineData("quantum-annealing", 0.15, 20)]
     public void List_scheduling_and_annealing_stay_within_their_known_gaps_on_task_graphs(
-        string name, double mostGap, int every)
+        string name, double maxGap, int every)
     {
         Skip.If(Benchmarks is null, "the public instances are not here");
         Report(
@@ -99,13 +99,13 @@ public sealed class SearchQualityTests(ITestOutputHelper output)
                     Best: double.Parse(row[6], CultureInfo.InvariantCulture)))
                     .Select(x => (x.Found - x.Best) / x.Best),
             ],
-            mostGap);
+            maxGap);
     }
 
-    private void Report(string name, List<double> gaps, double mostGap)
+    private void Report(string name, List<double> gaps, double maxGap)
     {
         output.WriteLine($"{name}: mean gap {gaps.Average():P2}, worst {gaps.Max():P2}, {gaps.Count} instances");
-        gaps.Average().ShouldBeLessThan(mostGap);
+        gaps.Average().ShouldBeLessThan(maxGap);
     }
 
     private static Assignment Answer(AllocationProblem problem, string name) => Shipped.Strategies

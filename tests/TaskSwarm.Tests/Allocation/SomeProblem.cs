@@ -19,11 +19,11 @@ internal static class SomeProblem
         from seed in FsCheck.Fluent.Gen.Choose(0, 1_000_000)
         select (shape, seed);
 
-    public static AllocationProblem Of(string shape, int seed, int mostAgents = 4, int mostTasks = 10)
+    public static AllocationProblem Of(string shape, int seed, int maxAgents = 4, int maxTasks = 10)
     {
         var random = new RandomStream((ulong)seed, shape, "problem");
-        int agents = 1 + random.NextInt(mostAgents);
-        int tasks = random.NextInt(mostTasks + 1);
+        int agents = 1 + random.NextInt(maxAgents);
+        int tasks = random.NextInt(maxTasks + 1);
         return shape switch
         {
             "gap" => Gap(random, agents, tasks),
@@ -45,7 +45,7 @@ internal static class SomeProblem
         Objective = AllocationObjective.ForCost,
     };
 
-    private static AllocationProblem Graph(RandomStream random, int agents, int tasks, int mostSlots)
+    private static AllocationProblem Graph(RandomStream random, int agents, int tasks, int maxSlots)
     {
         var now = SimTime.FromSeconds(random.NextInt(100));
         return new AllocationProblem
@@ -55,7 +55,7 @@ internal static class SomeProblem
             [
                 .. Range(agents, a =>
                 {
-                    int slots = a == 0 ? mostSlots : 1 + random.NextInt(mostSlots);
+                    int slots = a == 0 ? maxSlots : 1 + random.NextInt(maxSlots);
                     return Agent(a) with
                     {
                         Slots = slots,
@@ -70,7 +70,7 @@ internal static class SomeProblem
             [
                 .. Range(tasks, t => Task(t) with
                 {
-                    Slots = 1 + random.NextInt(mostSlots),
+                    Slots = 1 + random.NextInt(maxSlots),
                     Priority = random.NextInt(3),
                     Release = SimTime.FromSeconds(random.NextInt(120)),
                     Due = SimTime.FromSeconds(100 + random.NextInt(60)),

@@ -24,14 +24,14 @@ public sealed class EnumeratedTroubleTests
     [InlineData("centre")]
     [InlineData("peers")]
     public void No_crash_with_any_partition_loses_a_task(string initiator) =>
-        Enumerate(initiator, mostLost: 0).ShouldBe(9 * 8);
+        Enumerate(initiator, maxLost: 0).ShouldBe(9 * 8);
 
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("centre")]
     [InlineData("peers")]
     public void No_crash_with_any_partition_and_one_lost_message_loses_a_task(string initiator) =>
-        Enumerate(initiator, mostLost: 1).ShouldBeGreaterThan(2_000);
+        Enumerate(initiator, maxLost: 1).ShouldBeGreaterThan(2_000);
 
     [Theory]
     [Trait("Category", "Long")]
@@ -39,10 +39,10 @@ public sealed class EnumeratedTroubleTests
     [InlineData("centre")]
     [InlineData("peers")]
     public void No_crash_with_any_partition_and_two_lost_messages_loses_a_task(string initiator) =>
-        Enumerate(initiator, mostLost: 2).ShouldBeGreaterThan(50_000);
+        Enumerate(initiator, maxLost: 2).ShouldBeGreaterThan(50_000);
 
     /// <returns>The number of runs.</returns>
-    private static int Enumerate(string initiator, int mostLost)
+    private static int Enumerate(string initiator, int maxLost)
     {
         IEnumerable<string> crashes = from agent in Agents
                                       from at in (string[])["15ms", "3s"]
@@ -59,11 +59,11 @@ public sealed class EnumeratedTroubleTests
                 agents: [{ name: a }, { name: b }, { name: c }]
                 tasks: [{ name: t1, duration: 5s }, { name: t2, duration: 5s }]
                 faults: [{{faults}}]
-                """), faults, [], mostLost));
+                """), faults, [], maxLost));
     }
 
     /// <summary>Runs without some messages, and then without each later one too.</summary>
-    private static int Run(Simulation simulation, string faults, int[] lost, int mostLost)
+    private static int Run(Simulation simulation, string faults, int[] lost, int maxLost)
     {
         var wire = new Wire(lost, simulation.PeerWorld);
         RunResult run = SequentialHost.Run(simulation with
@@ -76,8 +76,8 @@ public sealed class EnumeratedTroubleTests
         (run.Outcome, run.Ledger.Done, run.Violations.Count).ShouldBe((RunOutcome.Completed, 2, 0), trouble);
         wire.Terms.ShouldBe(Enumerable.Range(2, wire.Terms.Count), trouble);
         int next = lost.LastOrDefault(-1) + 1;
-        return 1 + Enumerable.Range(next, lost.Length < mostLost ? wire.Sent - next : 0)
-            .Sum(message => Run(simulation, faults, [.. lost, message], mostLost));
+        return 1 + Enumerable.Range(next, lost.Length < maxLost ? wire.Sent - next : 0)
+            .Sum(message => Run(simulation, faults, [.. lost, message], maxLost));
     }
 
     /// <summary>Numbers the messages of a run, and records its terms.</summary>

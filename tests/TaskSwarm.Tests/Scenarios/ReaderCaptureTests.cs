@@ -16,7 +16,7 @@ namespace TaskSwarm.Tests.Scenarios;
 /// This finds fields that Capture or Restore omits.</summary>
 public sealed class ReaderCaptureTests
 {
-    private const int MostWindows = 20_000;
+    private const int MaxWindows = 20_000;
 
     /// <summary>Readers without state before the end of the run.</summary>
     private static readonly Type[] GatherNothing = [typeof(CrewMonitor)];
@@ -75,7 +75,7 @@ public sealed class ReaderCaptureTests
     private static void Check(string name, ScenarioResult loaded, Dictionary<Type, int> bytes)
     {
         var check = ReaderCheck.Run(
-            loaded.Simulation.ShouldNotBeNull(string.Join("; ", loaded.Problems)), long.IsPow2, MostWindows,
+            loaded.Simulation.ShouldNotBeNull(string.Join("; ", loaded.Problems)), long.IsPow2, MaxWindows,
             static () => [new AwardLog()]);
         check.Differences.Take(20).ShouldBeEmpty(name);
         foreach ((Type type, int more) in check.Bytes)

@@ -35,7 +35,7 @@ public sealed class ViewCommandTests : CommandLineTest
         string page = File.ReadAllText(file);
         page.ShouldContain("\"mode\":\"file\"");
         page.ShouldNotContain("src=\"page.js\"");
-        new FileInfo(file).Length.ShouldBeLessThan(ReportFile.MostBytes);
+        new FileInfo(file).Length.ShouldBeLessThan(ReportFile.MaxBytes);
         Call(Shipped.Catalog, report).ShouldBe(ExitCode.Usage);
         Call(Shipped.Catalog, [.. report, "--force"]).ShouldBe(ExitCode.Done);
     }

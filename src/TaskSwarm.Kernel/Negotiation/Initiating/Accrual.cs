@@ -17,7 +17,7 @@ internal sealed class Accrual(ContractNetOptions options)
     private const double Mistake = 1e-4;
 
     /// <summary>Limits the time to notice a failure, in heartbeats. Reached at a loss of 50 %.</summary>
-    private const int MostBeats = 32;
+    private const int MaxBeats = 32;
 
     /// <summary>The share of calls that stay unanswered if a tenth of all messages is lost.</summary>
     private const double HeavyLoss = 0.19;
@@ -103,7 +103,7 @@ internal sealed class Accrual(ContractNetOptions options)
         // The holder needs the answer too.
         double failure = 1 - ((1 - loss) * (1 - loss));
         int beats = 1;
-        for (double chance = failure; chance > Mistake && beats < MostBeats; chance *= failure)
+        for (double chance = failure; chance > Mistake && beats < MaxBeats; chance *= failure)
         {
             beats++;
         }

@@ -14,7 +14,7 @@ internal sealed class Awards(
     /// <summary>The round of awards that no call precedes.</summary>
     public const int Direct = 0;
 
-    private const int MostInsisted = 4;
+    private const int MaxInsisted = 4;
 
     /// <summary>Whether the timer is set at which leases are checked.</summary>
     public bool IsWatching { get; set; }
@@ -130,7 +130,7 @@ internal sealed class Awards(
     /// <summary>Half the time for bids is usually several round trips.</summary>
     private void AwaitConfirmation(AgentContext context, OpenTask open, int repeats)
     {
-        if (accrual.IsLossHeavy && repeats < MostInsisted && options.Heartbeat > options.ReplyWithin)
+        if (accrual.IsLossHeavy && repeats < MaxInsisted && options.Heartbeat > options.ReplyWithin)
         {
             context.Schedule(
                 new SimDuration(options.ReplyWithin.Micros / 2),

@@ -8,7 +8,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host, PeerWatch peers)
 {
     /// <summary>Each group is twice as large as the one before; the 31st is larger than any fleet.</summary>
-    private const int MostDoublings = 30;
+    private const int MaxDoublings = 30;
 
     private readonly AgentDirectory _directory = new();
 
@@ -18,7 +18,7 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
     /// </summary>
     public List<AgentId> Next(AgentContext context, OpenTask open)
     {
-        long size = (long)options.Directory!.First << Math.Min(open.Groups, MostDoublings);
+        long size = (long)options.Directory!.First << Math.Min(open.Groups, MaxDoublings);
         int count = (int)Math.Min(size, int.MaxValue);
         bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && host.MayCall(context, open.Task, agent);
         DirectoryQuery query = host.QueryFor(context, open.Task);

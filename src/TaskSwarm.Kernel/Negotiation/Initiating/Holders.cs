@@ -10,7 +10,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// they fail.</summary>
 internal sealed class Holders(
     ContractNetOptions options, TaskBook tasks, PeerWatch peers, Accrual accrual, CallGroups? groups, Awards awards,
-    Rounds rounds, Patience patience)
+    Rounds rounds, BackOff backOff)
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
@@ -195,7 +195,7 @@ internal sealed class Holders(
 
         Renew(context, agent, heartbeat);
         yield return new Outcome.Back(agent);
-        patience.Hurry(context);
+        backOff.Hurry(context);
     }
 
     private IEnumerable<Outcome> LoseSilent(AgentContext context, AgentId failed) =>

@@ -10,7 +10,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// pending rounds together by <paramref name="batch"/>.</summary>
 internal sealed class Rounds(
     ContractNetOptions options, IAwardRule? rule, IBatchRule? batch, IInitiatorHost host, TaskBook tasks,
-    PeerWatch peers, Accrual accrual, CallGroups? groups, Awards awards, Patience patience)
+    PeerWatch peers, Accrual accrual, CallGroups? groups, Awards awards, BackOff backOff)
 {
     /// <summary>How often a call that has brought no bid is repeated at once on a bad network.</summary>
     private const int QuickRepeats = 3;
@@ -30,7 +30,7 @@ internal sealed class Rounds(
 
     public Outcome? AnnounceAgain(AgentContext context, OpenTask open, Reason reason)
     {
-        if (patience.IsHopeless(context, open, isRefused: false))
+        if (backOff.IsHopeless(context, open, isRefused: false))
         {
             return awards.GiveUp(context, open, reason);
         }
@@ -39,9 +39,9 @@ internal sealed class Rounds(
         Reopen(context, open, reason);
 
         // Agents that keep returning a task must not keep the initiator busy.
-        bool waits = patience.IsKept(open) && holder != AgentId.None;
+        bool waits = backOff.IsKept(open) && holder != AgentId.None;
         Outcome? outcome = Announce(context, open, waits);
-        return waits ? patience.PutOff(context, open, reason) : outcome;
+        return waits ? backOff.PutOff(context, open, reason) : outcome;
     }
 
     /// <summary>Ends the call or the award of a task, before it is announced again.</summary>
@@ -70,9 +70,9 @@ internal sealed class Rounds(
 
     /// <summary>Puts off a task that nobody takes, or gives it up.</summary>
     public Outcome Retry(AgentContext context, OpenTask open, Reason reason) =>
-        patience.IsHopeless(context, open, isRefused: true)
+        backOff.IsHopeless(context, open, isRefused: true)
             ? awards.GiveUp(context, open, reason)
-            : patience.PutOff(context, open, reason);
+            : backOff.PutOff(context, open, reason);
 
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Propose propose)
     {
@@ -122,7 +122,7 @@ internal sealed class Rounds(
     {
         peers.Hear(bidder, context.Now);
         yield return new Outcome.Back(bidder);
-        patience.Hurry(context);
+        backOff.Hurry(context);
         foreach (Outcome outcome in open.Awaited.Count == 0 ? Decide(context, open) : [])
         {
             yield return outcome;

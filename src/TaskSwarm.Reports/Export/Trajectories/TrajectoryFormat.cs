@@ -15,12 +15,12 @@ internal sealed record TrajectoryFormat(
     private const int CrazyfliePieces = 31;
 
     /// <summary>Points of all agents: some gigabytes of text.</summary>
-    private const double MostPoints = 1e8;
+    private const double MaxPoints = 1e8;
 
     public static IReadOnlyList<TrajectoryFormat> All { get; } =
     [
         new("skybrush", ".csv", TrajectoryTables.WriteSkybrush),
-        new("crazyswarm", ".csv", TrajectoryTables.WriteCrazyswarm) { HasLights = false, MostSteps = CrazyfliePieces },
+        new("crazyswarm", ".csv", TrajectoryTables.WriteCrazyswarm) { HasLights = false, MaxSteps = CrazyfliePieces },
         new("qgc", ".plan", TrajectoryPlan.Write) { HasLights = false, NeedsDegrees = true },
         new("geojson", ".geojson", null) { NeedsDegrees = true },
         new("ulog-csv", "_vehicle_local_position_0.csv", TrajectoryTables.WriteUlog),
@@ -30,7 +30,7 @@ internal sealed record TrajectoryFormat(
 
     private bool NeedsDegrees { get; init; }
 
-    private int MostSteps { get; init; } = int.MaxValue;
+    private int MaxSteps { get; init; } = int.MaxValue;
 
     /// <summary>Whether a path names one file, not a folder with a file for each agent.</summary>
     public bool IsOneFile(string path) => WriteAgent is null || IsZip(path) || IsOfAgent(path);
@@ -45,14 +45,14 @@ internal sealed record TrajectoryFormat(
             ? $"{Name} needs latitudes and longitudes, and the scenario has no origin; use --origin LAT,LON."
             : IsOfAgent(path) && set.Agents.Count > 1
                 ? Invariant($"{Name} writes one file for each of the {set.Agents.Count} agents; use a folder or .zip.")
-            : steps * set.Agents.Count > MostPoints
-                ? Invariant($"The export exceeds {MostPoints:0} points; lower --rate, or use --from and --to.")
+            : steps * set.Agents.Count > MaxPoints
+                ? Invariant($"The export exceeds {MaxPoints:0} points; lower --rate, or use --from and --to.")
             : null;
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
-            steps > MostSteps
-                ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MostSteps}: lower --rate.")
+            steps > MaxSteps
+                ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")
                 : null,
         ];
         return objection is null ? [.. notes.OfType<string>()] : throw new RunArchiveException(objection);

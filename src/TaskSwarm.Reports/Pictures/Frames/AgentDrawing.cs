@@ -7,8 +7,8 @@ namespace TaskSwarm.Reports.Pictures.Frames;
 /// <summary>Draws the agents of a frame, with their trails and names.</summary>
 internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposable
 {
-    private const int MostNames = 40;
-    private const int MostTrails = 3000;
+    private const int MaxNames = 40;
+    private const int MaxTrails = 3000;
 
     /// <summary>How long a trail lasts, in seconds of the video.</summary>
     private const double TrailLasts = 2.5;
@@ -24,14 +24,14 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
     public void DrawTrails(Frame frame)
     {
         // In a graph agents jump from task to task.
-        if (run.Header.Space == "graph" || frame.Places.Length > MostTrails)
+        if (run.Header.Space == "graph" || frame.Places.Length > MaxTrails)
         {
             return;
         }
 
         double length = frame.TicksIn(TrailLasts);
         double start = Math.Max(0, frame.Tick - length);
-        float width = frame.Places.Length <= MostNames ? 2.5f : 1.5f;
+        float width = frame.Places.Length <= MaxNames ? 2.5f : 1.5f;
         for (int agent = 0; agent < frame.Places.Length; agent++)
         {
             (double Tick, SKPoint At)? before = null;
@@ -53,10 +53,10 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
     public void DrawAgents(Frame frame)
     {
         _names.Clear();
-        _names.AddRange(frame.Places.OfType<SKPoint>().Take(MostNames).Select(p => Square(p, 7)));
+        _names.AddRange(frame.Places.OfType<SKPoint>().Take(MaxNames).Select(p => Square(p, 7)));
         float radius = frame.Places.Length switch
         {
-            <= MostNames => 7,
+            <= MaxNames => 7,
             <= 400 => 4,
             <= 5000 => 2.5f,
             _ => 1.2f,
@@ -87,13 +87,13 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
                 }
             }
 
-            if (frame.Places.Length <= MostNames && run.Header.Agents.Count > agent)
+            if (frame.Places.Length <= MaxNames && run.Header.Agents.Count > agent)
             {
                 WriteBeside(frame, at, run.Header.Agents[agent], held, status >= PlaybackStatus.Down ? Bad : Ink);
             }
         }
 
-        foreach (PlaybackMark mark in run.Header.Marks.Take(MostNames))
+        foreach (PlaybackMark mark in run.Header.Marks.Take(MaxNames))
         {
             WriteBeside(frame, camera.Show(mark), mark.Name, 0, Faint);
         }
@@ -133,7 +133,7 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera) : IDisposa
 
     private SKColor ColourOf(int agent, double tick)
     {
-        int number = run.Header.Squads.Count > 1 ? _squads[agent] : run.Header.AgentCount <= MostNames ? agent : 0;
+        int number = run.Header.Squads.Count > 1 ? _squads[agent] : run.Header.AgentCount <= MaxNames ? agent : 0;
         return run.HasLights ? run.LightAt(agent, tick) ?? Faint : Colours[number % Colours.Length];
     }
 }

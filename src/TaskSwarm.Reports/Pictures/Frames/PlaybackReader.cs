@@ -101,13 +101,13 @@ internal sealed class PlaybackReader
         [.. Column<ushort>(x).Zip(Column<ushort>(y), Column<ushort>(z)).Select(p => Place(p.First, p.Second, p.Third))];
 
     /// <summary>The last index whose value is at most a limit; the one before the first if there is none.</summary>
-    public static int LastUpTo(uint[] values, int from, int to, double most)
+    public static int LastUpTo(uint[] values, int from, int to, double max)
     {
         (int low, int high) = (from, to);
         while (low < high)
         {
             int middle = (low + high) / 2;
-            (low, high) = values[middle] <= most ? (middle + 1, high) : (low, middle);
+            (low, high) = values[middle] <= max ? (middle + 1, high) : (low, middle);
         }
 
         return low - 1;

@@ -7,7 +7,7 @@ namespace TaskSwarm.Reports.Pictures.Frames;
 /// <summary>Draws what lies below the agents of a frame: the ground, tasks and messages.</summary>
 internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
 {
-    private const int MostMessages = 200;
+    private const int MaxMessages = 200;
 
     /// <summary>How long a message is seen, in seconds of the video.</summary>
     private const double MessageLasts = 0.3;
@@ -91,7 +91,7 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
         int last = PlaybackReader.LastUpTo(_sent, 0, _sent.Length, frame.Tick);
         double length = frame.TicksIn(MessageLasts);
         var drawn = new HashSet<(int, int)>();
-        for (int i = last; i >= 0 && i > last - MostMessages && _sent[i] > frame.Tick - length; i--)
+        for (int i = last; i >= 0 && i > last - MaxMessages && _sent[i] > frame.Tick - length; i--)
         {
             (int sender, int receiver) = _messages[i];
             if (sender >= 0 && receiver >= 0 && drawn.Add((Math.Min(sender, receiver), Math.Max(sender, receiver)))

@@ -21,9 +21,9 @@ internal static class RolePlan
     /// <param name="agents">The agents, with their squads.</param>
     /// <param name="common">The scenario's fields.</param>
     /// <param name="roster">Finds the standbys, and reports unknown names.</param>
-    /// <param name="patience">How long a holder is missed before it is succeeded.</param>
+    /// <param name="timeout">How long a holder is missed before it is succeeded.</param>
     public static IReadOnlyDictionary<AgentId, Role> Of(
-        IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, SimDuration patience)
+        IReadOnlyList<AgentBlueprint> agents, CommonSections common, Roster roster, SimDuration timeout)
     {
         IEnumerable<AgentId> Agents(Func<AgentBlueprint, bool> which) =>
             agents.Index().Where(agent => which(agent.Item)).Select(static agent => new AgentId(agent.Index));
@@ -41,7 +41,7 @@ internal static class RolePlan
             if ((own?.Succession ?? common.Supervision.Succession) != SuccessionRule.None)
             {
                 IEnumerable<AgentId> members = squads.Count == 0 ? [] : Agents(agent => agent.Squad == squad.Key);
-                var role = new Role([.. ownStandbys ?? [], .. standbys, .. leaders, .. members], patience);
+                var role = new Role([.. ownStandbys ?? [], .. standbys, .. leaders, .. members], timeout);
                 squad.ToList().ForEach(leader => roles.Add(leader, role));
             }
         }

@@ -60,7 +60,7 @@ public sealed class Roster
     /// group (see <see cref="NumberedNames"/>).</summary>
     private int[] Renumbered(string name)
     {
-        const int MostDigits = 10;
+        const int MaxDigits = 10;
         int start = name.LastIndexOf('-') + 1;
         if (start == 0 || start == name.Length || !name.Skip(start).All(char.IsAsciiDigit))
         {
@@ -68,7 +68,7 @@ public sealed class Roster
         }
 
         string number = name[start..].TrimStart('0');
-        int[] found = [.. Enumerable.Range(1, MostDigits)
+        int[] found = [.. Enumerable.Range(1, MaxDigits)
             .Select(digits => _indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
             .Where(index => index >= 0).Distinct()];
         return found.Length == 1 ? found : [];

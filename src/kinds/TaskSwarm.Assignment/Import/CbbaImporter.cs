@@ -26,7 +26,7 @@ internal sealed class CbbaImporter : IScenarioImporter
         }
 
         bool hasWindows = root["time_windows"].Truth == true;
-        int most = (int)root["max_tasks_per_agent"].Number(1, 100_000);
+        int max = (int)root["max_tasks_per_agent"].Number(1, 100_000);
         Entry[] agents = [.. root["agents"].List(1000).Select(Agent)];
         Entry[] tasks = [.. root["tasks"].List(10_000).Select(Task)];
         if (json.Problems.Count == 0 && (agents.Length == 0 || tasks.Length == 0))
@@ -36,7 +36,7 @@ internal sealed class CbbaImporter : IScenarioImporter
 
         return json.Problems.Count > 0
             ? new ImportResult(null, json.Problems)
-            : new ImportResult(Write(agents, tasks, most, hasWindows, file), []);
+            : new ImportResult(Write(agents, tasks, max, hasWindows, file), []);
     }
 
     private static Entry Agent(JsonPart a) => new(
@@ -51,7 +51,7 @@ internal sealed class CbbaImporter : IScenarioImporter
         Length = t["duration"].Number(0, Far),
     };
 
-    private string Write(Entry[] agents, Entry[] tasks, int most, bool hasWindows, string file)
+    private string Write(Entry[] agents, Entry[] tasks, int max, bool hasWindows, string file)
     {
         long end = (long)tasks.Max(t => t.End + t.Length) + 3600;
         string objective = hasWindows ? "{ worth: 1, unplaced: 0 }" : "{ cost: 1 }";
@@ -71,7 +71,7 @@ internal sealed class CbbaImporter : IScenarioImporter
             string way = hasWindows ? $", at: {agents[a].Place}, speed: {ImportText.Number(agents[a].Speed)}m/s" : "";
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"  - {{ name: agent-{a}, skills: [type-{agents[a].Type}], maxTasks: {most}{way} }}\n");
+                $"  - {{ name: agent-{a}, skills: [type-{agents[a].Type}], maxTasks: {max}{way} }}\n");
         }
 
         text.Append("tasks:\n");

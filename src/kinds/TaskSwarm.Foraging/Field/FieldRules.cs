@@ -19,7 +19,7 @@ internal sealed record FieldRules(
 
     /// <summary>The most loads that a field can have: 8, but fewer on small ones, since loads lie away from the border
     /// and three steps apart. Found by exhaustive search.</summary>
-    public static int MostLoads(int size) => Math.Min(8, 2 * (size - 4));
+    public static int MaxLoads(int size) => Math.Min(8, 2 * (size - 4));
 
     /// <summary>Whether players see the whole field, in absolute coordinates.</summary>
     public bool IsWholeSeen => Sight >= Size;

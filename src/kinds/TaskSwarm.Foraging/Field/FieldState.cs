@@ -2,7 +2,7 @@ namespace TaskSwarm.Foraging.Field;
 
 internal sealed class FieldState(FieldRules rules)
 {
-    private const int MostDraws = 1000;
+    private const int MaxDraws = 1000;
 
     private readonly Piece[] _players = new Piece[rules.Players];
     private readonly List<Piece> _loads = [];
@@ -62,7 +62,7 @@ internal sealed class FieldState(FieldRules rules)
     {
         int highest = _players.Select(p => p.Level).Order().Take(3).Sum();
         var loads = new List<Piece>();
-        for (int draw = 0; draw < MostDraws && loads.Count < rules.Loads; draw++)
+        for (int draw = 0; draw < MaxDraws && loads.Count < rules.Loads; draw++)
         {
             var drawn = new Piece(1 + random.NextInt(rules.Size - 2), 1 + random.NextInt(rules.Size - 2), 0);
             if (!PlayerAt(drawn) && !loads.Exists(load => IsTooNear(load, drawn)))

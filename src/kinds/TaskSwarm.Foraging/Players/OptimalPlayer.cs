@@ -5,7 +5,7 @@ namespace TaskSwarm.Foraging.Players;
 /// no <see cref="Objection"/>.</summary>
 internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrategy
 {
-    private const double MostStates = 300_000;
+    private const double MaxStates = 300_000;
 
     private readonly List<PlayerAction> _plan = [];
     private readonly List<long> _states = [];
@@ -20,8 +20,8 @@ internal sealed class OptimalPlayer(FieldRules rules, int player) : PlayerStrate
         double states = Math.Pow(rules.Size * rules.Size, rules.Players) * Math.Pow(2, rules.Loads);
         return !rules.IsWholeSeen
             ? "the exact search needs players who see the whole field"
-            : states > MostStates
-            ? Invariant($"the field has {states:0.#e+0} joint states, and the exact search takes up to {MostStates:N0}")
+            : states > MaxStates
+            ? Invariant($"the field has {states:0.#e+0} joint states, and the exact search takes up to {MaxStates:N0}")
             : null;
     }
 

@@ -8,12 +8,12 @@ namespace TaskSwarm.Foraging.Runs;
 internal static class ForagingScene
 {
     /// <summary>More tasks with places would only slow the page down.</summary>
-    private const int MostTasks = 10_000;
+    private const int MaxTasks = 10_000;
 
     /// <summary>The scene of a run. Where loads are tasks, they appear as tasks instead of marks.</summary>
     public static Scene Of(ForagingPlan plan, ulong seed, IReadOnlyList<string> fields, bool hasTasks)
     {
-        int episodes = hasTasks ? Math.Clamp(MostTasks / plan.Fields / plan.Rules.Loads, 1, plan.Episodes) : 1;
+        int episodes = hasTasks ? Math.Clamp(MaxTasks / plan.Fields / plan.Rules.Loads, 1, plan.Episodes) : 1;
         (TaskId Task, Vec3 At)[] loads =
         [
             .. fields.SelectMany((name, field) => FieldAgent.Loads(plan, seed, name, episodes).Select(load => (

@@ -76,7 +76,7 @@ internal sealed class Course
     /// <summary>Speed that a turn may add at the outermost slot, m/s.</summary>
     private const double SweepSpeed = 2;
     private const double TurnStepSeconds = 0.1;
-    private const double MostTurnSteps = 200_000;
+    private const double MaxTurnSteps = 200_000;
     private const double Settled = 1e-4;
 
     private readonly Reference _start;
@@ -167,9 +167,9 @@ internal sealed class Course
 
     private void PlanTurns(double reach, double acceleration)
     {
-        double step = Math.Max(TurnStepSeconds, Seconds / MostTurnSteps);
+        double step = Math.Max(TurnStepSeconds, Seconds / MaxTurnSteps);
         double limit = Math.Min(FastestTurn, SweepSpeed / reach);
-        double change = Math.Max(acceleration / reach * step, limit / MostTurnSteps);
+        double change = Math.Max(acceleration / reach * step, limit / MaxTurnSteps);
         double gain = Math.Min(TurnGain, 0.5 / step);
         Turning now = _turns[0];
         while (now.At < Seconds || now.Rate != 0)

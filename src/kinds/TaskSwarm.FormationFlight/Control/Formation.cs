@@ -28,7 +28,7 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     typeof(CustomPlan), typeof(TextPlan), typeof(PicturePlan), Key = "shape", Description = "shape of the formation")]
 internal abstract record FormationPlan
 {
-    public virtual int MostSlots => int.MaxValue;
+    public virtual int MaxSlots => int.MaxValue;
 
     /// <summary>The formation with <paramref name="count"/> slots; a custom one drops its last offsets.</summary>
     public abstract Formation Make(int count);
@@ -100,7 +100,7 @@ internal sealed record CustomPlan(
         "offset of each slot: ahead, to the left, up; the leader's first", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<Vec3> Offsets) : FormationPlan
 {
-    public override int MostSlots => Offsets.Count;
+    public override int MaxSlots => Offsets.Count;
 
     public override Formation Make(int count) => new("custom", [.. Offsets.Take(count)]);
 }

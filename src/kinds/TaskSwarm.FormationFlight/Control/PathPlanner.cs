@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Control;
 /// </summary>
 internal static class PathPlanner
 {
-    private const int MostHazards = 48;
+    private const int MaxHazards = 48;
 
     /// <summary>Distance of nodes beyond the clearance, m.</summary>
     private const double Margin = 0.5;
@@ -21,7 +21,7 @@ internal static class PathPlanner
         List<Hazard> met = [];
         List<Vec3> nodes = [from, to];
         List<Vec3>? way = [to];
-        while (way is not null && met.Count < MostHazards)
+        while (way is not null && met.Count < MaxHazards)
         {
             List<Vec3> corners = [from, .. way];
             Hazard[] more = [.. airspace.Hazards.Where(b => way.Where((at, i) => b.Blocks(corners[i], at)).Any())];
@@ -46,7 +46,7 @@ internal static class PathPlanner
     private static List<Hazard> WithAdjoining(Airspace airspace, Hazard first)
     {
         List<Hazard> found = [first];
-        for (int i = 0; i < found.Count && found.Count < MostHazards; i++)
+        for (int i = 0; i < found.Count && found.Count < MaxHazards; i++)
         {
             (Vec3 low, Vec3 high) = found[i].Solid.Bounds;
             double height = Math.Max(Lowest, low.Z);

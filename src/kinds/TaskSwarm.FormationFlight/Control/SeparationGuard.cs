@@ -32,7 +32,7 @@ internal sealed record GuardParameters(double Separation, double Downwash, doubl
 /// <param name="most">Largest acceleration, m/s^2.</param>
 internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds, double most)
 {
-    private const int MostPasses = 40;
+    private const int MaxPasses = 40;
 
     /// <summary>Speed of the stopping point that counts as none, m/s.</summary>
     private const double Slack = 2e-3;
@@ -156,7 +156,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     {
         Span<Limit> limits = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_limits);
         double largest = double.PositiveInfinity;
-        for (int pass = 0; pass < MostPasses && largest > Slack / 4; pass++)
+        for (int pass = 0; pass < MaxPasses && largest > Slack / 4; pass++)
         {
             largest = 0;
             foreach (ref Limit limit in limits)

@@ -10,7 +10,7 @@ internal static class SlotMatching
     /// <summary>Drones farther apart in the order of the bisection are not compared, which keeps the time linear.
     /// </summary>
     private const int Window = 4096;
-    private const int MostSweeps = 60;
+    private const int MaxSweeps = 60;
     private const double Gain = 1e-6;
 
     /// <summary>For each place, the index of its drone. There are as many drones as places.</summary>
@@ -20,7 +20,7 @@ internal static class SlotMatching
         Item[] to = [.. places.Select((at, i) => new Item(at, i))];
         Bisect(from, to);
         bool isImproved = true;
-        for (int sweep = 0; sweep < MostSweeps && isImproved; sweep++)
+        for (int sweep = 0; sweep < MaxSweeps && isImproved; sweep++)
         {
             isImproved = false;
             for (int i = 0; i < from.Length; i++)

@@ -11,7 +11,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     public const string Unwanted = "no longer wanted, and nobody holds it";
 
     /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
-    private const double PatienceSeconds = 30;
+    private const double MaxStallSeconds = 30;
 
     /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
     /// never within one tolerance all at once.</summary>
@@ -134,7 +134,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         double stalled = _progress.StalledFor(context.Now, waits ? null : missing.Sum(slot => ErrorOf(slot) ?? 1e6));
         bool isOverdue = Leg.Route.ArriveWithin is SimDuration within
             ? context.Now - _stood > within
-            : stalled > PatienceSeconds;
+            : stalled > MaxStallSeconds;
         if (missing.Length == 0 || isOverdue || plan.IsAdrift)
         {
             _holdFrom = SimTime.Min(_holdFrom, context.Now);

@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
     /// <summary>A task is given up when so many drones could not get there.</summary>
-    private const int MostFailures = 2;
+    private const int MaxFailures = 2;
 
     private readonly Dictionary<int, AgentId> _finders = [];
     private readonly Dictionary<TaskId, int> _failures = [];
@@ -40,7 +40,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         bool hasSensors = plan.Drones.Any(drone => Leg.Detection[drone.Index] > 0 && fleet.MayFly(context, drone));
         foreach (TaskSpec task in contracts.WaitingTasks.ToArray())
         {
-            if (_failures.GetValueOrDefault(task.Id) >= MostFailures)
+            if (_failures.GetValueOrDefault(task.Id) >= MaxFailures)
             {
                 contracts.Abandon(context, task.Id, Searcher.Unreachable);
             }

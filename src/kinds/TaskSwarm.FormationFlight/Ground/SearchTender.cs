@@ -5,7 +5,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
-    private const int MostWithoutReach = 50;
+    private const int MaxWithoutReach = 50;
 
     /// <summary>A task is within reach of drones up to so many lengths of the longest strip away.</summary>
     private const double ReachInStrips = 1.5;
@@ -20,7 +20,7 @@ internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, 
     /// </summary>
     public List<TaskId> Choose()
     {
-        double reach = plan.Drones.Count <= MostWithoutReach
+        double reach = plan.Drones.Count <= MaxWithoutReach
             ? double.PositiveInfinity
             : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
         List<TaskId> chosen = [];

@@ -30,7 +30,7 @@ internal static class FlightFields
     {
         try
         {
-            return named.ReadBytes(path, FlightFile.MostBytes) is { } bytes
+            return named.ReadBytes(path, FlightFile.MaxBytes) is { } bytes
                 ? read(new FlightFile(path, bytes, named.Note))
                 : null;
         }

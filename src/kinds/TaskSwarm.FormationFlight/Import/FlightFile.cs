@@ -10,11 +10,11 @@ namespace TaskSwarm.FormationFlight.Import;
 internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 {
     /// <summary>Size of a mission, map or picture.</summary>
-    public const int MostBytes = 32 << 20;
+    public const int MaxBytes = 32 << 20;
 
-    private const int MostEntries = 100_000;
+    private const int MaxEntries = 100_000;
     private const int DeepestXml = 200;
-    private const int MostXmlNodes = 2_000_000;
+    private const int MaxXmlNodes = 2_000_000;
 
     private bool _isDecoded;
     private JsonPart? _json;
@@ -84,9 +84,9 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
                 for (int nodes = 0; scout.Read();)
                 {
                     nodes += scout.NodeType == XmlNodeType.EndElement ? 0 : 1 + scout.AttributeCount;
-                    if (nodes > MostXmlNodes)
+                    if (nodes > MaxXmlNodes)
                     {
-                        throw Error(0, "file", "more elements and attributes", Invariant($"at most {MostXmlNodes}"));
+                        throw Error(0, "file", "more elements and attributes", Invariant($"at most {MaxXmlNodes}"));
                     }
 
                     if (scout.Depth > DeepestXml)
@@ -109,8 +109,8 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
     /// <param name="isWanted">Selects by the path in the archive.</param>
-    /// <param name="most">Most bytes of all of them, unpacked.</param>
-    public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int most)
+    /// <param name="max">Most bytes of all of them, unpacked.</param>
+    public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int max)
     {
         try
         {
@@ -119,10 +119,10 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
                 [.. zip.Entries.Where(e => !PackedFile.IsHidden(e.FullName) && isWanted(e.FullName))];
 
             // No more is unpacked than an entry declares, so the declared sizes bound the memory.
-            return entries.Length > MostEntries || entries.Sum(entry => (double)(ulong)entry.Length) > most
+            return entries.Length > MaxEntries || entries.Sum(entry => (double)(ulong)entry.Length) > max
                 ? throw Error(
                     0, "file", "an archive that unpacks to more than the limit",
-                    Invariant($"at most {most >> 20} MB in {MostEntries} files"), "export it at a lower rate")
+                    Invariant($"at most {max >> 20} MB in {MaxEntries} files"), "export it at a lower rate")
                 : [.. entries.Select(Unpack)];
         }
         catch (Exception e) when (e is InvalidDataException or IOException or NotSupportedException)

@@ -3,9 +3,9 @@ namespace TaskSwarm.FormationFlight.Metrics;
 internal static class FlightMetrics
 {
     /// <summary>Most slots for which the spectrum of a graph of listed pairs is computed, in about a minute.</summary>
-    private const int MostForConsensusTheory = 2000;
+    private const int MaxForConsensusTheory = 2000;
 
-    private const int MostForSpectrum = 200;
+    private const int MaxForSpectrum = 200;
     private const double FitFrom = 0.02;
     private const double FitTo = 0.0005;
 
@@ -35,7 +35,7 @@ internal static class FlightMetrics
 
     /// <summary>Whether the eigenvalues of a graph are to be had: named graphs have them in closed form.</summary>
     public static bool HasSpectrum(GraphSection graph, int slots) =>
-        graph.Name is not null || slots <= MostForConsensusTheory;
+        graph.Name is not null || slots <= MaxForConsensusTheory;
 
     private static void Formation(FlightReader reader, MetricSet metrics)
     {
@@ -70,7 +70,7 @@ internal static class FlightMetrics
     private static void Cohesion(FlightPlan plan, FlightReader reader, MetricSet metrics)
     {
         int count = reader.LastFlying.Count;
-        if (plan.Guard is null || count is < 2 or > MostForSpectrum)
+        if (plan.Guard is null || count is < 2 or > MaxForSpectrum)
         {
             return;
         }

@@ -5,7 +5,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </summary>
 internal static class FlightPicture
 {
-    private const int MostNamedTracks = 40;
+    private const int MaxNamedTracks = 40;
     private const int BlackInThePalette = 5;
 
     public static RunPlot Draw(
@@ -17,7 +17,7 @@ internal static class FlightPicture
         IReadOnlyList<string> agentNames)
     {
         (int Drone, IReadOnlyList<Vec3> Points)[] ways = [.. reader.Tracks];
-        bool named = ways.Length <= MostNamedTracks;
+        bool named = ways.Length <= MaxNamedTracks;
         Track[] tracks =
         [
             .. ways.Select((t, i) => new Track(named ? agentNames[t.Drone] : "", t.Points, i)),

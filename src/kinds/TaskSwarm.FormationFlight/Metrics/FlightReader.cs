@@ -240,10 +240,10 @@ internal readonly record struct FlightInstant(
 /// A drone's track in a bounded, even number of points: when it is full, every second point is dropped and the
 /// sampling interval doubles. The end points are always kept.
 /// </summary>
-internal sealed class ThinnedPath(int most = ThinnedPath.MostPoints)
+internal sealed class ThinnedPath(int most = ThinnedPath.MaxPoints)
 {
     /// <summary>More than the resolution of a plot.</summary>
-    public const int MostPoints = 4096;
+    public const int MaxPoints = 4096;
 
     private int _most = most;
     private readonly List<Vec3> _points = [];
@@ -256,7 +256,7 @@ internal sealed class ThinnedPath(int most = ThinnedPath.MostPoints)
         _samples > 0 && (_samples - 1) % _stride != 0 ? [.. _points, _last] : _points;
 
     /// <summary>The points for each of so many tracks: a quarter of a million in all.</summary>
-    public static int PointsFor(int tracks) => 2 * Math.Clamp(125_000 / tracks, 16, MostPoints / 2);
+    public static int PointsFor(int tracks) => 2 * Math.Clamp(125_000 / tracks, 16, MaxPoints / 2);
 
     public void Add(Vec3 at)
     {

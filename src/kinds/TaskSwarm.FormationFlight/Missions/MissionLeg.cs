@@ -93,11 +93,11 @@ internal sealed class FormationCache(FormationPlan plan, string name)
     /// <summary>The key of the shape in <c>formations</c>.</summary>
     public string Name => name;
 
-    public int MostSlots => plan.MostSlots;
+    public int MaxSlots => plan.MaxSlots;
 
     public Formation With(int slots)
     {
-        slots = Math.Clamp(slots, 1, MostSlots);
+        slots = Math.Clamp(slots, 1, MaxSlots);
         return _made[slots % _made.Length] is { } known && known.Count == slots
             ? known
             : _made[slots % _made.Length] = plan.Make(slots);

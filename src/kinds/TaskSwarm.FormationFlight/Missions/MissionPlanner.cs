@@ -79,7 +79,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     }
 
     private int SlotsOf(FormationCache shape) =>
-        Math.Min(Math.Min(Sections.Drones.Slots ?? Drones, Drones), shape.MostSlots);
+        Math.Min(Math.Min(Sections.Drones.Slots ?? Drones, Drones), shape.MaxSlots);
 
     private FormationCache? ShapeOf(Located<string> name, FormationCache[] shapes)
     {
@@ -136,7 +136,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             scenario.Problem(
                 nameof(Sections.Search),
                 strips is null
-                    ? Invariant($"more than {SearchPattern.MostStrips} strips")
+                    ? Invariant($"more than {SearchPattern.MaxStrips} strips")
                     : "nothing that can be searched",
                 strips is null
                     ? "a wider swath or a smaller area"

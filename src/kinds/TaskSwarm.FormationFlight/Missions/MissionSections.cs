@@ -27,7 +27,7 @@ internal sealed record MissionSection(
 internal sealed record LegSection(
     [Name("name of a formation")] Located<string>? Formation,
     [Field("instead of a formation: all drones land, on their pads or where they are")] LandingPlace? Land,
-    [Place("waypoints of the formation, in order", MaxItems = LegSection.MostWaypoints, Default = "[]")]
+    [Place("waypoints of the formation, in order", MaxItems = LegSection.MaxWaypoints, Default = "[]")]
     IReadOnlyList<Vec3> Waypoints,
     [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
     [Field(
@@ -45,7 +45,7 @@ internal sealed record LegSection(
     [Field("colour of the lights of drones with a slot: a name, or \"#rrggbb\"", Default = "off")] string Light)
     : ICheckedSection
 {
-    public const int MostWaypoints = 10_000;
+    public const int MaxWaypoints = 10_000;
 
     private static readonly (string Name, int Rgb)[] Colours =
     [

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal static class PreflightCheck
 {
     /// <summary>How many slots of a leg are named.</summary>
-    private const int MostNamed = 5;
+    private const int MaxNamed = 5;
 
     /// <summary>Between slots that are so many separations apart, a drone can push through to its own.</summary>
     private const double RoomToPass = 1.25;
@@ -75,7 +75,7 @@ internal static class PreflightCheck
         Vec3[] places = [.. leg.EndPlaces];
         foreach ((Vec3 place, int slot, string? why) in places
             .Select((place, slot) => (place, slot, Why: Obstruction(plan, place)))
-            .Where(slot => slot.Why is not null).Take(MostNamed))
+            .Where(slot => slot.Why is not null).Take(MaxNamed))
         {
             // Older versions flew such missions, and their runs must still open.
             scenario.Lack(leg.Route.Formation!.Value.Problem(

@@ -3,14 +3,14 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>Covers a polygon with parallel strips along its longest side, as a boustrophedon survey does.</summary>
 internal static class SearchPattern
 {
-    public const int MostStrips = 10_000;
+    public const int MaxStrips = 10_000;
 
     /// <summary>Strips are tested for obstacles in steps of this share of the swath.</summary>
     private const double StepShare = 0.1;
-    private const double MostSteps = 10_000;
+    private const double MaxSteps = 10_000;
 
     /// <summary>The ends of the strips, without their parts in obstacles or beyond the fence; null if there would be
-    /// more than <see cref="MostStrips"/>.</summary>
+    /// more than <see cref="MaxStrips"/>.</summary>
     public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, Airspace airspace)
     {
         (Vec3 start, Vec3 end) = Polygon.Sides(search.Area).MaxBy(side => side.From.DistanceTo(side.To));
@@ -19,7 +19,7 @@ internal static class SearchPattern
         (double low, double high) = (corners.Min(c => c.Y), corners.Max(c => c.Y));
         double rows = Math.Ceiling(((high - low) / (search.Swath * (1 - search.Overlap))) - 1e-9);
         List<(Vec3 From, Vec3 To)> strips = [];
-        for (int row = 0; row < rows && rows <= MostStrips; row++)
+        for (int row = 0; row < rows && rows <= MaxStrips; row++)
         {
             double width = (high - low) / rows;
             double y = low + ((row + 0.5) * width);
@@ -30,7 +30,7 @@ internal static class SearchPattern
             }
         }
 
-        return rows > MostStrips || strips.Count > MostStrips ? null : strips;
+        return rows > MaxStrips || strips.Count > MaxStrips ? null : strips;
     }
 
     /// <summary>The ranges of x in which the polygon reaches into the band around <paramref name="y"/>: where its
@@ -72,7 +72,7 @@ internal static class SearchPattern
 
     private static IEnumerable<(Vec3 From, Vec3 To)> FreeParts(Vec3 from, Vec3 to, double step, Airspace airspace)
     {
-        int steps = (int)Math.Clamp(Math.Ceiling(from.DistanceTo(to) / step), 1, MostSteps);
+        int steps = (int)Math.Clamp(Math.Ceiling(from.DistanceTo(to) / step), 1, MaxSteps);
         Vec3 At(int k) => from + ((to - from) * ((double)k / steps));
         int begin = 0;
         for (int k = 0; k <= steps + 1; k++)

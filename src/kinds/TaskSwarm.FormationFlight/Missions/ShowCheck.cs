@@ -4,12 +4,12 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
 {
     private const double StepSeconds = 0.25;
-    private const double MostSteps = 20_000;
+    private const double MaxSteps = 20_000;
 
     /// <summary>Limits may be exceeded by this factor: files round their positions.</summary>
     private const double Rounding = 1.02;
 
-    private readonly double _step = Math.Max(StepSeconds, paths.Max(path => path.End) / MostSteps);
+    private readonly double _step = Math.Max(StepSeconds, paths.Max(path => path.End) / MaxSteps);
     private readonly SortedDictionary<string, Breach> _breaches = new(StringComparer.Ordinal);
 
     /// <summary>One clause for each limit that is broken, with the worst instance and the number of drones.</summary>

@@ -49,8 +49,8 @@ internal sealed record DroneModel(
     public Vec3 Limit(Vec3 velocity)
     {
         Vec3 limited = velocity.ClampLength(MaxSpeed);
-        double most = limited.Z > 0 ? MaxClimb : MaxDescent;
-        return Math.Abs(limited.Z) > most ? limited * (most / Math.Abs(limited.Z)) : limited;
+        double max = limited.Z > 0 ? MaxClimb : MaxDescent;
+        return Math.Abs(limited.Z) > max ? limited * (max / Math.Abs(limited.Z)) : limited;
     }
 
     /// <summary>Highest speed over ground along a unit vector that leaves thrust to steer with, m/s; 0 if the wind
@@ -98,9 +98,9 @@ internal static class DroneDynamics
     public static Vec3 Thrust(DroneModel model, Vec3 velocity, Vec3 acceleration, Vec3 wind, double seconds)
     {
         Vec3 wanted = acceleration + Weight - DragAcceleration(model, velocity, wind, seconds);
-        double most = model.ThrustToWeight * DroneModel.Gravity;
-        double up = Math.Clamp(wanted.Z, 0, most);
-        double level = Math.Min(up * model.TiltSlope, Math.Sqrt((most * most) - (up * up)));
+        double max = model.ThrustToWeight * DroneModel.Gravity;
+        double up = Math.Clamp(wanted.Z, 0, max);
+        double level = Math.Min(up * model.TiltSlope, Math.Sqrt((max * max) - (up * up)));
         return VectorMath.Horizontal(wanted).ClampLength(level) + new Vec3(0, 0, up);
     }
 

@@ -19,7 +19,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
     /// <summary>Level distance from the spot within which it touches down, m.</summary>
     private const double Centred = 0.3;
-    private const double PatienceSeconds = 20;
+    private const double MaxStallSeconds = 20;
 
     /// <summary>How far around its spot it looks for other drones, m.</summary>
     private const double Sight = 50;
@@ -76,7 +76,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         Vec3 level = VectorMath.Horizontal(_spot - position);
         bool yields = IsDescending && HasDroneBelow(context.Self, body);
         double left = Math.Max(level.Length, navigator.WayLeft(position)) + position.Z;
-        if (_progress.StalledFor(context.Now, yields ? null : left) > PatienceSeconds)
+        if (_progress.StalledFor(context.Now, yields ? null : left) > MaxStallSeconds)
         {
             RandomStream random = context.Random;
             var step = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);

@@ -13,7 +13,7 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
     public const string Unreachable = "cannot get there";
 
     private const string Stream = "sensors";
-    private const double PatienceSeconds = 40;
+    private const double MaxStallSeconds = 40;
 
     private readonly Progress _progress = new();
 
@@ -76,7 +76,7 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
             _progress.Reset();
         }
         else if (_progress.StalledFor(context.Now, isDue ? Math.Max(left, navigator.WayLeft(position)) : null)
-            > PatienceSeconds)
+            > MaxStallSeconds)
         {
             Outcome = new TaskOutcome(Unreachable);
         }

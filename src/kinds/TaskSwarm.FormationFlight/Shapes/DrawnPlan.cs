@@ -8,20 +8,20 @@ namespace TaskSwarm.FormationFlight.Shapes;
 /// <param name="Upright">Whether it stands; otherwise it lies flat with its top ahead.</param>
 internal abstract record DrawnPlan(double Spacing, bool Upright) : FormationPlan
 {
-    private const int MostDrawn = 10_000;
+    private const int MaxDrawn = 10_000;
 
     /// <summary>Placing takes milliseconds, and every drone asks for the same formation.</summary>
     private readonly ConcurrentDictionary<int, Formation> _made = [];
 
-    public override int MostSlots =>
+    public override int MaxSlots =>
         Drawing.All(stroke => stroke.All(point => point == stroke[0]))
             ? Drawing.Select(stroke => stroke[0]).Distinct().Count()
-            : MostDrawn;
+            : MaxDrawn;
 
     /// <summary>The strokes, x to the right and y up, in any unit.</summary>
     protected abstract IReadOnlyList<IReadOnlyList<Vec3>> Drawing { get; }
 
-    public override Formation Make(int count) => _made.GetOrAdd(Math.Min(count, MostSlots), Place);
+    public override Formation Make(int count) => _made.GetOrAdd(Math.Min(count, MaxSlots), Place);
 
     private Formation Place(int count)
     {

@@ -9,8 +9,8 @@ internal static class PictureFile
     /// and rotations do not reach the run.</summary>
     private const double Size = 10_000;
 
-    private const int MostPoints = 20_000;
-    private const int MostStrokes = 2000;
+    private const int MaxPoints = 20_000;
+    private const int MaxStrokes = 2000;
 
     /// <summary>The strokes with x to the right and y up, without points that add nothing.</summary>
     public static IReadOnlyList<Vec3[]> Read(FlightFile file)
@@ -32,14 +32,14 @@ internal static class PictureFile
         double tolerance = Math.Max(side / 500, isPng ? 0.8 : 0);
         Vec3[][] strokes =
         [
-            .. drawn.Take(MostStrokes + 1).Select(stroke => Simplified(stroke, tolerance).Select(p => new Vec3(
+            .. drawn.Take(MaxStrokes + 1).Select(stroke => Simplified(stroke, tolerance).Select(p => new Vec3(
                 Math.Round((p.X - left) / side * Size), Math.Round((bottom - p.Y) / side * Size), 0)).ToArray()),
         ];
-        return strokes.Length <= MostStrokes && strokes.Sum(stroke => stroke.Length) <= MostPoints
+        return strokes.Length <= MaxStrokes && strokes.Sum(stroke => stroke.Length) <= MaxPoints
             ? strokes
             : throw file.Error(
                 0, "picture", "more detail than drones can show",
-                Invariant($"at most {MostStrokes} lines with {MostPoints} corners"), "take a logo, not a photograph");
+                Invariant($"at most {MaxStrokes} lines with {MaxPoints} corners"), "take a logo, not a photograph");
     }
 
     /// <summary>The points of a line that it needs to stay within a tolerance (Douglas and Peucker).</summary>
@@ -48,15 +48,15 @@ internal static class PictureFile
         bool[] isKept = new bool[line.Length];
         isKept[0] = isKept[^1] = true;
         var open = new Stack<(int From, int To)>([(0, line.Length - 1)]);
-        for (int kept = 0; kept <= MostPoints && open.TryPop(out (int From, int To) part);)
+        for (int kept = 0; kept <= MaxPoints && open.TryPop(out (int From, int To) part);)
         {
             (Vec3 from, Vec3 way) = (line[part.From], line[part.To] - line[part.From]);
-            (int farthest, double most) = (-1, tolerance);
+            (int farthest, double max) = (-1, tolerance);
             for (int i = part.From + 1; i < part.To; i++)
             {
                 double share = way == Vec3.Zero ? 0 : Math.Clamp((line[i] - from).Dot(way) / way.LengthSquared, 0, 1);
                 double off = line[i].DistanceTo(from + (way * share));
-                (farthest, most) = off > most ? (i, off) : (farthest, most);
+                (farthest, max) = off > max ? (i, off) : (farthest, max);
             }
 
             if (farthest >= 0)

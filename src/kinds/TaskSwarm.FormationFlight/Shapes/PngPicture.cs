@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Shapes;
 /// </summary>
 internal static class PngPicture
 {
-    private const int MostPixels = 25_000_000;
+    private const int MaxPixels = 25_000_000;
 
     /// <summary>Pixels of all outlines.</summary>
     private const int LongestOutlines = 1_000_000;
@@ -52,10 +52,10 @@ internal static class PngPicture
     {
         using var data = SKData.CreateCopy(file.Bytes);
         using var codec = SKCodec.Create(data);
-        if (codec is null || (long)codec.Info.Width * codec.Info.Height > MostPixels)
+        if (codec is null || (long)codec.Info.Width * codec.Info.Height > MaxPixels)
         {
             throw file.Error(
-                0, "file", "a damaged or too large picture", Invariant($"a PNG file of at most {MostPixels} pixels"));
+                0, "file", "a damaged or too large picture", Invariant($"a PNG file of at most {MaxPixels} pixels"));
         }
 
         var format = new SKImageInfo(codec.Info.Width, codec.Info.Height, SKColorType.Rgba8888, SKAlphaType.Unpremul);

@@ -16,7 +16,7 @@ internal static class SvgPath
 
     /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid. Stops
     /// when they have more than a number of points.</summary>
-    public static Vec3[][]? Strokes(string data, int most = int.MaxValue)
+    public static Vec3[][]? Strokes(string data, int max = int.MaxValue)
     {
         using var path = SKPath.ParseSvgPathData(data);
         if (path is null)
@@ -27,7 +27,7 @@ internal static class SvgPath
         var strokes = new List<List<Vec3>>();
         using SKPath.RawIterator verbs = path.CreateRawIterator();
         var points = new SKPoint[4];
-        while (most >= 0 && verbs.Next(points) is var verb && verb != SKPathVerb.Done)
+        while (max >= 0 && verbs.Next(points) is var verb && verb != SKPathVerb.Done)
         {
             Vec3[] p = Array.ConvertAll(points, point => new Vec3(point.X, point.Y, 0));
             if (verb == SKPathVerb.Move)
@@ -41,7 +41,7 @@ internal static class SvgPath
                 continue;
             }
 
-            most -= verb is SKPathVerb.Line or SKPathVerb.Close ? 1 : StepsOfCurve;
+            max -= verb is SKPathVerb.Line or SKPathVerb.Close ? 1 : StepsOfCurve;
             double weight = verb == SKPathVerb.Conic ? verbs.ConicWeight() : 1;
             strokes[^1].AddRange(verb switch
             {

@@ -8,7 +8,7 @@ namespace TaskSwarm.FormationFlight.Shapes;
 /// and the widths of lines do not count.</summary>
 internal sealed partial class SvgPicture
 {
-    private const int MostPoints = 2_000_000;
+    private const int MaxPoints = 2_000_000;
     private const int Deepest = 250;
 
     private readonly FlightFile _file;
@@ -40,11 +40,11 @@ internal sealed partial class SvgPicture
 
     private void Check(XElement element, int points, int depth = 0)
     {
-        if (depth > Deepest || points > MostPoints)
+        if (depth > Deepest || points > MaxPoints)
         {
             throw _file.Error(
                 element, "more than the limit, or an element that uses itself",
-                Invariant($"a picture of at most {MostPoints} points"));
+                Invariant($"a picture of at most {MaxPoints} points"));
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed partial class SvgPicture
         }
 
         Check(shape, SvgPath.FewestPoints(data));
-        foreach (Vec3[] stroke in SvgPath.Strokes(data, MostPoints - _points)
+        foreach (Vec3[] stroke in SvgPath.Strokes(data, MaxPoints - _points)
             ?? throw _file.Error(shape, InstanceText.Quoted(data), "path data of SVG"))
         {
             Check(shape, _points += stroke.Length);

@@ -7,7 +7,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 {
     /// <summary>On tour a vehicle reports with each heartbeat. One that is up and has missed so many is back, and its
     /// last report was lost.</summary>
-    private const int MostMissedReports = 20;
+    private const int MaxMissedReports = 20;
 
     private readonly (Vec3 Position, bool OnTour, SimTime At)[] _vehicles =
         [.. plan.Fleet.Select(v => (v.Depot, false, SimTime.Zero))];
@@ -80,7 +80,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>Whether any working vehicle has left its depot.</summary>
     public bool IsAnyOnTour(SimTime now) => Available.Any(vehicle => IsOnTour(vehicle)
         && now - _vehicles[vehicle].At <= plan.ContractNet.Heartbeat * Math.Max(
-            MostMissedReports, 2 * plan.ContractNet.MissedHeartbeats));
+            MaxMissedReports, 2 * plan.ContractNet.MissedHeartbeats));
 
     public bool IsOnTour(int vehicle) => _vehicles[vehicle].OnTour;
 

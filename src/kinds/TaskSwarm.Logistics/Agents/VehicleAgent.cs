@@ -13,7 +13,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private const int LapseFactor = 12;
 
     /// <summary>A vehicle waits in its depot for further calls at most so many reply times.</summary>
-    private const int MostCallsAwaited = 20;
+    private const int MaxCallsAwaited = 20;
 
     private readonly FleetPlan _plan;
     private readonly VehicleSpec _spec;
@@ -200,7 +200,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned, "it gives way to a more important one"));
         if (held.Terms is MoreCalls more)
         {
-            long calls = Math.Min(more.Count, MostCallsAwaited) * ReplyMicros;
+            long calls = Math.Min(more.Count, MaxCallsAwaited) * ReplyMicros;
             _driver.StayUntil(context.Now.Micros + calls + ClosingMicros);
         }
 

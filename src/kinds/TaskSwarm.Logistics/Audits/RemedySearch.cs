@@ -103,7 +103,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
     private static string? RemedyOf(Limit limit, Route[] routes)
     {
-        (string? remedy, long least) = (null, limit.MostSteps + 1);
+        (string? remedy, long least) = (null, limit.MaxSteps + 1);
         foreach (Route route in routes)
         {
             if (least > 1 && limit.FitsWith(route, least - 1))
@@ -173,5 +173,5 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
     /// <summary>A limit that is eased in whole steps, such as minutes.</summary>
     private sealed record Limit(
-        string Rule, long MostSteps, Func<Route, long, bool> FitsWith, Func<VehicleSpec, long, string> Words);
+        string Rule, long MaxSteps, Func<Route, long, bool> FitsWith, Func<VehicleSpec, long, string> Words);
 }

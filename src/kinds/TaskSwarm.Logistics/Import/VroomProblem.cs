@@ -17,8 +17,8 @@ internal sealed class VroomProblem
     /// <summary>Between towns, on average.</summary>
     private const string RoadSpeed = "60km/h";
 
-    private const double MostSeconds = 3650 * Day;
-    private const int MostItems = 100_000;
+    private const double MaxSeconds = 3650 * Day;
+    private const int MaxItems = 100_000;
 
     // The keys that are read. A note names all others.
     private const string SiteKeys = "id description location location_index setup service time_windows";
@@ -78,7 +78,7 @@ internal sealed class VroomProblem
         return new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Values, .. map], Files = [path] };
     }
 
-    private JsonPart[] Items(string list) => _root[list].OptionalList(MostItems);
+    private JsonPart[] Items(string list) => _root[list].OptionalList(MaxItems);
 
     /// <summary>Notes something once, with the first value that it concerns.</summary>
     private void Note(bool isDue, JsonPart at, string text)
@@ -124,7 +124,7 @@ internal sealed class VroomProblem
         Set(made, "turnaround", Seconds(_horizon)); // No second tour fits into its shift.
         Set(made, "skills", Skills(vehicle));
         Set(made, "maxTasks", Number(vehicle["max_tasks"]) is < 1e6 and var tasks ? tasks : null);
-        Set(made, "maxDriving", Number(vehicle["max_travel_time"]) is < MostSeconds and var s ? Seconds(s) : null);
+        Set(made, "maxDriving", Number(vehicle["max_travel_time"]) is < MaxSeconds and var s ? Seconds(s) : null);
         Set(made, "range", Number(vehicle["max_distance"]) is < 1e12 and var metres
             ? ImportText.Number(Math.Max(0.001, metres)) + "m"
             : null);
@@ -139,7 +139,7 @@ internal sealed class VroomProblem
     private (double Due, JsonObject? Made) BreakOf(JsonPart rest, long vehicle, (double From, double To) shift)
     {
         NoteOtherKeys(rest, "id time_windows service description");
-        double length = Number(rest["service"], MostSeconds) ?? 0;
+        double length = Number(rest["service"], MaxSeconds) ?? 0;
         (double From, double To)[] windows = [.. WindowsOf(rest).DefaultIfEmpty((From: 0, To: _horizon))
             .Where(w => w.To >= shift.From && Math.Max(w.From, shift.From) + length <= shift.To)];
         Note(windows.Length > 1, rest, "breaks with several windows are taken in the first");
@@ -201,7 +201,7 @@ internal sealed class VroomProblem
         JsonNode[] windows = [.. WindowsOf(task).Select(Window)];
         Set(site, windows is [_] ? "window" : "windows", windows is [var only] ? only : new JsonArray(windows));
         Set(site, "setup", Number(task["setup"], Day) is > 0 and var setup ? Seconds(setup) : null);
-        Set(site, "service", Seconds(Number(task["service"], MostSeconds) ?? 0));
+        Set(site, "service", Seconds(Number(task["service"], MaxSeconds) ?? 0));
         Set(site, "address", DescriptionOf(task));
         Set(site, "id", IdOf(task, kind));
         return site;

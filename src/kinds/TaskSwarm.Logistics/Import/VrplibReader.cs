@@ -15,10 +15,10 @@ internal sealed partial class VrplibReader
     /// <summary>No route needs more minutes: a thousand customers a vehicle, each a thousand units away.</summary>
     private const double LongEnough = 1_000_000;
 
-    private const double Most = InstanceLimits.MaxNumber;
+    private const double MaxNumber = InstanceLimits.MaxNumber;
 
     /// <summary>A stored run holds a matrix of so many rows itself.</summary>
-    private const int MostRows = 2001;
+    private const int MaxRows = 2001;
 
     private readonly InstanceText _lines;
     private readonly OrderedDictionary<string, Part> _parts = [];
@@ -87,7 +87,7 @@ internal sealed partial class VrplibReader
 
         int count = _lines.Whole(
             Find("DIMENSION")?.Value ?? new("", 0, 0), "DIMENSION", 2,
-            distances == "EXPLICIT" ? MostRows : InstanceLimits.MaxNodes) ?? 0;
+            distances == "EXPLICIT" ? MaxRows : InstanceLimits.MaxNodes) ?? 0;
         if (_lines.Errors.Count > 0)
         {
             return null;
@@ -117,7 +117,7 @@ internal sealed partial class VrplibReader
             ?? (key is not "CAPACITY" && NumberOf(key, 0) is { } all
                 ? [.. Enumerable.Repeat<double[]>([all], count)]
                 : null);
-        double[][]? sizes = Each("CAPACITY", Most), fees = Each("VEHICLES_FIXED_COST", 1e6);
+        double[][]? sizes = Each("CAPACITY", MaxNumber), fees = Each("VEHICLES_FIXED_COST", 1e6);
         double[][]? rates = Each("VEHICLES_UNIT_DISTANCE_COST", 1e6);
         string depot = Invariant($"{nodes[0].Number + 1}");
         LeaveOutIf(
@@ -135,11 +135,11 @@ internal sealed partial class VrplibReader
     {
         _parts.TryAdd(Coordinates, new Part(default));
         _parts.TryAdd("DEMAND_SECTION", new Part(default));
-        double[][]? places = hasPlaces ? Table(Coordinates, count, -Most, Most, "x", "y") : null;
-        double[][]? demands = Table("DEMAND_SECTION", count, -Most, Most, "demand");
-        double[][]? windows = Table("TIME_WINDOW_SECTION", count, 0, Most, "ready time", "due time");
-        double[][]? services = Table("SERVICE_TIME_SECTION", count, 0, Most, "service time");
-        double[][]? releases = Table("RELEASE_TIME_SECTION", count, 0, Most, "release time");
+        double[][]? places = hasPlaces ? Table(Coordinates, count, -MaxNumber, MaxNumber, "x", "y") : null;
+        double[][]? demands = Table("DEMAND_SECTION", count, -MaxNumber, MaxNumber, "demand");
+        double[][]? windows = Table("TIME_WINDOW_SECTION", count, 0, MaxNumber, "ready time", "due time");
+        double[][]? services = Table("SERVICE_TIME_SECTION", count, 0, MaxNumber, "service time");
+        double[][]? releases = Table("RELEASE_TIME_SECTION", count, 0, MaxNumber, "release time");
 
         // DISTANCE limits a route's length together with its service times, which is its duration here.
         double limit = windows is null && NumberOf("DISTANCE", 0) is > 0 and < LongEnough and var d ? d : LongEnough;

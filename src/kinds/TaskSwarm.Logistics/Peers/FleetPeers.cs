@@ -13,7 +13,7 @@ internal sealed class FleetPeers(PeerSettings settings, FleetPlan fleet) : Swarm
 
     /// <summary>Seconds matter little, and an award without the best bid costs the fleet time for the whole day.
     /// </summary>
-    public override int MostRounds => 4;
+    public override int MaxRounds => 4;
 
     public override bool CanDo(AgentId peer, TaskId task) =>
         (fleet.Fleet[FleetDirectory.IndexOf(peer)], fleet.Requests[task.Number]) is var (vehicle, request)

@@ -51,8 +51,8 @@ internal sealed class LoadSelection(AuctionState state, ReauctionOptions options
     {
         double meanStops = Math.Max(1.0, 2.0 * state.Count / Math.Max(1, state.VehiclesUsed));
         double longest = Math.Min(LongestString, meanStops);
-        double mostStrings = (4.0 * options.ClusterSize / (1 + longest)) - 1;
-        int count = Math.Max(1, (int)random.NextUniform(1, mostStrings + 1));
+        double maxStrings = (4.0 * options.ClusterSize / (1 + longest)) - 1;
+        int count = Math.Max(1, (int)random.NextUniform(1, maxStrings + 1));
         TransportRequest seed = state.OpenCount > 0
             ? state.Request(state.Open.ElementAt(random.NextInt(state.OpenCount)))
             : AnyRequest(random);
@@ -60,8 +60,8 @@ internal sealed class LoadSelection(AuctionState state, ReauctionOptions options
         [
             .. HeldAround(seed, random).DistinctBy(state.HolderOf).Take(count).Select(id =>
             {
-                double most = Math.Min(2.0 * state.HeldBy(state.HolderOf(id)), longest);
-                return StringAt(id, (int)random.NextUniform(1, most + 1));
+                double max = Math.Min(2.0 * state.HeldBy(state.HolderOf(id)), longest);
+                return StringAt(id, (int)random.NextUniform(1, max + 1));
             }),
         ];
     }

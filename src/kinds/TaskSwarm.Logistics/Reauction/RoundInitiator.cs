@@ -7,7 +7,7 @@ namespace TaskSwarm.Logistics.Reauction;
 internal abstract class RoundInitiator
 {
     /// <summary>Reply times for which a call is repeated before its vehicle is excluded.</summary>
-    private const int Patience = 3;
+    private const int MaxRepeats = 3;
 
     private RoundStep _watched;
     private int _repeats;
@@ -42,7 +42,7 @@ internal abstract class RoundInitiator
         {
             WatchProgress();
         }
-        else if (_repeats < Patience * perReplyTime)
+        else if (_repeats < MaxRepeats * perReplyTime)
         {
             _repeats++;
             Outbox.AddRange(Awaited.Select(a => (a.Key, a.Value)));

@@ -10,7 +10,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     private const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
-    private const int MostChecksPerReplyTime = 20;
+    private const int MaxChecksPerReplyTime = 20;
 
     private bool _isWatching;
 
@@ -27,7 +27,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     /// <summary>Where messages get lost, a call is repeated as soon as its answer is overdue. Waiting a reply time for
     /// each would stretch a session to minutes, in which nobody can be called.</summary>
     private int ChecksPerReplyTime => !Rounds.HasSeenLoss ? 1 : (int)Math.Clamp(
-        plan.ContractNet.ReplyWithin.Micros / ((2 * plan.TalkTime.Micros) + 1), 1, MostChecksPerReplyTime);
+        plan.ContractNet.ReplyWithin.Micros / ((2 * plan.TalkTime.Micros) + 1), 1, MaxChecksPerReplyTime);
 
     private SimDuration CheckInterval => new(plan.ContractNet.ReplyWithin.Micros / ChecksPerReplyTime);
 

@@ -137,8 +137,8 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// Finds awards that no stop of the route serves. A re-auction may take a load away before its award is cancelled;
     /// if the cancellation does not follow, as after a crash of the dispatcher, nobody would ever serve the request.
     /// </summary>
-    /// <returns>The awarded requests that have had no stop for <paramref name="patience"/> microseconds.</returns>
-    public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long patience)
+    /// <returns>The awarded requests that have had no stop for <paramref name="timeout"/> microseconds.</returns>
+    public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long timeout)
     {
         int[] missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
         foreach (int id in _unplanned.Keys.Except(missing).ToArray())
@@ -151,7 +151,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             _unplanned.TryAdd(id, now);
         }
 
-        return [.. _unplanned.Where(u => now - u.Value >= patience).Select(u => u.Key)];
+        return [.. _unplanned.Where(u => now - u.Value >= timeout).Select(u => u.Key)];
     }
 
     /// <summary>Invalidates the bids made so far; to be called after a change of the route.</summary>

@@ -4,7 +4,7 @@ namespace TaskSwarm.Logistics.Routing;
 /// <see cref="VehicleSpec.Skills"/>.</summary>
 internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
 {
-    private const int Most = 64;
+    private const int MaxSkills = 64;
 
     /// <summary>The names of the skills; the index is the number of the bit.</summary>
     public IReadOnlyList<string> Names { get; } =
@@ -23,11 +23,11 @@ internal sealed class SkillTable(IEnumerable<RequestDeclaration> requests)
     /// <returns>Whether there are none.</returns>
     public bool Check(ScenarioReading<LogisticsSections> scenario)
     {
-        if (Names.Count > Most)
+        if (Names.Count > MaxSkills)
         {
             scenario.Problem(
                 nameof(LogisticsSections.Requests), Invariant($"{Names.Count} different skills in \"requires\""),
-                Invariant($"at most {Most}"));
+                Invariant($"at most {MaxSkills}"));
             return false;
         }
 

@@ -30,7 +30,7 @@ internal sealed record BackgroundSection(
 internal sealed record Background(ScenePicture? Picture, IReadOnlyList<IReadOnlyList<Vec3>> Lines)
 {
     /// <summary>A report of 5 MB has room for the pictures of two runs.</summary>
-    private const int MostPictureBytes = 1 << 20;
+    private const int MaxPictureBytes = 1 << 20;
 
     /// <summary>Reads the files, and reports what is wrong with them to the scenario.</summary>
     public static Background Read(ScenarioReading scenario, BackgroundSection? section) => new(
@@ -46,7 +46,7 @@ internal sealed record Background(ScenePicture? Picture, IReadOnlyList<IReadOnly
         {
             byte[] file = scenario.ReadBytes(
                 path.Value,
-                at => InstanceFile.ReadBytes(at, out Problem? error, MostPictureBytes)
+                at => InstanceFile.ReadBytes(at, out Problem? error, MaxPictureBytes)
                     ?? throw new InvalidDataException(error!.Found));
             return file is [0x89, 0x50, 0x4E, 0x47, ..] or [0xFF, 0xD8, 0xFF, ..]
                 or [0x52, 0x49, 0x46, 0x46, _, _, _, _, 0x57, 0x45, 0x42, 0x50, ..]

@@ -17,7 +17,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
     /// <summary>With more vehicles on the road there are only the metrics of the fleet, since the page keeps all
     /// metrics for many instants.</summary>
-    private const int MostVehicles = 500;
+    private const int MaxVehicles = 500;
 
     /// <summary>Snapshots have no roads, and a restored log must be the same.</summary>
     private readonly VehicleLog[] _logs = [.. plan.Fleet.Select(v => new VehicleLog(v with { Roads = null }))];
@@ -167,7 +167,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set("requests.passed.on", _transfers);
         metrics.Set("breakdowns.loads.stranded", _strandedLoads);
         metrics.Set("breakdowns.loads.kept", _broughtOn);
-        foreach ((int v, VehicleLog log) in _logs.Index().Where(l => used <= MostVehicles && l.Item.Tours.Count > 0))
+        foreach ((int v, VehicleLog log) in _logs.Index().Where(l => used <= MaxVehicles && l.Item.Tours.Count > 0))
         {
             log.Report(metrics, prices.CostOf(log, v));
         }

@@ -86,8 +86,8 @@ internal static partial class CsvMatrices
         List<(string Time, string Length)> sample = [];
         OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
         OrderedDictionary<string, List<Pair>> profiles = new(StringComparer.Ordinal);
-        int NumberOf(string name) => places.TryAdd(name, places.Count) && places.Count > MatrixText.MostPlaces
-            ? throw new InvalidDataException(Invariant($"more than the {MatrixText.MostPlaces} places that are read"))
+        int NumberOf(string name) => places.TryAdd(name, places.Count) && places.Count > MatrixText.MaxPlaces
+            ? throw new InvalidDataException(Invariant($"more than the {MatrixText.MaxPlaces} places that are read"))
             : places[name];
         while (Next(text, separator, ref line) is { Length: > 0 } row)
         {

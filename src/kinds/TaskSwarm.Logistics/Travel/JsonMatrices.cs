@@ -18,7 +18,7 @@ internal sealed partial class JsonMatrices
     public JsonMatrices(MatrixText text, string file)
     {
         var rest = new StringBuilder();
-        while (text.Through(']') is { Length: > 0 } piece && rest.Length < MatrixText.MostBytes)
+        while (text.Through(']') is { Length: > 0 } piece && rest.Length < MatrixText.MaxBytes)
         {
             string part = Encoding.UTF8.GetString(piece);
             if (Opening().Match(part) is { Success: true } opening)
@@ -83,7 +83,7 @@ internal sealed partial class JsonMatrices
         while (piece.TrimStart(", \t\r\n"u8) is not [(byte)']'])
         {
             int open = piece.LastIndexOf((byte)'[');
-            if (open < 0 || piece[^1] != ']' || rows.Count == MatrixText.MostPlaces)
+            if (open < 0 || piece[^1] != ']' || rows.Count == MatrixText.MaxPlaces)
             {
                 throw new InvalidDataException(Invariant($"a matrix that breaks off in row {rows.Count + 1}"));
             }

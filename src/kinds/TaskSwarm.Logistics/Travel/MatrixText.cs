@@ -12,10 +12,10 @@ namespace TaskSwarm.Logistics.Travel;
 /// </summary>
 internal sealed class MatrixText : IDisposable
 {
-    public const int MostPlaces = InstanceLimits.MaxNodes;
+    public const int MaxPlaces = InstanceLimits.MaxNodes;
 
     /// <summary>Bytes of a row, and of all text beside the matrices, at most.</summary>
-    public const int MostBytes = 64 * 1024 * 1024;
+    public const int MaxBytes = 64 * 1024 * 1024;
 
     /// <summary>The value of an empty cell. Where no road leads it is not a number.</summary>
     public const float Empty = -1;
@@ -81,9 +81,9 @@ internal sealed class MatrixText : IDisposable
     public static float[] Numbers(ReadOnlySpan<byte> text, byte separator, int row, float slack = 1)
     {
         int count = text.Count(separator) + 1;
-        float[] numbers = count <= MostPlaces
+        float[] numbers = count <= MaxPlaces
             ? GC.AllocateUninitializedArray<float>(count, pinned: true)
-            : throw new InvalidDataException(Invariant($"{count} places, more than the {MostPlaces} that are read"));
+            : throw new InvalidDataException(Invariant($"{count} places, more than the {MaxPlaces} that are read"));
         double[] tenths = Tenths;
         for (int n = 0, at = 0; n < numbers.Length; n++, at++)
         {
@@ -204,7 +204,7 @@ internal sealed class MatrixText : IDisposable
         if (_end == _buffer.Length)
         {
             Array.Resize(
-                ref _buffer, _end < MostBytes ? 2 * _end : throw new InvalidDataException("a row without end"));
+                ref _buffer, _end < MaxBytes ? 2 * _end : throw new InvalidDataException("a row without end"));
         }
 
         int read = _stream.ReadAtLeast(_buffer.AsSpan(_end), _buffer.Length - _end, throwOnEndOfStream: false);

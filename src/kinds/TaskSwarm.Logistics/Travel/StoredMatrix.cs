@@ -11,13 +11,13 @@ namespace TaskSwarm.Logistics.Travel;
 internal static class StoredMatrix
 {
     /// <summary>Travel times and distances of 2,000 orders and their depots: 33 MB.</summary>
-    private const long MostNumbers = 8_200_000;
+    private const long MaxNumbers = 8_200_000;
 
     private const byte Whole = 1;
     private const byte Reference = 2;
 
     /// <summary>Whether only the path is kept.</summary>
-    public static bool IsTooLarge(MatrixFile file) => file.Matrices.Sum(m => (long)m.Length * m.Length) > MostNumbers;
+    public static bool IsTooLarge(MatrixFile file) => file.Matrices.Sum(m => (long)m.Length * m.Length) > MaxNumbers;
 
     public static byte[] Pack(MatrixFile file, string path)
     {
@@ -50,7 +50,7 @@ internal static class StoredMatrix
         }
 
         T[] List<T>(Func<T> item) => [.. Enumerable.Range(0, Count()).Select(_ => item())];
-        int Count() => reader.ReadInt32() is >= 0 and <= MatrixText.MostPlaces and var count
+        int Count() => reader.ReadInt32() is >= 0 and <= MatrixText.MaxPlaces and var count
             ? count
             : throw new EndOfStreamException();
         double? Unit() => reader.ReadDouble() is > 0 and var unit ? unit : null;

@@ -10,9 +10,9 @@ internal sealed class ShopOperation : List<(int Machine, double Time)>;
 internal sealed record ShopInstance(InstanceChoice Choice, int Machines, IReadOnlyList<List<ShopOperation>> Jobs)
 {
     /// <summary>Maximum number of operations of a job, and of jobs.</summary>
-    public const int MostOperations = 10_000;
+    public const int MaxOperations = 10_000;
 
-    public const int MostMachines = 1000;
+    public const int MaxMachines = 1000;
 }
 
 /// <summary>

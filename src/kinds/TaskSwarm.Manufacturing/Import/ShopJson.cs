@@ -11,7 +11,7 @@ namespace TaskSwarm.Manufacturing.Import;
 /// </summary>
 internal static class ShopJson
 {
-    private const int MostItems = 1_000_000;
+    private const int MaxItems = 1_000_000;
     private const string Durations = "duration_matrix";
     private const string Machines = "machines_matrix";
 
@@ -34,7 +34,7 @@ internal static class ShopJson
         }
 
         List<List<ShopOperation>> jobs = named.Length == 0 ? Jobs(root) : OfMatrices(named[choice.Index].Value);
-        int? stated = root["machines"].Optional is null ? null : root["machines"].Whole(1, ShopInstance.MostMachines);
+        int? stated = root["machines"].Optional is null ? null : root["machines"].Whole(1, ShopInstance.MaxMachines);
         if (json.Problems.Count == 0 && (jobs.Count == 0 || jobs.Exists(job => job.Count == 0)))
         {
             json.Add("jobs", "no job, or one without operations", "jobs with at least one operation each");
@@ -58,21 +58,21 @@ internal static class ShopJson
 
     private static List<List<ShopOperation>> OfRows(JsonPart rows) =>
     [
-        .. rows.Items.GroupBy(row => row["job"].Whole(0, MostItems)).OrderBy(job => job.Key)
+        .. rows.Items.GroupBy(row => row["job"].Whole(0, MaxItems)).OrderBy(job => job.Key)
             .Select(job => ByOperation(job).OrderBy(step => step.Key).Select(step => Operation(step, rows)).ToList()),
     ];
 
     private static ILookup<int, (int, double)> ByOperation(IEnumerable<JsonPart> rows) =>
-        rows.ToLookup(row => row["operation"].Whole(0, MostItems), row => On(row, "duration"));
+        rows.ToLookup(row => row["operation"].Whole(0, MaxItems), row => On(row, "duration"));
 
     private static List<List<ShopOperation>> OfPrecedences(JsonPart root)
     {
         ILookup<int, (int, double)> operations = ByOperation(root["operations"].Items);
         var next = new Dictionary<int, int>();
         var later = new HashSet<int>();
-        foreach (JsonPart item in root["precedences"].List(MostItems))
+        foreach (JsonPart item in root["precedences"].List(MaxItems))
         {
-            int before = item["before"].Whole(0, MostItems), after = item["after"].Whole(0, MostItems);
+            int before = item["before"].Whole(0, MaxItems), after = item["after"].Whole(0, MaxItems);
             if (root.File.Problems.Count > 0)
             {
                 return [];
@@ -126,12 +126,12 @@ internal static class ShopJson
         return operation;
     }
 
-    private static int Machine(JsonPart number) => number.Whole(0, ShopInstance.MostMachines);
+    private static int Machine(JsonPart number) => number.Whole(0, ShopInstance.MaxMachines);
 
     private static (int, double) On(JsonPart item, string time) =>
         (Machine(item["machine"]), item[time].Number(0, InstanceLimits.MaxNumber));
 
-    private static List<T> Each<T>(JsonPart list, Func<JsonPart, T> read) => [.. list.List(MostItems).Select(read)];
+    private static List<T> Each<T>(JsonPart list, Func<JsonPart, T> read) => [.. list.List(MaxItems).Select(read)];
 
     private static List<List<T>> EachStep<T>(JsonPart jobs, Func<JsonPart, T> read) => Each(jobs, j => Each(j, read));
 

@@ -34,8 +34,8 @@ internal sealed class ShopText(InstanceText text, int jobs, int machines)
             return new ImportResult(null, text.Errors);
         }
 
-        int? jobs = text.Whole(head[0], "number of jobs", 1, ShopInstance.MostOperations);
-        int? machines = text.Whole(head[1], "number of machines", 1, ShopInstance.MostMachines);
+        int? jobs = text.Whole(head[0], "number of jobs", 1, ShopInstance.MaxOperations);
+        int? machines = text.Whole(head[1], "number of machines", 1, ShopInstance.MaxMachines);
         List<ShopOperation>[] read = text.Errors.Count > 0
             ? []
             : new ShopText(text, jobs!.Value, machines!.Value).Jobs(head[0], rows[1..], isFlexible);
@@ -163,7 +163,7 @@ internal sealed class ShopText(InstanceText text, int jobs, int machines)
     private List<ShopOperation> FlexibleJob(InstanceToken[] row)
     {
         var operations = new List<ShopOperation>();
-        int count = text.Whole(row[0], "number of operations", 1, ShopInstance.MostOperations) ?? 0;
+        int count = text.Whole(row[0], "number of operations", 1, ShopInstance.MaxOperations) ?? 0;
         int at = 1;
         for (int o = 0; o < count && at < row.Length && !text.IsHopeless; o++)
         {

@@ -83,7 +83,7 @@ internal readonly record struct MachineSpan(int Machine, MachineState State, Sim
 internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
 {
     // Limits the machines listed in the summary; the means include all.
-    private const int MostListed = 20;
+    private const int MaxListed = 20;
 
     private readonly List<MachineSpan> _spans = [];
     private readonly SortedDictionary<int, (int Task, SimTime From)> _working = [];
@@ -187,7 +187,7 @@ internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
                 "setup" => plan.Whole.Travel is not null,
                 _ => true,
             };
-            for (int m = 0; m < machines && machines <= MostListed && isPossible; m++)
+            for (int m = 0; m < machines && machines <= MaxListed && isPossible; m++)
             {
                 metrics.Set($"machine.{plan.Whole.Agents[m].Name}.{state}.share", shares[m][state]);
             }

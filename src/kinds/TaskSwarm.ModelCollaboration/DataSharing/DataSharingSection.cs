@@ -31,7 +31,7 @@ internal sealed record DataSharingSection(
     [Inline] TrainingSection Training) : ProtocolSection
 {
     // Every member and every monitor keeps a count per member, so memory grows quadratically.
-    internal override int MostMembers => 1000;
+    internal override int MaxMembers => 1000;
 
     internal override TrainingTerms Terms => new(Training.Rate);
 

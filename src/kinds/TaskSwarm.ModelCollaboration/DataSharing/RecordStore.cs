@@ -50,12 +50,12 @@ internal sealed class RecordStore(SharingPlan plan, int number)
 
     /// <summary>The delta that another member lacks.</summary>
     /// <param name="counts">Its version vector; -1: refuses the origin's records.</param>
-    /// <param name="most">Maximum number of records.</param>
+    /// <param name="max">Maximum number of records.</param>
     /// <param name="hasMore">Whether the delta exceeds that maximum.</param>
-    public ImmutableArray<RecordRun> Beyond(ImmutableArray<int> counts, int most, out bool hasMore)
+    public ImmutableArray<RecordRun> Beyond(ImmutableArray<int> counts, int max, out bool hasMore)
     {
         ImmutableArray<RecordRun>.Builder runs = ImmutableArray.CreateBuilder<RecordRun>();
-        int left = most;
+        int left = max;
         hasMore = false;
         for (int origin = 0; origin < _held.Length; origin++)
         {

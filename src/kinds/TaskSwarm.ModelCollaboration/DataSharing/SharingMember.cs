@@ -16,10 +16,10 @@ namespace TaskSwarm.ModelCollaboration.DataSharing;
 internal sealed class SharingMember(SharingPlan plan, int number) : Agent
 {
     // At 10% loss in each direction, a live neighbour leaves this many requests unanswered once in 590,000 times.
-    private const int MostUnanswered = 8;
+    private const int MaxUnanswered = 8;
 
     private readonly PeerFailureDetector _failures = new(
-        plan, number, plan.Options.Every.Value * MostUnanswered);
+        plan, number, plan.Options.Every.Value * MaxUnanswered);
     private readonly RecordStore _store = new(plan, number);
     private ImmutableArray<float> _shared = [];
     private int _sharedImages;

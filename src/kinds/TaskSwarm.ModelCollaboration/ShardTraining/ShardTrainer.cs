@@ -86,7 +86,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
                 (int round, int shard) = (_plan.RoundOf(trained.Task), _plan.ShardOf(trained.Task));
                 _handedIn.Send(
                     context, trained.Task.Number, _plan.Server, new ShardModel(round, shard, _trained),
-                    _plan.Patience(_plan.ModelBytes));
+                    _plan.TimeoutFor(_plan.ModelBytes));
                 (_running, _trained) = (null, []);
                 break;
             case ShardFetchTimer again:
@@ -171,7 +171,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
         (int round, int shard) = (_plan.RoundOf(task), _plan.ShardOf(task));
         bool hasModel = round == _modelRound;
         context.Send(_plan.Server, new WorkWanted(round, shard, !hasModel, !_images.Contains(shard)));
-        context.Schedule(_plan.Patience(BytesLacking(shard, hasModel)), new ShardFetchTimer(task));
+        context.Schedule(_plan.TimeoutFor(BytesLacking(shard, hasModel)), new ShardFetchTimer(task));
     }
 
     private void Receive(WorkSent work)

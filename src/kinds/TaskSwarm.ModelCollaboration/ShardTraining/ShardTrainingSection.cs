@@ -94,7 +94,7 @@ internal sealed record ShardPlan : ModelPlan
         new(_bitsPerSecond == 0 ? 0 : (long)Math.Ceiling(bytes * 8e6 / _bitsPerSecond));
 
     /// <summary>Timeout after which a message of a given size, or its answer, counts as lost.</summary>
-    public SimDuration Patience(long bytes) =>
+    public SimDuration TimeoutFor(long bytes) =>
         TransferTime(bytes) + (TalkTime * 2) + SimDuration.FromMillis(1000);
 
     private int[] Part(int[] images, int part)

@@ -23,7 +23,7 @@ internal sealed record EngineLimits(int Sequences, int StepTokens, int Blocks, b
 internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
 {
     /// <summary>Most steps of a plan: sums of their times stay far below 64 bits.</summary>
-    private const int MostSteps = 4096;
+    private const int MaxSteps = 4096;
 
     private readonly KvCache _cache = new(limits.Blocks);
     private readonly List<Sequence> _running = [];
@@ -312,7 +312,7 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
     /// <summary>The steps until a sequence ends, a request may enter, or memory runs out.</summary>
     private int StepsAlike()
     {
-        int steps = MostSteps;
+        int steps = MaxSteps;
         foreach (Sequence sequence in _running)
         {
             steps = Math.Min(steps, sequence.Request.Output - sequence.Generated);

@@ -5,7 +5,7 @@ namespace TaskSwarm.Serving.Fit;
 /// <summary><c>taskswarm model fit</c>: the constants of a step from a user's own measurements.</summary>
 internal sealed class FitCommand : IFileCommand
 {
-    private const int MostSteps = 20_000;
+    private const int MaxSteps = 20_000;
     private const string Header = "prompt,done,decodes,context,ms";
 
     private static readonly string[] Columns = Header.Split(',');
@@ -22,7 +22,7 @@ internal sealed class FitCommand : IFileCommand
     {
         var problems = new List<Problem>();
         var steps = new List<MeasuredStep>();
-        foreach (TableRow row in TextTable.Open(file, text, problems, Header, Columns)?.Rows.Take(MostSteps + 1) ?? [])
+        foreach (TableRow row in TextTable.Open(file, text, problems, Header, Columns)?.Rows.Take(MaxSteps + 1) ?? [])
         {
             double Number(int column) => row.Number(column, InstanceLimits.MaxNumber * 100);
             var step = new MeasuredStep(Number(0), Number(1), Number(2), Number(3), Number(4));
@@ -33,11 +33,11 @@ internal sealed class FitCommand : IFileCommand
             }
         }
 
-        if (problems.Count == 0 && steps.Count is < StepTimeFit.Fewest or > MostSteps)
+        if (problems.Count == 0 && steps.Count is < StepTimeFit.Fewest or > MaxSteps)
         {
             problems.Add(new Problem(
                 new SourcePlace(file, 1, 1), "file", Invariant($"{steps.Count} steps"),
-                Invariant($"{StepTimeFit.Fewest} to {MostSteps}")));
+                Invariant($"{StepTimeFit.Fewest} to {MaxSteps}")));
         }
 
         return new FileAnswer(problems.Count == 0 ? Answer(steps) : null, problems);

@@ -24,7 +24,7 @@ internal static class StepTimeFit
     /// <summary>Fewest steps: one more than constants.</summary>
     public const int Fewest = 8;
 
-    private const int MostThresholds = 100;
+    private const int MaxThresholds = 100;
 
     // Columns of the linear model.
     private const int Fixed = 0;
@@ -41,7 +41,7 @@ internal static class StepTimeFit
     public static (StepConstants Constants, double Error) Of(IReadOnlyList<MeasuredStep> steps)
     {
         double[] sizes = [.. steps.Select(s => s.Tokens).Distinct().Order()];
-        int stride = Math.Max(1, sizes.Length / MostThresholds);
+        int stride = Math.Max(1, sizes.Length / MaxThresholds);
         (StepConstants Constants, double Error)? best = null;
         for (int i = 0; i < sizes.Length; i += stride)
         {

@@ -51,11 +51,11 @@ internal static class ArrivalGenerator
 
     /// <summary>The turns of a conversation, each with its own segment only. A conversation ends early when its
     /// context is full. A first turn that is too long by itself is kept: it fails in the run.</summary>
-    private static List<Request> Conversation(ArrivalsSection arrivals, int most, int longest, RandomStream random)
+    private static List<Request> Conversation(ArrivalsSection arrivals, int max, int longest, RandomStream random)
     {
         var turns = new List<Request>();
         int context = 0;
-        while (turns.Count < most)
+        while (turns.Count < max)
         {
             int asked = Length(arrivals.Prompt, arrivals.Spread, random);
             int output = Length(arrivals.Output, arrivals.Spread, random);
@@ -69,8 +69,8 @@ internal static class ArrivalGenerator
             long id = (long)(random.NextUInt64() >> 1);
             turns.Add(new Request(0, 0, SimTime.Zero, context + asked, output)
             {
-                Prefix = most == 1 ? [] : [new PrefixSegment(id, asked)],
-                KeepsOutput = most > 1,
+                Prefix = max == 1 ? [] : [new PrefixSegment(id, asked)],
+                KeepsOutput = max > 1,
                 Pause = pause,
                 AnswerSeed = random.NextUInt64(),
             });

@@ -13,22 +13,22 @@ namespace TaskSwarm.Serving.Requests;
 internal sealed class RequestReader(ScenarioReading scenario, TraceSection section, int longest)
 {
     /// <summary>Most requests of a scenario: BurstGPT's longest file has 5.3 million.</summary>
-    public const int Most = 10_000_000;
+    public const int MaxRequests = 10_000_000;
 
     /// <summary>Most requests that are drawn at random, and most of a training.</summary>
-    public const int MostDrawn = 1_000_000;
+    public const int MaxDrawn = 1_000_000;
 
     /// <summary>Bytes of the largest trace that travels whole.</summary>
     public const int SmallBytes = 16 * 1024 * 1024;
 
     /// <summary>Bytes of the largest trace: what an array holds.</summary>
-    private const int MostBytes = 2_000_000_000;
+    private const int MaxBytes = 2_000_000_000;
 
     /// <summary>Up to so many bytes, a trace is read to its end, whatever part is taken.</summary>
     private const int ThoroughBytes = 128 * 1024 * 1024;
 
     /// <summary>Requests that were taken at most by the versions that stored large traces whole.</summary>
-    private const int FormerMost = 1_000_000;
+    private const int FormerMax = 1_000_000;
 
     private readonly List<Problem> _problems = [];
 
@@ -70,7 +70,7 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         {
             if (scenario.ReadText(section.File, out Problem? error, SmallBytes)?.TrimStart('\uFEFF') is { } text)
             {
-                return Select(() => new StringReader(text), text.Length > SmallBytes ? FormerMost : Most, false);
+                return Select(() => new StringReader(text), text.Length > SmallBytes ? FormerMax : MaxRequests, false);
             }
 
             if (!HasContent(scenario.Resolve(section.File)))
@@ -100,13 +100,13 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
 
     private List<TracedRequest> TakeFromLarge()
     {
-        if (InstanceFile.ReadContent(scenario.Resolve(section.File), out Problem? error, MostBytes) is not { } bytes)
+        if (InstanceFile.ReadContent(scenario.Resolve(section.File), out Problem? error, MaxBytes) is not { } bytes)
         {
             _problems.Add(error!);
             return [];
         }
 
-        List<TracedRequest> taken = Select(() => TextBytes.Reader(bytes), Most, bytes.Length > ThoroughBytes);
+        List<TracedRequest> taken = Select(() => TextBytes.Reader(bytes), MaxRequests, bytes.Length > ThoroughBytes);
         int late = taken.Count(r => ArrivalOf(r) >= scenario.End);
         if (late > taken.Count / 2 && section is { For: null, Most: null })
         {

@@ -45,7 +45,7 @@ internal sealed record TraceSection(
         + "with timestamp in ms, input_length, output_length and hash_ids (Mooncake); plain or compressed (.gz)")]
     string File,
     [Field("prompt tokens per entry of hash_ids", Min = 1, Max = 1_000_000, Default = 512)] int Block,
-    [Field("maximum number of requests (default: all)", Min = 1, Max = RequestReader.Most)] int? Most,
+    [Field("maximum number of requests (default: all)", Min = 1, Max = RequestReader.MaxRequests)] int? Most,
     [Field("start time in the trace", Max = "3650d", Default = "0s")] SimDuration From,
     [Field("length of the excerpt (default: the whole trace)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Field("factor on the load: gaps between arrivals are divided by it", Above = 0, Max = 1e6, Default = 1)]
@@ -54,7 +54,7 @@ internal sealed record TraceSection(
 [Section("arrivals")]
 internal sealed record ArrivalsSection(
     [Field("mean time between arrivals", Above = "0s", Max = "3650d")] SimDuration Every,
-    [Field("number of arrivals; each may start a conversation", Min = 1, Max = RequestReader.MostDrawn)] int Count,
+    [Field("number of arrivals; each may start a conversation", Min = 1, Max = RequestReader.MaxDrawn)] int Count,
     [Field("start time", Max = "3650d", Default = "0s")] SimDuration From,
     [Field("coefficient of variation of the gaps: 1 is Poisson, higher is burstier", Min = 1, Max = 100, Default = 1)]
     double Burstiness,

@@ -9,7 +9,7 @@ namespace TaskSwarm.Serving.Requests;
 /// is too long to be parsed at once, as a JSON list would have to be.</summary>
 internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
 {
-    private const int MostTokens = 1_000_000_000;
+    private const int MaxTokens = 1_000_000_000;
 
     private static readonly string[] Azure = ["TIMESTAMP", "ContextTokens", "GeneratedTokens"];
     private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
@@ -32,7 +32,7 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     };
 
     private static TracedRequest OfTable(TableRow row) =>
-        new(row.Line, row.Instant(0).Micros, row.Whole(1, MostTokens), row.Whole(2, MostTokens));
+        new(row.Line, row.Instant(0).Micros, row.Whole(1, MaxTokens), row.Whole(2, MaxTokens));
 
     /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
     private IEnumerable<(int Number, string Text)> Lines() =>
@@ -52,7 +52,7 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         using TextReader reader = text();
         var json = new JsonInstance(section.File);
         List<TracedRequest> requests =
-            [.. json.OpenList(reader.ReadToEnd(), RequestReader.Most).Select((item, i) => OfObject(item, i + 1))];
+            [.. json.OpenList(reader.ReadToEnd(), RequestReader.MaxRequests).Select((row, i) => OfObject(row, i + 1))];
         problems.AddRange(json.Problems);
         return requests;
     }
@@ -60,8 +60,8 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     private TracedRequest OfObject(JsonPart item, int line)
     {
         SimTime arrival = InstantOf(item["timestamp"].Number(0, 1e19));
-        int prompt = (int)item["input_length"].Number(0, MostTokens);
-        int output = (int)item["output_length"].Number(0, MostTokens);
+        int prompt = (int)item["input_length"].Number(0, MaxTokens);
+        int output = (int)item["output_length"].Number(0, MaxTokens);
         return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(item, prompt));
     }
 

@@ -138,10 +138,10 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     {
         (InstanceSection group, ModelSection model) = _instances[instance];
         string name = plan.Instances[instance].Name;
-        int most = Math.Min(model.Context, group.CacheTokens ?? int.MaxValue);
-        if (request.Prompt + request.Output > most && request.Arrival >= _changed)
+        int max = Math.Min(model.Context, group.CacheTokens ?? int.MaxValue);
+        if (request.Prompt + request.Output > max && request.Arrival >= _changed)
         {
-            Find(Context, request, Invariant($"has {request.Prompt + request.Output} tokens, but {name} holds {most}"));
+            Find(Context, request, Invariant($"has {request.Prompt + request.Output} tokens, but {name} holds {max}"));
         }
 
         if (!_ready.Contains(instance))

@@ -70,7 +70,7 @@ internal sealed class DriverAgent(TrafficPlan plan, int number) : Agent
         {
             // If there is no answer, it departs on the given route.
             _routePlanner.Ask(context);
-            SetOutAt(context, context.Now + RoutePlanner.Patience);
+            SetOutAt(context, context.Now + RoutePlanner.ReplyTimeout);
         }
         else if (plan.IsTraining)
         {

@@ -39,8 +39,8 @@ internal sealed class RoadsAgent : Agent
         _meter = new TrafficMeter(_section);
         _log = new DriveLog(_meter);
         _ahead = new int[_section.LaneCount];
-        int patience = plan.ReportEvery is int every ? 20 + (2 * every) : 0;
-        _lights = new SignalLights(_section.Crossing, plan.Signals, patience);
+        int timeout = plan.ReportEvery is int every ? 20 + (2 * every) : 0;
+        _lights = new SignalLights(_section.Crossing, plan.Signals, timeout);
     }
 
     /// <summary>Whether a fork has changed an incident or a vehicle that is under way.</summary>

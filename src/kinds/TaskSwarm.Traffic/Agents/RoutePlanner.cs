@@ -73,7 +73,7 @@ internal sealed class BookingTable
 internal sealed class RoutePlanner(TrafficPlan plan)
 {
     /// <summary>How long a driver waits for the traffic information before the start.</summary>
-    public static readonly SimDuration Patience = 2.Seconds();
+    public static readonly SimDuration ReplyTimeout = 2.Seconds();
 
     /// <summary>Another way must save this share of the time: otherwise all would change at once, and back.</summary>
     private const double LeastSaving = 0.1;

@@ -5,7 +5,7 @@ namespace TaskSwarm.Traffic.Import;
 /// <summary>Reads flows of vehicles as <c>docs/source/flow.rst</c> of CityFlow describes them.</summary>
 internal sealed class FlowFile
 {
-    private const int MostFlows = 200_000;
+    private const int MaxFlows = 200_000;
     private const double LongestRun = 3650 * 86_400.0;
 
     private readonly RoadnetFile _roadnet;
@@ -13,7 +13,7 @@ internal sealed class FlowFile
     public FlowFile(string text, string file, RoadnetFile roadnet)
     {
         (_roadnet, Json) = (roadnet, new JsonInstance(file));
-        Flows = [.. Json.OpenList(text, MostFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
+        Flows = [.. Json.OpenList(text, MaxFlows).Select((flow, i) => FlowOf(flow, Invariant($"[{i}]")))];
     }
 
     public JsonInstance Json { get; }

@@ -5,8 +5,8 @@ namespace TaskSwarm.Traffic.Import;
 /// <summary>Reads a road network as <c>docs/source/roadnet.rst</c> of CityFlow describes it.</summary>
 internal sealed class RoadnetFile
 {
-    private const int MostItems = 100_000;
-    private const int MostLanes = 20;
+    private const int MaxItems = 100_000;
+    private const int MaxLanes = 20;
     private const double Far = InstanceLimits.MaxNumber;
 
     private readonly OrderedDictionary<string, Intersection> _intersections = [];
@@ -20,8 +20,8 @@ internal sealed class RoadnetFile
             return;
         }
 
-        JsonPart[] intersections = root["intersections"].List(MostItems);
-        JsonPart[] roads = root["roads"].List(MostItems);
+        JsonPart[] intersections = root["intersections"].List(MaxItems);
+        JsonPart[] roads = root["roads"].List(MaxItems);
         Array.ForEach(intersections, AddIntersection);
         for (int i = 0; i < roads.Length && Json.Problems.Count == 0; i++)
         {
@@ -65,7 +65,7 @@ internal sealed class RoadnetFile
             return;
         }
 
-        JsonPart[] lanes = item["lanes"].List(MostLanes);
+        JsonPart[] lanes = item["lanes"].List(MaxLanes);
         JsonPart[] points = item["points"].List(1000);
         if (lanes.Length == 0 || points.Length < 2)
         {
@@ -100,7 +100,7 @@ internal sealed class RoadnetFile
     {
         // CityFlow reads no links of a virtual intersection, so nothing in them is an error.
         item = here.IsVirtual ? item with { File = new JsonInstance("") } : item;
-        RoadLink?[] links = [.. item["roadLinks"].List(MostItems).Select(link => LinkOf(here, link))];
+        RoadLink?[] links = [.. item["roadLinks"].List(MaxItems).Select(link => LinkOf(here, link))];
         here.Links.AddRange(links.OfType<RoadLink>());
         if (here.IsVirtual || here.Links.Count == 0 || Json.Problems.Count > 0)
         {
@@ -109,7 +109,7 @@ internal sealed class RoadnetFile
 
         here.Phases.AddRange(item["trafficLight"].Or(item)["lightphases"].List(100).Select(phase => new LightPhase(
             phase["time"].Exists ? Math.Max(0, phase["time"].Number(-1, 1e8)) : 0,
-            [.. phase["availableRoadLinks"].List(MostItems).Select(i => links[(int)i.Number(0, links.Length - 1)]!)])));
+            [.. phase["availableRoadLinks"].List(MaxItems).Select(i => links[(int)i.Number(0, links.Length - 1)]!)])));
     }
 
     private RoadLink? LinkOf(Intersection here, JsonPart item)
@@ -124,7 +124,7 @@ internal sealed class RoadnetFile
             return null;
         }
 
-        JsonPart[] paths = item["laneLinks"].List(MostItems);
+        JsonPart[] paths = item["laneLinks"].List(MaxItems);
         int[] lanes = [.. paths.Select(path => (int)path["startLaneIndex"].Number(0, from.Shape.Lanes.Count - 1))];
         Turn turn = item["type"].Word() switch
         {

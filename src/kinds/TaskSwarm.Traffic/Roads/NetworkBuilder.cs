@@ -3,7 +3,7 @@ namespace TaskSwarm.Traffic.Roads;
 internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 {
     /// <summary>Unknown names that get a suggestion; each is compared with all names of the city.</summary>
-    private const int MostSuggestions = 10;
+    private const int MaxSuggestions = 10;
 
     private readonly TrafficSections _sections = scenario.Sections;
     private readonly List<Junction> _junctions = [];
@@ -44,7 +44,7 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
             return number;
         }
 
-        string? hint = _unknown++ < MostSuggestions ? Suggestion.DidYouMean(name.Value, known.Keys) : null;
+        string? hint = _unknown++ < MaxSuggestions ? Suggestion.DidYouMean(name.Value, known.Keys) : null;
         scenario.Problem(name.Problem($"\"{name.Value}\"", $"the name of {what}", hint));
         return -1;
     }

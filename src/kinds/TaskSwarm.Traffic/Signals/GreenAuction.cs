@@ -30,7 +30,7 @@ internal sealed class GreenAuction(TrafficPlan plan, SectionPlan section) : Sign
     private const int ShortestGreen = 3;
 
     /// <summary>The bid of a vehicle doubles when it has waited so long, s: nobody waits for ever.</summary>
-    private const double Patience = 200;
+    private const double DoublingSeconds = 200;
 
     /// <summary>Share of an announced bid that counts: the vehicle may come later, or not at all.</summary>
     private const double Trust = 0.2;
@@ -164,7 +164,7 @@ internal sealed class GreenAuction(TrafficPlan plan, SectionPlan section) : Sign
                     break;
                 }
 
-                double urgency = 1 + (Math.Max(0, now - bid.Arrival) / Patience);
+                double urgency = 1 + (Math.Max(0, now - bid.Arrival) / DoublingSeconds);
                 next = AddAt(worth, Math.Max(next, bid.Arrival - now), bid.Amount * urgency);
             }
 

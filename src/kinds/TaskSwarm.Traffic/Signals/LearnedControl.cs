@@ -9,11 +9,11 @@ namespace TaskSwarm.Traffic.Signals;
 internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : SignalControl(section)
 {
     /// <summary>The most phases of a crossing that a policy knows.</summary>
-    public const int MostPhases = 8;
+    public const int MaxPhases = 8;
 
     /// <summary>Numbers of an observation: for each phase the vehicles that need it, those of them that stand, those on
     /// the lanes behind it, and whether it is on.</summary>
-    public const int Inputs = 4 * MostPhases;
+    public const int Inputs = 4 * MaxPhases;
 
     /// <summary>So many vehicles count as 1.</summary>
     private const float Scale = 10;
@@ -27,7 +27,7 @@ internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : Si
     private readonly float[] _observation = new float[Inputs];
 
     [Transient]
-    private readonly bool[] _allowed = [.. Enumerable.Range(0, MostPhases).Select(i => i < section.Greens.Count)];
+    private readonly bool[] _allowed = [.. Enumerable.Range(0, MaxPhases).Select(i => i < section.Greens.Count)];
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message) =>
         _policy.OnMessage(message);
@@ -58,7 +58,7 @@ internal sealed class LearnedControl(TrafficPlan plan, SectionPlan section) : Si
 
     private void Observe(in TrafficReport report, int phase)
     {
-        for (int i = 0; i < Math.Min(MostPhases, Section.Greens.Count); i++)
+        for (int i = 0; i < Math.Min(MaxPhases, Section.Greens.Count); i++)
         {
             int waiting = 0;
             int queued = 0;

@@ -15,7 +15,7 @@ internal sealed class SignalLights
     private readonly int _green;
     private readonly int _yellow;
     private readonly int _cycle;
-    private readonly int _patience;
+    private readonly int _timeout;
 
     [Transient]
     private readonly SignalProgram? _program;
@@ -29,16 +29,16 @@ internal sealed class SignalLights
     private int _next;
     private int _yellowLeft;
 
-    /// <summary>Creates lights that show the first phase. After <paramref name="patience"/> seconds without an order
+    /// <summary>Creates lights that show the first phase. After <paramref name="timeout"/> seconds without an order
     /// the fixed program runs; with 0 it always does.</summary>
-    public SignalLights(SignalCrossing crossing, SignalSection signals, int patience)
+    public SignalLights(SignalCrossing crossing, SignalSection signals, int timeout)
     {
         _program = crossing.Program;
         bool[] yellow = [.. crossing.Movements.Select(m => crossing.StaysGreen(m, signals))];
         bool[] dark = [.. crossing.Movements.Select(_ => true)];
         _greens = [yellow, .. crossing.Phases.Select(p => p.IsGreen.ToArray()), dark];
         (_green, _yellow) = ((int)signals.Green.Seconds, (int)signals.Yellow.Seconds);
-        (_cycle, _patience) = (crossing.Cycle, patience);
+        (_cycle, _timeout) = (crossing.Cycle, timeout);
     }
 
     /// <summary>The phase that is shown, or <see cref="Yellow"/>.</summary>
@@ -57,16 +57,16 @@ internal sealed class SignalLights
 
     public void Advance(int second)
     {
-        IsAlone = _patience > 0 && second - _lastOrder > _patience;
+        IsAlone = _timeout > 0 && second - _lastOrder > _timeout;
         _step = null;
-        if ((_patience == 0 || IsAlone) && _program is not null)
+        if ((_timeout == 0 || IsAlone) && _program is not null)
         {
             (_step, _next) = _program.At(second);
             (Shown, _yellowLeft) = (_step.IsClearing ? Yellow : _next, 0);
             return;
         }
 
-        if (_patience == 0 || IsAlone)
+        if (_timeout == 0 || IsAlone)
         {
             int at = second % (_cycle * (_green + _yellow));
             Shown = at % (_green + _yellow) < _green ? at / (_green + _yellow) : Yellow;

@@ -114,7 +114,7 @@ internal static class JobMetrics
 internal sealed class SplitMetrics(CrewLog crew)
 {
     // Limits the splits listed in the summary; the totals include all.
-    private const int MostListed = 12;
+    private const int MaxListed = 12;
 
     private readonly List<TaskSplit> _splits = [];
     private readonly SortedDictionary<int, SplitJudged> _judged = [];
@@ -147,7 +147,7 @@ internal sealed class SplitMetrics(CrewLog crew)
         ];
         metrics.Set("splits.made.finer", steps.Count(step => step > 0));
         metrics.Set("splits.made.coarser", steps.Count(step => step < 0));
-        for (int s = 0; s < Math.Min(_splits.Count, MostListed); s++)
+        for (int s = 0; s < Math.Min(_splits.Count, MaxListed); s++)
         {
             TaskSplit split = _splits[s];
             string name = Invariant($"split.{s + 1:00}.{tasks[IndexOf(split.Task)].Name}");

@@ -9,7 +9,7 @@ namespace TaskSwarm.Workflow.Runs;
 internal static class WorkflowPicture
 {
     // With more rows than this the chart has one row per unit, regardless of its cores.
-    private const int MostRows = 250;
+    private const int MaxRows = 250;
 
     private const string Lost = "lost";
 
@@ -18,7 +18,7 @@ internal static class WorkflowPicture
         IReadOnlyList<Moment> moments)
     {
         var use = new CoreUse(plan);
-        bool byCore = use.Cores <= MostRows;
+        bool byCore = use.Cores <= MaxRows;
         GanttBar[] bars =
         [
             .. use.Assign(all).SelectMany(w => byCore ? w.Cores : [w.Work.Unit], (w, row) => BarOf(w.Work, tasks, row)),

@@ -57,7 +57,7 @@ public sealed class ContractNetMonitorTests
     {
         RunResult result = SequentialHost.Run(new Workshop { Jobs = 40 }.Build() with
         {
-            CreateMonitors = () => [new ContractNetMonitor(mostWatched: 6)],
+            CreateMonitors = () => [new ContractNetMonitor(maxWatched: 6)],
         });
 
         result.Violations.ShouldBeEmpty();

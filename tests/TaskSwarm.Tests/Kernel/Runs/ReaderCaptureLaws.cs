@@ -43,7 +43,7 @@ public sealed class ReaderCaptureLaws
     public void A_truncated_list_of_violations_is_restored_with_its_truncation_notice()
     {
         var list = new ViolationList();
-        for (int i = 0; i < ViolationList.Most + 5; i++)
+        for (int i = 0; i < ViolationList.MaxKept + 5; i++)
         {
             list.Add(new Violation(
                 "law", new SimTime(i), AgentId.None, i % 2 == 0 ? null : $"task {i}", $"breach {i}"));
@@ -54,7 +54,7 @@ public sealed class ReaderCaptureLaws
         var restored = new ViolationList();
         AgentState.Read(new StateReader(writer.ToArray()), restored);
         restored.ShouldBe(list);
-        restored.Count.ShouldBe(ViolationList.Most + 1);
+        restored.Count.ShouldBe(ViolationList.MaxKept + 1);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ namespace TaskSwarm.Tests.Reports.Explain;
 public sealed class TimeDivisionTests
 {
     /// <summary>Tasks that are divided of each scenario.</summary>
-    private const int MostTasks = 300;
+    private const int MaxTasks = 300;
 
     public static TheoryData<string> Shown =>
     [
@@ -117,7 +117,7 @@ public sealed class TimeDivisionTests
         }
 
         account.Lives.Count.ShouldBe(history.Result.Ledger.Tasks.Count(task => task.AnnouncedAt < SimTime.Never));
-        foreach (TaskLife task in account.Lives.Values.Take(MostTasks))
+        foreach (TaskLife task in account.Lives.Values.Take(MaxTasks))
         {
             var time = new TimeDivision(
                 task, times, history.Facts, new AwardDiagnosis(history.Facts, account.Outages));

@@ -66,20 +66,20 @@ public sealed class RowWriterTests : IDisposable
     {
         (string?, double, int?)[] rows =
         [
-            .. Enumerable.Range(0, (2 * ParquetRowWriter.MostRows) + 1)
+            .. Enumerable.Range(0, (2 * ParquetRowWriter.MaxRows) + 1)
                 .Select(i => ((string?)$"row {i}", i / 7.0, (int?)i)),
         ];
 
         await WriteAsync(ExportFormat.Parquet, rows);
 
-        (await GroupSizesAsync()).ShouldBe([ParquetRowWriter.MostRows, ParquetRowWriter.MostRows, 1]);
+        (await GroupSizesAsync()).ShouldBe([ParquetRowWriter.MaxRows, ParquetRowWriter.MaxRows, 1]);
     }
 
     [Fact]
     [Trait("Category", "Long")]
     public async Task Long_texts_make_smaller_row_groups()
     {
-        string text = new('x', ParquetRowWriter.MostCharacters / 5);
+        string text = new('x', ParquetRowWriter.MaxCharacters / 5);
 
         // The text is in two columns, so three rows exceed the limit of a row group.
         await WriteAsync(ExportFormat.Parquet, [.. Enumerable.Repeat(((string?)text, 0.0, (int?)null), 7)]);

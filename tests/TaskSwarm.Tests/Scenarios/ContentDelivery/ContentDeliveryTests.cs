@@ -60,7 +60,7 @@ public sealed class ContentDeliveryTests
             }
         }
 
-        most.ShouldBe(placement == "none" ? 0 : DeliveryScenario.MostHeld);
+        most.ShouldBe(placement == "none" ? 0 : DeliveryScenario.MaxHeld);
     }
 
     [Theory]
@@ -148,7 +148,7 @@ public sealed class ContentDeliveryTests
         first[0].ShouldBe(0);
         first.Take(5).ShouldAllBe(content => content < 8);
         first.Take(20).Average().ShouldBeLessThan(12);
-        awards.Length.ShouldBeGreaterThanOrEqualTo(5 * DeliveryScenario.MostHeld);
+        awards.Length.ShouldBeGreaterThanOrEqualTo(5 * DeliveryScenario.MaxHeld);
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public sealed class ContentDeliveryTests
         CollaborationRun honest = DeliveryScenario.Run("requests: 10, local: 100%", duration: "30s");
         CollaborationRun lying = DeliveryScenario.Run("requests: 10, local: 100%", Liar, duration: "30s");
 
-        AwardsOfFirst(lying).ShouldBe(Enumerable.Repeat(0, DeliveryScenario.MostHeld));
+        AwardsOfFirst(lying).ShouldBe(Enumerable.Repeat(0, DeliveryScenario.MaxHeld));
         AwardsOfFirst(honest).Distinct().Count().ShouldBeGreaterThan(1);
         lying.Of<ContentAwarded>().Max(a => a.Saving).ShouldBeGreaterThan(
             5 * honest.Of<ContentAwarded>().Max(a => a.Saving));
@@ -202,5 +202,5 @@ public sealed class ContentDeliveryTests
     }
 
     private static int[] AwardsOfFirst(CollaborationRun run) =>
-        [.. run.Of<ContentAwarded>().Take(DeliveryScenario.MostHeld).Select(a => a.Cache.Index)];
+        [.. run.Of<ContentAwarded>().Take(DeliveryScenario.MaxHeld).Select(a => a.Cache.Index)];
 }

@@ -48,7 +48,7 @@ public sealed class DeliveryReadersTests
 
     [Fact]
     public void A_cache_that_holds_too_much_breaks_a_law() => Broken(
-        [.. Enumerable.Range(0, DeliveryScenario.MostHeld + 1).Select(c => new ContentStored(c))])
+        [.. Enumerable.Range(0, DeliveryScenario.MaxHeld + 1).Select(c => new ContentStored(c))])
         .ShouldBe(["holds 6000000 bytes, but its storage is 5000000"]);
 
     [Fact]

@@ -7,7 +7,7 @@ namespace TaskSwarm.Tests.Scenarios.ContentDelivery;
 /// <summary>Delivery of contents of 1 MB each, with near neighbours and a distant origin.</summary>
 internal static class DeliveryScenario
 {
-    public const int MostHeld = 5;
+    public const int MaxHeld = 5;
 
     public static CollaborationRun Run(
         string more = "", string faults = "[]", string loss = "0%", int seed = 1, string duration = "60s",

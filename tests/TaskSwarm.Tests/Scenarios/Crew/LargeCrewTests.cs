@@ -44,7 +44,7 @@ public sealed class LargeCrewTests
         CrewPlan graph = SomeCrews.RandomGraph("contract-net", (ulong)seed, agents: 5, tasks: 25);
         CrewPlan plan = graph with
         {
-            MostAsked = 0,
+            MaxAsked = 0,
             Whole = new AllocationProblem
             {
                 Now = graph.Opening,
@@ -107,7 +107,7 @@ public sealed class LargeCrewTests
         CrewPlan three = SomeCrews.ThreeTasks("contract-net");
         var abilities = new CrewAbilities(three with
         {
-            MostAsked = 0,
+            MaxAsked = 0,
             AgentTypes = [0, 0, 1],
             Whole = new AllocationProblem
             {

@@ -60,7 +60,7 @@ public sealed class OptimumReaderTests
 
     [Fact]
     public void A_larger_problem_is_not_solved() =>
-        Run(SomeCrews.RandomGraph("heft", 5, 3, OptimumReader.MostTasks + 1)).Metrics.Find("optimum.objective")
+        Run(SomeCrews.RandomGraph("heft", 5, 3, OptimumReader.MaxTasks + 1)).Metrics.Find("optimum.objective")
             .ShouldBeNull();
 
     [Trait("Category", "Long")]

@@ -58,7 +58,7 @@ internal sealed class RandomCrews
         CrewPlan plan = made.Plan(seed, made.Problem(), seed % 2 == 0 ? "contract-net" : "iterated-contract-net");
         return made.Simulation(plan with
         {
-            MostAsked = asLarge ? 0 : plan.MostAsked,
+            MaxAsked = asLarge ? 0 : plan.MaxAsked,
             ContractNet = plan.ContractNet with
             {
                 Directory = new DirectoryOptions

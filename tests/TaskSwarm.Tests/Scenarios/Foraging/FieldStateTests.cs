@@ -59,7 +59,7 @@ public sealed class FieldStateTests
     [InlineData(62, 2, 8)]
     public void A_field_has_all_loads_however_small_it_is(int size, int players, int loads)
     {
-        FieldRules.MostLoads(size).ShouldBe(loads);
+        FieldRules.MaxLoads(size).ShouldBe(loads);
         var state = new FieldState(new FieldRules(size, players, loads, size, LoadLevels.Any));
         var random = new RandomStream(1, "field", "test");
         for (int episode = 0; episode < 50; episode++)

@@ -11,9 +11,9 @@ public sealed class ThinnedPathTests
 {
     [Theory]
     [InlineData(1)]
-    [InlineData(ThinnedPath.MostPoints)]
-    [InlineData(ThinnedPath.MostPoints + 1)]
-    [InlineData((4 * ThinnedPath.MostPoints) + 3)]
+    [InlineData(ThinnedPath.MaxPoints)]
+    [InlineData(ThinnedPath.MaxPoints + 1)]
+    [InlineData((4 * ThinnedPath.MaxPoints) + 3)]
     [InlineData(100_000)]
     public void A_way_keeps_its_ends_and_its_order_in_a_bounded_number_of_points(int samples)
     {
@@ -21,8 +21,8 @@ public sealed class ThinnedPathTests
 
         path.Points[0].X.ShouldBe(0);
         path.Points[^1].X.ShouldBe(samples - 1);
-        path.Points.Count.ShouldBeLessThanOrEqualTo(ThinnedPath.MostPoints + 1);
-        path.Points.Count.ShouldBeGreaterThanOrEqualTo(Math.Min(samples, ThinnedPath.MostPoints / 2));
+        path.Points.Count.ShouldBeLessThanOrEqualTo(ThinnedPath.MaxPoints + 1);
+        path.Points.Count.ShouldBeGreaterThanOrEqualTo(Math.Min(samples, ThinnedPath.MaxPoints / 2));
         path.Points.Select(p => p.X).ShouldBeInOrder();
     }
 

@@ -68,11 +68,11 @@ public sealed class ReauctionRunTests
         var vehicle = new VehicleBidder(SomeLogistics.Vehicle());
         vehicle.TryTake(SomeLogistics.Request(1, null, new(1000, 0, 0))).ShouldBeTrue();
 
-        vehicle.FindUnplanned([1, 2], now: 100, patience: 50).ShouldBeEmpty();
-        vehicle.FindUnplanned([1, 2], now: 149, patience: 50).ShouldBeEmpty();
-        vehicle.FindUnplanned([1, 2], now: 150, patience: 50).ShouldBe([2]);
-        vehicle.FindUnplanned([1], now: 160, patience: 50).ShouldBeEmpty();
-        vehicle.FindUnplanned([1, 2], now: 170, patience: 50).ShouldBeEmpty();
+        vehicle.FindUnplanned([1, 2], now: 100, timeout: 50).ShouldBeEmpty();
+        vehicle.FindUnplanned([1, 2], now: 149, timeout: 50).ShouldBeEmpty();
+        vehicle.FindUnplanned([1, 2], now: 150, timeout: 50).ShouldBe([2]);
+        vehicle.FindUnplanned([1], now: 160, timeout: 50).ShouldBeEmpty();
+        vehicle.FindUnplanned([1, 2], now: 170, timeout: 50).ShouldBeEmpty();
     }
 
     [Fact]

@@ -51,7 +51,7 @@ public sealed class RoadnetFormsTests
     public void Every_phase_is_shown_for_its_time()
     {
         SignalCrossing crossing = Plan(Import()).Network.Crossings.ShouldHaveSingleItem();
-        var lights = new SignalLights(crossing, Plan(Import()).Signals, patience: 0);
+        var lights = new SignalLights(crossing, Plan(Import()).Signals, timeout: 0);
         string GreenAt(int second)
         {
             lights.Advance(second);

@@ -4,7 +4,7 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 internal sealed record FlightMap
 {
     /// <summary>Numbers in a file, as counted by its commas: a million places with their heights.</summary>
-    private const int MostNumbers = 3_000_000;
+    private const int MaxNumbers = 3_000_000;
 
     /// <summary>Where the flight takes off; null if the file does not say.</summary>
     public Vec3? Home { get; init; }
@@ -30,9 +30,9 @@ internal sealed record FlightMap
 
         if (file.IsZip)
         {
-            return file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MostBytes) is [var first, ..]
+            return file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MaxBytes) is [var first, ..]
                 ? KmlFile.Read(first, site)
-                : file.Unzip(_ => true, FlightFile.MostBytes) is [var only]
+                : file.Unzip(_ => true, FlightFile.MaxBytes) is [var only]
                     && (!only.IsZip || TableFile.IsWorkbook(only.Name))
                     ? Read(only, site)
                     : throw file.Error(
@@ -42,8 +42,8 @@ internal sealed record FlightMap
 
         return file.Initial switch
         {
-            '<' or '{' when file.Text.AsSpan().Count(',') > MostNumbers => throw file.Error(
-                0, "file", "more numbers", Invariant($"at most {MostNumbers}"), "simplify the map, or save a part"),
+            '<' or '{' when file.Text.AsSpan().Count(',') > MaxNumbers => throw file.Error(
+                0, "file", "more numbers", Invariant($"at most {MaxNumbers}"), "simplify the map, or save a part"),
             '<' => KmlFile.Read(file, site),
             '{' when file.Json is var root => root["type"].Exists
                 ? GeoJsonFile.Read(file, root, site)

@@ -20,8 +20,8 @@ internal static class GeoJsonFile
     /// <summary>A position: longitude, latitude and perhaps altitude. The standard counts that from the ellipsoid, but
     /// programs for drones often from the ground.</summary>
     public static GeoPlace PlaceOf(JsonPart position) => new(
-        GeoJson.PointOf(position, GeoPlace.MostLatitude),
-        position[2].Exists ? position[2].Number(-GeoPlace.MostHeight, GeoPlace.MostHeight) : double.NaN,
+        GeoJson.PointOf(position, GeoPlace.MaxLatitude),
+        position[2].Exists ? position[2].Number(-GeoPlace.MaxHeight, GeoPlace.MaxHeight) : double.NaN,
         HeightDatum.Either);
 
     private static MapFeature FeatureOf(GeoShape shape)

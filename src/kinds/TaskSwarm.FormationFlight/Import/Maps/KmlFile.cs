@@ -67,8 +67,8 @@ internal static partial class KmlFile
 
         GeoPlace PlaceOf(XElement at, string tuple) =>
             tuple.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(n => FlightFile.NumberIn(n)).ToArray()
-                is [>= -180 and <= 180, >= -GeoPlace.MostLatitude and <= GeoPlace.MostLatitude, ..] numbers
-            && numbers is [_, _] or [_, _, >= -GeoPlace.MostHeight and <= GeoPlace.MostHeight, ..]
+                is [>= -180 and <= 180, >= -GeoPlace.MaxLatitude and <= GeoPlace.MaxLatitude, ..] numbers
+            && numbers is [_, _] or [_, _, >= -GeoPlace.MaxHeight and <= GeoPlace.MaxHeight, ..]
                 ? new GeoPlace(
                     new GeoPoint(numbers[1]!.Value, numbers[0]!.Value),
                     mode is "absolute" or "relativeToGround" ? numbers.ElementAtOrDefault(2) ?? double.NaN : double.NaN,

@@ -19,7 +19,7 @@ internal static class MapScenario
     private const int Searchers = 4;
 
     /// <summary>A place is four values of a scenario.</summary>
-    private const int MostPlaces = ScenarioLimits.Nodes / 4;
+    private const int MaxPlaces = ScenarioLimits.Nodes / 4;
 
     /// <summary>The scenario.</summary>
     /// <param name="file">The file; it receives what was guessed.</param>
@@ -28,9 +28,9 @@ internal static class MapScenario
     /// <param name="format">The format that the user named.</param>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
-        if (map.Waypoints.Count is > MostPlaces and var count)
+        if (map.Waypoints.Count is > MaxPlaces and var count)
         {
-            throw file.Error(0, "file", FlightFile.Count(count, "place"), Invariant($"at most {MostPlaces}"));
+            throw file.Error(0, "file", FlightFile.Count(count, "place"), Invariant($"at most {MaxPlaces}"));
         }
 
         string use = format is Offsets or Pads ? format
@@ -67,10 +67,10 @@ internal static class MapScenario
     private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapRoute[] routes = [.. RoutesOf(file, map)];
-        if (routes.Max(route => route.Waypoints.Count) is > LegSection.MostWaypoints and var count)
+        if (routes.Max(route => route.Waypoints.Count) is > LegSection.MaxWaypoints and var count)
         {
             throw file.Error(
-                0, "path", FlightFile.Count(count, "waypoint"), Invariant($"at most {LegSection.MostWaypoints}"),
+                0, "path", FlightFile.Count(count, "waypoint"), Invariant($"at most {LegSection.MaxWaypoints}"),
                 $"simplify it; for the places of drones use import {Pads} or import {Offsets}");
         }
 

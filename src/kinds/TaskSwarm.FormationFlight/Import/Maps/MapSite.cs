@@ -17,10 +17,10 @@ internal readonly record struct GeoPlace(
     GeoPoint Point, double Height = double.NaN, HeightDatum Datum = HeightDatum.Ground)
 {
     /// <summary>The latitude up to which scenarios take place, degrees.</summary>
-    public const double MostLatitude = 85;
+    public const double MaxLatitude = 85;
 
     /// <summary>Height above and below the datum that a file may have, m.</summary>
-    public const double MostHeight = 100_000;
+    public const double MaxHeight = 100_000;
 }
 
 /// <summary>Ties the degrees and altitudes of one file to the metres of a scenario.</summary>

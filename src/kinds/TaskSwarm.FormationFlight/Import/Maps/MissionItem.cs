@@ -55,8 +55,8 @@ internal sealed record MissionItem(
 
     /// <summary>Its place. An altitude of zero means that of the vehicle, and becomes NaN.</summary>
     public GeoPlace Place =>
-        Math.Abs(Parameters[4]) > GeoPlace.MostLatitude || Math.Abs(Parameters[5]) > 180
-        || Math.Abs(Parameters[6]) > GeoPlace.MostHeight
+        Math.Abs(Parameters[4]) > GeoPlace.MaxLatitude || Math.Abs(Parameters[5]) > 180
+        || Math.Abs(Parameters[6]) > GeoPlace.MaxHeight
             ? throw Error("a latitude within 85 degrees, a longitude within 180 and an altitude in metres")
             : new GeoPlace(
                 new GeoPoint(Parameters[4], Parameters[5]), Parameters[6] == 0 ? double.NaN : Parameters[6],

@@ -4,8 +4,8 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// begins wherever the speed changes, the vehicle waits, or it has landed.</summary>
 internal sealed class MissionRoutes
 {
-    private const int MostSteps = 100_000;
-    private const int MostTurns = 100;
+    private const int MaxSteps = 100_000;
+    private const int MaxTurns = 100;
     private const int CornersOfTurn = 16;
     private const double UnlimitedLoiterSeconds = 30;
 
@@ -74,9 +74,9 @@ internal sealed class MissionRoutes
         int steps = 0;
         for (int i = 0; i < items.Length; i = Next(items, i))
         {
-            if (++steps > MostSteps)
+            if (++steps > MaxSteps)
             {
-                throw items[i].Error(Invariant($"a mission of at most {MostSteps} steps, with its repetitions"));
+                throw items[i].Error(Invariant($"a mission of at most {MaxSteps} steps, with its repetitions"));
             }
 
             Do(items[i]);
@@ -200,10 +200,10 @@ internal sealed class MissionRoutes
     private void Circle(Vec3 centre, double turns, double radius)
     {
         NoteIf(radius == 0, "left out turns without a radius");
-        NoteIf(turns > MostTurns, Invariant($"flies at most {MostTurns} turns of a loiter"));
+        NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
         Vec3[] ring = [.. Polygon.Inscribed(centre, Math.Abs(radius), CornersOfTurn)];
         int entry = Array.IndexOf(ring, ring.MinBy(_at.DistanceTo));
-        for (int i = 0; i <= Math.Min(turns, MostTurns) * CornersOfTurn; i++)
+        for (int i = 0; i <= Math.Min(turns, MaxTurns) * CornersOfTurn; i++)
         {
             FlyTo(ring[(entry + (i * (radius > 0 ? CornersOfTurn - 1 : 1))) % CornersOfTurn]);
         }

@@ -42,7 +42,7 @@ internal static class PlaceTable
         bool isInDegrees = records.Count > 0 && records[0]["lat"] is not null;
         (string east, string north) = isInDegrees ? ("lon", "lat") : ("x", "y");
         int lacking = records.Count == 0 ? 0 : records.ToList().FindIndex(record => record[east] is null
-            || record[north] is null || (isInDegrees && Math.Abs(Number(record, north)) > GeoPlace.MostLatitude));
+            || record[north] is null || (isInDegrees && Math.Abs(Number(record, north)) > GeoPlace.MaxLatitude));
         if (lacking >= 0)
         {
             throw file.Error(

@@ -4,7 +4,7 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 internal static class PlanFile
 {
     private const int FixedWing = 1;
-    private const int MostLayers = 100;
+    private const int MaxLayers = 100;
 
     public static FlightMap Read(FlightFile file, JsonPart root, MapSite site)
     {
@@ -41,7 +41,7 @@ internal static class PlanFile
             _ when transects["VisualTransectPoints"].IsList => transects["VisualTransectPoints"].Items.Select(
                 point => At(
                     point, MavCommand.Waypoint, PointOf(point),
-                    transects["CameraCalc"]["DistanceToSurface"].Number(0, GeoPlace.MostHeight))),
+                    transects["CameraCalc"]["DistanceToSurface"].Number(0, GeoPlace.MaxHeight))),
             "StructureScan" => LayersOf(file, item),
             "fwLandingPattern" or "vtolLandingPattern" => LandingOf(item),
             _ => throw item["complexItemType"].Error(
@@ -78,9 +78,9 @@ internal static class PlanFile
         }
 
         Vec3[] round = Widened(zone, scan["CameraCalc"]["DistanceToSurface"].Number(0, 10_000));
-        int layers = (int)scan["Layers"].Number(1, MostLayers);
+        int layers = (int)scan["Layers"].Number(1, MaxLayers);
         double bottom = scan["ScanBottomAlt"].Optional ?? 0;
-        double step = (scan["StructureHeight"].Number(bottom, GeoPlace.MostHeight) - bottom) / layers;
+        double step = (scan["StructureHeight"].Number(bottom, GeoPlace.MaxHeight) - bottom) / layers;
         IEnumerable<double> heights = Enumerable.Range(0, layers).Select(layer => bottom + (step * (layer + 0.5)));
         return
             from height in scan["StartFromTop"].Truth == true ? heights.Reverse() : heights
@@ -142,5 +142,5 @@ internal static class PlanFile
             expected => part.Error(expected));
 
     private static GeoPoint PointOf(JsonPart pair) =>
-        new(pair[0].Number(-GeoPlace.MostLatitude, GeoPlace.MostLatitude), pair[1].Number(-180, 180));
+        new(pair[0].Number(-GeoPlace.MaxLatitude, GeoPlace.MaxLatitude), pair[1].Number(-180, 180));
 }

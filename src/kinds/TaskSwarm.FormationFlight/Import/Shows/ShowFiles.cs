@@ -8,9 +8,9 @@ namespace TaskSwarm.FormationFlight.Import.Shows;
 internal static partial class ShowFiles
 {
     /// <summary>Size of a show as it is stored with a run.</summary>
-    private const int MostPackedBytes = 128 << 20;
+    private const int MaxPackedBytes = 128 << 20;
 
-    private const int MostUnpackedBytes = 512 << 20;
+    private const int MaxUnpackedBytes = 512 << 20;
 
     /// <summary>How deep the folder of a show is searched.</summary>
     public static EnumerationOptions Searched { get; } = new() { RecurseSubdirectories = true, MaxRecursionDepth = 4 };
@@ -21,7 +21,7 @@ internal static partial class ShowFiles
     {
         if (!Directory.Exists(path))
         {
-            return InstanceFile.ReadBytes(path, out Problem? error, MostPackedBytes)
+            return InstanceFile.ReadBytes(path, out Problem? error, MaxPackedBytes)
                 ?? throw new InvalidDataException($"{error!.Found} ({error.Expected})");
         }
 
@@ -32,9 +32,9 @@ internal static partial class ShowFiles
             foreach (string name in TablesIn(path))
             {
                 byte[] bytes = Load(Path.Combine(path, name));
-                if ((size += bytes.Length) > MostUnpackedBytes || packed.Length > MostPackedBytes)
+                if ((size += bytes.Length) > MaxUnpackedBytes || packed.Length > MaxPackedBytes)
                 {
-                    throw new InvalidDataException(Invariant($"a folder of more than {MostUnpackedBytes >> 20} MB"));
+                    throw new InvalidDataException(Invariant($"a folder of more than {MaxUnpackedBytes >> 20} MB"));
                 }
 
                 // Without its own date, the same show gives the same bytes on another day.
@@ -83,7 +83,7 @@ internal static partial class ShowFiles
         }
 
         FlightFile[] files = file.IsZip
-            ? [.. file.Unzip(IsTable, MostUnpackedBytes).OrderBy(f => SortKey(f.Name), StringComparer.Ordinal)
+            ? [.. file.Unzip(IsTable, MaxUnpackedBytes).OrderBy(f => SortKey(f.Name), StringComparer.Ordinal)
                 .ThenBy(f => f.Name, StringComparer.Ordinal)]
             : [file];
         ShowTable[] tables = [.. files.Select(ShowTable.Open).OfType<ShowTable>()];
@@ -138,17 +138,17 @@ internal static partial class ShowFiles
 /// <summary>Limits the points of all paths of a show, and so its memory.</summary>
 internal sealed class PointBudget
 {
-    private const int MostPoints = 10_000_000;
+    private const int MaxPoints = 10_000_000;
 
     private double _points;
 
     /// <summary>Counts points that a line of a file is about to give.</summary>
     public void Take(double points, FlightFile file, int line)
     {
-        if ((_points += points) > MostPoints)
+        if ((_points += points) > MaxPoints)
         {
             throw file.Error(
-                line, "show", "more points than the limit", Invariant($"at most {MostPoints} for all drones"),
+                line, "show", "more points than the limit", Invariant($"at most {MaxPoints} for all drones"),
                 "export it at a lower rate, or in parts");
         }
     }

@@ -43,7 +43,7 @@ public sealed class DrawnShapeTests
     }
 
     [Fact]
-    public void Dots_hold_one_drone_each() => new TextPlan("...", 6, Upright: true).MostSlots.ShouldBe(3);
+    public void Dots_hold_one_drone_each() => new TextPlan("...", 6, Upright: true).MaxSlots.ShouldBe(3);
 
     [Theory]
     [InlineData("<rect x='3' y='4' width='10' height='10'/>")]

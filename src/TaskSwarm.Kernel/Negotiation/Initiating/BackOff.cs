@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -6,13 +7,14 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>When, and for how long, a task that no agent takes is announced again.</summary>
-internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers)
+[StoredAs("Patience")]
+internal sealed class BackOff(ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers)
 {
     /// <summary>The pauses between the calls for a kept task double after so many calls, so their number grows with the
     /// logarithm of the time that it waits.</summary>
     private const int CallsPerDoubling = 4;
 
-    private const int MostDoublings = 30;
+    private const int MaxDoublings = 30;
 
     public bool IsKept(OpenTask open) => options.KeepsPossibleTasks && open.Announcement > options.MaxReannouncements;
 
@@ -61,7 +63,7 @@ internal sealed class Patience(ContractNetOptions options, IInitiatorHost host, 
 
         // Where nobody could be called, repeating costs no messages.
         int doublings = open.Called.Count == 0 ? 0 : open.CallsWhileKept++ / CallsPerDoubling;
-        pause *= 1L << Math.Min(doublings, MostDoublings);
+        pause *= 1L << Math.Min(doublings, MaxDoublings);
         long left = open.Task.WindowEnd.Micros - context.Now.Micros;
         return left > 0 && left < pause.Micros ? new SimDuration(left + 1) : pause;
     }
