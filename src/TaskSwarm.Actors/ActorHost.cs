@@ -1,5 +1,4 @@
 using Akka.Actor;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

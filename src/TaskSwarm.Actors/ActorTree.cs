@@ -3,7 +3,6 @@ using Akka.Actor;
 using Akka.Actor.Internal;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Actors;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Actors;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.ExceptionServices;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Actors;
 

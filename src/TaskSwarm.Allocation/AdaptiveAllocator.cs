@@ -1,6 +1,4 @@
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation;
 

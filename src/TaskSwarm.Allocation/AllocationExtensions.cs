@@ -1,8 +1,5 @@
 using System.Globalization;
 using TaskSwarm.Allocation.Scheduling;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation;
 

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
-using System.Globalization;
 using Serilog.Events;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Scenarios.Format;

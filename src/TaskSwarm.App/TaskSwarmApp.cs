@@ -1,4 +1,3 @@
-using System.Globalization;
 using Akka.Actor;
 using TaskSwarm.Actors;
 using TaskSwarm.Allocation;
@@ -7,7 +6,6 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Swarms;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm;

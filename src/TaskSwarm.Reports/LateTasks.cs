@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Data.Common;
 using System.Runtime.CompilerServices;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm;

@@ -1,9 +1,4 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 

@@ -1,12 +1,7 @@
 using Akka.Actor;
 using TaskSwarm.Actors;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm;

@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm;
 
 /// <summary>Announces a list of tasks, and ends the run when all are closed.</summary>

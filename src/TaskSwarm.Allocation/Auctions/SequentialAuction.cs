@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Allocation.Auctions;
 
 /// <summary>

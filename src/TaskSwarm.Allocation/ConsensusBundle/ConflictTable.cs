@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Allocation.ConsensusBundle.ConflictAction;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;

@@ -1,8 +1,5 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.ConsensusBundle;
 

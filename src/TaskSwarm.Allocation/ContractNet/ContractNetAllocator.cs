@@ -1,7 +1,5 @@
 using TaskSwarm.Allocation.GeneralizedAssignment;
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.ContractNet;
 

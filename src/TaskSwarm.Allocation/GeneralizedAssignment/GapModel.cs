@@ -1,6 +1,4 @@
 using TaskSwarm.Allocation.Scheduling;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Google.OrTools.LinearSolver;
 using TaskSwarm.Allocation.LinearProgramming;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>Rounds a <see cref="LinearRelaxation"/>, then improves the result by shifts and swaps.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Google.OrTools.Sat;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

@@ -1,7 +1,5 @@
 using TaskSwarm.Allocation.GeneralizedAssignment;
 using TaskSwarm.Allocation.Scheduling;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

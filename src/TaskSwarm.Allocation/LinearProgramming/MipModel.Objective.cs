@@ -1,6 +1,4 @@
 using Google.OrTools.Sat;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

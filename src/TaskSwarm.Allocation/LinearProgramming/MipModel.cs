@@ -1,7 +1,5 @@
 using Google.OrTools.Sat;
 using TaskSwarm.Allocation.Scheduling;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

@@ -1,7 +1,4 @@
 using TaskSwarm.Allocation.GeneralizedAssignment;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.Metaheuristics;
 

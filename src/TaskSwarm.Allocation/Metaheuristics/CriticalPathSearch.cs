@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using TaskSwarm.Allocation.GeneralizedAssignment;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.Metaheuristics;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Allocation.Scheduling;
-using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Allocation.Metaheuristics;
 

@@ -1,6 +1,4 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Allocation.Routing;
 

@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Runs;
 using static System.FormattableString;
 
 namespace TaskSwarm.Allocation.Routing;

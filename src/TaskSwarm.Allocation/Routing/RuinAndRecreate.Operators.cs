@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Allocation.Routing;

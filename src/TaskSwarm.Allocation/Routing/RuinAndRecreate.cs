@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 
 namespace TaskSwarm.Allocation.Routing;

@@ -1,6 +1,4 @@
 using System.Numerics;
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Allocation.Scheduling;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.Allocation.Scheduling;
 
 /// <summary>The precedence graph of a problem: successors, topological orders and path lengths.</summary>

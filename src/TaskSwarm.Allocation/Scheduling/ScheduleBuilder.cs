@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Allocation;
-
 namespace TaskSwarm.Allocation.Scheduling;
 
 /// <summary>Builds a schedule task by task on a <see cref="Timetable"/>, counts the placements tried, and finally

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;

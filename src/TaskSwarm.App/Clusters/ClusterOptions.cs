@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;

@@ -6,7 +6,6 @@ using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Reflection;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Runtime.InteropServices;
 using Serilog.Core;
 using TaskSwarm.App.Output;

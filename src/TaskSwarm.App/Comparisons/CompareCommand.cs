@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;

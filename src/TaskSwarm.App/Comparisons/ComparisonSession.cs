@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
 using System.Reflection;
 using Serilog.Core;
 using TaskSwarm.App.Clusters;
@@ -14,7 +12,6 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Spectre.Console;
 using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;

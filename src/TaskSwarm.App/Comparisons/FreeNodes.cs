@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;

@@ -1,11 +1,9 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;

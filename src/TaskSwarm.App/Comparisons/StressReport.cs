@@ -1,7 +1,6 @@
 using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;

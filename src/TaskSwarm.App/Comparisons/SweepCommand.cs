@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;

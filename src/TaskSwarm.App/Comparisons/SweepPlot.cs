@@ -1,10 +1,8 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;

@@ -1,7 +1,5 @@
-using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Policies;
 
 namespace TaskSwarm.App.Learning;

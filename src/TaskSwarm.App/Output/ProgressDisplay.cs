@@ -2,8 +2,6 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.App.Output;
 

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios;

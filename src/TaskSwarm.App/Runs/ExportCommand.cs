@@ -1,8 +1,5 @@
-using System.CommandLine;
-using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;

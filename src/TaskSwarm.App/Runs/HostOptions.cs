@@ -1,6 +1,4 @@
-using System.CommandLine;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.App.Runs;
 

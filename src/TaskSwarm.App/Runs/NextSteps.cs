@@ -1,6 +1,5 @@
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios;
 

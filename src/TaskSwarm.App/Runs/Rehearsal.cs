@@ -4,9 +4,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;

@@ -1,14 +1,10 @@
-using System.CommandLine;
 using System.Diagnostics;
-using System.Globalization;
 using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios;
 

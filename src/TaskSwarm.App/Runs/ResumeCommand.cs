@@ -1,12 +1,9 @@
-using System.CommandLine;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;

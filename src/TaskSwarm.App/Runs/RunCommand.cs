@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
 using Serilog.Core;
 using Serilog.Events;
 using TaskSwarm.App.Clusters;
@@ -9,7 +7,6 @@ using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios;

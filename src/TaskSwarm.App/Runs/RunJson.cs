@@ -3,7 +3,6 @@ using System.Text.Json;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;
 

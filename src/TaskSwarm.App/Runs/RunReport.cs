@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
 using System.Reflection;
 using Spectre.Console;
 using TaskSwarm.App.Clusters;
@@ -7,7 +5,6 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
 using TaskSwarm.Store;
 

@@ -5,7 +5,6 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Scenarios.Format;

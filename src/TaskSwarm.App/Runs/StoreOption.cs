@@ -1,4 +1,3 @@
-using System.CommandLine;
 using Serilog.Core;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Data;

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
 using System.Security.Cryptography;
 using TaskSwarm.App.Output;
 using TaskSwarm.Kernel.Random;

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;

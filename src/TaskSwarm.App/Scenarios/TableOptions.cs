@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

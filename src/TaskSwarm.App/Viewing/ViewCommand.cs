@@ -1,4 +1,3 @@
-using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;

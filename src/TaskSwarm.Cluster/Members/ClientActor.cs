@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Globalization;
 using Akka.Actor;
 using TaskSwarm.Cluster.Messages;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Reflection;
 using Akka.Cluster;
 using TaskSwarm.Kernel.Random;

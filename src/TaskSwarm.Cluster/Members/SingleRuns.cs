@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Globalization;
 using Serilog;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;

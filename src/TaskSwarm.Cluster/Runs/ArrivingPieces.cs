@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Codec;
 

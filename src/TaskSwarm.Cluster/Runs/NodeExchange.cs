@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;

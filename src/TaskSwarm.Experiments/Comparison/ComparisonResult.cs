@@ -1,7 +1,6 @@
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Experiments.Comparison;
 

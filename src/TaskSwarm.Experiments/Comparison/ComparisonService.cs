@@ -4,8 +4,6 @@ using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 

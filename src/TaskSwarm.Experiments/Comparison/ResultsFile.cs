@@ -7,7 +7,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Experiments.Comparison;
 

@@ -1,7 +1,5 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Experiments.Stress;

@@ -1,5 +1,4 @@
 using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Experiments.Stress;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;

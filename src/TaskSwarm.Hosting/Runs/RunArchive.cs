@@ -1,10 +1,7 @@
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 

@@ -1,6 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,8 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;

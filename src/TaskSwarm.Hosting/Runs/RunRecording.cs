@@ -1,7 +1,4 @@
-using System.Diagnostics;
 using System.Reflection;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;

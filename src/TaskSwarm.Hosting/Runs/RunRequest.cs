@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;

@@ -1,11 +1,9 @@
-using System.Diagnostics;
 using Akka.Actor;
 using Serilog;
 using Serilog.Core;
 using Serilog.Events;
 using TaskSwarm.Actors;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Hosting.Runs;
 

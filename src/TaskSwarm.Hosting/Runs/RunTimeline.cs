@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Hosting.Runs;

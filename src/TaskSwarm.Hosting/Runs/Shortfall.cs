@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Runs;

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>Decides by real time when the next snapshot is due.</summary>

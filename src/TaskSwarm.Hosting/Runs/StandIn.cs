@@ -1,8 +1,5 @@
 using System.Text.Json;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;

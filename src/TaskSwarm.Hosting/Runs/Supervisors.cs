@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>The supervisors of a run's squads.</summary>

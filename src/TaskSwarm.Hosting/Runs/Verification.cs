@@ -1,9 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>The result of verifying a stored run by repeating it.</summary>

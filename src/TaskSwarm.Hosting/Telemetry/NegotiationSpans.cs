@@ -1,9 +1,5 @@
-using System.Diagnostics;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Telemetry;
 

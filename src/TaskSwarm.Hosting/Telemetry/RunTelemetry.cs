@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Hosting.Telemetry;
 

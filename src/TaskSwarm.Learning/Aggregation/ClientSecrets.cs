@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>The secrets that a client of secure aggregation draws for one round.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Aggregation;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.Learning.Data;
 
 /// <summary>Partitions of labelled images among clients (McMahan et al. 2017, section 3).</summary>

@@ -1,6 +1,5 @@
 using System.Numerics.Tensors;
 using System.Runtime.Intrinsics;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Models;
 

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Models;
 

@@ -1,5 +1,4 @@
 using System.Numerics.Tensors;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Learning.Data;
 

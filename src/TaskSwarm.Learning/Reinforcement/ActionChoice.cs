@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>

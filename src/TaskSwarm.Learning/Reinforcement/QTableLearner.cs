@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;

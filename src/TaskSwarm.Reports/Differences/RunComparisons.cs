@@ -1,10 +1,6 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;

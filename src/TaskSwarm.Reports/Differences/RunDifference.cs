@@ -1,7 +1,4 @@
-using System.Globalization;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;

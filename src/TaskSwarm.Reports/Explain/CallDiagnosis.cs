@@ -1,9 +1,5 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

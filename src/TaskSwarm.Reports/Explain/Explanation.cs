@@ -1,7 +1,5 @@
 using System.Text;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,8 +1,4 @@
-using System.Globalization;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 

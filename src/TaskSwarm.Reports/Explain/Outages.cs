@@ -1,11 +1,6 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>

@@ -1,7 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Reports.Explain;
 

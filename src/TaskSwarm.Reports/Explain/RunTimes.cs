@@ -1,9 +1,5 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,7 +1,5 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

@@ -1,9 +1,5 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Reports.Explain;
 

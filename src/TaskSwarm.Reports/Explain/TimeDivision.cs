@@ -1,6 +1,4 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,10 +1,6 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export;
 

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export;
 

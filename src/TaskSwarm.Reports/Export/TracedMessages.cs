@@ -1,11 +1,7 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 

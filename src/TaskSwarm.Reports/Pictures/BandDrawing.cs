@@ -1,5 +1,4 @@
 using ScottPlot;
-using TaskSwarm.Kernel.Runs;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

@@ -1,7 +1,5 @@
-using System.Globalization;
 using ScottPlot;
 using SkiaSharp;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 

@@ -1,6 +1,4 @@
 using ScottPlot;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 

@@ -1,5 +1,4 @@
 using ScottPlot;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;

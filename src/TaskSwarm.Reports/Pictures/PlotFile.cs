@@ -1,9 +1,5 @@
 using ScottPlot;
 using SkiaSharp;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Playback;
 

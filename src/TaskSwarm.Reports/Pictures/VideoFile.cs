@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Globalization;
 using SkiaSharp;
 using TaskSwarm.Reports.Pictures.Frames;
 

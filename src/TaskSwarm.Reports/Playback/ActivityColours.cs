@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Runs;
 using static TaskSwarm.Reports.Hues;
 
 namespace TaskSwarm.Reports.Playback;

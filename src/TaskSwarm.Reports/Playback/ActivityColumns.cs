@@ -1,9 +1,5 @@
 using System.Text.Json;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
 

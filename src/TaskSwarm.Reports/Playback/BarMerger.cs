@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Merges bars that are too short to be told apart.</summary>

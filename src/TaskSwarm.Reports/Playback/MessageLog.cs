@@ -1,10 +1,7 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 

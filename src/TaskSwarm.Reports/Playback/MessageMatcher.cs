@@ -1,9 +1,5 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,8 +1,5 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,8 +1,5 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,8 +1,4 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;

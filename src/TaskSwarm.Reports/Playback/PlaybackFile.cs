@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
 

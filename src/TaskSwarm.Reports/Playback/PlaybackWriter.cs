@@ -1,10 +1,5 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;

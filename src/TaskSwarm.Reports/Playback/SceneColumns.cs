@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Writes what makes a world look like its subject: roles of agents, roads, and the background.</summary>

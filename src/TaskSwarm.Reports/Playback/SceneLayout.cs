@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>The values of the column <c>status.value</c>.</summary>

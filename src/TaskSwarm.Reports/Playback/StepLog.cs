@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,7 +1,4 @@
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 

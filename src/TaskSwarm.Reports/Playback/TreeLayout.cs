@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Places the agents of a tree of links in rings around its root, each in the middle of those behind

@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json.Nodes;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>The heartbeat of a scenario that states none. A failure is noticed within four heartbeats.</summary>

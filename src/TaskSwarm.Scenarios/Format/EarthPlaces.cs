@@ -1,6 +1,4 @@
-using System.Globalization;
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Import;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;

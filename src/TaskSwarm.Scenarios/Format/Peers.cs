@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.Scenarios.Format;

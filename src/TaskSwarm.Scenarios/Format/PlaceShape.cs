@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Scenarios.Format;

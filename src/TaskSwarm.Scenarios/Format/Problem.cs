@@ -1,5 +1,3 @@
-using static System.FormattableString;
-
 namespace TaskSwarm.Scenarios.Format;
 
 /// <summary>An error in an input, with the information that is needed to correct it.</summary>

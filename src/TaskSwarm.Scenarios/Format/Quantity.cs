@@ -1,8 +1,4 @@
-using System.Globalization;
 using System.Numerics;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;

@@ -1,10 +1,8 @@
 using System.Reflection;
-using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format.Sections;

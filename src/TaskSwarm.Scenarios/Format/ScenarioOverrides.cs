@@ -1,8 +1,4 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

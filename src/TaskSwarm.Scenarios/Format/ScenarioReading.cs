@@ -4,10 +4,8 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Scenarios.Format.Sections;
 

@@ -1,9 +1,4 @@
 using System.Buffers;
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 using Site = TaskSwarm.Scenarios.Format.Located<TaskSwarm.Kernel.World.GeoPoint>;
 
 namespace TaskSwarm.Scenarios.Format;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;

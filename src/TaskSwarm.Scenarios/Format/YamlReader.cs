@@ -1,7 +1,6 @@
 using System.Buffers;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,8 +1,4 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

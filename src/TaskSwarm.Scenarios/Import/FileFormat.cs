@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;

@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text;
 using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

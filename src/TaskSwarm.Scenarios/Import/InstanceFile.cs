@@ -1,5 +1,4 @@
 using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

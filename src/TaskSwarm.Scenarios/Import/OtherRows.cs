@@ -1,6 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;

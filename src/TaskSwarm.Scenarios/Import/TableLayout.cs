@@ -1,7 +1,4 @@
-using System.Globalization;
 using System.Text;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;

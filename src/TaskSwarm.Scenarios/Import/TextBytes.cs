@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Text;
 using System.Text.Unicode;
 using TaskSwarm.Scenarios.Format;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

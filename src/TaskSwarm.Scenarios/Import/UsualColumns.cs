@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace TaskSwarm.Scenarios.Import;
 
 internal static class UsualColumns

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Xml;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>The number and date formats of a table, inferred from its cells.</summary>

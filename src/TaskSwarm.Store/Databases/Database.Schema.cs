@@ -1,5 +1,3 @@
-using System.Data.Common;
-
 namespace TaskSwarm.Store.Databases;
 
 /// <content>Recognises the schema, and migrates older versions.</content>

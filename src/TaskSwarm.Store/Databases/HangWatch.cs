@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>Tells the user when a database neither answers nor fails: once, however many requests wait for it.

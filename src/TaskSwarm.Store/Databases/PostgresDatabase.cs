@@ -1,5 +1,4 @@
 using System.Data;
-using System.Data.Common;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;

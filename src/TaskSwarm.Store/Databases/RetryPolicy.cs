@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>Decides whether and when a failed write is repeated: exponential backoff within a time limit.</summary>

@@ -1,5 +1,3 @@
-using System.Data.Common;
-using System.Globalization;
 using LinqToDB;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;

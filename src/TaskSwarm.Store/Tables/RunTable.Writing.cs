@@ -1,4 +1,3 @@
-using System.Data.Common;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Writing;
 

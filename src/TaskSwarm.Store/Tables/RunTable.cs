@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Data.Common;
 using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Writing;
 

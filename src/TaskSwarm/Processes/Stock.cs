@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-
 namespace TaskSwarm.Processes;
 
 /// <summary>Places that processes hold one at a time, such as pickers or chargers.</summary>

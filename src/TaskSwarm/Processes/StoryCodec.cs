@@ -1,7 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Processes;
 

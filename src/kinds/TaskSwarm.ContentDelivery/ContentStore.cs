@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace TaskSwarm.ContentDelivery;
 
 /// <summary>The contents stored in a cache, and the target contents once all awards are carried out.</summary>

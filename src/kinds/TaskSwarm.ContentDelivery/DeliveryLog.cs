@@ -1,11 +1,9 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 using TaskSwarm.Scenarios;
 

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using TaskSwarm.ContentDelivery;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 
 // Stored runs hold events and messages by their full names, so these keep the namespace of their first kind.
 namespace TaskSwarm.ModelCollaboration.ContentDelivery;

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.ContentDelivery;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 [assembly: DeliveryWording]

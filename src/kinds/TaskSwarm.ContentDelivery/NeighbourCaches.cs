@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;

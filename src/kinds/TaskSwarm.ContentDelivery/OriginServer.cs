@@ -1,9 +1,6 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.ContentDelivery;
 
 namespace TaskSwarm.ContentDelivery;

@@ -1,6 +1,4 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.ModelCollaboration;
 

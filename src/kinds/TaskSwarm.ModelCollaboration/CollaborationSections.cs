@@ -1,6 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.ModelCollaboration.Audits;

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;

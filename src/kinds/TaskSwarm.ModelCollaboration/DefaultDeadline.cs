@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.ModelCollaboration;
 

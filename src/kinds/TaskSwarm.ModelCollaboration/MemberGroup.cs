@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using TaskSwarm.Crews;
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Onnx;

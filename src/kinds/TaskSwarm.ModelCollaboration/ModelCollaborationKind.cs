@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;

@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;

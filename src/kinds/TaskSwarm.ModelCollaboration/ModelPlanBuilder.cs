@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;

@@ -1,7 +1,5 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;

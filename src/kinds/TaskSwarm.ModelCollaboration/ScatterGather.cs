@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.ModelCollaboration;
 

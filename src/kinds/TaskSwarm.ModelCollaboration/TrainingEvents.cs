@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-
 namespace TaskSwarm.ModelCollaboration;
 
 internal sealed record ModelDrawn(long Fingerprint) : DomainEvent;

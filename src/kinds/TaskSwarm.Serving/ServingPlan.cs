@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;

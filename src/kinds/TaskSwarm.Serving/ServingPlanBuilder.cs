@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;

@@ -1,5 +1,4 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

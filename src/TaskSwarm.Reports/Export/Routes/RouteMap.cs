@@ -1,9 +1,6 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Xml;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

@@ -1,10 +1,6 @@
-using System.Globalization;
 using System.Net;
 using System.Text;
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

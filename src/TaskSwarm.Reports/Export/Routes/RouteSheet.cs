@@ -1,9 +1,4 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Export.Routes;

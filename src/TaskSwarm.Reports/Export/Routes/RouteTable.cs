@@ -1,7 +1,4 @@
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using MiniExcelLibs;
 using MiniExcelLibs.Attributes;
 using MiniExcelLibs.OpenXml;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

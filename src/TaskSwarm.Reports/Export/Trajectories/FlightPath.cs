@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>The state of an agent at an instant.</summary>

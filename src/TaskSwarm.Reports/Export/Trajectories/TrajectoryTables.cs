@@ -1,5 +1,4 @@
 using System.Text;
-using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;

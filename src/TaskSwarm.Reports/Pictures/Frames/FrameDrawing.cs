@@ -1,4 +1,3 @@
-using System.Globalization;
 using SkiaSharp;
 using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.Frames.Frame;

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 

@@ -2,7 +2,6 @@ using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Forma
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Scenarios.Format.Sections;

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Scenarios.Format.Sections;

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Audits;

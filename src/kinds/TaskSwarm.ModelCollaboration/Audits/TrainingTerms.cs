@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.ModelCollaboration.Audits;
 
 /// <summary>What a scenario asks of a training, in the same words for all protocols.</summary>

@@ -1,7 +1,5 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.Consensus;

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Graphs;
 

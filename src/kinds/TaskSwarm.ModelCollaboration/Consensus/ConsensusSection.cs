@@ -1,6 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;

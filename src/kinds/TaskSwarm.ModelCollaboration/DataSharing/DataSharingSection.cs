@@ -1,7 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;

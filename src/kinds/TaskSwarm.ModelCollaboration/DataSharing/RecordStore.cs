@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>

@@ -1,9 +1,6 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.DataSharing;

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>

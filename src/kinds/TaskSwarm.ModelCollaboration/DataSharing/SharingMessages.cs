@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 

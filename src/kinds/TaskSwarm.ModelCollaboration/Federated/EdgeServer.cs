@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Learning.Models;
 

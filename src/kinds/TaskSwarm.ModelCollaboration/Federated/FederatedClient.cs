@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Learning.Aggregation;
 using TaskSwarm.Learning.Models;

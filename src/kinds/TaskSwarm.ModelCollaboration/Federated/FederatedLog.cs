@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Federated;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Learning.Aggregation;
 
 namespace TaskSwarm.ModelCollaboration.Federated;

@@ -1,7 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Aggregation;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-
 namespace TaskSwarm.ModelCollaboration.Federated;
 
 /// <summary>

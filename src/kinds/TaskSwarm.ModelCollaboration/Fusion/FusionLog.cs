@@ -1,8 +1,5 @@
 using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;

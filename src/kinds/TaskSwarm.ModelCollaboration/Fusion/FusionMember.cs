@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Gossip;

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;

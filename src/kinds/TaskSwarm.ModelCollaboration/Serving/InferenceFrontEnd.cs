@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

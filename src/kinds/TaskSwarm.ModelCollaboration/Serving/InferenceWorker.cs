@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Models;
 

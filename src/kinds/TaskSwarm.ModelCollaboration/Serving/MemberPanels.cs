@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Learning.Models;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.ModelCollaboration.Serving;

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;

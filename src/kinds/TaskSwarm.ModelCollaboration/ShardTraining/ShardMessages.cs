@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios;
 

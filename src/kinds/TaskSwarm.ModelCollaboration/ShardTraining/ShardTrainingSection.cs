@@ -1,9 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios.Format;
 

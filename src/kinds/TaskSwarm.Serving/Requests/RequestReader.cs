@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Requests;

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving.Routing;
