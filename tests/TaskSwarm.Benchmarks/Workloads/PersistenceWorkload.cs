@@ -59,7 +59,7 @@ internal static class PersistenceWorkload
         DirectoryInfo folder = Directory.CreateTempSubdirectory("taskswarm-persistence-");
         await using RunStore store = await RunStore.OpenAsync(
             StoreAddress.Parse(Path.Combine(folder.FullName, "runs.db")), new StoreOptions());
-        (RunResult Result, RunRecord Record) last = default;
+        (RunResult Result, RunRecord Record) last = await KeptAsync(store, simulation);
         await PairsAsync(1);
         List<Pair> pairs = await PairsAsync(repeats);
         RunRecord record = await store.FindAsync(last.Record.Id);
