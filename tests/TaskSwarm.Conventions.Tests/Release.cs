@@ -23,7 +23,7 @@ internal sealed class Release(string folder)
     public IEnumerable<string> Assemblies => Directory.GetDirectories(folder, "api")
         .SelectMany(api => Directory.GetFiles(api, "*.txt")).Select(f => Path.GetFileNameWithoutExtension(f)!);
 
-    /// <summary>The public API of one of its assemblies, by type.</summary>
+    /// <summary>The public types that it added to an assembly or changed, with their facts.</summary>
     public Dictionary<string, HashSet<string>> Api(string assembly)
     {
         var types = new Dictionary<string, HashSet<string>>(StringComparer.Ordinal);
@@ -43,13 +43,18 @@ internal sealed class Release(string folder)
         return types;
     }
 
-    /// <summary>Writes the public API of an assembly, unless the release has a list of it already.</summary>
-    public void Write(string assembly, SortedDictionary<string, SortedSet<string>> api) => Write(
-        ApiFile(assembly), api.SelectMany(type => type.Value.Select(fact => "  " + fact).Prepend(type.Key)));
-
-    private static void Write(string file, IEnumerable<string> lines)
+    /// <summary>Lists the types of an assembly that no release lists alike, unless this one has a list.</summary>
+    public void Write(string assembly, SortedDictionary<string, SortedSet<string>> api)
     {
-        if (!File.Exists(file))
+        ILookup<string, HashSet<string>> listed = All.Where(release => release.Assemblies.Contains(assembly))
+            .SelectMany(release => release.Api(assembly)).ToLookup(type => type.Key, type => type.Value);
+        string[] lines =
+        [
+            .. api.Where(type => !listed[type.Key].Any(type.Value.SetEquals))
+                .SelectMany(type => type.Value.Select(fact => "  " + fact).Prepend(type.Key)),
+        ];
+        string file = ApiFile(assembly);
+        if (lines.Length > 0 && !File.Exists(file))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             File.WriteAllText(file, string.Concat(lines.Select(line => line + "\n")));

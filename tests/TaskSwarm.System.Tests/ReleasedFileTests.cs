@@ -23,14 +23,23 @@ public sealed partial class ReleasedFileTests : IDisposable
     public static TheoryData<string> Commands => [.. Released.Files("", "commands.txt")];
 
     private static IEnumerable<string> ScenarioFiles => Released.Files("scenarios", "*.yaml")
-        .Concat(Released.Files("new", "*.yaml")).Where(PublicFiles.HasItsData);
+        .Concat(Released.Files("new", "*.yaml")).Where(file => PublicFiles.HasItsData(Released.PathOf(file)));
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    public void Files_that_stand_in_for_released_ones_are_unchanged()
+    {
+        Released.Unchanged.ShouldNotBeEmpty();
+        Released.Unchanged.Where(file => !file.IsIntact).Select(file =>
+            $"{file.Name} has changed: save the output of 'git show {file.Release}:{file.Name}' as "
+            + $"tests/Released/{file.ReleasedName}, and delete its line in unchanged.sha256").ShouldBeEmpty();
+    }
+
+    [Fact]
     public void Every_released_scenario_is_valid()
     {
-        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. ScenarioFiles]);
+        TaskSwarmProcess.Ended ended = InProcess.Run(["validate", .. ScenarioFiles.Select(Released.PathOf)]);
 
         ended.Code.ShouldBe(0, ended.Error);
     }
@@ -41,7 +50,8 @@ public sealed partial class ReleasedFileTests : IDisposable
     [MemberData(nameof(Scenarios))]
     public void A_released_scenario_runs_to_its_end(string scenario)
     {
-        TaskSwarmProcess.Ended run = InProcess.Run("run", scenario, "--store", "none", "--format", "json");
+        TaskSwarmProcess.Ended run = InProcess.Run(
+            "run", Released.PathOf(scenario), "--store", "none", "--format", "json");
 
         run.Code.ShouldBe(0, run.Error);
         run.Json["outcome"]!.GetValue<string>().ShouldBe("completed");
@@ -55,7 +65,7 @@ public sealed partial class ReleasedFileTests : IDisposable
         RootCommand root = CommandLine.Root(
             new Terminal { Out = nowhere, Error = new StatusWriter(nowhere, watched: false) }, Shipped.Catalog);
 
-        (from command in File.ReadLines(Path.Combine(Repository.Root, list))
+        (from command in File.ReadLines(Released.PathOf(list))
          where command.Length > 0 && command[0] != '#'
          from error in root.Parse(Released.Arguments(command)).Errors
          select $"{command}: {error.Message}").ShouldBeEmpty();
@@ -85,7 +95,7 @@ public sealed partial class ReleasedFileTests : IDisposable
         string[] command = [.. CommandOf(file), "--format", "csv"];
         Needs.Scenario(command[1]);
         string copy = Path.Combine(_folder, "results.jsonl");
-        File.Copy(Path.Combine(Repository.Root, file), copy);
+        File.Copy(Released.PathOf(file), copy);
         // The last line may lack its end, as the program was killed.
         string[] runs = [.. File.ReadLines(copy).Skip(1).Where(line => line.EndsWith('}'))];
 
@@ -101,7 +111,7 @@ public sealed partial class ReleasedFileTests : IDisposable
     /// <summary>Whether a shipped scenario has the same text, and needs no file beside it that might differ.</summary>
     private static bool IsShippedAlike(string released)
     {
-        string text = File.ReadAllText(Path.Combine(Repository.Root, released));
+        string text = File.ReadAllText(Released.PathOf(released));
         return !NamedFile().IsMatch(text) && PublicFiles.Scenarios.Any(
             file => Path.GetFileName(file) == Path.GetFileName(released) && File.ReadAllText(file) == text);
     }
@@ -109,7 +119,7 @@ public sealed partial class ReleasedFileTests : IDisposable
     /// <summary>The arguments with which a release wrote or read a file, which they name last.</summary>
     private static string[] CommandOf(string file)
     {
-        string folder = Path.Combine(Repository.Root, Path.GetDirectoryName(file)!);
+        string folder = Released.PathOf(Path.GetDirectoryName(file)!);
         string command = File.ReadLines(Path.Combine(folder, "commands.txt"))
             .Single(line => line.EndsWith('/' + Path.GetFileName(file), StringComparison.Ordinal));
         return

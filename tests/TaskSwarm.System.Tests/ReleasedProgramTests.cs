@@ -17,7 +17,7 @@ public sealed class ReleasedProgramTests
     [MemberData(nameof(Programs))]
     public void A_released_program_tells_what_it_told_then(string source)
     {
-        string folder = Path.Combine(Repository.Root, Path.GetDirectoryName(source)!);
+        string folder = Released.PathOf(Path.GetDirectoryName(source)!);
         string program = Compile(source);
         string[] runs = File.ReadAllText(Path.Combine(folder, "expected.txt")).ReplaceLineEndings("\n").Split("$ ");
         runs.Length.ShouldBeGreaterThan(1);
@@ -32,9 +32,9 @@ public sealed class ReleasedProgramTests
 
     private static string Compile(string source)
     {
-        string release = Path.GetRelativePath(Repository.Root, source).Split(Path.DirectorySeparatorChar)[2];
+        string release = source.Split(Path.DirectorySeparatorChar)[0];
         return UserProgram.Compile(
             $"Released-{release}-{Path.GetFileName(Path.GetDirectoryName(source))}",
-            File.ReadAllText(Path.Combine(Repository.Root, source)));
+            File.ReadAllText(Released.PathOf(source)));
     }
 }
