@@ -13,6 +13,14 @@ public sealed record ShiftCalendar(
     [Field("shifts in which work may start, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
     : ICheckedSection
 {
+    /// <summary>The shifts of one period. A daily shift that is under way at the opening, such as a night shift at
+    /// midnight, is in two parts: the last and the first.</summary>
+    public IReadOnlyList<Shift> Open { get; init; } =
+        Every == 24.Hours() && Open.FirstOrDefault(s => s.From < Every && s.From + s.For > Every) is { } cut
+            ? [.. Open.Select(s => s == cut ? s with { For = Every - s.From } : s)
+                .Append(new(SimDuration.Zero, cut.From + cut.For - Every)).OrderBy(s => s.From)]
+            : Open;
+
     /// <summary>The first time at or after another that is in a shift.</summary>
     /// <param name="at">The other time.</param>
     /// <param name="opening">Reference time of the calendar; earlier times are returned unchanged.</param>

@@ -23,6 +23,8 @@ public sealed class CrewTableTests : DispatcherTest
     [InlineData("Job,Machine,Qty,Min/Pc\nA,SAW,10,3\nA,LATHE,10,6")]
     [InlineData("Job,Machine,Qty,Run Rate (pcs/hr)\nA,SAW,7,14\nA,LATHE,7,7")]
     [InlineData("Job,Machine,Qty,Pieces per Minute\nA,SAW,60,2\nA,LATHE,60,1")]
+    [InlineData("name,step,on,quantity,each\nA,1,SAW,10,3min\nA,2,LATHE,10,6min")]
+    [InlineData("name,on,quantity,each (min),base\nA,SAW,10,6,2\nA,LATHE,10,6,1")]
     public void Rows_of_operations_run_as_the_job_that_they_describe(string table) =>
         TextRuns.Run(Shop($"{{ table: '{Save("erp.csv", table)}' }}")).Digest.ShouldBe(TextRuns.Run(
             Shop("[{ name: A, operations: [{ on: SAW, takes: 30min }, { on: LATHE-*, takes: 1h }] }]")).Digest);
@@ -47,6 +49,13 @@ public sealed class CrewTableTests : DispatcherTest
         Said.ShouldContain(said);
         Said.ShouldNotContain("found no job");
     }
+
+    /// <summary>The day starts at 06:00. Four hours are left of the shift, which begins again 16 hours later.</summary>
+    [Fact]
+    public void A_shift_that_is_under_way_at_the_start_is_worked_to_its_end() =>
+        TextRuns.Run(Shop("[{ name: A, operations: [{ on: SAW, takes: 5h }] }]")
+                + "\nshifts: { pause: true, open: [{ from: '02:00', for: 8h }] }")
+            .Metrics.Find("crew.makespan.seconds").ShouldNotBeNull().ShouldBe(21 * 3600, 15);
 
     [Fact]
     public void What_is_assumed_of_operations_is_noted_with_their_rows()
