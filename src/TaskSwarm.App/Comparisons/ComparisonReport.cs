@@ -143,7 +143,8 @@ internal static class ComparisonSummary
             ? $"{(award.Start < SimTime.Never ? $"started {Moment(award.Start)}, " : "")}done {Moment(award.End)}"
                 + (award.Late > SimDuration.Zero ? $", {Readable.Time(award.Late.Seconds)} late" : "")
             : award.State;
-        return $"{award.Agent} (cost {Readable.Digits(award.Cost)}, {end})";
+        string successor = award.DoneBy is null ? "" : $"taken over by {award.DoneBy}, ";
+        return $"{award.Agent} (cost {Readable.Digits(award.Cost)}, {successor}{end})";
     }
 
     private static string Final(ComparisonResult result, int column, string metric) =>

@@ -1,4 +1,3 @@
-using Fact = (string Name, string Value);
 using Spectre.Console;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
@@ -7,6 +6,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;
+using Fact = (string Name, string Value);
 
 namespace TaskSwarm.App.Runs;
 

@@ -16,6 +16,9 @@ namespace TaskSwarm.Experiments.Comparison;
 internal sealed record FirstAward(
     string Task, SimTime At, string Agent, double Cost, SimTime Start, SimTime End, SimTime Due, string State)
 {
+    /// <summary>The agent that did the task instead of the winner; null if none did.</summary>
+    public string? DoneBy { get; init; }
+
     /// <summary>The task's tardiness; zero if it was on time.</summary>
     public SimDuration Late => End < SimTime.Never && End > Due ? End - Due : SimDuration.Zero;
 }
@@ -44,7 +47,12 @@ internal sealed class AwardLog : IRunReader
                 task?.Name ?? award.Task.ToString(), record.Time,
                 result.AgentNames.ElementAtOrDefault(award.Winner.Index) ?? award.Winner.ToString(), award.Cost,
                 task?.StartedAt ?? SimTime.Never, task?.EndedAt ?? SimTime.Never, task?.Due ?? SimTime.Never,
-                (task?.State ?? TaskState.Awarded).Word());
+                (task?.State ?? TaskState.Awarded).Word())
+            {
+                DoneBy = task is { State: TaskState.Done } && task.Holder != award.Winner
+                    ? result.AgentNames.ElementAtOrDefault(task.Holder.Index)
+                    : null,
+            };
         }),
     ];
 }

@@ -378,12 +378,16 @@ internal sealed record ResultsLine(
 
 /// <summary>A <see cref="FirstAward"/> with its times in microseconds.</summary>
 internal sealed record ResultsAward(
-    string Task, long At, string Agent, double Cost, long Start, long End, long Due, string State)
+    string Task, long At, string Agent, double Cost, long Start, long End, long Due, string State,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? DoneBy = null)
 {
     public static ResultsAward Of(FirstAward award) => new(
         award.Task, award.At.Micros, award.Agent, award.Cost, award.Start.Micros, award.End.Micros, award.Due.Micros,
-        award.State);
+        award.State, award.DoneBy);
 
     public FirstAward ToAward() => new(
-        Task, new SimTime(At), Agent, Cost, new SimTime(Start), new SimTime(End), new SimTime(Due), State);
+        Task, new SimTime(At), Agent, Cost, new SimTime(Start), new SimTime(End), new SimTime(Due), State)
+    {
+        DoneBy = DoneBy,
+    };
 }

@@ -35,12 +35,18 @@ internal sealed class TimeDivision
             SimTime next = i + 1 < task.Awards.Count ? task.Awards[i + 1].At : Until;
             var over = SimTime.Min(award.OverAt, next);
             Add(TimeUse.Unplaced, over, next);
+
+            // A vehicle that is repaired with the load aboard has not driven in vain.
+            bool resumes = task.Awards.ElementAtOrDefault(i + 1)?.Winner == award.Winner && award.StartedAt < over;
+            SimTime? carriedUntil = !resumes ? null : times.TimesOf(award.Winner, award.StartedAt, over)
+                .Where(time => time.Use == TimeUse.Travel && time.Until > award.StartedAt && time.Until <= over)
+                .Max(time => (SimTime?)time.Until);
             if (i + 1 < task.Awards.Count && (award.Reason is not null || award.GivenUp is not null))
             {
-                Add(TimeUse.Lost, awards.LostFrom(award), next);
+                Add(TimeUse.Lost, carriedUntil ?? awards.LostFrom(award), next);
             }
 
-            AddHolder(award, over);
+            AddHolder(award, over, isCarried: carriedUntil is not null);
         }
 
         Sum();
@@ -101,7 +107,7 @@ internal sealed class TimeDivision
     }
 
     /// <summary>Adds what the holder of an award did until it finished the task or lost it.</summary>
-    private void AddHolder(AwardRecord award, SimTime until)
+    private void AddHolder(AwardRecord award, SimTime until, bool isCarried)
     {
         TimeSpent[] times = [.. _times.TimesOf(award.Winner, award.At, until)];
         foreach (TimeSpent time in times)
@@ -119,7 +125,7 @@ internal sealed class TimeDivision
             Add(isOther ? TimeUse.Busy : time.Use, time.From, time.Until, time.Task, award.At, until);
         }
 
-        if (award.StartedAt < until && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
+        if (!isCarried && award.StartedAt < until && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
         {
             // A task that is itself a drive stands still in between; other kinds do not say when they work.
             Add(

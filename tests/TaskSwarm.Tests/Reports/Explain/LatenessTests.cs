@@ -63,6 +63,36 @@ public sealed class LatenessTests : DispatcherTest
         await ShouldCountAsync(1);
     }
 
+    /// <summary>The van drives for 10 minutes, stands for an hour, and drives the other 20.</summary>
+    [Fact]
+    public void The_way_before_a_breakdown_is_not_lost_if_the_van_drives_on()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+            requests: [{ name: a, load: { kg: 1 }, delivery: { at: [30km, 0km], window: 08:00-08:40, service: 5min } }]
+            faults: [{ at: '08:10', crash: van, repair: 1h }]
+            """, "--set", "allocation.heartbeat=1min");
+
+        Explain("a").ShouldContain("that took 3600");
+        Explain("a").ShouldContain("on the way 1800");
+    }
+
+    [Fact]
+    public void A_comparison_names_the_van_that_took_over_from_the_first_winner()
+    {
+        string day = Save("day.yaml", Head + """
+            depots: { hub: [0, 0], far: [-20km, 0km] }
+            vehicles: [{ name: near, depot: hub, speed: 60km/h }, { name: spare, depot: far, speed: 60km/h }]
+            requests: [{ name: a, pickup: { at: [30km, 0km] }, delivery: { at: [31km, 0km] } }]
+            faults: [{ at: 20min, crash: near, permanent: true }]
+            """);
+
+        Call(Shipped.Catalog, "sweep", day, "--set", "depots.far[0]=-20km,29km", "--seeds", "1").ShouldBe(0, Said);
+
+        _out.ToString().ShouldMatch(@"taken\s+over\s+by\s+spare");
+    }
+
     /// <summary>At half speed the van is at both pickups at 08:20, and at both deliveries at 08:40.</summary>
     [Fact]
     public async Task An_order_is_late_once_whether_one_of_its_stops_is_late_or_both()
