@@ -52,8 +52,8 @@ public sealed partial class TidyTests
 
     /// <summary>These folders are in the kernel only because they are released API.</summary>
     [Theory]
-    [InlineData("Routing", 2743, "TaskSwarm.Allocation or TaskSwarm.Logistics")]
-    [InlineData("Pictures", 530, "TaskSwarm.Reports")]
+    [InlineData("Routing", 2736, "TaskSwarm.Allocation or TaskSwarm.Logistics")]
+    [InlineData("Pictures", 525, "TaskSwarm.Reports")]
     public void Routing_and_pictures_in_the_kernel_do_not_grow(string folder, int maxLines, string home) =>
         Source.Files($"src/TaskSwarm.Kernel/{folder}").Sum(f => f.Lines.Length)
             .ShouldBeLessThanOrEqualTo(maxLines, $"new code belongs in {home}");

@@ -38,7 +38,8 @@ public sealed class BenchmarkPageTests
         {
             BenchmarkResult[] results = [.. Results.Where(file => Starts(file.Key, part)).Select(file => file.Value)];
             string commands = string.Concat(
-                results.Select(result => $"    {result.Command.Replace("--workload", "bench")}\n"));
+                results.Select(result =>
+                    $"    {result.Command.Replace("--workload", "bench", StringComparison.Ordinal)}\n"));
             string text = results is []
                 ? "No result has been saved."
                 : $"{commands}\n{show([.. results.SelectMany(result => result.Rows)])}";
@@ -71,7 +72,7 @@ public sealed class BenchmarkPageTests
     private static string Survival(JsonObject[] rows)
     {
         static string Runs(JsonObject row, string trouble, string least) =>
-            $"{Cell(row, trouble).Replace(" of ", "/")} ({Cell(row, $"least done {least}")})";
+            $"{Cell(row, trouble).Replace(" of ", "/", StringComparison.Ordinal)} ({Cell(row, $"least done {least}")})";
 
         return Table(
             ["kind", "leader lost", "worker lost", "messages lost"],
@@ -108,7 +109,8 @@ public sealed class BenchmarkPageTests
     private static string Line(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
 
     private static string Cell(JsonObject row, string column) =>
-        ((string?)row[column]).ShouldNotBeNull($"There is no column '{column}' in {row}").Replace(" %", "%");
+        ((string?)row[column]).ShouldNotBeNull($"There is no column '{column}' in {row}")
+            .Replace(" %", "%", StringComparison.Ordinal);
 
     private static bool Starts(string text, string prefix) => text.StartsWith(prefix, StringComparison.Ordinal);
 }

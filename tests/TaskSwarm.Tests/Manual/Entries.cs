@@ -34,7 +34,7 @@ internal sealed class Entries
     {
         string[] keys = [.. entries.Select(entry => entry.Key)];
         (string? included, string[]? itsKeys) = _keysByOwner
-            .Where(other => other.Value.Length > 2 && other.Value.All(keys.Contains))
+            .Where(other => other.Value.Length > 2 && other.Value.Distinct().Count(keys.Contains) == other.Value.Length)
             .OrderByDescending(other => other.Value.Length).FirstOrDefault();
         _keysByOwner.TryAdd(owner, keys);
         Entry[] rest = [.. entries.Where(entry => itsKeys?.Contains(entry.Key) != true)];

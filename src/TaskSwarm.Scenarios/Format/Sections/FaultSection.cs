@@ -1,8 +1,8 @@
-using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
+using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
