@@ -91,7 +91,8 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     {
         if (time.Use is TimeUse.Work or TimeUse.Travel)
         {
-            _stated.TryAdd(agent, record.Time);
+            // A drive that a crash has cut short is reported after the repair.
+            _stated.TryAdd(agent, time.Use == TimeUse.Travel ? SimTime.Min(record.Time, time.Until) : record.Time);
         }
 
         if (time.Until > time.From)
