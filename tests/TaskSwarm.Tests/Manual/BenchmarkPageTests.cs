@@ -40,9 +40,8 @@ public sealed class BenchmarkPageTests
             string commands = string.Concat(
                 results.Select(result =>
                     $"    {result.Command.Replace("--workload", "bench", StringComparison.Ordinal)}\n"));
-            string text = results is []
-                ? "No result has been saved."
-                : $"{commands}\n{show([.. results.SelectMany(result => result.Rows)])}";
+            results.ShouldNotBeEmpty($"No result of {part} has been saved.");
+            string text = $"{commands}\n{show([.. results.SelectMany(result => result.Rows)])}";
             ManualPage.ShouldHave(Page, part, text);
         }
     }
