@@ -47,6 +47,8 @@ internal sealed record FleetPlan
     /// <summary>Whether a request that nobody can serve in its window is served late.</summary>
     public bool ServesLate { get; init; } = true;
 
+    public PlanTerms Terms { get; init; } = PlanTerms.None;
+
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>

@@ -1,0 +1,24 @@
+namespace TaskSwarm.Allocation.Routing;
+
+/// <summary>What a planner is to respect beside the vehicles' own rules and costs. Prices are in the unit of a route's
+/// cost; they steer the search, and are no part of a run's cost.</summary>
+internal sealed record PlanTerms
+{
+    public static PlanTerms None { get; } = new();
+
+    /// <summary>Where an earlier plan has a request, by the request's number.</summary>
+    public IReadOnlyDictionary<int, Placement> Kept { get; init; } = new SortedDictionary<int, Placement>();
+
+    /// <summary>The price of moving a request of <see cref="Kept"/> to another vehicle or out of its order; null if
+    /// such requests move only to make room for others.</summary>
+    public long? MovePrice { get; init; }
+
+    /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
+    public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);
+}
+
+/// <summary>The place of a request in an earlier plan.</summary>
+/// <param name="Vehicle">The name of its vehicle.</param>
+/// <param name="Rank">The index of its last stop in that vehicle's route.</param>
+/// <param name="IsPinned">Whether it stays there at any price.</param>
+internal readonly record struct Placement(string Vehicle, int Rank, bool IsPinned);
