@@ -1,4 +1,4 @@
-namespace TaskSwarm.Allocation.Routing;
+namespace TaskSwarm.Routing;
 
 /// <summary>What a planner is to respect beside the vehicles' own rules and costs. Prices are in the unit of a route's
 /// cost; they steer the search, and are no part of a run's cost.</summary>
