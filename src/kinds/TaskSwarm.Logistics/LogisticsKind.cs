@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Peers;
+using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.Logistics;
@@ -153,7 +154,16 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Router = RouterOf(scenario, found),
             ThinkingStep = settings.Thinking,
         };
-        scenario.ObjectiveText = ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
+        return SimulationOf(scenario, plan);
+    }
+
+    private static Simulation? SimulationOf(ScenarioReading<LogisticsSections> scenario, FleetPlan plan)
+    {
+        LoadUnits units = new(scenario.Sections.Instance is null ? DeclaredFleet.Dimensions(scenario.Sections) : []);
+        var faults = new RouteFaults(plan.Skills, units);
+        plan = scenario.Sections.FromPlan is null ? plan : new PlanInput(scenario, plan, faults).Read();
+        bool isAsIs = plan.Kept is { IsAsIs: true };
+        scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
         var background = Background.Read(scenario, scenario.Sections.Background);
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
@@ -175,14 +185,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 {
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
                 },
+                .. plan.Kept is null ? [] : new[] { new MovedOrders(plan) },
             ],
             CreateAudits = () =>
-            {
-                var units = new LoadUnits(
-                    scenario.Sections.Instance is null ? DeclaredFleet.Dimensions(scenario.Sections) : []);
-                var fleet = new FleetAudit(plan, simulation.Faults);
-                return [new OrderAudit(plan, units), fleet, new UnservedOrders(plan, units)];
-            },
+            [
+                new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults),
+                .. isAsIs ? [] : new[] { new UnservedOrders(plan, units) },
+            ],
             Forks = new FleetForks(plan, scenario.Sections),
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
         };
@@ -246,9 +255,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// </summary>
     private static Func<FleetDispatcher> DispatcherOf(ScenarioReading scenario, FleetPlan plan)
     {
-        if (plan.Router is not null || scenario.IsByAwardRule)
+        if (plan.Router is not null || scenario.IsByAwardRule || plan.Kept is { IsAsIs: true })
         {
-            IAwardRule rule = plan.Router is null
+            IAwardRule rule = plan.Router is null && scenario.IsByAwardRule
                 ? scenario.AwardRule
                 : scenario.Strategies.CreateAwardRule("contract-net", scenario.Allocation.Options);
             return () => new FleetDispatcher(plan, rule);
@@ -273,6 +282,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
     private static Simulation? AssemblePeers(ScenarioReading scenario, FleetPlan plan)
     {
+        if (plan.Kept is not null)
+        {
+            scenario.Problem(nameof(LogisticsSections.FromPlan), "a plan among peers", "a dispatcher to award it");
+        }
+
         AgentId centre = FleetDirectory.Dispatcher;
         if (scenario.PeersOf(centre, [.. plan.Fleet.Select(v => v.Name)], plan.ContractNet) is not { } settings)
         {

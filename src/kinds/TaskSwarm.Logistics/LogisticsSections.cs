@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Logistics.Plans;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
 namespace TaskSwarm.Logistics;
@@ -35,7 +36,8 @@ internal sealed record LogisticsSections(
     [Field("names of requests that are no longer wanted", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Cancelled,
     [Field("names of vehicles that take no further work", MaxItems = 100_000, Default = "[]")]
-    IReadOnlyList<Located<string>> Retired)
+    IReadOnlyList<Located<string>> Retired,
+    [Field("routes to start from, which change as little as possible")] PlanSection? FromPlan)
     : ICheckedSection
 {
     public void Check(SectionProblems problems)

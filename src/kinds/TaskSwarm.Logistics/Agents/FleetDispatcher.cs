@@ -145,7 +145,23 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    protected override void OnReleased(AgentContext context, TaskSpec task) => _waiting.Enqueue(task.Id.Number);
+    /// <summary>What a kept plan has decided needs no call.</summary>
+    protected override void OnReleased(AgentContext context, TaskSpec task)
+    {
+        int id = task.Id.Number;
+        if (_plan.Kept is not { } kept || !(kept.IsAsIs || (kept.Holders.ContainsKey(id) && context.Now.Micros == 0)))
+        {
+            _waiting.Enqueue(id);
+            return;
+        }
+
+        _returned.Add(id);
+        ContractNet.Announce(context, task);
+        _returned.Remove(id);
+        CarryOut(context, kept.Holders.TryGetValue(id, out int vehicle)
+            ? new Decision.Award(task.Id, new Bid(FleetDirectory.Vehicle(vehicle), 0))
+            : new Decision.Abandon(task.Id, "it is not in the plan"));
+    }
 
     /// <summary>With a router, requests are not announced: they wait for the next planning session.</summary>
     public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
@@ -158,13 +174,13 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return []; // Routes are changing conditionally: the call is repeated after the retry time.
         }
 
-        return _fleet.CarrierOf(task.Id.Number) is { } carrier
-            ? [FleetDirectory.Vehicle(carrier)] // Only the carrier can deliver the load.
+        return _fleet.OnlyVehicleFor(task.Id.Number) is { } only
+            ? [FleetDirectory.Vehicle(only)]
             : base.ParticipantsFor(context, task);
     }
 
     protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) => !_session.IsOpen
-        && (_fleet.CarrierOf(task.Id.Number) is not { } carrier || FleetDirectory.Vehicle(carrier) == agent);
+        && (_fleet.OnlyVehicleFor(task.Id.Number) is not { } only || FleetDirectory.Vehicle(only) == agent);
 
     public IEnumerable<AgentId> Recommend(AgentContext context, TaskSpec task, int count, Predicate<AgentId> isWanted)
         => _fleet.Recommend(context, task, count, isWanted).Select(FleetDirectory.Vehicle);
@@ -251,7 +267,8 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         VehicleSpec spec = _plan.Fleet[vehicle];
         var route = new Route(spec, Route.StartInDepot(spec, context.Now.Micros), []);
-        Insertion at = route.BestInsertion(request);
+        bool isBarred = _plan.Kept?.Bars(spec.Name, request.Id) == true;
+        Insertion at = isBarred ? Insertion.None : route.BestInsertion(request);
         if (context.World.HasLeft(FleetDirectory.Vehicle(vehicle)) || _plan.Retired.Contains(vehicle) || !at.IsFeasible)
         {
             return null;

@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Plans;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>The scenario in the form that agents use. Immutable and shared.</summary>
@@ -48,6 +50,9 @@ internal sealed record FleetPlan
     public bool ServesLate { get; init; } = true;
 
     public PlanTerms Terms { get; init; } = PlanTerms.None;
+
+    /// <summary>The plan that the run starts from; null for none.</summary>
+    public KeptPlan? Kept { get; init; }
 
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 

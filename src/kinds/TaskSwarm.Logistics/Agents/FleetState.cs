@@ -84,8 +84,10 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
 
     public bool IsOnTour(int vehicle) => _vehicles[vehicle].OnTour;
 
-    /// <summary>Whether a vehicle is on tour or where its last one has ended, outside its depot.</summary>
+    /// <summary>Whether a vehicle is on tour or where its last one has ended, outside its depot, or has a part in a
+    /// kept plan. It then bids otherwise than its twins.</summary>
     public bool IsAway(int vehicle) => IsOnTour(vehicle)
+        || plan.Kept?.Routes[vehicle].Length > 0 || plan.Terms.PinnedVehicles.Contains(plan.Fleet[vehicle].Name)
         || (plan.Fleet[vehicle] is { End: not null, Depot: var depot } && _vehicles[vehicle].Position != depot);
 
     public bool IsOpen(int request) => contractNet.Find(new TaskId(request)) is not null;
@@ -98,7 +100,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>When the bids and awards of the last call have certainly arrived.</summary>
     public SimTime CallsEndAt => contractNet.LastCallAt is SimTime last
         ? last + (plan.ContractNet.ReplyWithin * plan.MaxRounds) + new SimDuration(1)
-        : SimTime.Zero;
+        : SimTime.Zero + (plan.Kept is null ? default : plan.ContractNet.ReplyWithin);
 
     /// <summary>Whether bids or awards of a call may still be in transit.</summary>
     public bool IsCalling(AgentContext context) => context.Now < CallsEndAt;
@@ -113,6 +115,11 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     public int? CarrierOf(int request) =>
         _carriers.TryGetValue(request, out (int Vehicle, int Attempt) carrier)
             && IsAvailable(carrier.Vehicle) ? carrier.Vehicle : null;
+
+    /// <summary>The working vehicle that carries a load, or to which it is pinned; null if any may take it.</summary>
+    public int? OnlyVehicleFor(int request) => CarrierOf(request) ?? (plan.Kept?.PinOf(request) is { } name
+        ? Available.Where(vehicle => plan.Fleet[vehicle].Name == name).Cast<int?>().FirstOrDefault()
+        : null);
 
     public void Record(SimTime now, int vehicle, Vec3 position, bool onTour, IReadOnlyList<LoadAboard> aboard)
     {

@@ -8,6 +8,11 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
     /// <summary>The answer to a call, whose terms may ask for additional tours or the places of others.</summary>
     public BidDecision For(TransportRequest request, IMessage? terms)
     {
+        if (bidder.Kept?.Bars(spec.Name, request.Id) == true)
+        {
+            return BidDecision.Refuse("pinned", new UnmetConstraint(Obstacle.Room, "keeps the route of the plan"));
+        }
+
         if (!request.Load.FitsIn(spec.Capacity))
         {
             return BidDecision.Refuse("too small", RouteShortfall.Of(Route, request, skills));
@@ -54,7 +59,7 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
     }
 
     private Route? WithRoomFor(TransportRequest request) =>
-        Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, bidder.IsOpen);
+        Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => bidder.IsOpen(id) && !bidder.IsPinned(id));
 
     /// <summary>A bid with its effect on distance, load and times, for explanations of the award.</summary>
     private BidDecision Propose(long cost, TransportRequest request, Route with)
@@ -67,8 +72,8 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
             load = Math.Max(load, with.LoadAfter(stop).ShareOf(spec.Capacity));
         }
 
-        long reserve = bidder.ReserveUsedBy(with) - bidder.ReserveUsedBy(Route);
-        return BidDecision.Propose((cost + reserve) / 1e9, new BidTerms
+        long surcharge = bidder.SurchargeOn(with) - bidder.SurchargeOn(Route);
+        return BidDecision.Propose((cost + surcharge) / 1e9, new BidTerms
         {
             Metres = (with.Length - Route.Length) / 1e3,
             Load = load,

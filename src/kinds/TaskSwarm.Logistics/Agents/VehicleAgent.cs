@@ -34,7 +34,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         (_plan, _spec) = (plan, plan.Fleet[index]);
         _participant = new ContractNetParticipant(plan.ContractNet, this);
         _cargo = new Cargo(_participant);
-        _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard };
+        _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
         _bids = new RouteBids(_spec, _bidder, plan.Skills);
         _driver = new Driver(plan, index, _bidder, _cargo);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
@@ -59,7 +59,15 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
 
     private long ClosingMicros => 4 * ReplyMicros;
 
-    public override void OnStart(AgentContext context) => _participant.Register(context, FleetDirectory.Dispatcher);
+    public override void OnStart(AgentContext context)
+    {
+        _participant.Register(context, FleetDirectory.Dispatcher);
+        if (context.Now.Micros == 0 && _plan.Kept?.Routes[FleetDirectory.IndexOf(context.Self)] is [_, ..] stops)
+        {
+            _bidder.Route.Reset(_bidder.Route.Start, stops);
+            _bidder.DropLate(isCommitted: _ => true);
+        }
+    }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
@@ -158,6 +166,11 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
         }
 
+        if (_bidder.IsPinned(call.Task.Id.Number) && _bidder.Has(call.Task.Id.Number) && !_recovery.AwaitsClearance)
+        {
+            return BidDecision.Propose(0); // The award was lost, and the stop keeps its place.
+        }
+
         if (IsClosed(context.Now.Micros) || _bidder.OpenRound != 0)
         {
             return BidDecision.Refuse("busy", new UnmetConstraint(
@@ -237,11 +250,19 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
     private void GoOn(AgentContext context)
     {
         _lastFix = context.Now.Micros;
-        if (!_recovery.AwaitsClearance)
+        if (!_recovery.AwaitsClearance && !AwaitsAward(_bidder.Route, _lastFix))
         {
             _driver.GoOn(context);
         }
     }
+
+    /// <summary>Whether the next step needs a pinned request that is not released yet, or whose award was lost and will
+    /// be repeated when its lease ends. The driver would leave without it.</summary>
+    private bool AwaitsAward(Route route, long now) => _plan.Kept is not null
+        && (route.Start.InDepot || route.NextBreak is null) && route.Stops.TakeWhile(s => s.Kind != StopKind.Reload)
+            .Where((stop, k) => k == 0 || stop.Kind == StopKind.DropOff).Select(stop => stop.Request)
+            .Any(r => _bidder.IsPinned(r.Id) && !_cargo.IsAwarded(r.Id) && !_cargo.Aboard.Contains(r.Id)
+                && now <= r.ReleaseMicros + (LapseFactor * _plan.ContractNet.Lease.Micros));
 
     private void AnswerCall(AgentContext context, AgentId dispatcher, RoundCall call)
     {

@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Plans;
+
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
@@ -34,7 +36,9 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     public bool ExpectsMore { get; set; }
 
     /// <summary>What the current route is worth in negotiations.</summary>
-    public long Price => Route.Cost + ReserveUsedBy(Route);
+    public long Price => Route.Cost + SurchargeOn(Route);
+
+    public KeptPlan? Kept { get; init; }
 
     /// <summary>
     /// Numbers of the requests whose loads are aboard: they are never released. The agent maintains the set.
@@ -68,11 +72,15 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         return _lastAnswer;
     }
 
+    public bool IsPinned(int request) => Kept?.PinOf(request) == Route.Vehicle.Name;
+
+    public long SurchargeOn(Route route) => ReserveUsedBy(route) + (Kept?.PriceOfMoves(route) ?? 0);
+
     /// <summary>
     /// The surcharge on a route that leaves little time for requests to come. By cost alone one vehicle is booked until
     /// the evening while another stands, and the idle hours are missing when the next requests arrive.
     /// </summary>
-    public long ReserveUsedBy(Route route)
+    private long ReserveUsedBy(Route route)
     {
         if (!ExpectsMore)
         {
@@ -174,7 +182,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     /// <summary>
     /// Removes requests until no stop is late, starting with the last one before the first late stop, so that the
-    /// others stay feasible. Loads aboard and committed requests stay, and may be late.
+    /// others stay feasible. Loads aboard, committed and pinned requests stay, and may be late.
     /// </summary>
     public List<int> DropLate(Func<int, bool> isCommitted)
     {
@@ -182,7 +190,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         while (Route.FirstLate() is >= 0 and int late)
         {
             int victim = Route.Stops.Take(late + 1).Select(s => s.Request.Id)
-                .LastOrDefault(id => id >= 0 && !Aboard.Contains(id) && !isCommitted(id), -1);
+                .LastOrDefault(id => id >= 0 && !Aboard.Contains(id) && !isCommitted(id) && !IsPinned(id), -1);
             if (victim < 0)
             {
                 Route.AllowLateness();
@@ -211,6 +219,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         OpenFor(offer.At.Round, offer.Epoch);
         int length = Math.Min(Math.Max(offer.Stops, 1), Route.Count);
         List<int> offered = length == 1 ? [offer.Request] : StringAround(seed, length, state, random);
+        offered.RemoveAll(IsPinned);
         bool isRemoved = Route.TryRemoveAll(offered.Contains);
         NextVersion();
         return new LoadsOffered(offer.At, Version, Price, isRemoved ? offered : []);
@@ -260,15 +269,17 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
 
     private long QuoteFor(TransportRequest request)
     {
-        Insertion at = Route.BestInsertion(request);
-        if (!ExpectsMore || !at.IsFeasible)
+        bool isBarred = Kept is not null && !IsPinned(request.Id)
+            && (Kept.PinOf(request.Id) is not null || Kept.Bars(Route.Vehicle.Name, request.Id));
+        Insertion at = isBarred ? Insertion.None : Route.BestInsertion(request);
+        if ((!ExpectsMore && Kept is null) || !at.IsFeasible)
         {
             return at.Cost;
         }
 
         Route with = Route.Copy();
         with.Insert(request, at);
-        return at.Cost + ReserveUsedBy(with) - ReserveUsedBy(Route);
+        return at.Cost + SurchargeOn(with) - SurchargeOn(Route);
     }
 
     private RoundSettled Settle(SettleRound settle)

@@ -1,0 +1,20 @@
+using TaskSwarm.Kernel.Metrics;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>Counts the orders of a kept plan that another vehicle has served.</summary>
+internal sealed class MovedOrders(FleetPlan plan) : IRunReader
+{
+    private readonly SortedSet<int> _moved = [];
+
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is StopServed stop && plan.Terms.Kept.TryGetValue(stop.Request, out Placement place)
+            && place.Vehicle != plan.Fleet[FleetDirectory.IndexOf(record.Agent)].Name)
+        {
+            _moved.Add(stop.Request);
+        }
+    }
+
+    public void Report(MetricSet metrics) => metrics.Set("plan.moved", _moved.Count);
+}

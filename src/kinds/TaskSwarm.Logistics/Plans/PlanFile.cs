@@ -1,0 +1,143 @@
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>A stop as a file names it; without an order, a row that only pins its vehicle. Rows of one vehicle with the
+/// same number of a tour belong together.</summary>
+internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, string Order, string What)
+{
+    public const string Pickup = "pickup";
+    public const string Delivery = "delivery";
+
+    public bool IsPinned { get; init; }
+
+    /// <summary>Whether it stands outside the tours of its vehicle, as when only that cell was changed.</summary>
+    public bool IsLoose { get; init; }
+}
+
+/// <summary>Reads the rows of a plan, whose form is told by its content.</summary>
+internal sealed class PlanFile(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, string path)
+{
+    private const int MaxBytes = 64 << 20;
+    private const int MaxItems = 200_000;
+
+    private static readonly TableLayout Sheet = new(
+        "routes",
+        [
+            OrderTables.Vehicles.Columns[0] with { Key = "vehicle", IsKey = false, IsRequired = true },
+            OrderTables.Orders.Columns[0] with { Key = "order", IsKey = false, IsRequired = true },
+            new("what", CellForm.Text, "what"), new("tour", CellForm.Text, "tour", "trip"),
+            new("pinned", CellForm.Text, "pinned pin locked lock fixed fixiert"),
+        ],
+        row => row);
+
+    /// <exception cref="InputException">The file is no plan.</exception>
+    public List<PlanRow> Read()
+    {
+        byte[] bytes = scenario.ReadBytes(path, file => InstanceFile.ReadContent(file, out Problem? error, MaxBytes)
+            ?? throw new InvalidDataException(error!.Found));
+        if (TextBytes.Decode(bytes) is var text && text.AsSpan().TrimStart() is ['{', ..])
+        {
+            JsonPart root = JsonInstance.Read(path, text) with { Label = null };
+            JsonPart[] routes = root["routes"].List(MaxItems);
+            return [.. routes is [{ IsList: true }, ..] ? OfNodes(routes, root["vehicles"]) : OfSteps(routes)];
+        }
+
+        (List<Problem> problems, List<string> notes) = ([], []);
+        TableReading Reading(TextTable table) => new(table, Sheet, choices: null);
+        List<PlanRow> rows = TableFile.Open(path, bytes, [], problems, notes, fit: t => Reading(t).Fit) is { } found
+            ? OfSheet(Reading(found))
+            : [];
+        notes.ForEach(scenario.Note);
+        return problems.Count == 0 ? rows : throw new InputException([.. problems.Distinct()]);
+    }
+
+    /// <summary>Times and numbers go stale when rows are moved, so the column of tours counts only for a vehicle
+    /// without a row for its start. Without both, two rows without an order are an end and a start.</summary>
+    private static List<PlanRow> OfSheet(TableReading sheet)
+    {
+        string Cell(TableRow row, string key) => sheet[key]?.TextIn(row) ?? "";
+        string Word(TableRow row, string key) => Cell(row, key).ToLowerInvariant();
+        List<PlanRow> rows = [];
+        foreach (IGrouping<string, TableRow> own in sheet.Table.Rows.GroupBy(row => Word(row, "vehicle")))
+        {
+            (bool hasStart, bool isOnTour) = (own.Any(row => Word(row, "what") == "start"), false);
+            (int tour, int blanks) = (1, 0);
+            foreach (TableRow row in own.Where(_ => own.Key != ""))
+            {
+                (string what, string order) = (Word(row, "what"), Cell(row, "order").TrimStart('#'));
+                isOnTour = what == "start" || (isOnTour && what != "end");
+                blanks = order + what == "" ? blanks + 1 : 0;
+                tour = !hasStart && Cell(row, "tour") != "" ? row.Whole(sheet["tour"]!.Place, int.MaxValue)
+                    : what == "start" || blanks == 2 ? tour + 1 : tour;
+                bool isPinned = Word(row, "pinned") is "x" or "y" or "yes" or "true" or "1" or "ja" or "wahr";
+                if (!isPinned && Word(row, "pinned") is not ("" or "n" or "no" or "false" or "0" or "nein" or "falsch"))
+                {
+                    row.Refuse(sheet["pinned"]!.Place, "yes, x, no or nothing");
+                }
+
+                var read = new PlanRow(sheet.Table.PlaceOf(row.Line), Cell(row, "vehicle"), tour, order, what);
+                rows.Add(read with { IsPinned = isPinned, IsLoose = hasStart && !isOnTour });
+            }
+        }
+
+        return [.. rows.Where(row => row.Order != "" || row.IsPinned).OrderBy(row => row.Place.Line)];
+    }
+
+    /// <summary>The form of <c>--plan</c>, in which node 0 is the depot.</summary>
+    private IEnumerable<PlanRow> OfNodes(JsonPart[] routes, JsonPart vehicles)
+    {
+        ILookup<int?, (string, string)> stops = plan.Requests
+            .SelectMany(r => new[] { (r.Pickup, (r.Name, PlanRow.Pickup)), (r.Delivery, (r.Name, PlanRow.Delivery)) })
+            .ToLookup(stop => stop.Item1?.Node, stop => stop.Item2);
+        scenario.Note($"{path} has numbers for orders, which without a node follow the order of the requests"
+            + (vehicles.Exists ? "" : "; it names no vehicles, so each route gets the next one"));
+        int tour = 0;
+        foreach ((int r, JsonPart route) in routes.Index())
+        {
+            string vehicle = vehicles.Exists ? vehicles[r].Word()
+                : plan.Fleet.ElementAtOrDefault(r)?.Name ?? Invariant($"no. {r + 1}");
+            foreach (JsonPart stop in route.List(MaxItems))
+            {
+                int node = stop.Whole(0, int.MaxValue);
+                if (node == 0)
+                {
+                    tour++;
+                    continue;
+                }
+
+                (string order, string what) = stops[node].FirstOrDefault((Invariant($"node {node}"), ""));
+                yield return new PlanRow(stop.Place, vehicle, tour + r, order, what);
+            }
+        }
+    }
+
+    /// <summary>VROOM's form. What has no id in the scenario, we write with its name for a description.</summary>
+    private IEnumerable<PlanRow> OfSteps(JsonPart[] routes)
+    {
+        var days = new WorkingDays(scenario);
+        IEnumerable<(string Key, string Name, string? Description)> vehicles = (
+            from declared in scenario.Sections.Vehicles ?? []
+            from shift in Enumerable.Range(0, declared.Count * declared.ShiftsOn(days))
+            select (Id: declared.Id + (shift / declared.ShiftsOn(days)), declared.Description)).Select((van, v) =>
+                (Invariant($"vehicle {van.Id ?? (van.Description is null ? -1 : v)}"), plan.Fleet[v].Name,
+                    van.Description));
+        ILookup<string, (string, string Name, string? Description)> ids = vehicles.Concat(
+            from request in (scenario.Sections.Requests ?? []).Zip(plan.Requests)
+            let isJob = request.First.Pickup is null || request.Second.Pickup is null
+            from stop in new[] { (PlanRow.Pickup, request.First.Pickup), (PlanRow.Delivery, request.First.Delivery) }
+            where stop.Item2?.Id is not null
+            select (Invariant($"{(isJob ? "job" : stop.Item1)} {stop.Item2.Id}"), request.Second.Name,
+                stop.Item2.Address)).ToLookup(known => known.Item1);
+        HashSet<string?> names = [.. plan.Fleet.Select(v => v.Name), .. plan.Requests.Select(r => r.Name)];
+        string NameOf(string key, string? text) => ids[key]
+            .FirstOrDefault(known => known.Description == text || !names.Contains(text)).Name ?? text ?? key;
+        return
+            from route in routes.Index()
+            let vehicle = route.Item["shift"].Text
+                ?? NameOf("vehicle " + route.Item["vehicle"].Word(), route.Item["description"].Text)
+            from step in route.Item["steps"].List(MaxItems)
+            let type = step["type"].Word()
+            where type is not ("start" or "end" or "break")
+            let order = NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text)
+            select new PlanRow(step.Place, vehicle, route.Index, order, type == "job" ? PlanRow.Delivery : type);
+    }
+}

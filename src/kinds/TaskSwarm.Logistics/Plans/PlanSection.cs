@@ -1,0 +1,23 @@
+namespace TaskSwarm.Logistics.Plans;
+
+[Section("a plan to start from")]
+internal sealed record PlanSection(
+    [Field("route sheet (CSV or .xlsx), solution in VROOM's format, or file written with --plan")] Located<string> File,
+    [Field("true: only drive and audit the routes, even if they break rules", Default = false)] bool AsIs,
+    [Field("what moving an order must save (default: orders move only to make room)", Min = 0, Max = 1_000_000)]
+    double? MovePrice,
+    [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
+    IReadOnlyList<Located<string>>? Pinned) : ICheckedSection
+{
+    /// <summary>What it says, without where, for comparisons.</summary>
+    public (string, bool, double?, string) Values =>
+        (File.Value, AsIs, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
+
+    public void Check(SectionProblems problems)
+    {
+        if (AsIs && (MovePrice is not null || Pinned is not null))
+        {
+            problems.Add(nameof(AsIs), "asIs beside movePrice or pinned", "one of both: asIs moves nothing");
+        }
+    }
+}

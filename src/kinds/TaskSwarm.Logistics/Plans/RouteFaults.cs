@@ -1,0 +1,65 @@
+using TaskSwarm.Logistics.Audits;
+
+namespace TaskSwarm.Logistics.Plans;
+
+/// <summary>Says which rules a given route breaks, and finds few requests without which it breaks none.</summary>
+internal sealed class RouteFaults(IReadOnlyList<string> skills, LoadUnits units)
+{
+    public static bool KeepsRules(Route route) =>
+        route.Count == 0 || (route.IsFeasible && route.Stops.All(stop => route.Vehicle.IsSkilledFor(stop.Request)));
+
+    public static bool HasRoads(Route route) => route.Count == 0 || route.Stops.Select(stop => stop.Place)
+        .Append(route.Vehicle.IsOpenEnded ? route.Stops[^1].Place : route.Vehicle.LastPlace)
+        .Select((to, k) => route.Vehicle.TripAt(k == 0 ? route.Start.Place : route.Stops[k - 1].Place, to, 0))
+        .All(trip => trip.Exists);
+
+    public static Route Without(Route route, IEnumerable<int> requests)
+    {
+        HashSet<int> gone = [.. requests];
+        return new Route(route.Vehicle, route.Start, route.Stops.Where(stop => !gone.Contains(stop.Request.Id)));
+    }
+
+    /// <summary>One of the least important requests if that is enough. Otherwise those that are left when the route is
+    /// filled by importance, from its start or from its end: a misplaced stop spoils all on one side of it.</summary>
+    public static int[] Culprits(Route route, Func<Route, bool> isGood, Func<int, (bool, int)> importance)
+    {
+        int[] all = [.. route.Stops.Select(stop => stop.Request.Id).Where(id => id >= 0).Distinct()];
+        int[] LeftBy(IEnumerable<int> order) => order.OrderByDescending(importance).Aggregate(
+            all, (left, id) => isGood(Without(route, left.Except([id]))) ? [.. left.Except([id])] : left);
+        return isGood(route) ? [] : all.Select(id => new[] { id }).Where(one => isGood(Without(route, one)))
+            .Concat([LeftBy(all), LeftBy(Enumerable.Reverse(all))])
+            .MinBy(ids => (ids.Max(importance), ids.Length, Without(route, ids).Cost))!;
+    }
+
+    /// <summary>Each broken rule as a clause, with the request at which it shows.</summary>
+    public List<(int Request, string Text)> Of(Route route)
+    {
+        (VehicleSpec van, bool wasFull) = (route.Vehicle, false);
+        List<(int, string)> found = [];
+        void Add(bool isBroken, Stop stop, Func<string> text) =>
+            found.AddRange(isBroken ? [(stop.Request.Id, $"{van.Name} {text()}")] : []);
+        bool IsMendedBy(VehicleSpec other) => new Route(other, route.Start, route.Stops).IsFeasible;
+
+        Add(!HasRoads(route), route.Stops[0], () => "has no road to drive on");
+        foreach ((int k, Stop stop) in route.Stops.Index().Where(stop => stop.Item.Kind != StopKind.Reload))
+        {
+            LoadVector before = k == 0 ? route.InitialLoad : route.LoadAfter(k - 1);
+            LoadVector load = before.FitsIn(van.Capacity) ? route.LoadAfter(k) : before;
+            (TransportRequest order, long late) = (stop.Request, route.BeginOf(k) - stop.Window.Due);
+            Add(!van.IsSkilledFor(order), stop, () => $"lacks {SkillTable.Missing(van, order, skills)}");
+            Add(!wasFull && !load.FitsIn(van.Capacity), stop, () => $"has {units.Of(load - van.Capacity)} too much");
+            Add(late > 0, stop, () => $"reaches {order.Name} {FleetAudit.Span(late)} late");
+            wasFull = !route.LoadAfter(k).FitsIn(van.Capacity);
+        }
+
+        long overtime = route.ReturnTime - van.Shift.Due;
+        Add(overtime > 0, route.Stops[^1], () => $"is back {FleetAudit.Span(overtime)} after its shift");
+        Add(found.Count == 0 && !route.IsFeasible, route.Stops[^1], () =>
+            van.Duty is not { } duty || !IsMendedBy(van with { Duty = null }) ? "exceeds its range"
+            : IsMendedBy(van with { Duty = duty with { MaxStops = int.MaxValue } }) ? "makes too many stops"
+            : IsMendedBy(van with { Duty = duty with { MaxDrivingMicros = null } }) ? "exceeds its maxDriving"
+            : IsMendedBy(van with { Duty = duty with { MaxDutyMicros = DutyRules.Unlimited } }) ? "exceeds its maxDuty"
+            : "misses a break, or exceeds several limits of its duty");
+        return found;
+    }
+}
