@@ -149,7 +149,7 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
     protected override void OnReleased(AgentContext context, TaskSpec task)
     {
         int id = task.Id.Number;
-        if (_plan.Kept is not { } kept || !(kept.IsAsIs || (kept.Holders.ContainsKey(id) && context.Now.Micros == 0)))
+        if (_plan.Kept is not { } kept || !(kept.IsAsIs || (kept.HolderOf(id) is not null && context.Now.Micros == 0)))
         {
             _waiting.Enqueue(id);
             return;
@@ -158,7 +158,7 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _returned.Add(id);
         ContractNet.Announce(context, task);
         _returned.Remove(id);
-        CarryOut(context, kept.Holders.TryGetValue(id, out int vehicle)
+        CarryOut(context, kept.HolderOf(id) is { } vehicle
             ? new Decision.Award(task.Id, new Bid(FleetDirectory.Vehicle(vehicle), 0))
             : new Decision.Abandon(task.Id, "it is not in the plan"));
     }

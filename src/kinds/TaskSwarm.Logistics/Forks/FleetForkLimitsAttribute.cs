@@ -5,13 +5,17 @@ using TaskSwarm.Logistics.Forks;
 
 namespace TaskSwarm.Logistics.Forks;
 
-/// <summary>Keeps a fork from moving a place away from the address for which a matrix was measured.</summary>
+/// <summary>Keeps a fork from changing the plan of the start, or moving a place away from the address for which a
+/// matrix was measured.</summary>
 internal sealed class FleetForkLimitsAttribute : ForkLimitsAttribute
 {
     public override void Check(NewFork fork)
     {
         (ScenarioReading<LogisticsSections> before, ScenarioReading<LogisticsSections> after) =
             fork.Readings<ScenarioReading<LogisticsSections>>();
+        fork.RefuseIf(
+            before.Sections.FromPlan?.Values != after.Sections.FromPlan?.Values, "fromPlan",
+            "vehicles get their plan at the start; run the scenario anew with --set");
         if (before.Sections.Instance is not null || after.Sections.Instance is not null)
         {
             return;

@@ -7,10 +7,14 @@ namespace TaskSwarm.Logistics.Plans;
 /// <param name="MovePrice">What a move adds to a bid: the stated price, or more than it can save.</param>
 internal sealed record KeptPlan(IReadOnlyList<Stop[]> Routes, PlanTerms Terms, bool IsAsIs, long MovePrice)
 {
-    /// <summary>The vehicle that starts with a request, both by their numbers.</summary>
-    public IReadOnlyDictionary<int, int> Holders { get; } = Routes
-        .SelectMany((stops, vehicle) => stops.Select(stop => (stop.Request.Id, vehicle))).Where(held => held.Id >= 0)
-        .Distinct().ToDictionary();
+    private readonly Dictionary<(int Request, bool IsPickup), (int Vehicle, int Index)> _stops = (
+        from route in Routes.Index()
+        from stop in route.Item.Index()
+        where stop.Item.Kind != StopKind.Reload
+        select ((stop.Item.Request.Id, stop.Item.Kind == StopKind.Pickup), (route.Index, stop.Index))).ToDictionary();
+
+    /// <summary>The vehicle that starts with a request; null for none.</summary>
+    public int? HolderOf(int request) => _stops.ContainsKey((request, false)) ? _stops[(request, false)].Vehicle : null;
 
     /// <summary>The name of the vehicle that a request is pinned to; null for none.</summary>
     public string? PinOf(int request) =>
@@ -20,26 +24,26 @@ internal sealed record KeptPlan(IReadOnlyList<Stop[]> Routes, PlanTerms Terms, b
     public bool Bars(string vehicle, int request) =>
         Terms.PinnedVehicles.Contains(vehicle) && Terms.Kept.GetValueOrDefault(request).Vehicle != vehicle;
 
-    /// <summary>The price of the requests that a route has from other vehicles or out of their order. Those of a
-    /// longest increasing subsequence of ranks have stayed.</summary>
+    /// <summary>The price of the requests that a route has from other vehicles, and of its stops that are out of their
+    /// order: all but a longest increasing subsequence.</summary>
     public long PriceOfMoves(Route route)
     {
-        (List<int> ends, int planned) = ([], 0);
-        foreach (Stop stop in route.Stops)
+        (List<int> ends, int count) = ([], 0);
+        foreach ((TransportRequest request, StopKind kind, _) in route.Stops)
         {
-            if (stop.Kind == StopKind.Pickup || !Terms.Kept.TryGetValue(stop.Request.Id, out Placement place))
+            if (Terms.Kept.TryGetValue(request.Id, out Placement place) && place.Vehicle != route.Vehicle.Name)
             {
-                continue;
+                count += kind == StopKind.Pickup ? 0 : 1;
             }
-
-            planned++;
-            if (place.Vehicle == route.Vehicle.Name && ~ends.BinarySearch(place.Rank) is >= 0 and var length)
+            else if (_stops.TryGetValue((request.Id, kind == StopKind.Pickup), out (int, int Index) planned)
+                && ~ends.BinarySearch(planned.Index) is >= 0 and var length)
             {
                 ends.RemoveRange(length, Math.Min(1, ends.Count - length));
-                ends.Insert(length, place.Rank);
+                ends.Insert(length, planned.Index);
+                count++;
             }
         }
 
-        return (planned - ends.Count) * MovePrice;
+        return (count - ends.Count) * MovePrice;
     }
 }
