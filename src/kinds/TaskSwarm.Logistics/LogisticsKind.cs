@@ -185,7 +185,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 {
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
                 },
-                .. plan.Kept is null ? [] : new[] { new MovedOrders(plan) },
+                .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
             ],
             CreateAudits = () =>
             [

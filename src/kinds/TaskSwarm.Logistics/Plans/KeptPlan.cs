@@ -5,7 +5,9 @@ namespace TaskSwarm.Logistics.Plans;
 /// <param name="Terms">Where the plan wants the requests, also those that have to be called for.</param>
 /// <param name="IsAsIs">Whether it is only driven. All vehicles are pinned then.</param>
 /// <param name="MovePrice">What a move adds to a bid: the stated price, or more than it can save.</param>
-internal sealed record KeptPlan(IReadOnlyList<Stop[]> Routes, PlanTerms Terms, bool IsAsIs, long MovePrice)
+/// <param name="Named">The vehicles that the file names for each request, also unknown and retired ones.</param>
+internal sealed record KeptPlan(
+    IReadOnlyList<Stop[]> Routes, PlanTerms Terms, bool IsAsIs, long MovePrice, ILookup<int, int> Named)
 {
     private readonly Dictionary<(int Request, bool IsPickup), (int Vehicle, int Index)> _stops = (
         from route in Routes.Index()

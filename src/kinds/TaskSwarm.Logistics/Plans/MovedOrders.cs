@@ -3,14 +3,14 @@ using TaskSwarm.Kernel.Metrics;
 namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Counts the orders of a kept plan that another vehicle has served.</summary>
-internal sealed class MovedOrders(FleetPlan plan) : IRunReader
+internal sealed class MovedOrders(KeptPlan plan) : IRunReader
 {
     private readonly SortedSet<int> _moved = [];
 
     public void OnEvent(in EventRecord record)
     {
-        if (record.Event is StopServed stop && plan.Terms.Kept.TryGetValue(stop.Request, out Placement place)
-            && place.Vehicle != plan.Fleet[FleetDirectory.IndexOf(record.Agent)].Name)
+        if (record.Event is StopServed stop && plan.Named.Contains(stop.Request)
+            && !plan.Named[stop.Request].Contains(FleetDirectory.IndexOf(record.Agent)))
         {
             _moved.Add(stop.Request);
         }

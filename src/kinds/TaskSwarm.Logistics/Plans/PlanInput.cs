@@ -19,7 +19,7 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
     {
         try
         {
-            return Keep(new PlanFile(scenario, plan, _section.File.Value).Read());
+            return Keep(new PlanRowReader(scenario, plan, _section.File.Value).Read());
         }
         catch (InputException e)
         {
@@ -37,8 +37,9 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
     {
         ReadPins();
         Entry[] known = [.. Identify(rows)];
-        ILookup<int, Entry> entries = known.Where(e => e.Vehicle >= 0).GroupBy(e => e.Request.Id).SelectMany(StopsOf)
-            .OrderBy(e => (e.Row.Tour, e.Position)).ToLookup(e => e.Vehicle);
+        ILookup<int, Entry> entries = known.Where(e => e.Vehicle >= 0 && !plan.Retired.Contains(e.Vehicle))
+            .GroupBy(e => e.Request.Id).SelectMany(StopsOf).OrderBy(e => (e.Row.Tour, e.Position))
+            .ToLookup(e => e.Vehicle);
         Route[] routes = [.. plan.Fleet.Select((van, v) => RouteOf(van, [.. entries[v]]))];
         string[] others = [.. plan.Requests.ExceptBy(known.Select(e => e.Request.Id).Concat(plan.Cancelled), r => r.Id)
             .Select(request => request.Name)];
@@ -53,7 +54,8 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         PlanTerms terms = plan.Terms with { Kept = _kept, MovePrice = price, PinnedVehicles = _pinnedVehicles };
         Stop[][] first = [.. routes.Select(
             route => route.Stops.Where(stop => _section.AsIs || stop.Request.ReleaseMicros == 0).ToArray())];
-        var kept = new KeptPlan(first, terms, _section.AsIs, price ?? routes.Max(route => route.Cost));
+        ILookup<int, int> named = known.ToLookup(e => e.Request.Id, e => e.Vehicle);
+        var kept = new KeptPlan(first, terms, _section.AsIs, price ?? routes.Max(route => route.Cost), named);
         FleetPlan keeping = plan with { Terms = terms, Kept = kept };
         return _section.AsIs ? keeping with { Router = null, Reauction = new(0) } : keeping;
     }
@@ -76,7 +78,7 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
         }
     }
 
-    /// <summary>The rows of wanted orders; their vehicle is -1 if it cannot drive.</summary>
+    /// <summary>The rows of wanted orders; their vehicle is -1 if it is unknown.</summary>
     private IEnumerable<Entry> Identify(List<PlanRow> rows)
     {
         Func<string, int> vehicles = IndexOf(plan.Fleet.Select(v => v.Name), GroupNumbering());
@@ -103,7 +105,7 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
             else
             {
                 _pinned.UnionWith(row.IsPinned ? [id] : []);
-                yield return new Entry(row, position, isGone ? -1 : v, plan.Requests[id]);
+                yield return new Entry(row, position, v, plan.Requests[id]);
             }
         }
     }

@@ -9,7 +9,6 @@ internal sealed record PlanSection(
     [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
     IReadOnlyList<Located<string>>? Pinned) : ICheckedSection
 {
-    /// <summary>What it says, without where, for comparisons.</summary>
     public (string, bool, double?, string) Values =>
         (File.Value, AsIs, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
 

@@ -67,7 +67,7 @@ public sealed class KeptPlanTests : DispatcherTest
         Said.ShouldContain("plan.csv:5:1: warning: b is also in line 2; skipped");
         Said.ShouldContain("plan.csv:6:1: warning: vehicle 'lorry' is unknown; its orders are planned anew");
         Said.ShouldContain("not in the plan, and planned anew: d");
-        ((int)_metrics["requests.served"]!).ShouldBe(3);
+        $"{_metrics["requests.served"]} {_metrics["plan.moved"]}".ShouldBe("3 1");
     }
 
     [Theory]

@@ -14,7 +14,7 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
 }
 
 /// <summary>Reads the rows of a plan, whose form is told by its content.</summary>
-internal sealed class PlanFile(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, string path)
+internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, string path)
 {
     private const int MaxBytes = 64 << 20;
     private const int MaxItems = 200_000;
