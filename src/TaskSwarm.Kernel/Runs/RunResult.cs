@@ -157,6 +157,9 @@ public sealed class RunProgress
     /// <summary>Tasks known so far.</summary>
     public long Tasks => Volatile.Read(ref _tasks);
 
+    /// <summary>The planning of routes that is under way; null if there is none.</summary>
+    internal PlanningProgress? Planning { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>Sets the properties of the same names, for a run that is executed elsewhere.</summary>
     public void Show(SimTime now, long events, long windows, long tasks, long tasksDone, long failures)
     {
