@@ -109,6 +109,10 @@ internal static class Options
     public static Option<string[]> Set(string description, string helpName = "path=value") =>
         Repeated("--set", helpName, description);
 
+    /// <summary>Each use of some options, as its name and value, for a command that repeats a run.</summary>
+    public static IEnumerable<string[]> Given(ParseResult parsed, IEnumerable<Option> options) => options.SelectMany(
+        option => parsed.GetResult(option)?.Tokens.Select(token => new[] { option.Name, token.Value }) ?? []);
+
     public static void Add(this Command command, IEnumerable<Option> options)
     {
         foreach (Option option in options)

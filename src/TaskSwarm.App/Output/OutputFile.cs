@@ -77,6 +77,10 @@ internal static class OutputFile
         }
     }
 
+    /// <summary>The first of <c>stem</c>, <c>stem-2</c> and so on, with an ending, that is not taken.</summary>
+    public static string FreeName(string stem, string ending, Func<string, bool> isTaken) => Enumerable
+        .Range(2, int.MaxValue - 2).Select(n => $"{stem}-{n}{ending}").Prepend(stem + ending).First(n => !isTaken(n));
+
     /// <summary>Writes a text file atomically.</summary>
     public static string? WriteText(string path, string text) => Write(path, draft =>
     {

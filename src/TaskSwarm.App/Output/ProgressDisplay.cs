@@ -94,6 +94,14 @@ internal sealed class RunProgressLine(string name, SimTime end)
     /// <param name="width">Exclusive upper limit of the line's length.</param>
     public string Of(RunProgress progress, TimeSpan elapsed, int width)
     {
+        if (progress.Planning is { } plan)
+        {
+            return StatusLine.Fit(
+                width, "  ", $"{name} {Bar(plan.Share)} planning {(int)(100 * plan.Share)}%",
+                plan.Unplaced == 0 ? "" : $"{Readable.Of(plan.Unplaced, "order")} left out",
+                $"cost {Readable.Digits(plan.Cost)}", "Ctrl-C keeps this plan");
+        }
+
         var now = new Sample(elapsed, progress.Now, progress.Events);
         while (_samples.Count > 1 && elapsed - _samples.Peek().Elapsed > Span)
         {
@@ -112,7 +120,8 @@ internal sealed class RunProgressLine(string name, SimTime end)
             $"{Readable.Count(progress.TasksDone)}/{Readable.Count(progress.Tasks)} tasks",
             progress.Failures == 0 ? "" : Readable.Of(progress.Failures, "failure"),
         ];
-        string whole = StatusLine.Fit(int.MaxValue, "  ", [$"{name} {Bar(now.Simulated)} {time}", .. state]);
+        double share = end.Micros == 0 ? 1 : now.Simulated.Micros / (double)end.Micros;
+        string whole = StatusLine.Fit(int.MaxValue, "  ", [$"{name} {Bar(share)} {time}", .. state]);
         return whole.Length < width ? whole : StatusLine.Fit(width, "  ", [$"{name} {time}", .. state]);
     }
 
@@ -123,11 +132,9 @@ internal sealed class RunProgressLine(string name, SimTime end)
         _ => Math.Round(value, 1),
     });
 
-    private string Bar(SimTime now)
+    private static string Bar(double share)
     {
-        int filled = end.Micros == 0
-            ? BarWidth
-            : (int)Math.Clamp(now.Micros / (double)end.Micros * BarWidth, 0, BarWidth);
+        int filled = (int)Math.Clamp(share * BarWidth, 0, BarWidth);
         return new string('█', filled) + new string('░', BarWidth - filled);
     }
 

@@ -1,7 +1,9 @@
+using System.Text.Json;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
@@ -55,19 +57,37 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _first = StoreOption.Run("RUN1");
     private readonly Argument<string> _second = StoreOption.Run("RUN2");
+    private readonly Option<string?> _format = Options.Format("the differences");
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "diff", "Show where two stored runs diverge", "diff k7f2 p3ab")
+        "diff", "Show how two stored runs differ: routes, events and metrics", "diff k7f2 p3ab")
     {
-        _first, _second, _store,
-    }.Does(parsed => _store.Use(parsed, _first, (archive, first) =>
+        _first, _second, _format, _store,
+    }.Does(parsed => new[] { _first, _second }.Select(parsed.GetRequiredValue).FirstOrDefault(RouteFile.IsSupported)
+        is string file
+        ? throw new UsageException(
+            $"{file}: diff compares stored runs, since a plan's times and costs depend on its scenario. Make one with:",
+            "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", "SCENARIO", "--from-plan", file]))
+            + " --as-is")
+        : _store.Use(parsed, _first, (archive, first) => Show(parsed, archive, first)));
+
+    private int Show(ParseResult parsed, RunArchive archive, PersistedRun first)
     {
         PersistedRun second = archive.FindAsync(parsed.GetRequiredValue(_second)).GetAwaiter().GetResult();
         var difference = RunDifference.Between(new StoredHistory(archive, first), new StoredHistory(archive, second));
+        var plan = PlanDifference.Between(archive, first, second);
+        if (parsed.GetValue(_format) == "json")
+        {
+            var json = new { RunReport.Version, Identical = difference.AreEqual, plan, difference.Metrics };
+            terminal.Out.WriteLine(RunJson.Text(JsonSerializer.SerializeToElement(json, JsonSerializerOptions.Web)));
+            return ExitCode.Done;
+        }
+
         (Simulation one, Simulation other) = (first.Simulation, second.Simulation);
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
+        terminal.Out.WriteLines(plan is null || difference.AreEqual ? [] : plan.Lines().Append(""));
         terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());
         return ExitCode.Done;
-    }));
+    }
 }

@@ -49,6 +49,25 @@ internal static class NextSteps
         return other is null ? [] : [new("compare", [.. compare, "--strategies", $"{simulation.Strategy},{other}"])];
     }
 
+    /// <summary>The commands that go on from the plan of an interrupted run.</summary>
+    public static string[] FromPlan(Terminal terminal, RunOptions options, string file)
+    {
+        string Run(params IEnumerable<string> words) => "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(
+        [
+            .. ShellCommand.RunWords(ShippedScenarios.AsTyped(options.File), options.Overrides),
+            .. options.Tables.Words, .. ShellCommand.StoreWithoutPassword(options.Store), "--from-plan", file, .. words,
+        ]));
+
+        // Whoever started from a plan still wants few changes.
+        string[] price =
+            options.Fleet.Words.Intersect(["--from-plan", "--move-price"]).Any() ? [] : ["--move-price", "0"];
+        return
+        [
+            "Drive it with:", Run(options.Fleet.Without("--from-plan", "--move-price", "--pin").Append("--as-is")),
+            "Improve it with:", Run(options.Fleet.Without("--from-plan").Concat(price)),
+        ];
+    }
+
     /// <summary>Writes the steps, never wrapped, so that they can be copied.</summary>
     public static void Write(Terminal terminal, IReadOnlyList<NextStep> steps)
     {

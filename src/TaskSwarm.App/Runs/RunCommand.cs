@@ -33,6 +33,9 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         "--strategy", "S",
         $"Allocation strategy; see '{CommandLine.Program} kinds' (default: the scenario's)");
 
+    private readonly Option<double?> _effort = Options.NumberAboveZero(
+        "--effort", 10_000, "Factor on the work of planning (default: the scenario's, or 1)");
+
     private readonly Option<string?> _duration = Options.Text(
         "--duration", "T", "Simulated duration, such as 90s or 2h (default: the scenario's)");
 
@@ -71,19 +74,23 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly LogOptions _log = new(hasDebug: true);
 
+    private FleetOptions Fleet => field ??= new(_store);
+
     public Command Build() => new DocumentedCommand(
         "run", "Run a scenario", "run v-formation",
         "run city-couriers --seed 7 --plot couriers.png",
-        "run orders.csv --vehicles vehicles.csv",
+        "run orders.csv --vehicles vehicles.csv", "run day.yaml --from-plan last --drop-vehicle van-2",
         "run scenario.yaml --set network.loss=1% --set 'faults[0].at=20s'",
         "run scenario.yaml --format json --host sequential > result.json", "run scenario.yaml --nodes 3",
         "run scenario.yaml --store postgresql://me@db/runs --keep snapshots")
     {
-        _file, _tables.Vehicles, _tables.Choices, _matrix, _seed, _strategy, _duration, _set, _training.Policy, _view,
-        _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart, _otlp, _log.All,
+        _file, _tables.Vehicles, _tables.Choices, _matrix, Fleet.All, _seed, _strategy, _effort, _duration, _set,
+        _training.Policy, _view, _host.All, _format, _all, _strict, _plot, _plan, _store, _keep, _nodes.All, _restart,
+        _otlp, _log.All,
     }.Does(parsed => Make(parsed, Read(parsed) with
     {
         Tables = (parsed.GetValue(_tables.Vehicles), _tables.Read(parsed), _tables.Words(parsed)),
+        Fleet = Fleet.Read(parsed),
     }));
 
     /// <summary><c>train</c>: the same with agents that learn.</summary>
@@ -109,11 +116,12 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
         string[] matrix = parsed.GetValue(_matrix) is { Length: > 0 } path
             ? ["travel.matrix=" + TableImport.ToYaml(Path.GetFullPath(path))]
             : [];
+        IEnumerable<string> effort = Options.Given(parsed, [_effort]).Select(words => "allocation.effort=" + words[1]);
         return new RunOptions(
             parsed.GetRequiredValue(_file),
             _training.WithPolicy(parsed, new ScenarioOverrides
             {
-                Set = [.. matrix, .. parsed.GetValue(_set) ?? []],
+                Set = [.. matrix, .. parsed.GetValue(_set) ?? [], .. effort],
                 Seed = parsed.GetValue(_seed),
                 Duration = parsed.GetValue(_duration),
                 Strategy = parsed.GetValue(_strategy),
@@ -150,6 +158,8 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     /// <summary>For a table of orders: that of vehicles, how to read both, and the options that say so.</summary>
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
+    public FleetChanges Fleet { get; init; } = new([]);
+
     /// <summary>Whether to print one JSON object instead of a summary.</summary>
     public bool Json { get; init; }
 
@@ -185,6 +195,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     {
         Nodes = options.Nodes,
         IsStrict = options.IsStrict,
+        PlanAdvice = file => NextSteps.FromPlan(terminal, options, file),
     };
 
     /// <summary>Executes the run.</summary>
@@ -250,7 +261,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             terminal, catalog, options.File, options.Tables.Vehicles, options.Tables.Choices);
         string text = read.Scenario!;
         ScenarioResult loaded = MissingData.Load(
-            terminal, () => catalog.Loader.LoadText(options.File, text, options.Overrides));
+            terminal, () => options.Fleet.Load(catalog.Loader, options.File, text, options.Overrides));
         Simulation simulation = loaded.Simulation ?? throw new UsageException(
             TrainedPolicies.Objection(catalog, options, text) ?? ScenarioCommands.Problems(loaded, read));
 
@@ -278,7 +289,9 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             File = options.File,
             Keep = options.Keep,
             Reproduce = ShellCommand.Run(options.File, options.Overrides, simulation.Seed)
-                + string.Concat(options.Tables.Words.Select(word => " " + ShellCommand.Quote(word))),
+                + string.Concat(options.Tables.Words.Concat(options.Fleet.Words)
+                    .Concat(options.Fleet.Run is null ? [] : ShellCommand.StoreWithoutPassword(options.Store))
+                    .Select(word => " " + ShellCommand.Quote(word))),
         };
         var request = new RunRequest(spec, HostOptions.For(host, simulation));
         int Execute() => Report(options.Nodes is ClusterRunSettings nodes
@@ -328,7 +341,9 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
             : "the node that had the plan was lost; repeat the run");
         int code = _output.Show(
             report, options.Log.File,
-            IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : []);
+            options.Fleet.Run is string earlier
+                ? [new("changes", ["diff", earlier, report.Run, .. ShellCommand.StoreWithoutPassword(options.Store)])]
+                : IsComparable(report) ? NextSteps.Compare(catalog, options, report.Result.Simulation) : []);
         if (code == ExitCode.Interrupted)
         {
             terminal.Error.WriteLines(Unfinished(report));
@@ -356,7 +371,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
     /// <summary>Whether <c>compare</c> can repeat the run: it takes scenario files only, and does not train.</summary>
     private bool IsComparable(RunReport report) =>
         report.Result.Failure is null && options.TrainedPolicy is null && !ShellCommand.IsPipe(options.File)
-        && Path.GetExtension(options.File).ToLowerInvariant() is ".yaml" or ".yml" or "";
+        && options.Fleet.Given is [] && Path.GetExtension(options.File).ToLowerInvariant() is ".yaml" or ".yml" or "";
 
     private static RunPlot Plot(RunReport report)
     {

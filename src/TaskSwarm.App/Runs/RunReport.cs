@@ -6,6 +6,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -28,6 +29,9 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
 
     /// <summary>The synchronisation cost of a cluster's nodes; null if the run was not executed on a cluster.</summary>
     public ClusterCost? Cluster { get; init; }
+
+    /// <summary>The planning during which the run was interrupted; null if there was none.</summary>
+    public PlanningProgress? Planning { get; init; }
 
     /// <summary>The program's version with its commit.</summary>
     public static string Version { get; } =
@@ -97,15 +101,24 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     /// <summary>The nodes that execute the run; null for this process.</summary>
     public ClusterRunSettings? Nodes { get; init; }
 
+    /// <summary>Says how to go on from the file of an interrupted planning.</summary>
+    public Func<string, IEnumerable<string>> PlanAdvice { get; init; } =
+        static _ => ["Run the scenario from it: --as-is drives it, --move-price 0 improves it."];
+
     /// <summary>Executes a run in this process, with a progress display that stops it on Ctrl-C.</summary>
     public RunReport Follow(
         RunRequest request, Simulation simulation, Func<RunRequest, Task<RecordedRun>> make,
         Func<TimeSpan, int, string>? line = null)
     {
+        RunProgress? progress = null;
         RecordedRun made = ProgressDisplay.During(terminal, simulation, (interrupts, started) => make(
-            request with { Started = started, Notice = terminal.Error.WriteLine, Cancellation = interrupts })
-            .GetAwaiter().GetResult(), line);
-        return RunReport.Of(made, request.Spec.Keep);
+            request with
+            {
+                Started = begun => started(progress = begun),
+                Notice = terminal.Error.WriteLine,
+                Cancellation = interrupts,
+            }).GetAwaiter().GetResult(), line);
+        return RunReport.Of(made, request.Spec.Keep) with { Planning = progress?.Planning };
     }
 
     /// <summary>Shows the summary of a stored run, or how to resume it if it has none.</summary>
@@ -163,6 +176,12 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
         if (report.IsStored && report.ExitCode == ExitCode.Interrupted)
         {
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));
+        }
+
+        if (report is { Outcome: "interrupted", Planning: { } planning }
+            && InterruptedPlan.Save(terminal, planning, ImportText.SafeName(report.Result.Simulation.Name)) is { } file)
+        {
+            terminal.Error.WriteLines(PlanAdvice(file));
         }
 
         return IsStrict && report.ExitCode == ExitCode.Done && (!report.Shortfall.IsNone || report.Lateness.Any())

@@ -207,9 +207,12 @@ internal static class RunSummary
         return settings.Length == 0 ? [] : [("settings", string.Join("; ", settings))];
     }
 
-    /// <summary>Tasks and failures, if the run had any.</summary>
+    /// <summary>Tasks, failures and the plan that it started from, if the run had any.</summary>
     private static IEnumerable<Fact> Work(RunResult result) =>
-        ((Fact[])[("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics))]).Where(f => f.Value != None);
+        ((Fact[])[("tasks", Tasks(result.Ledger)), ("failures", Failures(result.Metrics))]).Where(f => f.Value != None)
+        .Concat(result.Metrics.Find("plan.moved") is double moved
+            ? [("plan", $"{Readable.Of((long)moved, "order")} moved to another vehicle")]
+            : []);
 
     /// <summary>Whom calls for proposals went to, if not to all who could do the task.</summary>
     private static Fact[] Asked(RunResult result)

@@ -10,13 +10,16 @@ namespace TaskSwarm.App.Runs;
 internal static class ShellCommand
 {
     /// <summary>The command that repeats a run on the sequential host. The seed of the overrides is ignored.</summary>
-    public static string Run(string file, ScenarioOverrides overrides, ulong seed) => Of(
+    public static string Run(string file, ScenarioOverrides overrides, ulong seed) =>
+        Of([.. RunWords(file, overrides with { Seed = $"{seed}" }), "--host", "sequential"]);
+
+    public static string[] RunWords(string file, ScenarioOverrides overrides) =>
     [
         "run", IsPipe(file) ? "FILE" : file,
         .. Changes(overrides),
         .. overrides.Strategy is string strategy ? (string[])["--strategy", strategy] : [],
-        "--seed", seed.ToString(CultureInfo.InvariantCulture), "--host", "sequential",
-    ]);
+        .. overrides.Seed is string seed ? (string[])["--seed", seed] : [],
+    ];
 
     /// <summary>The command that verifies a stored run. It has no password, since stores and reports keep it.</summary>
     /// <param name="run">Its id.</param>

@@ -1,4 +1,5 @@
 using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
 using TaskSwarm.Hosting;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
@@ -16,19 +17,22 @@ internal static class ScenarioCommands
     {
         Argument<string[]> files = Options.Several("FILE", "Scenario files, or a table of orders with --vehicles");
         var tables = new TableOptions();
+        var store = new StoreOption(terminal, catalog);
+        var fleet = new FleetOptions(store);
         Option<string[]> set = Options.Set("Override a scenario value before checking (repeatable)");
         return new DocumentedCommand(
             "validate", "Check scenario files without running them",
-            "validate my.yaml") { files, set, tables.Vehicles, tables.Choices }.Does(parsed =>
+            "validate my.yaml") { files, set, tables.Vehicles, tables.Choices, fleet.All, store }.Does(parsed =>
         {
             int code = ExitCode.Done;
             var overrides = new ScenarioOverrides { Set = parsed.GetValue(set) ?? [] };
+            FleetChanges changes = fleet.Read(parsed);
             foreach (string file in parsed.GetRequiredValue(files))
             {
                 ImportResult read = Read(catalog, file, parsed.GetValue(tables.Vehicles), tables.Read(parsed));
                 terminal.Error.WriteLines(read.Notes);
                 ScenarioResult loaded = read.ScenarioAt(file) is { } text
-                    ? MissingData.Load(terminal, () => catalog.Loader.LoadText(file, text, overrides))
+                    ? MissingData.Load(terminal, () => changes.Load(catalog.Loader, file, text, overrides))
                     : new(null, read.Problems, read.Problems.Count, "", "");
                 if (loaded.Simulation is Simulation simulation)
                 {

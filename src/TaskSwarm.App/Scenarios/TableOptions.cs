@@ -24,8 +24,5 @@ internal sealed class TableOptions
 
     /// <summary>The options as they were given, for a command that repeats a run.</summary>
     public string[] Words(ParseResult parsed) =>
-    [
-        .. Choices.Prepend<Option>(Vehicles).SelectMany(
-            option => parsed.GetResult(option)?.Tokens.SelectMany(token => new[] { option.Name, token.Value }) ?? []),
-    ];
+        [.. Options.Given(parsed, [Vehicles, .. Choices]).SelectMany(words => words)];
 }

@@ -1,0 +1,153 @@
+using System.Text.Json.Nodes;
+using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Reports.Export.Routes;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Store;
+
+namespace TaskSwarm.App.Scenarios;
+
+/// <summary>The options that start from a plan, or add and drop vehicles.</summary>
+internal sealed class FleetOptions(StoreOption store)
+{
+    public const string FromPlan = "--from-plan", AsIs = "--as-is", MovePrice = "--move-price", Pin = "--pin";
+    public const string Add = "--add-vehicle", Drop = "--drop-vehicle";
+
+    private readonly Option<string?> _from = Options.Text(
+        FromPlan, "FILE|RUN", "Start from the routes of a route sheet, a VROOM solution or a stored run");
+
+    private readonly Option<bool> _asIs = Options.Flag(AsIs, "Only drive and audit that plan");
+
+    private readonly Option[] _others =
+    [
+        Options.Text(MovePrice, "X", "Price of moving an order of that plan to another vehicle"),
+        Options.Repeated(Pin, "NAME", "Keep an order or a vehicle's tours as in that plan (repeatable)"),
+        Options.Repeated(Add, "NAME", "Add a vehicle like this one, called NAME-extra (repeatable)"),
+        Options.Repeated(Drop, "NAME", "Plan without this vehicle (repeatable)"),
+    ];
+
+    public IReadOnlyList<Option> All => [_from, _asIs, .. _others];
+
+    public FleetChanges Read(ParseResult parsed)
+    {
+        string? from = parsed.GetValue(_from), sheet = null;
+        if (from is not null && from.All(char.IsAsciiLetterOrDigit) && !File.Exists(from))
+        {
+            (from, sheet) = SheetOf(parsed, from);
+        }
+
+        string[][] given = [from is null ? [] : [FromPlan, from], parsed.GetValue(_asIs) ? [AsIs] : []];
+        return new([.. given.Where(words => words.Length > 0), .. Options.Given(parsed, _others)], sheet);
+    }
+
+    private (string Run, string Sheet) SheetOf(ParseResult parsed, string id)
+    {
+        string noFile = $"{FromPlan} {ShellCommand.Quote(id)}: no such file";
+        if (id == "" || parsed.GetValue(store) == StoreOption.None)
+        {
+            throw new UsageException($"{noFile}; a run needs its id, and its --store");
+        }
+
+        using var sheet = new MemoryStream();
+        try
+        {
+            store.Use(parsed, archive =>
+            {
+                PersistedRun run = archive.FindAsync(id).GetAwaiter().GetResult();
+                id = run.HasEnded && run.HasEvents ? run.Record.Id : throw new UsageException(run.HasEnded
+                    ? $"{run.Gap} {FromPlan} needs them: repeat it without --keep."
+                    : $"Run {run.Record.Id} has not finished. Resume it, or give {FromPlan} a file.");
+                RouteFile.Write(RouteSheet.Of(new StoredHistory(archive, run)), ".csv", sheet);
+                return ExitCode.Done;
+            });
+        }
+        catch (StoreException e) when (e is RunNotFoundException or StoreMissingException)
+        {
+            throw new UsageException(noFile + " or run", e.Message);
+        }
+
+        return (id, Convert.ToBase64String(sheet.ToArray()));
+    }
+}
+
+/// <summary>Changes a scenario as <c>--set</c> does, so a stored run needs neither the options nor the plan.</summary>
+/// <param name="Given">Each of the <see cref="FleetOptions"/> with its value; a run by its full id.</param>
+/// <param name="Sheet">The route sheet of that run, as scenarios store files; null if no run is named.</param>
+internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet = null)
+{
+    public string? Run => Sheet is null ? null : Given[0][1];
+
+    private string SheetName => $"run-{Run}.csv";
+
+    public IEnumerable<string> Words => Without();
+
+    public IEnumerable<string> Without(params string[] options) =>
+        Given.Where(words => !options.Contains(words[0])).SelectMany(words => words);
+
+    public ScenarioResult Load(ScenarioLoader loader, string file, string text, ScenarioOverrides overrides)
+    {
+        List<JsonObject> groups = [];
+        if (Given.Any(words => words[0] == FleetOptions.Add))
+        {
+            ScenarioResult plain = loader.LoadText(file, text, overrides);
+            if (plain.Simulation is null)
+            {
+                return plain;
+            }
+
+            // The loaded document will not do: its places have become metres.
+            var source = new SourceText(file, plain.WithTables ?? text);
+            SourceNode root = YamlReader.Read(source, new()) ?? YamlReader.Read(source.WithPlainSpaces()!, new())!;
+            groups.AddRange(OverrideApplier.Apply(root, overrides, new Problems()).ItemsOf("vehicles")
+                .Select(group => group.ToJson()).OfType<JsonObject>());
+        }
+
+        (string Set, string Option)[] sets =
+            [.. Given.SelectMany(words => SetsOf(words[0], words[^1], groups), (w, set) => (set, string.Join(' ', w)))];
+        ScenarioResult loaded = loader.LoadText(
+            file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)] },
+            Sheet is null ? [] : new Dictionary<string, string> { [SheetName] = Sheet });
+        Problem AsTyped(Problem problem) =>
+            Array.Find(sets, s => problem.Place.File == "--set " + ScalarNode.Shorten(s.Set)).Option is { } option
+                ? problem with { Place = new SourcePlace(option, 0, 0) }
+                : problem;
+        return loaded with { Problems = [.. loaded.Problems.Select(AsTyped)] };
+    }
+
+    private string[] SetsOf(string option, string value, List<JsonObject> groups) => option switch
+    {
+        FleetOptions.FromPlan =>
+            ["fromPlan.file=" + TableImport.ToYaml(Sheet is null ? Path.GetFullPath(value) : SheetName)],
+        FleetOptions.AsIs => ["fromPlan.asIs=true", "fromPlan.movePrice=null", "fromPlan.pinned=null"],
+        FleetOptions.MovePrice => ["fromPlan.movePrice=" + value],
+        FleetOptions.Pin => ["fromPlan.pinned[]=" + TableImport.ToYaml(value)],
+        FleetOptions.Drop => ["retired[]=" + TableImport.ToYaml(value)],
+        _ => ["vehicles[]=" + TableImport.ToYaml(AddLike(value, groups))],
+    };
+
+    /// <summary>Adds a group of one: a higher count would rename <c>van</c> to <c>van-1</c>, and <c>van-9</c> to
+    /// <c>van-09</c>.</summary>
+    private static JsonObject AddLike(string name, List<JsonObject> groups)
+    {
+        static long? Whole(JsonNode? n) => n is null ? null : (long)double.Parse($"{n}", CultureInfo.InvariantCulture);
+        ILookup<string, JsonObject> named = groups.SelectMany(
+            g => NumberedNames.Of($"{g["name"]}", Whole(g["count"]) ?? 1).Append($"{g["name"]}"), KeyValuePair.Create)
+            .ToLookup(member => member.Value, member => member.Key);
+        JsonObject extra = named[name].FirstOrDefault()?.DeepClone().AsObject() ?? throw new UsageException(
+            $"{FleetOptions.Add} {name}: no such vehicle; " + (Suggestion.DidYouMean(name, named.Select(n => n.Key))
+                ?? "expected a name from the list or table of vehicles"));
+        extra["name"] = OutputFile.FreeName(name + "-extra", "", named.Contains);
+        extra.Remove("count");
+        extra.Remove("description");
+        if (groups.Max(g => Whole(g["id"]) + (Whole(g["count"]) ?? 1)) is long id)
+        {
+            extra["id"] = id;
+        }
+
+        groups.Add(extra);
+        return extra;
+    }
+}
