@@ -54,18 +54,11 @@ internal static class Options
             CustomParser = result => ReadChoice(result, name, words),
         };
 
-    public static Option<string?> Text(string name, string helpName, string description) => new(name)
-    {
-        Description = description,
-        HelpName = helpName,
-    };
+    public static Option<string?> Text(string name, string helpName, string description) =>
+        new(name) { Description = description, HelpName = helpName };
 
-    public static Option<string> Required(string name, string helpName, string description) => new(name)
-    {
-        Description = description,
-        HelpName = helpName,
-        Required = true,
-    };
+    public static Option<string> Required(string name, string helpName, string description) =>
+        new(name) { Description = description, HelpName = helpName, Required = true };
 
     /// <summary>A positive duration in real time.</summary>
     public static Option<TimeSpan?> Timeout(string name, string description) => Of<TimeSpan?>(
@@ -76,11 +69,8 @@ internal static class Options
         "a time above 0 and up to 30 days, such as 90s");
 
     /// <summary>A text that may be given several times.</summary>
-    public static Option<string[]> Repeated(string name, string helpName, string description) => new(name)
-    {
-        Description = description,
-        HelpName = helpName,
-    };
+    public static Option<string[]> Repeated(string name, string helpName, string description) =>
+        new(name) { Description = description, HelpName = helpName };
 
     public static Option<bool> Flag(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };

@@ -155,13 +155,7 @@ internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(
         }
     }
 
-    public void Clear()
-    {
-        lock (_gate)
-        {
-            Erase();
-        }
-    }
+    public void Clear() => Write("");
 
     public override void Write(char value) => Write(value.ToString());
 
@@ -171,30 +165,14 @@ internal sealed class StatusWriter(TextWriter inner, bool watched) : TextWriter(
     {
         lock (_gate)
         {
-            Erase();
-            inner.Write(value);
-        }
-    }
-
-    public override void WriteLine(string? value)
-    {
-        lock (_gate)
-        {
-            Erase();
-            inner.WriteLine(value);
-        }
-    }
-
-    public override void Flush() => inner.Flush();
-
-    private void Erase()
-    {
-        if (_shown > 0)
-        {
-            inner.Write("\r" + new string(' ', _shown) + "\r");
+            inner.Write(_shown > 0 ? $"\r{new string(' ', _shown)}\r{value}" : value);
             _shown = 0;
         }
     }
+
+    public override void WriteLine(string? value) => Write(value + inner.NewLine);
+
+    public override void Flush() => inner.Flush();
 }
 
 internal static class TextWriters

@@ -26,10 +26,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<WrittenInstant?> _to = WrittenInstant.OptionOf("--to", "Stop at this time or clock time");
 
-    private readonly Option<bool> _verify = new("--verify")
-    {
-        Description = "Simulate the run again and compare; exit code 3 if it differs",
-    };
+    private readonly Option<bool> _verify = Options.Flag(
+        "--verify", "Simulate the run again and compare; exit code 3 if it differs");
 
     private readonly Option<bool> _summary = new("--summary") { Description = "Show only the summary" };
 
@@ -85,12 +83,6 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             : [run.Gap!]);
 
     /// <summary>Writes one line per event, buffered: a console needs one system call per write.</summary>
-    /// <param name="archive">The archive of the run.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="from">Start of the interval.</param>
-    /// <param name="to">End of the interval.</param>
-    /// <param name="speed">Simulated seconds per real second; null for maximum speed.</param>
-    /// <param name="cancellation">Stops the output.</param>
     private void ShowEvents(
         RunArchive archive, PersistedRun run, SimTime from, SimTime to, double? speed, CancellationToken cancellation)
     {
@@ -150,18 +142,8 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             terminal, run.Timeline.Last, (interrupts, started) => (
                 archive.VerifyAsync(run, from, host, started, interrupts).GetAwaiter().GetResult(),
                 interrupts.IsCancellationRequested));
-        if (parsed.GetValue(_format) == "json")
-        {
-            terminal.Out.WriteLine(Json(run, made, interrupted));
-        }
-        else
-        {
-            foreach (string line in Lines(run, made, interrupted))
-            {
-                terminal.Out.WriteLine(line);
-            }
-        }
-
+        terminal.Out.WriteLines(
+            parsed.GetValue(_format) == "json" ? [Json(run, made, interrupted)] : Lines(run, made, interrupted));
         return made.Mismatch is not null ? ExitCode.Differs : interrupted ? ExitCode.Interrupted : ExitCode.Done;
     }
 

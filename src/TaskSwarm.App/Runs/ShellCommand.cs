@@ -6,7 +6,7 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
-/// <summary>Command lines for messages, quoted for a shell.</summary>
+/// <summary>Command lines for messages, quoted for a shell. A store of null is the user's default one.</summary>
 internal static class ShellCommand
 {
     /// <summary>The command that repeats a run on the sequential host. The seed of the overrides is ignored.</summary>
@@ -22,8 +22,6 @@ internal static class ShellCommand
     ];
 
     /// <summary>The command that verifies a stored run. It has no password, since stores and reports keep it.</summary>
-    /// <param name="run">Its id.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
     public static string Verify(string run, string? store) =>
         Of(["replay", run, "--verify", .. StoreWithoutPassword(store)]);
 
