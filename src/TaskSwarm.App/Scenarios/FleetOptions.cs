@@ -110,9 +110,11 @@ internal sealed record FleetChanges(IReadOnlyList<string[]> Given, string? Sheet
         ScenarioResult loaded = loader.LoadText(
             file, text, overrides with { Set = [.. overrides.Set, .. sets.Select(s => s.Set)] },
             Sheet is null ? [] : new Dictionary<string, string> { [SheetName] = Sheet });
+        static string? HintFor(Problem problem) =>
+            problem.Path == "fromPlan.file" ? $"name the plan with {FleetOptions.FromPlan} FILE|RUN" : null;
         Problem AsTyped(Problem problem) =>
             Array.Find(sets, s => problem.Place.File == "--set " + ScalarNode.Shorten(s.Set)).Option is { } option
-                ? problem with { Place = new SourcePlace(option, 0, 0) }
+                ? problem with { Place = new SourcePlace(option, 0, 0), Hint = problem.Hint ?? HintFor(problem) }
                 : problem;
         return loaded with { Problems = [.. loaded.Problems.Select(AsTyped)] };
     }

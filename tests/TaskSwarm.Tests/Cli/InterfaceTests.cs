@@ -119,6 +119,17 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    public void Differences_have_the_fields_that_are_listed()
+    {
+        string file = Path.Combine(_folder, "town.yaml");
+        File.WriteAllText(file, Shipped.Kind("logistics").Template);
+        string Without(string van) =>
+            $"{Json("run", Shipped.Catalog, file, "--set", "faults=[]", "--drop-vehicle", van)["run"]}";
+
+        ShouldBeListed(Fields("diff", Json("diff", Shipped.Catalog, Without("van-1"), Without("van-2"))));
+    }
+
+    [Fact]
     public void Comparisons_have_the_fields_and_columns_that_are_listed()
     {
         string file = Path.Combine(_folder, "problem.yaml");
