@@ -67,9 +67,8 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
     }.Does(parsed => new[] { _first, _second }.Select(parsed.GetRequiredValue).FirstOrDefault(RouteFile.IsSupported)
         is string file
         ? throw new UsageException(
-            $"{file}: diff compares stored runs, since a plan's times and costs depend on its scenario. Make one with:",
-            "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", "SCENARIO", "--from-plan", file]))
-            + " --as-is")
+            $"{file}: diff compares stored runs, since a plan's times and costs depend on a scenario FILE. Run it:",
+            "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(["run", "FILE", "--from-plan", file, "--as-is"])))
         : _store.Use(parsed, _first, (archive, first) => Show(parsed, archive, first)));
 
     private int Show(ParseResult parsed, RunArchive archive, PersistedRun first)

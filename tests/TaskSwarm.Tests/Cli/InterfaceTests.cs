@@ -124,7 +124,7 @@ public sealed partial class InterfaceTests : CommandLineTest
         string file = Path.Combine(_folder, "town.yaml");
         File.WriteAllText(file, Shipped.Kind("logistics").Template);
         string Without(string van) =>
-            $"{Json("run", Shipped.Catalog, file, "--set", "faults=[]", "--drop-vehicle", van)["run"]}";
+            $"{Json("run", Shipped.Catalog, file, "--set", "retired=[drone]", "--drop-vehicle", van)["run"]}";
 
         ShouldBeListed(Fields("diff", Json("diff", Shipped.Catalog, Without("van-1"), Without("van-2"))));
     }

@@ -38,6 +38,10 @@ public sealed class RefusalTests : CommandLineTest
                     .. WrongValues.Select(value => (string[])[.. head, option.Name, value]),
                     [.. head, option.Name],
                     [.. head, option.Name, "1", option.Name, "1"],
+
+                    // After a flag, any other word may be one more file.
+                    .. command.Arguments.Where(files => files.Arity.MaximumNumberOfValues > 1)
+                        .Select(_ => (string[])[.. head, option.Name, "true", option.Name, "false"]),
                 ];
                 int wrong = lines.Count(IsRefused);
                 refused += wrong;

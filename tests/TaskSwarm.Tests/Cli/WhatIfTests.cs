@@ -95,7 +95,7 @@ public sealed class WhatIfTests : CommandLineTest
     [InlineData("validate DAY --add-vehicle truk", "--add-vehicle truk: no such vehicle; did you mean \"truck\"?")]
     [InlineData("validate DAY --drop-vehicle truk", "--drop-vehicle truk: retired[0]: found \"truk\"")]
     [InlineData("run DAY --from-plan monday", "--from-plan monday: no such file or run")]
-    [InlineData("diff last b.csv", "run SCENARIO --from-plan b.csv --as-is")]
+    [InlineData("diff last b.csv", "run FILE --from-plan b.csv --as-is")]
     public void A_mistake_is_reported_at_its_option(string command, string message)
     {
         IEnumerable<string> words = command.Split(' ').Select(word => word == "DAY" ? PathOf("day.yaml") : word);
