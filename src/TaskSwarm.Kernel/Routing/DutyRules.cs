@@ -13,7 +13,7 @@ public sealed record DutyRules
     /// <summary>Cost of a second of driving, in addition, in the same unit.</summary>
     public long CostPerDrivingSecond { get; init; }
 
-    /// <summary>Most stops in a shift, at least 1; loading in its own depot is none.</summary>
+    /// <summary>Most stops in a shift, at least 1: those in a row at one place are one, loading at home none.</summary>
     public int MaxStops { get; init; } = int.MaxValue;
 
     /// <summary>Longest time from first leaving the depot to the end of the last tour, microseconds.</summary>
@@ -22,7 +22,7 @@ public sealed record DutyRules
     /// <summary>The driver's breaks, at most 64, in order; null if there are none.</summary>
     public IReadOnlyList<DriverBreak>? Breaks { get; init; }
 
-    /// <summary>Whether a request's pickup in the depot counts against <see cref="MaxStops"/>, too.</summary>
+    /// <summary>Whether every pickup and delivery of a request counts against <see cref="MaxStops"/>.</summary>
     internal bool CountsTasks { get; init; }
 
     /// <summary>Longest driving time in a shift, microseconds.</summary>
@@ -31,14 +31,16 @@ public sealed record DutyRules
     /// <summary>Whether breaks before and after the tours need time of their own within the shift.</summary>
     internal bool TakesAllBreaks { get; init; }
 
+    internal BreakRule? BreakAfter { get; init; }
+
     /// <summary>Whether the vehicle leaves its depot as late as it can without being back later.</summary>
-    public bool LeavesLate => CostPerSecond > 0 || MaxDutyMicros < Unlimited || Breaks is not null;
+    public bool LeavesLate => CostPerSecond > 0 || MaxDutyMicros < Unlimited || (Breaks, BreakAfter) != (null, null);
 
     /// <summary>Whether the rules are the same, breaks included.</summary>
     public bool Equals(DutyRules? other) => other is not null
         && (CostPerSecond, MaxStops, MaxDutyMicros) == (other.CostPerSecond, other.MaxStops, other.MaxDutyMicros)
         && CountsTasks == other.CountsTasks && TakesAllBreaks == other.TakesAllBreaks
-        && MaxDrivingMicros == other.MaxDrivingMicros
+        && MaxDrivingMicros == other.MaxDrivingMicros && BreakAfter == other.BreakAfter
         && CostPerDrivingSecond == other.CostPerDrivingSecond && (Breaks ?? []).SequenceEqual(other.Breaks ?? []);
 
     /// <inheritdoc/>
@@ -55,7 +57,7 @@ public sealed record DutyRules
         {
             if ((rested >> b & 1) == 0 && Breaks![b].EndFrom(free) is var end && end <= now)
             {
-                (rested, free) = (rested | (1UL << b), TakesAllBreaks ? end : free);
+                (rested, free) = (rested | (1UL << b), end);
             }
         }
 
@@ -96,4 +98,64 @@ public sealed record DutyLog(long Since, long Left, int Stops)
 
     /// <summary>Its driving time, the current leg included, microseconds.</summary>
     internal long Driving { get; init; }
+
+    /// <summary>The orders of the stop at which its route starts; 0 if that is none.</summary>
+    internal int AtDoor { get; init; }
+
+    internal WorkClock Clock { get; init; }
+}
+
+/// <summary>When the work since the last break began and ended, and the driving in it; microseconds.</summary>
+internal readonly record struct WorkClock(long Since, long Until, long Driving);
+
+/// <summary>A break after some work or driving, in microseconds: on the road at the limit, or before a service that
+/// would exceed it. A wait as long as a break is one, a shorter wait is work. This needs no look ahead, so plan and
+/// driver agree, and it holds in jams too.</summary>
+internal sealed record BreakRule(long Work, long Driving, long Takes)
+{
+    /// <summary>Keeps the endless drive on a missing road from overflowing.</summary>
+    private const long MaxBreaksOfLeg = 10_000;
+
+    public long Departure(WorkClock clock, long time) => DrivingLeft(clock, time) > 0 ? time : clock.Until + Takes;
+
+    /// <summary>Accounts for a drive, and returns the arrival.</summary>
+    public long Drive(ref WorkClock clock, long time, long travel)
+    {
+        if (travel <= 0)
+        {
+            return time;
+        }
+
+        time = Departure(clock, time);
+        (long beyond, long stint) = (travel - DrivingLeft(clock, time), Math.Min(Work, Driving));
+        if (beyond > 0)
+        {
+            (long breaks, long last) = (((beyond - 1) / stint) + 1, ((beyond - 1) % stint) + 1);
+            (clock, time, travel) = (default, time + travel - last + (Math.Min(breaks, MaxBreaksOfLeg) * Takes), last);
+        }
+
+        clock = At(clock, time);
+        clock = new(clock.Since, time + travel, clock.Driving + travel);
+        return clock.Until;
+    }
+
+    /// <summary>Accounts for a service or turnaround, and returns its begin. No plan has a service longer than the
+    /// limit, and so long a turnaround is not the driver's work.</summary>
+    public long Serve(ref WorkClock clock, ServiceSite? site, long arrival, long stay)
+    {
+        long begin = site?.BeginAt(arrival) ?? arrival, rested = clock.Until + Takes;
+        if (stay <= Work)
+        {
+            begin = begin + stay - At(clock, begin).Since <= Work ? begin : site?.BeginAt(rested) ?? rested;
+            clock = At(clock, begin) with { Until = begin + stay };
+        }
+
+        return begin;
+    }
+
+    public long DrivingLeft(WorkClock clock, long time) =>
+        Math.Min(At(clock, time).Since + Work - time, Driving - At(clock, time).Driving);
+
+    private WorkClock At(WorkClock clock, long time) =>
+        clock == default || time - clock.Until >= Takes ? new(time, time, 0) : clock;
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>
@@ -9,6 +11,7 @@ internal sealed class DutySchedule
     private Visit[] _visits = new Visit[16];
     private int _count;
     private Itinerary? _byHour;
+    private BreakRule? _rule;
 
     /// <summary>From when a driver in the depot is free for a break, or to leave.</summary>
     private long _free;
@@ -32,10 +35,9 @@ internal sealed class DutySchedule
     /// <param name="byHour">Gives the travel times of the stops to come, if they depend on the departure.</param>
     public void Clear(Itinerary? byHour = null) => (_count, _byHour) = (0, byHour);
 
-    /// <summary>The break before the vehicle drives on from its start: its number and begin; null if there is
-    /// none.</summary>
+    /// <inheritdoc cref="Route.NextBreak"/>
     public (int Break, long At)? NextBreak =>
-        _visits[0] is { Rest: > 0 } visit ? (visit.Break, visit.RestBegin) : null;
+        _visits[0] is { Rest: > 0 } visit ? (visit.Break, Math.Max(LeaveTime, visit.RestWindow.Ready)) : null;
 
     /// <summary>Adds a stop with the travel time to it, and the time there unless that is the site's service time, both
     /// in microseconds. The last stop is where the last tour ends.</summary>
@@ -46,13 +48,8 @@ internal sealed class DutySchedule
             Array.Resize(ref _visits, 2 * _count);
         }
 
-        _visits[_count++] = new Visit
-        {
-            Site = site,
-            Travel = travel,
-            IsReload = isReload,
-            Stay = stay ?? site.ServiceMicros,
-        };
+        ref Visit visit = ref _visits[_count++];
+        (visit.Site, visit.Travel, visit.IsReload, visit.Stay) = (site, travel, isReload, stay ?? site.ServiceMicros);
     }
 
     /// <summary>Earliest start of service at a stop.</summary>
@@ -64,27 +61,33 @@ internal sealed class DutySchedule
     /// <summary>By how much the way to a stop may take longer; see <see cref="FindLatest"/>.</summary>
     public long SlackBefore(int index) => _visits[index].Latest - _visits[index].Arrival;
 
-    /// <summary>Computes the times; those of a trial only if it is not late.</summary>
-    /// <returns>Whether all windows, the shift and the longest duty are respected.</returns>
+    /// <summary>Computes the times; those of a trial only if it is not late, and as far as they matter.</summary>
+    /// <returns>Whether all windows, the breaks, the shift and the longest duty are respected.</returns>
     public bool Compute(VehicleSpec vehicle, in RouteStart start, bool isTrial = false)
     {
-        _free = start.InDepot ? start.Duty?.Back ?? 0 : 0;
-        bool isInTime = DriveAtOnce(start);
-        if (isTrial && !(isInTime && EndTime <= vehicle.Shift.Due))
+        bool fits = Schedule(vehicle, start, null, isTrial);
+        if (vehicle.Duty?.BreakAfter is not { } rule || (isTrial && !fits) || (_count == 1 && start.InDepot))
         {
-            return false;
+            return fits;
         }
 
-        (LeaveTime, Worked, Duty) = (start.Time, 0, 0);
-        if (vehicle.Duty is { LeavesLate: true } rules && (_count > 1 || !start.InDepot))
+        // When breaks fall due depends on the departure, so ever earlier ones are tried.
+        for (long latest = LeaveTime, lead = 0; ; lead = Math.Max(2 * lead, rule.Takes))
         {
-            isInTime &= rules.Breaks is null || PlaceBreaks(rules, start, vehicle.Shift.Due);
-            Delay(start);
-            isInTime &= Duty <= rules.MaxDutyMicros;
+            fits = Schedule(vehicle, start with { Time = Math.Max(start.Time, latest - lead) }, rule, isTrial);
+            if (fits || latest - lead <= start.Time)
+            {
+                break;
+            }
         }
 
-        return isInTime && EndTime <= vehicle.Shift.Due
-            && !(Driving + (start.Duty?.Driving ?? 0) > vehicle.Duty?.MaxDrivingMicros);
+        // An insertion can move the departure and these breaks, so they must not narrow its search.
+        for (int k = 0; fits && k < _count; k++)
+        {
+            _visits[k].Begin = _visits[k].Earliest;
+        }
+
+        return fits;
     }
 
     /// <summary>Finds the latest start of service at each stop with which the last tour ends in time.</summary>
@@ -95,83 +98,106 @@ internal sealed class DutySchedule
         {
             ref Visit visit = ref _visits[k];
             visit.Latest = visit.Site.LatestBegin(next - visit.Stay);
-            next = DepartureFor(k, visit.Latest);
-            next = visit.Rest > 0 ? Math.Min(next - visit.Rest, visit.RestWindow.Due) : next;
+            next = LatestLeave(k);
         }
     }
 
-    private long ArrivalAt(int index, long departure) =>
-        departure + (_byHour is null ? _visits[index].Travel : _byHour.TravelTo(index, departure));
+    private long TravelTo(int index, long departure) => _byHour?.TravelTo(index, departure) ?? _visits[index].Travel;
 
-    private long DepartureFor(int index, long arrival) =>
-        _byHour is null ? arrival - _visits[index].Travel : _byHour.DepartureFor(index, arrival);
-
-    /// <summary>Computes the earliest times.</summary>
-    /// <returns>Whether all windows are respected.</returns>
-    private bool DriveAtOnce(in RouteStart start)
+    private bool Schedule(VehicleSpec vehicle, in RouteStart start, BreakRule? rule, bool isTrial)
     {
-        bool isInTime = true;
-        Driving = 0;
-        long time = Math.Max(start.Time, _free);
+        (_rule, _free) = (rule, start.InDepot ? start.Duty?.Back ?? 0 : 0);
+        bool isInTime = DriveAtOnce(start, keepsBreaks: false);
+        if (isTrial && rule is null && !(isInTime && EndTime <= vehicle.Shift.Due))
+        {
+            return false;
+        }
+
+        if (vehicle.Duty is { LeavesLate: true } rules && (_count > 1 || !start.InDepot))
+        {
+            bool needsTimes = !isTrial || _byHour is not null || vehicle.ChargeMicros > 0
+                || rules is not { CostPerSecond: 0, MaxDutyMicros: DutyRules.Unlimited, BreakAfter: null };
+            isInTime = PlaceBreaks(rules, start, vehicle.Shift.Due, isInTime, needsTimes);
+            isInTime &= !needsTimes || (isTrial && !isInTime) || Delay(start) <= rules.MaxDutyMicros;
+        }
+
+        return isInTime && EndTime <= vehicle.Shift.Due
+            && !(Driving + (start.Duty?.Driving ?? 0) > vehicle.Duty?.MaxDrivingMicros);
+    }
+
+    /// <summary>Computes the earliest times; returns whether all windows are respected.</summary>
+    private bool DriveAtOnce(in RouteStart start, bool keepsBreaks)
+    {
+        (bool isInTime, WorkClock clock) = (true, start.Duty?.Clock ?? default);
+        (long time, Driving, Worked, Duty) = (LeaveTime = Math.Max(start.Time, _free), 0, 0, 0);
         for (int k = 0; k < _count; k++)
         {
             ref Visit visit = ref _visits[k];
-            if (visit.Rest > 0)
-            {
-                // In the depot the break may have begun before now.
-                bool isAtHome = k == 0 && start.InDepot;
-                visit.RestBegin = Math.Max(isAtHome ? _free : time, visit.RestWindow.Ready);
-                isInTime &= visit.RestBegin <= visit.RestWindow.Due;
-                time = Math.Max(time, visit.RestBegin + visit.Rest);
-            }
-
-            long arrival = visit.Arrival = ArrivalAt(k, time);
-            Driving += arrival - time;
-            visit.Begin = visit.Site.BeginAt(arrival);
-            isInTime &= visit.Begin <= visit.Site.Window.Due;
-            time = visit.Begin + visit.Stay;
+            (visit.Free, visit.Clock, visit.Rest) = (time, clock, keepsBreaks ? visit.Rest : 0);
+            (long travel, visit.Arrival, visit.Begin) = Reach(k, time, ref clock);
+            visit.Earliest = _rule is null ? visit.Begin : visit.Earliest;
+            isInTime &= visit.IsInTime(time, visit.Begin) && (visit.IsReload || !(visit.Stay > _rule?.Work));
+            (time, Driving) = (visit.Begin + visit.Stay, Driving + travel);
         }
 
         EndTime = time;
         return isInTime;
     }
 
-    /// <summary>Places each break for which there is time neither before nor after the tours before the leg with which
-    /// the last tour ends earliest.</summary>
-    /// <returns>Whether all windows are respected.</returns>
-    private bool PlaceBreaks(DutyRules rules, in RouteStart start, long shiftEnd)
+    /// <summary>Takes the breaks before a stop and drives there.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private (long Travel, long Arrival, long Begin) Reach(int index, long time, ref WorkClock clock)
     {
-        (bool isInTime, int first, ulong rested) = (true, 0, start.Duty?.Rested ?? 0);
-        for (int b = 0; b < rules.Breaks!.Count; b++)
+        ref readonly Visit visit = ref _visits[index];
+        time = visit.Rest > 0 ? Math.Max(time, visit.RestWindow.Ready) + visit.Rest : time;
+        long travel = TravelTo(index, _rule?.Departure(clock, time) ?? time);
+        time = _rule is null ? time + travel : _rule.Drive(ref clock, time, travel);
+        long begin = _rule is null ? visit.Site.BeginAt(time) : _rule.Serve(ref clock, visit.Site, time, visit.Stay);
+        return (travel, time, begin);
+    }
+
+    /// <summary>Places each break that cannot follow the tours; returns whether all windows are respected.</summary>
+    private bool PlaceBreaks(DutyRules rules, in RouteStart start, long shiftEnd, bool isInTime, bool needsTimes)
+    {
+        (bool hasAll, int first, ulong rested) = (true, 0, start.Duty?.Rested ?? 0);
+        for (int b = 0, count = rules.Breaks?.Count ?? 0; b < count; b++)
         {
-            DriverBreak rest = rules.Breaks[b];
+            DriverBreak rest = rules.Breaks![b];
             if ((rested >> b & 1) == 1 || (rules.TakesAllBreaks
-                ? EndOfBreaks(rules.Breaks, b, rested) <= shiftEnd
-                : EndTime <= rest.Window.Due
-                    || (start.Duty is null && rest.EndFrom(0) <= DepartureFor(0, _visits[0].Begin))))
+                ? EndOfBreaks(rules.Breaks, b, rested) <= shiftEnd : EndTime <= rest.Window.Due))
             {
                 continue;
             }
 
-            int best = FindPlace(b, rest, start, first);
-            isInTime &= best >= first && _visits[best].Rest == 0;
-
-            // In the depot any number of breaks can follow each other, but in order, as RestedBy counts them.
-            bool isInOrder = rules.TakesAllBreaks && start.InDepot;
-            if (isInOrder && best == 0 && rest.EndFrom(_free) <= shiftEnd)
+            // A driver who was delayed until the window is over still takes the break.
+            long due = Math.Max(rest.Window.Due, start.InDepot ? 0 : start.Time);
+            rest = rest with { Window = rest.Window with { Due = due } };
+            bool isLast = b == count - 1 && _rule is null;
+            (int best, long end) = !isInTime && _rule is null ? (0, long.MaxValue)
+                : FindPlace(rest, start.InDepot, first, isLast, isLast && !needsTimes ? shiftEnd : EndTime);
+            if (isLast && !needsTimes)
             {
+                return hasAll && (EndTime = end) <= shiftEnd;
+            }
+
+            best = end < long.MaxValue ? best : PlaceWhenLate(rest);
+            ref Visit visit = ref _visits[best];
+            hasAll &= best >= first && visit.Rest == 0;
+            if (start.InDepot && best == 0 && rest.EndFrom(_free) < long.MaxValue)
+            {
+                // In the depot any number of breaks can follow each other, but in order, as RestedBy counts them.
                 _free = rest.EndFrom(_free);
             }
-            else
+            else if (visit.Rest == 0)
             {
-                Put(best, b, rest, start);
-                first = isInOrder ? 1 : 0;
+                (visit.Break, visit.Rest, visit.RestWindow) = (b, rest.DurationMicros, rest.Window);
+                first = start.InDepot ? 1 : 0;
             }
 
-            isInTime &= DriveAtOnce(start);
+            isInTime = DriveAtOnce(start, keepsBreaks: true);
         }
 
-        return isInTime;
+        return hasAll && isInTime;
     }
 
     /// <summary>When the breaks from one on are over, if they follow the last tour.</summary>
@@ -186,186 +212,85 @@ internal sealed class DutySchedule
         return time;
     }
 
-    private bool HasSingleWindows
+    /// <summary>Finds the leg before which a break lets the last tour end earliest, or early enough.</summary>
+    private (int Index, long End) FindPlace(DriverBreak rest, bool isInDepot, int first, bool isLast, long enough)
     {
-        get
+        (int Index, long End) best = (0, long.MaxValue);
+        for (int k = first; k < _count && best.End > enough && (k == 0 || _visits[k].Free <= rest.Window.Due); k++)
         {
-            foreach (ref readonly Visit visit in _visits.AsSpan(0, _count))
+            // Waiting for the window is no better than serving the next stop meanwhile.
+            bool isAtHome = k == 0 && isInDepot, isEarly = isLast && !isAtHome && k + 1 < _count
+                && _visits[k + 1].Rest == 0 && _visits[k + 1].Free <= rest.Window.Ready;
+            long over = rest.EndFrom(isAtHome ? _free : _visits[k].Free);
+            if (_visits[k].Rest == 0 && !isEarly && over < long.MaxValue)
             {
-                if (visit.Site.Windows is not null)
-                {
-                    return false;
-                }
+                long end = EndAfter(k, Math.Max(over, _visits[k].Free));
+                best = end < best.End ? (k, end) : best;
             }
-
-            return true;
-        }
-    }
-
-    /// <summary>Finds the first leg before which a break lets the last tour end earliest. With one window a stop, the
-    /// end follows from the begin of service at any stop: it is the later of that begin and all that comes after, and
-    /// of the end that later windows allow. With several, or travel times by the hour, the rest of the route is
-    /// driven.</summary>
-    private int FindPlace(int number, DriverBreak rest, in RouteStart start, int first)
-    {
-        FindLatest(long.MaxValue / 2);
-        FindEnds();
-        (bool isSingle, long usualEnd) = (_byHour is null && HasSingleWindows, EndTime);
-        (int best, long earliest) = (0, long.MaxValue);
-        long time = start.Time;
-        for (int k = 0; k < _count; k++)
-        {
-            ref Visit visit = ref _visits[k];
-            if (visit.Rest == 0 && k >= first)
-            {
-                Put(k, number, rest, start);
-                long begin = BeginAfterBreak(k, time, start);
-                visit.Rest = 0;
-                long end = begin > visit.Latest ? long.MaxValue
-                    : isSingle ? Math.Max(begin + visit.After, k + 1 < _count ? _visits[k + 1].Soonest : 0)
-                    : EndAfter(k, begin, usualEnd);
-                (best, earliest) = end < earliest ? (k, end) : (best, earliest);
-            }
-
-            if (visit.Begin > visit.Site.Window.Due || (visit.Rest > 0 && visit.RestBegin > visit.RestWindow.Due))
-            {
-                break;
-            }
-
-            time = visit.Begin + visit.Stay;
         }
 
-        return earliest < long.MaxValue ? best : PlaceWhenLate(rest, start.Time);
+        return best;
     }
 
     /// <summary>On a route that is late wherever the break is: the first leg before which its window is open, or else
     /// the last before it closes.</summary>
-    private int PlaceWhenLate(DriverBreak rest, long time)
+    private int PlaceWhenLate(DriverBreak rest)
     {
-        int place = 0;
-        for (int k = 0; k < _count && time <= rest.Window.Due; k++)
+        (int place, long free) = (0, -1);
+        for (int k = 0; k < _count && _visits[k].Free <= rest.Window.Due && free < rest.Window.Ready; k++)
         {
-            place = _visits[k].Rest == 0 ? k : place;
-            if (place == k && time >= rest.Window.Ready)
-            {
-                break;
-            }
-
-            time = _visits[k].Begin + _visits[k].Stay;
+            (place, free) = _visits[k].Rest == 0 ? (k, _visits[k].Free) : (place, free);
         }
 
         return place;
     }
 
-    /// <summary>End of the last tour if service at a stop begins later than usual; never if it is then late.</summary>
-    private long EndAfter(int index, long begin, long usualEnd)
+    /// <summary>End of the last tour if the way to a stop begins later than usual; never if it is then late.</summary>
+    private long EndAfter(int index, long time)
     {
-        for (int k = index; ; k++)
+        WorkClock clock = _visits[index].Clock;
+        for (int k = index; k < _count && time < long.MaxValue; k++)
         {
-            ref readonly Visit visit = ref _visits[k];
-            if (begin == visit.Begin)
+            if (_rule is null && time == _visits[k].Free)
             {
-                return usualEnd;
+                return EndTime;
             }
 
-            if (begin > visit.Latest)
-            {
-                return long.MaxValue;
-            }
-
-            long time = begin + visit.Stay;
-            if (k + 1 == _count)
-            {
-                return time;
-            }
-
-            ref readonly Visit next = ref _visits[k + 1];
-            if (next.Rest > 0)
-            {
-                long begun = Math.Max(time, next.RestWindow.Ready);
-                if (begun > next.RestWindow.Due)
-                {
-                    return long.MaxValue;
-                }
-
-                time = begun + next.Rest;
-            }
-
-            begin = next.Site.BeginAt(ArrivalAt(k + 1, time));
+            long begin = Reach(k, time, ref clock).Begin;
+            time = _visits[k].IsInTime(time, begin) ? begin + _visits[k].Stay : long.MaxValue;
         }
+
+        return time;
     }
 
-    /// <summary>Begin of service after a break; never if the window of the break is over.</summary>
-    private long BeginAfterBreak(int index, long time, in RouteStart start)
-    {
-        ref readonly Visit visit = ref _visits[index];
-        long begun = Math.Max(index == 0 && start.InDepot ? _free : time, visit.RestWindow.Ready);
-        return begun > visit.RestWindow.Due
-            ? long.MaxValue / 2
-            : visit.Site.BeginAt(ArrivalAt(index, Math.Max(time, begun + visit.Rest)));
-    }
-
-    /// <summary>Finds, for each stop, how long the rest of the route takes without waiting, and when it ends at the
-    /// earliest, whenever the stop is reached.</summary>
-    private void FindEnds()
-    {
-        (long after, long soonest) = (0, 0);
-        for (int k = _count - 1; k >= 0; k--)
-        {
-            ref Visit visit = ref _visits[k];
-            visit.After = after + visit.Stay;
-            soonest = Math.Max(soonest, visit.Site.Window.Ready + visit.After);
-            after = visit.After + visit.Travel + visit.Rest;
-            soonest = visit.Rest > 0 ? Math.Max(soonest, visit.RestWindow.Ready + after) : soonest;
-            visit.Soonest = soonest;
-        }
-    }
-
-    private void Put(int index, int number, DriverBreak rest, in RouteStart start)
-    {
-        ref Visit visit = ref _visits[index];
-        (visit.Break, visit.Rest, visit.RestWindow) = (number, rest.DurationMicros, rest.Window);
-        if (index == 0 && !start.InDepot)
-        {
-            // A driver who was delayed until the window is over still takes the break.
-            visit.RestWindow = rest.Window with { Due = Math.Max(rest.Window.Due, start.Time) };
-        }
-    }
-
-    /// <summary>Lets each tour begin as late as it can without a later end of the last one.</summary>
-    private void Delay(in RouteStart start)
+    /// <summary>Lets each tour begin as late as it can without a later end of the last one, unless that would move
+    /// the breaks of a rule. Returns <see cref="Duty"/>.</summary>
+    private long Delay(in RouteStart start)
     {
         FindLatest(EndTime);
-        long time = start.Time, left = start.Duty?.Left ?? start.Time;
-        if (start.InDepot)
-        {
-            time = left = LeaveTime = Math.Max(time, DepartureFor(0, _visits[0].Latest));
-        }
-
+        long time = LeaveTime = !start.InDepot ? LeaveTime
+            : _rule?.Departure(_visits[0].Clock, LeaveTime) ?? Math.Max(LeaveTime, LatestLeave(0));
+        (long left, WorkClock clock) = (start.InDepot ? time : start.Duty?.Left ?? time, _visits[0].Clock);
         for (int k = 0; k < _count; k++)
         {
-            ref readonly Visit visit = ref _visits[k];
-            time = visit.Rest > 0 && (k > 0 || !start.InDepot)
-                ? Math.Max(time, visit.RestWindow.Ready) + visit.Rest
-                : time;
-            long arrival = ArrivalAt(k, time);
-            time = visit.Site.BeginAt(arrival) + visit.Stay;
-            if (visit.IsReload)
+            (_, long arrival, long begin) = Reach(k, time, ref clock);
+            time = begin + _visits[k].Stay;
+            if (_visits[k].IsReload)
             {
                 Worked += arrival - left;
-                time = left = Math.Max(time, LatestLeave(k + 1));
+                time = left = Math.Max(time, _rule is null ? LatestLeave(k + 1) : 0);
             }
         }
 
         Worked += time - left;
-        Duty = time - (start.Duty?.Since ?? LeaveTime);
+        return Duty = time - (start.Duty?.Since ?? LeaveTime);
     }
 
     /// <summary>Latest time to leave for a stop, or to begin the break before it.</summary>
     private long LatestLeave(int index)
     {
         ref readonly Visit visit = ref _visits[index];
-        long leave = DepartureFor(index, visit.Latest);
+        long leave = _byHour?.DepartureFor(index, visit.Latest) ?? visit.Latest - visit.Travel;
         return visit.Rest > 0 ? Math.Min(leave - visit.Rest, visit.RestWindow.Due) : leave;
     }
 
@@ -377,47 +302,31 @@ internal sealed class DutySchedule
         public bool IsReload;
         public long Arrival;
         public long Begin;
+        public long Earliest;
         public long Latest;
-        public long After;
-        public long Soonest;
+
+        /// <summary>When the stop before is over.</summary>
+        public long Free;
+        public WorkClock Clock;
 
         /// <summary>Length of the break before the way to the stop; 0 for none.</summary>
         public long Rest;
         public int Break;
-        public long RestBegin;
         public TimeWindow RestWindow;
+
+        public readonly bool IsInTime(long free, long begin) =>
+            begin <= Site.Window.Due && (Rest == 0 || Math.Max(free, RestWindow.Ready) <= RestWindow.Due);
     }
 }
 
-/// <summary>The working time of a route; see the properties of <see cref="DutySchedule"/>.</summary>
-internal readonly record struct DutyTimes(long LeaveTime, long Worked, long Duty, (int Break, long At)? NextBreak)
+/// <summary>The times of a route, as in <see cref="DutySchedule"/>. Stops and driving are those of the whole shift;
+/// it has waited for the part of its work that is neither driving nor service.</summary>
+internal readonly record struct DutyTimes(
+    long LeaveTime, long EndTime, long Worked, long Waited, long Duty, long Driving, int Stops, (int, long)? NextBreak)
 {
-    /// <summary>The part of <see cref="Worked"/> that is neither driving nor service, microseconds.</summary>
-    public long Waited { get; private init; }
-
-    /// <summary>The stops of the whole shift that count against <see cref="DutyRules.MaxStops"/>.</summary>
-    public int Stops { get; private init; }
-
-    /// <summary>The driving time of the whole shift, microseconds.</summary>
-    public long Driving { get; private init; }
-
-    /// <summary>The times of a route with a computed schedule, of which <paramref name="busy"/> microseconds are
-    /// driving and service.</summary>
-    public static DutyTimes Of(Route route, DutySchedule schedule, long busy)
-    {
-        int stops = route.Start.Duty?.Stops ?? 0;
-        foreach (ref readonly Stop stop in route.StopSpan)
-        {
-            stops += route.Vehicle.Counts(stop) ? 1 : 0;
-        }
-
-        return new DutyTimes(schedule.LeaveTime, schedule.Worked, schedule.Duty, schedule.NextBreak)
-        {
-            Waited = Math.Max(0, schedule.Worked - busy),
-            Stops = stops,
-            Driving = schedule.Driving + (route.Start.Duty?.Driving ?? 0),
-        };
-    }
+    public static DutyTimes Of(Route route, DutySchedule times, long busy) => new(
+        times.LeaveTime, times.EndTime, times.Worked, Math.Max(0, times.Worked - busy), times.Duty,
+        times.Driving + (route.Start.Duty?.Driving ?? 0), route.StopsWith(Tours.NoRequest, -1, -1), times.NextBreak);
 
     public bool AllowsStops(VehicleSpec vehicle, int more) => Stops + more <= (vehicle.Duty?.MaxStops ?? int.MaxValue);
 }

@@ -75,7 +75,6 @@ internal sealed class RoadRoute(Route route)
             }
         }
 
-        legs[Count + 1].Time = times.EndTime - legs[Count].Leave;
         return isFeasible;
     }
 
@@ -198,7 +197,7 @@ internal sealed class RoadRoute(Route route)
         Hop there = Drive(from, site.Site, site.At), next = DriveOn(there, index + 1);
         detour = detour.With(there, default).With(next, _hops[index + 1]);
         if (there.IsInTime && LeavesTime(next, index + 1) && (detour.Length <= search.Room || Vehicle.ChargeMicros > 0)
-            && detour.Driving <= route.DrivingLeft)
+            && detour.Driving <= route.DrivingLeft && route.HasStopsLeftFor(search.Request, pickup, index))
         {
             long busy = detour.Driving + detour.Stay;
             long worked = Math.Min(busy, Math.Max(0, busy - route.Waited));

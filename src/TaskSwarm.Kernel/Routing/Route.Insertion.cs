@@ -46,7 +46,7 @@ public sealed partial class Route
     /// skills.</summary>
     public Insertion BestInsertion(TransportRequest request)
     {
-        if (!Vehicle.IsSkilledFor(request) || !HasStopsLeftFor(request))
+        if (!Vehicle.IsSkilledFor(request))
         {
             return Insertion.None;
         }
@@ -96,7 +96,7 @@ public sealed partial class Route
     public Route? WithTourFor(TransportRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (!Vehicle.IsSkilledFor(request) || !HasStopsLeftFor(request))
+        if (!Vehicle.IsSkilledFor(request) || !_duty.AllowsStops(Vehicle, 1) || Vehicle.HasOneTour)
         {
             return null;
         }
@@ -211,9 +211,23 @@ public sealed partial class Route
     private static bool HasWindows(TransportRequest request) =>
         request.Delivery.Windows is not null || request.Pickup?.Windows is not null;
 
-    /// <summary>Whether the vehicle may serve the stops of one more request in its shift.</summary>
-    private bool HasStopsLeftFor(TransportRequest request) => Vehicle.Duty is null
-        || _duty.AllowsStops(Vehicle, request.Pickup is not null && Vehicle.Counts(PickupOf(request)) ? 2 : 1);
+    /// <summary>The stops of the shift, with those of a request before two indices; -1 for none.</summary>
+    internal int StopsWith(TransportRequest request, int pickup, int delivery)
+    {
+        (int stops, Vec3? door) = (Start.Duty?.Stops ?? 0, Start.Duty?.AtDoor > 0 ? Start.Place : null);
+        for (int k = 0; k <= Count && Vehicle.Duty?.MaxStops < int.MaxValue; k++)
+        {
+            stops += k == pickup && !HasOneStop(request, k) ? Vehicle.StopsFor(PickupOf(request), ref door) : 0;
+            stops += k == delivery ? Vehicle.StopsFor(DeliveryOf(request), ref door) : 0;
+            stops += k < Count ? Vehicle.StopsFor(_stops[k], ref door) : 0;
+        }
+
+        return stops;
+    }
+
+    /// <summary>A pickup and a delivery add at most four stops: each can part the orders of a door.</summary>
+    internal bool HasStopsLeftFor(TransportRequest request, int pickup, int delivery) =>
+        _duty.AllowsStops(Vehicle, 4) || StopsWith(request, pickup, delivery) <= Vehicle.Duty!.MaxStops;
 
     /// <summary>Searches each tour, within its own room and range.</summary>
     private void InsertInTours(ref InsertionSearch search)
@@ -418,7 +432,7 @@ public sealed partial class Route
         }
 
         DutySchedule schedule = ScheduleWith(search.Pickup, pickup, search.Request.Delivery, delivery);
-        if (!schedule.Compute(Vehicle, Start, isTrial: true))
+        if (!HasStopsLeftFor(search.Request, pickup, delivery) || !schedule.Compute(Vehicle, Start, isTrial: true))
         {
             return;
         }

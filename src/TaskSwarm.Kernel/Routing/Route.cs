@@ -91,7 +91,7 @@ public sealed partial class Route : IRestorable
     public LoadVector InitialLoad => Vehicle.Capacity - _room[0];
 
     /// <summary>Earliest end of the last tour, microseconds.</summary>
-    public long ReturnTime => _legs[Count].Leave + _legs[Count + 1].Time;
+    public long ReturnTime => IsDetailed ? _duty.EndTime : _legs[Count].Leave + _legs[Count + 1].Time;
 
     /// <summary>Whether the current tour has no more stops: the vehicle returns to its depot next.</summary>
     public bool IsTourOver => _stops.Count == 0 || _stops[0].Kind == StopKind.Reload;

@@ -144,6 +144,13 @@ public sealed record VehicleSpec(
         ? stop.Place != Depot || (Duty is { CountsTasks: true } && stop.Request.Pickup is not null)
         : stop.Kind is not (StopKind.Reload or StopKind.Charge);
 
+    /// <summary>What a stop adds to the count after one that counted at <paramref name="door"/>.</summary>
+    internal int StopsFor(in Stop stop, ref Vec3? door)
+    {
+        (Vec3? before, door) = (door, Counts(stop) ? stop.Place : null);
+        return door is not null && (door != before || Duty is { CountsTasks: true }) ? 1 : 0;
+    }
+
     /// <summary>True if <paramref name="other"/> would make the same bids while both are in the depot.</summary>
     public bool IsTwinOf(VehicleSpec other) => this with { Name = other.Name } == other;
 }

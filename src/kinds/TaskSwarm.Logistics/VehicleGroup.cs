@@ -31,7 +31,7 @@ internal sealed record VehicleGroup(
         "wages for each hour from leaving the depot to the end of the tour, waiting included", Min = 0, Max = 1_000_000,
         Default = 0)]
     double CostPerHour,
-    [Field("maximum stops per vehicle and shift, not counting loading at its own depot", Min = 1, Max = 1_000_000)]
+    [Field("maximum stops in a shift; orders at one door are one, loading at its depot none", Min = 1, Max = 1_000_000)]
     int? MaxStops,
     [Field("maximum time from first leaving the depot to the end of the last tour", Above = "0s", Max = "3650d")]
     SimDuration? MaxDuty,
@@ -44,10 +44,11 @@ internal sealed record VehicleGroup(
     SimDuration? ChargeTime,
     [Field("id of the first vehicle in plans for VROOM", Min = 0)] long? Id,
     [Field("description in plans for VROOM")] string? Description,
-    [Field("instead of maxStops: pickups at its own depot count, too", Min = 0, Max = 1_000_000)] int? MaxTasks,
+    [Field("instead of maxStops: every pickup and delivery counts", Min = 0, Max = 1_000_000)] int? MaxTasks,
     [Field("maximum driving time per vehicle and shift", Max = "3650d")] SimDuration? MaxDriving,
     [Field("whether all breaks take time in the shift, also those before and after the tours", Default = false)]
-    bool AllBreaks)
+    bool AllBreaks,
+    [Field("a break that falls due again and again")] BreakAfterDeclaration? BreakAfter)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
@@ -61,6 +62,9 @@ internal sealed record VehicleGroup(
     public bool HasOpenStart => Depot.Value.Depot == VehiclePlace.FirstStop && End is not null && !IsOpenEnded;
 
     public bool IsOpenEnded => End?.Value.Depot == VehiclePlace.LastStop;
+
+    /// <summary>The breaks in the order in which they are planned.</summary>
+    public IEnumerable<BreakDeclaration>? BreaksInOrder() => Breaks?.OrderBy(b => AllBreaks ? 0 : b.Window.To.Micros);
 
     public void Check(SectionProblems problems)
     {
@@ -103,16 +107,18 @@ internal sealed record VehicleGroup(
         };
 
     private DayWindow InShift(DayWindow rest) =>
-        AllBreaks && Shift?.From > rest.From ? rest with { From = Shift.From } : rest;
+        Shift?.From > rest.From && (AllBreaks || Shift.From < rest.To) ? rest with { From = Shift.From } : rest;
 
     private static long PerSecond(double perHour) => (long)Math.Round(perHour * CostScale * 1_000_000 / 3600);
 
     /// <summary>The rules for their working time on a day; null if the scenario has none.</summary>
     private DutyRules? DutyOn(WorkingDays days, int day) =>
-        (CostPerHour, CostPerDrivingHour, MaxStops ?? MaxTasks, MaxDuty ?? MaxDriving, Breaks)
-        is (0, 0, null, null, null) ? null : new DutyRules
+        (CostPerHour, CostPerDrivingHour, MaxStops ?? MaxTasks, MaxDuty ?? MaxDriving, Breaks, BreakAfter)
+        is (0, 0, null, null, null, null) ? null : new DutyRules
         {
-            Breaks = Breaks?.Select(b => new DriverBreak(days.On(day, InShift(b.Window)), b.Duration.Micros)).ToArray(),
+            Breaks = BreaksInOrder()
+                ?.Select(b => new DriverBreak(days.On(day, InShift(b.Window)), b.Duration.Micros)).ToArray(),
+            BreakAfter = BreakAfter?.ToRule(),
             TakesAllBreaks = AllBreaks,
             CountsTasks = MaxTasks is not null,
             MaxDrivingMicros = MaxDriving?.Micros,
@@ -131,6 +137,24 @@ internal sealed record BreakDeclaration(
     [Field("description on route sheets")] string? Description) : ICheckedSection
 {
     public void Check(SectionProblems problems) => Window.Check(problems, nameof(Window));
+}
+
+[Section("a rule for breaks")]
+internal sealed record BreakAfterDeclaration(
+    [Field("longest work without a break, short waits included", Min = "1min", Max = "10d")] SimDuration? Work,
+    [Field("longest driving without a break", Min = "1min", Max = "10d")] SimDuration? Driving,
+    [Field("duration of the break", Min = "1min", Max = "2d")] SimDuration Takes) : ICheckedSection
+{
+    public BreakRule ToRule() =>
+        new(Work?.Micros ?? DutyRules.Unlimited, Driving?.Micros ?? DutyRules.Unlimited, Takes.Micros);
+
+    public void Check(SectionProblems problems)
+    {
+        if ((Work ?? Driving) is null)
+        {
+            problems.Add(nameof(Work), "a break that is never due", "work, driving or both, such as work: 6h");
+        }
+    }
 }
 
 /// <summary>Where a vehicle starts or ends: a depot by its name, or any place.</summary>

@@ -39,20 +39,21 @@ internal sealed partial class Driver
             || (IsReturning && before.TurnaroundAfter(UsedOnArrival) != vehicle.TurnaroundAfter(UsedOnArrival));
         if (_odometer.IsMoving && (isRetimed || ReferenceEquals(vehicle, before)))
         {
-            Trip trip = _odometer.RestAt(context.Now.Micros, slowdown);
-            SplitLeg(context, trip with { Micros = rest?.FreeMicros(_odometer.Leg, plan, slowdown) ?? trip.Micros });
+            Trip trip = _odometer.RestAt(OnLeg(context.Now.Micros), slowdown);
+            long micros = _spec.Roads is null ? Route.Vehicle.TravelMicros(trip.Millimetres)
+                : rest?.FreeMicros(_odometer.Leg, plan, slowdown) ?? trip.Micros;
+            SplitLeg(context, trip with { Micros = micros });
         }
     }
 
-    /// <summary>Ends the leg at the current position, and drives the rest at the new speed.</summary>
+    /// <summary>Ends the leg at the current position, and drives the rest.</summary>
     private void SplitLeg(AgentContext context, Trip rest)
     {
-        rest = _spec.Roads is null ? rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) } : rest;
         EndLeg(context);
         BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
         long time = IsReturning
             ? _odometer.Arrival + (Route.Start.InDepot || _spec.HasOneTour ? _spec.TurnaroundAfter(UsedOnArrival) : 0)
             : Current is { } stop ? RouteSteps.EndOfService(stop, _odometer.Arrival) : context.Now.Micros;
-        bidder.StartFrom(Route.Start with { Time = time });
+        bidder.StartFrom(WithBreaks(Route.Start with { Time = time }));
     }
 }

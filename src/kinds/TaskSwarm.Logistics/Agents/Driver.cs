@@ -64,7 +64,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     public bool IsServing(int request) => _mode == Mode.Serving && Current?.Request.Id == request;
 
-    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(time.Micros);
+    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(OnLeg(time.Micros));
 
     /// <summary>Takes the next action that is due; called after every event.</summary>
     public void GoOn(AgentContext context)
@@ -124,6 +124,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         _wakeAt = null;
         switch (_mode)
         {
+            case not Mode.Idle when _odometer.IsMoving && NextHalt < _odometer.Arrival:
+                PullOver(context);
+                break;
             case Mode.Driving:
                 Arrive(context);
                 break;
@@ -144,7 +147,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         if (!IsCommitted && bidder.OpenRound == 0 && Route.Start.Time < now)
         {
-            bidder.StartFrom(IsIdle ? Route.Start with { Time = now } : StartAt(now));
+            bidder.StartFrom(IsIdle ? Route.Start with { Time = now } : WithBreaks(StartAt(now)));
         }
     }
 
@@ -165,7 +168,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     public void SkipStop(AgentContext context)
     {
         _skipsStop = true;
-        Route.StartFrom(Steps.Skipping(Current!.Value, _mode == Mode.Waiting ? _arrived : _odometer.Arrival));
+        Route.StartFrom(
+            WithBreaks(Steps.Skipping(Current!.Value, _mode == Mode.Waiting ? _arrived : _odometer.Arrival)));
         if (_mode == Mode.Waiting)
         {
             LeaveStop();
@@ -192,12 +196,15 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         if (_odometer.IsMoving)
         {
-            context.Emit(_odometer.EndLeg(at, cargo.PermilleOf(_spec.Capacity)));
+            EndLeg(context, at);
         }
 
+        // A repair shortens no break or turnaround. An empty vehicle can turn on its way home.
+        long time = Math.Max(context.Now.Micros, IsIdle ? Route.Start.Time : 0);
+        _skipsStop |= cargo.Aboard.Count == 0 && !IsReturning;
         LeaveStop();
         context.Publish(_odometer.BodyAt(at));
-        return new(_odometer.PositionAt(at), context.Now.Micros, LoadVector.Zero, _odometer.Driven, InDepot: false)
+        return new(_odometer.PositionAt(at), time, LoadVector.Zero, _odometer.Driven, InDepot: false)
         {
             Charged = _odometer.Charged,
         };
@@ -205,7 +212,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     public void ReportPosition(AgentContext context)
     {
-        context.Publish(_odometer.BodyAt(context.Now.Micros));
+        long now = context.Now.Micros;
+        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
         SendStatus(context);
     }
 
@@ -216,13 +224,13 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private bool CanTurnBefore(Vec3 place) => _spec.Roads?.Locate(place).Node is null or < 0;
 
     private RouteStart StartAt(long now) =>
-        Route.Start with { Place = _odometer.PositionAt(now), Time = now, Driven = _odometer.DrivenAt(now) };
+        Route.Start with { Place = PositionAt(new(now)), Time = now, Driven = _odometer.DrivenAt(OnLeg(now)) };
 
     private void StopHere(AgentContext context)
     {
         EndLeg(context);
         LeaveStop();
-        bidder.StartFrom(StartAt(context.Now.Micros));
+        bidder.StartFrom(WithBreaks(StartAt(context.Now.Micros)));
     }
 
     /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
@@ -243,7 +251,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private bool IsResting(AgentContext context)
     {
         (RouteStart start, long now) = (Route.Start, context.Now.Micros);
-        if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || _isAtEnd || start.Duty is not { } log)
+        if (_spec.Duty?.Breaks is not { } breaks || start.InDepot || start.Duty is not { } log
+            || (_isAtEnd && Route.Count == 0))
         {
             return false;
         }
@@ -303,7 +312,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         Stop stop = Steps.NextStop;
         cargo.Carried = Steps.NextLoad;
         BeginLeg(context, Mode.Driving, Route.Start.Place, stop.Place);
-        RouteStart after = Steps.AfterServing(stop, _odometer.Leg, _odometer.Arrival);
+        (Current, _skipsStop) = (stop, false);
+        RouteStart after = WithBreaks(Steps.AfterServing(stop, _odometer.Leg, _odometer.Arrival));
         if (stop.Kind == StopKind.Charge)
         {
             Route.StartFrom(after);
@@ -313,7 +323,6 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
             Route.TakeFirst(after);
         }
 
-        (Current, _skipsStop) = (stop, false);
         bidder.NextVersion();
         GiveUpWhatIsLate(context);
         if (_odometer.Arrival <= context.Now.Micros)
@@ -341,24 +350,36 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private void BeginLeg(AgentContext context, Mode mode, Vec3 from, Vec3 to, Trip? rest = null)
     {
         (_mode, _isAtEnd) = (mode, false);
-        Trip trip = rest ?? Route.Vehicle.TripAt(from, to, context.Now.Micros);
-        var leg = new RoadLeg(index, from, to, trip.Millimetres, context.Now.Micros, trip.Micros);
+        long departure = Rule?.Departure(_clock, context.Now.Micros) ?? context.Now.Micros;
+        Trip trip = rest ?? Route.Vehicle.TripAt(from, to, departure);
+        departure = trip.Micros > 0 ? departure : context.Now.Micros;
+        var leg = new RoadLeg(index, from, to, trip.Millimetres, departure, trip.Micros);
         _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
+        RestUntil(context, departure);
         ReportPosition(context);
-        WaitsUntil(context, _odometer.Arrival);
+        WaitsUntil(context, NextHalt);
     }
 
-    private void EndLeg(AgentContext context)
+    private void EndLeg(AgentContext context, long? at = null)
     {
-        context.Emit(_odometer.EndLeg(context.Now.Micros, cargo.PermilleOf(_spec.Capacity)));
-        context.Publish(_odometer.BodyAt(context.Now.Micros));
+        long until = at ?? context.Now.Micros;
+        Rule?.Drive(ref _clock, Departure, until - Departure);
+        LegDriven leg = _odometer.EndLeg(OnLeg(until), cargo.PermilleOf(_spec.Capacity));
+        context.Publish(_odometer.BodyAt(until));
+        if (until >= Departure)
+        {
+            context.Emit(leg);
+        }
     }
 
     private void Arrive(AgentContext context)
     {
         EndLeg(context);
-        (_mode, _arrived) = (Mode.Waiting, context.Now.Micros);
-        if (Goal is not { } stop || !WaitsUntil(context, stop.Site.BeginAt(_arrived)))
+        (_mode, _arrived, WorkClock clock) = (Mode.Waiting, context.Now.Micros, _clock);
+        long begin = Goal is not { } stop ? _arrived
+            : Rule?.Serve(ref clock, stop.Site, _arrived, stop.ServiceMicros) ?? stop.Site.BeginAt(_arrived);
+        RestUntil(context, begin);
+        if (!WaitsUntil(context, begin))
         {
             BeginService(context);
         }
@@ -373,6 +394,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         (_mode, _began) = (Mode.Serving, context.Now.Micros);
+        Rule?.Serve(ref _clock, null, _began, stop.ServiceMicros);
         if (stop.Kind is StopKind.Pickup or StopKind.Collection)
         {
             cargo.Start(context, stop.Request.Id);
@@ -440,19 +462,21 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
     }
 
-    private void StartAtHome() => bidder.StartFrom(Steps.AtHome(
+    private void StartAtHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
         _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
-        _odometer.Arrival - _odometer.Leg.DepartMicros));
+        _odometer.Arrival - Departure)));
 
     private void ArriveHome(AgentContext context)
     {
         if (_mode == Mode.Retreating)
         {
             bidder.AbandonRound();
+            _mode = Mode.Returning;
             StartAtHome();
         }
 
         EndLeg(context);
+        _clock = Route.Start.Duty?.Clock ?? _clock;
         context.Emit(new TourEnded(_odometer.Driven));
         (_mode, _isAtEnd, cargo.TakenBack) = (Mode.Idle, !Route.Start.InDepot, LoadVector.Zero);
         foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())

@@ -26,10 +26,10 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
             .Aggregate(cargo.TakenBack, (sum, r) => sum + r.Load);
         cargo.Carried = open.Aggregate(collected, (load, stop) => load - stop.Change + stop.Request.TakenBack);
         start = wasInDepot
-            ? Route.StartInDepot(spec, Math.Max(start.Time, Route.Start.Time))
+            ? Route.StartInDepot(spec, start.Time)
             : start with { Load = cargo.Carried, Collected = collected };
         Route.Retime(spec with { PaceNanos = Route.Vehicle.PaceNanos, TimeFactor = Route.Vehicle.TimeFactor });
-        Route.Reset(start with { Duty = duty }, open);
+        Route.Reset(driver.WithBreaks(start with { Duty = duty }), open);
         Route.AllowLateness();
         bidder.NextVersion();
     }

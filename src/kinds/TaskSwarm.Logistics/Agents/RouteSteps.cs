@@ -25,7 +25,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     public long DepartureAt(long now)
     {
         long earliest = Math.Max(now, Start.Time);
-        if (Start.InDepot && spec.Duty is { LeavesLate: true })
+        if ((Start.InDepot && spec.Duty is { LeavesLate: true }) || spec.Duty?.BreakAfter is not null)
         {
             return Math.Max(earliest, route.LeaveTime);
         }
@@ -72,14 +72,13 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         RouteStart next = EndsInDepot
             ? new(home, ready, LoadVector.Zero, 0, InDepot: true)
             : new(home, ready, LoadVector.Zero, length, InDepot: false) { Charged = charged };
-        return Start.Duty is { } log
-            ? next with { Duty = log with { Back = arrival, Driving = log.Driving + driving } }
-            : next;
+        DutyLog? duty = Start.Duty is { } log ? log with { Driving = log.Driving + driving, AtDoor = 0 } : null;
+        return next with { Duty = duty };
     }
 
     /// <summary>The duty log without the stop that the vehicle was to serve next, if there is one.</summary>
     public DutyLog? DutyWithout(Stop? missed) => Start.Duty is { } log && missed is { } stop && spec.Counts(stop)
-        ? log with { Stops = log.Stops - 1 }
+        ? log with { Stops = log.Stops - (log.AtDoor > 1 ? 0 : 1), AtDoor = Math.Max(0, log.AtDoor - 1) }
         : Start.Duty;
 
     public static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
@@ -93,11 +92,15 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     private DutyLog? DutyWith(Stop stop, long departure, long arrival) => spec.Duty is null ? null : new DutyLog(
         Start.Duty?.Since ?? departure,
         Start.InDepot ? departure : Start.Duty?.Left ?? departure,
-        (Start.Duty?.Stops ?? 0) + (spec.Counts(stop) ? 1 : 0))
+        (Start.Duty?.Stops ?? 0) + (OrdersAt(stop) == 1 ? 1 : 0))
     {
+        AtDoor = OrdersAt(stop),
         Driving = (Start.Duty?.Driving ?? 0) + arrival - departure,
         Rested = Start.InDepot ? spec.Duty.RestedBy(Start.Duty, departure) : Start.Duty?.Rested ?? 0,
     };
+
+    private int OrdersAt(Stop stop) => !spec.Counts(stop) ? 0
+        : 1 + (stop.Place == Start.Place && !spec.Duty!.CountsTasks ? Start.Duty?.AtDoor ?? 0 : 0);
 
     private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
 }

@@ -40,6 +40,11 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         (long, long?, long?) rates = (van.CostPerMillimetre, van.Duty?.CostPerSecond, van.Duty?.CostPerDrivingSecond);
         (_isRepriced, day.Rates) = (_isRepriced || (day.Since is not null && rates != day.Rates), rates);
         long now = record.Time.Micros;
+        if (record.Event is StopServed or VehicleCharged or TourEnded)
+        {
+            CheckPace(van, day, record);
+        }
+
         switch (record.Event)
         {
             case TourBegan:
@@ -50,9 +55,11 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
                 break;
             case StopServed stop:
                 Work(van, day, stop.At, stop.Began, now);
+                CheckStretch(van, day, stop.Began.Micros, day.EndOf(stop.Began.Micros, now));
                 break;
             case VehicleCharged charge:
                 Work(van, day, charge.At, charge.Began, now);
+                CheckStretch(van, day, charge.Began.Micros, now);
                 day.Used = Math.Max(0, day.Used - charge.Millimetres);
                 break;
             case BreakBegan rest:
@@ -99,6 +106,14 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             Find(Shifts, van.Name, $"leaves again after {Span(now - day.Busy)}; its turnaround is {needed}", at);
         }
 
+        if (day.Back is { } back && van.Duty?.BreakAfter is { } rule && van.TurnaroundMicros <= rule.Work)
+        {
+            // No event says when it was loaded: at once, unless a break had to come first.
+            long loading = van.TurnaroundMicros, rested = Math.Min(day.Stretch.Until + rule.Takes, now - loading);
+            long from = back + van.TurnaroundAfter(day.Used) - day.Stretch.Since <= rule.Work ? back : rested;
+            CheckStretch(van, day, from, from + loading);
+        }
+
         day.Rests.Add((day.Busy, now));
         (day.Since, day.Back, day.Busy, day.Used) = (day.Since ?? now, null, now, 0);
         _cost += van.FixedCost;
@@ -107,13 +122,23 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private void Drive(VehicleSpec van, Day day, LegDriven leg, in EventRecord record)
     {
         (long left, long now) = (leg.Departed.Micros, record.Time.Micros);
-        if (left >= _changed)
+        if (day.Legs is [.., var (last, _)] && day.BrokeDown >= last.Departed.Micros && day.BrokeDown <= left)
         {
-            CheckPace(van, day, leg, record);
+            CheckPace(van, day, record);
         }
 
-        // The leg of a breakdown is recorded after the repair.
-        long driving = (day.BrokeDown > left ? day.BrokeDown : now) - left;
+        day.Legs.Add((leg, now - left));
+        if (van.Duty?.BreakAfter is null || van.Roads?.Locate(leg.To).Node is null or >= 0)
+        {
+            CheckPace(van, day, record);
+        }
+
+        long driving = day.EndOf(left, now) - left;
+        if (driving > 0 && leg.Millimetres > 0)
+        {
+            CheckStretch(van, day, left, left + driving, driving);
+        }
+
         _cost += ((double)leg.Millimetres * van.CostPerMillimetre)
             + (driving / 1e6 * (van.Duty?.CostPerDrivingSecond ?? 0));
         Work(van, day, leg.From, leg.Departed, now);
@@ -126,12 +151,44 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         }
     }
 
-    private void CheckPace(VehicleSpec van, Day day, LegDriven leg, in EventRecord record)
+    /// <summary>Adds work to what was done since the vehicle last stood idle for as long as a break takes.</summary>
+    private void CheckStretch(VehicleSpec van, Day day, long from, long until, long driving = 0)
+    {
+        if (van.Duty?.BreakAfter is not { } rule)
+        {
+            return;
+        }
+
+        bool isRested = day.Stretch == default || from - day.Stretch.Until + Slack >= rule.Takes;
+        day.Stretch = new(isRested ? from : day.Stretch.Since, until, driving + (isRested ? 0 : day.Stretch.Driving));
+        (string verb, long done, long limit) = day.Stretch.Driving > rule.Driving + Slack
+            ? ("drives", day.Stretch.Driving, rule.Driving)
+            : ("works", until - day.Stretch.Since, rule.Work);
+        if (done > limit + Slack)
+        {
+            Find(Breaks, van.Name, $"{verb} {Span(done - limit)} too long without a break", new SimTime(until));
+            day.Stretch = default;
+        }
+    }
+
+    /// <summary>Checks the legs since the last check as one: roads have no times for the parts between breaks.
+    /// </summary>
+    private void CheckPace(VehicleSpec van, Day day, in EventRecord record)
+    {
+        if (day.Legs is [var (first, _), ..] legs && first.Departed.Micros >= _changed)
+        {
+            LegDriven whole = first with { To = legs[^1].Leg.To, Millimetres = legs.Sum(l => l.Leg.Millimetres) };
+            CheckPace(van, day, whole, legs.Sum(l => l.Took), record);
+        }
+
+        day.Legs.Clear();
+    }
+
+    private void CheckPace(VehicleSpec van, Day day, LegDriven leg, long took, in EventRecord record)
     {
         double straight = leg.From.DistanceTo(leg.To) * van.DetourPermille;
         Trip right = van.Roads?.Between(van, van.Roads.Locate(leg.From), van.Roads.Locate(leg.To), leg.Departed.Micros)
             ?? new Trip((long)straight, (long)(straight * van.PaceNanos / 1000));
-        long took = (record.Time - leg.Departed).Micros;
         day.Delay ??= took > right.Micros + Slack ? "a slow drive" : null;
 
         // A matrix says nothing of the part of a road that is driven before a breakdown or a change of speed.
@@ -191,12 +248,16 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             yield return Overrun(Shifts, $"drives {Span(driven)} longer than its maxDriving", day.Busy);
         }
 
-        (long From, long Until) evening =
-            (day.Busy, van.Duty is { TakesAllBreaks: true } ? van.Shift.Due : long.MaxValue);
+        List<(long From, long Until)> rests =
+            [.. day.Rests, (day.Busy, van.Duty is { TakesAllBreaks: true } ? van.Shift.Due : long.MaxValue)];
         foreach (((long opens, long closes), long length) in van.Duty?.Breaks ?? [])
         {
-            if (!day.Rests.Append(evening).Any(
-                rest => rest.From <= closes + Slack && Math.Max(rest.From, opens) + length - Slack <= rest.Until))
+            int found = rests.FindIndex(
+                rest => rest.From <= closes + Slack && Math.Max(rest.From, opens) + length - Slack <= rest.Until);
+
+            // Two breaks before the first tour cannot share their time.
+            rests[0] = found == 0 ? (Math.Max(rests[0].From, opens) + length, rests[0].Until) : rests[0];
+            if (found < 0)
             {
                 yield return Overrun(Breaks, $"has not begun its break of {Span(length)} in its window", closes);
             }
@@ -234,5 +295,12 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
         /// <summary>Its breaks, repairs and times between tours.</summary>
         public List<(long From, long Until)> Rests { get; } = [];
+
+        public List<(LegDriven Leg, long Took)> Legs { get; } = [];
+
+        public WorkClock Stretch { get; set; }
+
+        /// <summary>What a breakdown cuts short is recorded after the repair.</summary>
+        public long EndOf(long from, long recorded) => BrokeDown > from ? BrokeDown : recorded;
     }
 }

@@ -37,7 +37,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
                 break;
             case TourEnded:
                 HoldOf(van).Loads.ToList().ForEach(request => Unload(request, van));
-                HoldOf(van).Picked = LoadVector.Zero;
+                (HoldOf(van).Picked, HoldOf(van).Door) = (LoadVector.Zero, null);
                 break;
             case AgentCrashed when van >= 0:
                 HoldOf(van).BrokeDown = record.Time;
@@ -95,8 +95,11 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             Find(Skills, order.Name, $"is served by {van.Name}, which lacks {skills}", stop.Began);
         }
 
-        bool isTask = van.Duty is { CountsTasks: true } && order.Pickup is not null;
-        if ((isTask || !(isPickup && stop.At == van.Depot)) && hold.Stops++ == van.Duty?.MaxStops)
+        (Vec3? before, hold.Door) = (hold.Door, isPickup && stop.At == van.Depot ? null : stop.At);
+        bool counts = van.Duty is { CountsTasks: true }
+            ? hold.Door is not null || order.Pickup is not null
+            : hold.Door is not null && hold.Door != before;
+        if (counts && hold.Stops++ == van.Duty?.MaxStops)
         {
             Find(Capacities, van.Name, Invariant($"makes more than its {van.Duty.MaxStops} stops"), stop.Began);
         }
@@ -184,6 +187,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
         /// <summary>The most that is known to have been aboard, in each dimension.</summary>
         public LoadVector Most { get; set; }
+
+        public Vec3? Door { get; set; }
 
         public SimTime Left { get; set; }
 

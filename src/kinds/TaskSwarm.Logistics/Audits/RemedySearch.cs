@@ -93,7 +93,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
                 "the end of the shift", MinutesOfDay, With((van, n) => Longer(van, n * Minute)),
                 (van, n) => $"with a shift of {van.Name} that ends {Minutes(n)} later"),
             new(
-                "a break", 1, WithDuty((duty, _) => duty with { Breaks = null }),
+                "a break", 1, WithDuty((duty, _) => duty with { Breaks = null, BreakAfter = null }),
                 (van, _) => $"without the breaks of {van.Name}"),
             new(
                 "skills", 1, With((van, _) => van with { Skills = van.Skills | order.Requires }),

@@ -95,7 +95,8 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
                 continue;
             }
 
-            int served = (start.Duty?.Stops ?? 0) + tour.Stops.Count;
+            Vec3? door = null;
+            int served = (start.Duty?.Stops ?? 0) + tour.Stops.Sum(stop => van.StopsFor(StopOf(stop), ref door));
             var duty = new DutyLog(start.Duty?.Since ?? tour.Left, tour.Left, served) { Back = tour.Back };
             duty = duty with { Driving = (start.Duty?.Driving ?? 0) + tour.Driving };
             start = start with { Time = Math.Max(start.Time, tour.Back + van.TurnaroundMicros), Duty = duty };

@@ -35,12 +35,16 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         bool isHomeward = driver.IsReturning || (driver.IsBack && !driver.IsInDepot);
         Vec3? charger = driver.Goal is { Kind: StopKind.Charge } charge ? charge.Place : null;
         LoadVector load = aboard.Aggregate(cargo.TakenBack, (sum, request) => sum + request.Load);
+        Vec3? door = driver.PositionAt(new SimTime(now));
         return !load.FitsIn(spec.Capacity) ? "less capacity than it has aboard"
+            : duty is not null && old.Duty?.BreakAfter != spec.Duty?.BreakAfter
+                ? "with another breakAfter than the one with which it has set out"
             : old.Capacity != spec.Capacity && !stops.All(stop => (load += stop.Change).FitsIn(spec.Capacity))
                 ? "less capacity than it needs for what it takes back"
             : Array.Find(aboard, request => !spec.IsSkilledFor(request)) is { } needy
                 ? $"without a skill for {needy.Name}, which it has aboard"
-            : spec.Duty?.MaxStops != old.Duty?.MaxStops && duty?.Stops + stops.Length > spec.Duty?.MaxStops
+            : spec.Duty?.MaxStops != old.Duty?.MaxStops
+                && duty?.Stops + stops.Sum(stop => spec.StopsFor(stop, ref door)) > spec.Duty?.MaxStops
                 ? "fewer stops than it has served or has loads aboard for"
             : charger is not null
                 && (old.ChargeMicros, old.RangeMillimetres) != (spec.ChargeMicros, spec.RangeMillimetres)
@@ -64,7 +68,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, VehicleBidder bidder
         if (Route.Start.Duty is null && duty is not null && plan.Fleet[index].Duty is not null)
         {
             int stops = duty.Stops + (driver.Goal is null ? 0 : 1);
-            bidder.StartFrom(Route.Start with { Duty = duty with { Stops = stops } });
+            bidder.StartFrom(Route.Start with { Duty = duty with { Stops = stops, AtDoor = stops - duty.Stops } });
         }
 
         if (isOtherVehicle && duty is null)

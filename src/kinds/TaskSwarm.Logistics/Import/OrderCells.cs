@@ -9,6 +9,7 @@ namespace TaskSwarm.Logistics.Import;
 internal static partial class OrderCells
 {
     private const int DateLength = 10;
+    private const string Span = @"\d+([.,]\d+)? ?(h|min)";
 
     /// <summary>The name of a depot, or a place such as <c>48.11, 11.49</c>.</summary>
     public static (Func<string, JsonNode?>, string) Depot { get; } = (
@@ -55,6 +56,12 @@ internal static partial class OrderCells
         Match both = WithLength().Match(part);
         return Break(ClockCell.Period(both.Groups[1].Value), ClockCell.Duration(both.Groups[2].Value));
     });
+
+    /// <summary><c>6h 30min</c>, <c>4.5h driving 45min</c> or <c>6h work 4.5h driving 45min</c>.</summary>
+    public static JsonNode? BreakAfter(string text) => Limits().Match(text) is { Success: true } match
+        ? new JsonObject(match.Groups.Values.Skip(1).Where(part => part.Success).Select(
+            part => KeyValuePair.Create(part.Name, (JsonNode?)(ClockCell.Duration(part.Value) ?? part.Value))))
+        : null;
 
     /// <summary>The period of two columns, either of which may be empty or have a date, as a list of one.</summary>
     public static JsonArray? Between(string? from, string? to)
@@ -120,4 +127,8 @@ internal static partial class OrderCells
 
     [GeneratedRegex(@"\A(.+?),?\s+\(?([\d.]+\s?\p{L}+\.?)\)?\z")]
     private static partial Regex WithLength();
+
+    [GeneratedRegex(
+        $@"(?in)\A(?!{Span}\z)((?<work>{Span})( work)?[ ,/]+)?((?<driving>{Span}) driving[ ,/]+)?(?<takes>{Span})\z")]
+    private static partial Regex Limits();
 }

@@ -55,7 +55,8 @@ internal static class OrderTables
             Number("units", "pcs", "demand demands demanda demande", "quantity qty menge", "capacity kapazitat",
                 "units? load? size?"),
             Periods(Window, "window time_window time_windows delivery_window slot zeitfenster lieferfenster "
-                + "opening_hours offnungszeiten oeffnungszeiten arrival_window receiving_hours time_slot? tw?"),
+                + "opening_hours offnungszeiten oeffnungszeiten arrival_window receiving_hours time_slot? tw?",
+                "appointment_window? appointment? termin?"),
             Periods("pickup.window", "pickup_window abholfenster"),
             .. Pair("pickup.", "pickup_{0} pickup_window_{0} abholung_{0} collection_{0}"),
             .. Pair("second.", "{0}_2 window_{0}_2 window_2_{0} time_window_{0}_2 tw_2_{0}"),
@@ -71,7 +72,7 @@ internal static class OrderTables
             new("date", CellForm.Date, "delivery_date lieferdatum liefertag", "date datum"),
             Time("service", "service_time service_duration stop_time stop_duration unload_time unloading_time "
                 + "dwell_time standzeit servicezeit entladezeit abladezeit service*", "service?",
-                "duration? dauer? est_hours? est_duration? estimated_duration?"),
+                "duration? dauer? est_hours? est_duration? estimated_duration?", "hours?"),
             Time("setup", "setup setup_time rustzeit", "parking?"),
             new("type", CellForm.Text, "order_type auftragsart", "type", "kind", "art", "typ")
             {
@@ -123,6 +124,10 @@ internal static class OrderTables
             new("breaks", CellForm.Text, "break breaks pause pausen", "lunch? mittagspause?")
             {
                 Notation = (OrderCells.Breaks, "when it may begin and how long it lasts, such as 12:00-13:00 30min"),
+            },
+            new("breakAfter", CellForm.Text, "break_after break_rule pause_nach")
+            {
+                Notation = (OrderCells.BreakAfter, "the limit and the break, such as 6h 30min or 4.5h driving 45min"),
             },
             Number("maxStops", "pcs", "max_stops max_stopps max_jobs max_drops"),
             Number("range", "km", "range reichweite max_range", "max_km max_mi max_miles max_distance"),
@@ -311,7 +316,7 @@ internal static class OrderTables
         }
 
         Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
-        Move(row, vehicle, "maxDriving", "costPerKm", "costPerHour", "fixedCost");
+        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
         return vehicle;
     }
 

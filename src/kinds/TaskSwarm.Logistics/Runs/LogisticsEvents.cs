@@ -42,7 +42,11 @@ internal sealed record StopServed(
 }
 
 /// <summary>A driver begins a break on tour; the breaks of a vehicle are numbered from 0.</summary>
-internal sealed record BreakBegan(int Number, Vec3 At, SimTime Until) : DomainEvent;
+internal sealed record BreakBegan(int Number, Vec3 At, SimTime Until) : DomainEvent
+{
+    /// <summary>The number of a break that <c>breakAfter</c> asks for.</summary>
+    public const int ByRule = -1;
+}
 
 /// <summary>A vehicle has gained range at a charger on tour; the event's time is the end.</summary>
 internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) : DomainEvent, IExplainedEvent

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -183,7 +184,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     {
         IEnumerable<string> routes = _logs.SelectMany(l => l.Tours).Where(t => t.Nodes.Count > 0)
             .Select(tour => $"\n  [{string.Join(", ", tour.Nodes)}]");
-        return $"{{\"instance\": \"{name}\", \"routes\": [{string.Join(',', routes)}\n]}}\n";
+        string vehicles = JsonSerializer.Serialize(
+            _logs.SelectMany((log, v) => log.Tours.Where(t => t.Nodes.Count > 0).Select(_ => plan.Fleet[v].Name)));
+        return $"{{\"instance\": \"{name}\", \"routes\": [{string.Join(',', routes)}\n], \"vehicles\": {vehicles}}}\n";
     }
 
     public IRouteReader NewRouteReader() => Past.Count == 0 ? NewRoutes() : new RepricedRoutes(
@@ -252,6 +255,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private SimTime _busyUntil;
     private SimTime _brokeDown;
     private long _drivingMicros;
+    private Vec3? _door;
+    private int _atSameDoor;
 
     public List<Tour> Tours { get; } = [];
 
@@ -267,8 +272,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     public SimTime BusyUntil => _busyUntil;
 
-    /// <summary>Number of stops; loading in its own depot is none.</summary>
-    public int Served => Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup));
+    /// <summary>Number of stops: orders in a row at one door are one, loading in its own depot is none.</summary>
+    public int Served => Stops.Count(s => s != (vehicle.Depot, StopKind.Pickup)) - _atSameDoor;
 
     public VehicleUse Use => new(Tours.Count, Millimetres, WorkedMicros, _drivingMicros);
 
@@ -304,7 +309,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public void BeginTour(SimTime at)
     {
         Tours.Add(new Tour { Began = at, Way = { vehicle.Depot } });
-        _busyUntil = at;
+        (_busyUntil, _door) = (at, null);
     }
 
     public void Add(LegDriven leg, SimTime ended)
@@ -328,6 +333,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         }
 
         Stops.Add((stop.At, stop.Kind));
+        (Vec3? before, _door) = (_door, Stops[^1] == (vehicle.Depot, StopKind.Pickup) ? null : stop.At);
+        _atSameDoor += _door is not null && _door == before && vehicle.Duty is not { CountsTasks: true } ? 1 : 0;
         Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
     }
 

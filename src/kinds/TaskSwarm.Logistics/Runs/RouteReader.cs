@@ -175,7 +175,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
     private StopLabel BreakLabel(int vehicle, int number)
     {
-        BreakDeclaration? rest = _declared[vehicle].Group!.Breaks?.ElementAtOrDefault(number);
+        BreakDeclaration? rest = _declared[vehicle].Group!.BreaksInOrder()?.ElementAtOrDefault(number);
         return new StopLabel(rest?.Id ?? number + 1, rest?.Description);
     }
 
@@ -237,49 +237,68 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         List<DiaryStop>[] tours = [.. _tours.Select(
             stops => stops == _tours[^1] && IsLostAtStop ? [.. stops, WithWay(EndAt(BrokeDown))] : stops.ToList())];
         double[] costs = [.. tours.Select(CostOf)];
-        if (vehicle.Duty is { Breaks: not null } rules && tours.Length > 0)
+        if (vehicle.Duty is { } rules && tours.Length > 0)
         {
-            AddBreaks(rules, tours[0], tours[^1]);
+            AddBreaks(rules, tours);
         }
 
         return tours.Select(
             (stops, i) => new DrivenTour(vehicle.Name, number, i + 1, costs[i], [.. stops.Select(toStop)]));
     }
 
-    /// <summary>Adds the breaks before the first tour and after the last, which are no events. Unless all are due, a
-    /// sheet needs only one that ends as the vehicle leaves.</summary>
-    private void AddBreaks(DutyRules rules, List<DiaryStop> first, List<DiaryStop> last)
+    /// <summary>Adds the breaks before, between and after the tours, which are no events. Unless all are due, a sheet
+    /// needs one before the first tour only if it ends as the vehicle leaves.</summary>
+    private void AddBreaks(DutyRules rules, List<DiaryStop>[] tours)
     {
-        static DiaryStop During(DiaryStop stop, SimTime from, SimTime until) =>
-            stop with { Arrived = from, Began = from, Served = until, Left = until };
-        DiaryStop Break(DiaryStop at, int number, long begin) =>
-            During(at, new(begin), new(begin + rules.Breaks![number].DurationMicros))
-                with
-            { Kind = RouteStopKind.Break, Label = new StopLabel(number, null) };
-        ILookup<bool, (int Index, DriverBreak)> byEarly = rules.Breaks!.Index()
-            .Where(b => !_tours.SelectMany(t => t).Any(s => s.Kind == RouteStopKind.Break && s.Label.Id == b.Index))
-            .ToLookup(b => (rules.RestedBy(null, first[0].Began.Micros) >> b.Index & 1) == 1);
-        foreach ((int b, (TimeWindow window, long length)) in byEarly[true].Reverse())
+        ulong rested = _tours.SelectMany(t => t).Where(s => s is { Kind: RouteStopKind.Break, Label.Id: >= 0 })
+            .Aggregate(0UL, (bits, s) => bits | (1UL << (int)s.Label.Id!));
+        IEnumerable<(int, DriverBreak)> Among(ulong bits) =>
+            (rules.Breaks ?? []).Index().Where(b => (bits >> b.Index & 1) == 1);
+        long back = 0;
+        foreach (List<DiaryStop> tour in tours)
         {
-            long begin = first[0].Began.Micros - length;
-            if (rules.TakesAllBreaks || (begin >= window.Ready && begin <= window.Due))
+            void Prepend(int number, long begin, long length)
             {
-                first.Insert(1, Break(first[0], b, Math.Min(begin, window.Due)) with { Left = first[0].Left });
-                first[0] = During(first[0], first[1].Began, first[1].Began);
+                tour.Insert(1, Break(tour[0], number, begin, length) with { Left = tour[0].Left });
+                tour[0] = During(tour[0], new(begin), new(begin));
             }
+
+            long left = tour[0].Began.Micros;
+            ulong had = rules.RestedBy(new DutyLog(0, 0, 0) { Back = back, Rested = rested }, left) & ~rested;
+            foreach ((int b, (TimeWindow window, long length)) in Among(had).Reverse())
+            {
+                long begin = tour[0].Began.Micros - length;
+                if (rules.TakesAllBreaks || back > 0 || begin <= window.Due)
+                {
+                    Prepend(b, Math.Min(begin, window.Due), length);
+                }
+            }
+
+            if (back > 0 && had == 0 && left - back - vehicle.TurnaroundMicros >= rules.BreakAfter?.Takes)
+            {
+                Prepend(BreakBegan.ByRule, back, rules.BreakAfter.Takes);
+            }
+
+            (rested, back) = (rested | had, tour[^1].Served.Micros);
         }
 
-        foreach ((int b, (TimeWindow window, _)) in rules.TakesAllBreaks ? byEarly[false] : [])
+        List<DiaryStop> last = tours[^1];
+        foreach ((int b, (TimeWindow window, long length)) in Among(rules.TakesAllBreaks ? ~rested : 0))
         {
             if (last[^1] is { Kind: RouteStopKind.End } end && end.Arrived.Micros <= window.Due)
             {
-                last[^1] = Break(end, b, Math.Max(end.Arrived.Micros, window.Ready))
-                    with
-                { Arrived = end.Arrived, Aboard = last[^2].Aboard };
-                last.Add(EndAt(last[^1].Served));
+                DiaryStop rest = Break(end, b, Math.Max(end.Arrived.Micros, window.Ready), length);
+                last[^1] = rest with { Arrived = end.Arrived, Aboard = last[^2].Aboard };
+                last.Add(EndAt(rest.Served));
             }
         }
     }
+
+    private static DiaryStop During(DiaryStop stop, SimTime from, SimTime until) =>
+        stop with { Arrived = from, Began = from, Served = until, Left = until };
+
+    private static DiaryStop Break(DiaryStop at, int number, long begin, long length) =>
+        During(at, new(begin), new(begin + length)) with { Kind = RouteStopKind.Break, Label = new(number, null) };
 
     public void Begin(SimTime at)
     {
@@ -313,11 +332,15 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         }
     }
 
-    public void Serve(StopServed stop, SimTime ended, RouteStopKind kind, string? takenFrom) => Add(new DiaryStop(
-        kind, stop.Request, stop.At, stop.Arrived, stop.Began, ended, new SimDuration(stop.LateMicros))
+    public void Serve(StopServed stop, SimTime ended, RouteStopKind kind, string? takenFrom)
     {
-        TakenFrom = takenFrom,
-    });
+        // A break at the door has the arrival, and lasts until the service.
+        bool isAfterBreak = _tours[^1][^1].Kind == RouteStopKind.Break && _driving == default;
+        _tours[^1][^1] = isAfterBreak ? _tours[^1][^1] with { Left = stop.Began } : _tours[^1][^1];
+        SimTime arrived = isAfterBreak ? stop.Began : stop.Arrived;
+        var late = new SimDuration(stop.LateMicros);
+        Add(new DiaryStop(kind, stop.Request, stop.At, arrived, stop.Began, ended, late) { TakenFrom = takenFrom });
+    }
 
     /// <summary>Records a break or charging where the vehicle is.</summary>
     public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)

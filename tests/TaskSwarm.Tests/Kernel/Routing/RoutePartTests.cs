@@ -43,8 +43,8 @@ public sealed class RoutePartTests
     {
         Route route = new Route(Vehicle() with { Duty = new DutyRules { MaxStops = 2 } }).With(Request(0, null, East))!;
 
-        route.BestInsertion(Request(1, Vec3.Zero, East)).IsFeasible.ShouldBeTrue();
-        route.BestInsertion(Request(1, East, Vec3.Zero)).IsFeasible.ShouldBeFalse();
+        route.BestInsertion(Request(1, Vec3.Zero, 0.5 * East)).IsFeasible.ShouldBeTrue();
+        route.BestInsertion(Request(1, 0.5 * East, Vec3.Zero)).IsFeasible.ShouldBeFalse();
     }
 
     private static Stop DropOff(int id, long load)

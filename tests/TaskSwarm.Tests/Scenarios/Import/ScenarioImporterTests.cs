@@ -34,7 +34,8 @@ public sealed class ScenarioImporterTests
         RunResult result = SequentialHost.Run(SomeTown.Load(text));
 
         result.Ledger.Done.ShouldBe(1);
-        SomeTown.ReaderOf(result).PlanJson().ShouldBe("{\"instance\": \"tiny\", \"routes\": [\n  [1, 2]\n]}\n");
+        SomeTown.ReaderOf(result).PlanJson()
+            .ShouldBe("{\"instance\": \"tiny\", \"routes\": [\n  [1, 2]\n], \"vehicles\": [\"truck-1\"]}\n");
     }
 
     [Fact]

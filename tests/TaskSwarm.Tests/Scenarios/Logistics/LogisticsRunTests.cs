@@ -25,7 +25,8 @@ public sealed class LogisticsRunTests
         StopServed[] stops = events.Of<StopServed>().ToArray();
         stops.Select(s => s.Began.Seconds / 60).ShouldBe([5 + 30, 5 + 62]);
         events.Of<TourEnded>().ShouldHaveSingleItem().Millimetres.ShouldBe(30_000_000 + 30_000_000 + 42_426_407);
-        SomeTown.ReaderOf(result).PlanJson().ShouldBe("{\"instance\": \"town\", \"routes\": [\n  [1, 2]\n]}\n");
+        SomeTown.ReaderOf(result).PlanJson()
+            .ShouldBe("{\"instance\": \"town\", \"routes\": [\n  [1, 2]\n], \"vehicles\": [\"van-1\"]}\n");
     }
 
     [Fact]

@@ -111,6 +111,8 @@ public sealed partial class TableOptionTests : DispatcherTest
     [Theory]
     [InlineData("Start;Finish", "0700;1700", "shift: 07:00-17:00")]
     [InlineData("Shift", "7-12, 13-17", "shift: 07:00-17:00, breaks: [{ window: 12:00-12:00, duration: 60min }]")]
+    [InlineData("Break after", "6h 30min", "breakAfter: { work: 6h, takes: 30min }")]
+    [InlineData("Break after", "6h work, 4h driving, 45 min", "breakAfter: { work: 6h, driving: 4h, takes: 45min }")]
     [InlineData("Break Start;Break End", "12:00;12:45", "breaks: [{ window: 12:00-12:00, duration: 45min }]")]
     [InlineData("Cost per Mile", "3.218688", "costPerKm: 2 ")]
     public void Common_notations_in_vehicle_tables_are_read(string titles, string cells, string read)
