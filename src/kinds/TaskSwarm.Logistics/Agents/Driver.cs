@@ -259,6 +259,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
         if (Route.NextBreak is { } next && next.At <= now && start.Time <= now)
         {
+            _isAtEnd = false;
             bidder.StartFrom(start with
             {
                 Time = now + breaks[next.Break].DurationMicros,

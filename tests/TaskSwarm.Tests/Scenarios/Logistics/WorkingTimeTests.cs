@@ -105,6 +105,16 @@ public sealed class WorkingTimeTests : DispatcherTest
         ((double)told["metrics"]!["vehicle.van.stops"]!).ShouldBe(2);
     }
 
+    [Fact]
+    public void A_job_is_served_at_its_appointment_for_its_hours()
+    {
+        Do(
+            "run", Save("jobs.csv", "Job,Lat,Lon,Hours,Appointment\nJ1,48.19,11.5,2,09:00-10:00"),
+            "--vehicles", Save("techs.csv", "Technician,Lat,Lon\nAnn,48.10,11.5"));
+
+        Sheet("order begin departure").ShouldContain("J1 09:00 11:00");
+    }
+
     private static string Visit(int km, string fields) => $"delivery: {{ at: [{km}km, 0km], {fields} }}";
 
     private static string Text(string van, string[] requests, string more) => $$"""
