@@ -9,6 +9,9 @@ const WIDTH_LEAST = 7;
 /** From this width of a lane in pixels, lanes are marked, and each has its own signal. */
 const LANE_SEEN = 8;
 
+/** Pixels that a signal needs for its figure. In a smaller one the figure would only pale the colour. */
+const SIGNAL_SEEN = 12;
+
 /** Pixels between the two directions. */
 const MEDIAN = 1;
 
@@ -107,7 +110,7 @@ export class Roads {
       const width = this.widthOf(road, scale);
       const lane = width / road.lanes;
       const isNear = lane >= LANE_SEEN;
-      const size = isNear ? Math.min(1.2 * lane, 22) : Math.min(1.7 * this.leastWidth(scale), 12);
+      const size = isNear ? Math.min(1.2 * lane, 22) : Math.min(2.1 * this.leastWidth(scale), SIGNAL_SEEN);
       const back = this.setback(road, scale) + (isNear ? -0.5 : 0.4) * size;
       this.heading.set([dx, dy, 0]);
       for (let number = 0; number < road.lanes; number++) {
@@ -115,7 +118,7 @@ export class Roads {
           && SIGNALS[this.world.run.valueAt('signal', road.firstLane + number, time)];
         const right = MEDIAN / 2 + (isNear ? (number + 0.5) * lane : width + 0.4 * size);
         if (signal) {
-          sprites.add(bx, by, 0, signal[0], size, palette[signal[1]], 1,
+          sprites.add(bx, by, 0, size < SIGNAL_SEEN ? Glyph.dot : signal[0], size, palette[signal[1]], 1,
             right * dy - back * dx, -right * dx - back * dy, this.heading);
         }
       }
