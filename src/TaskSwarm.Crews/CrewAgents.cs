@@ -134,7 +134,7 @@ public static class CrewAgents
 }
 
 /// <summary>Which agents can do which tasks, according to a crew's plan.</summary>
-internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts
+internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork
 {
     private readonly CrewTasks _tasks = new(plan);
 
@@ -170,6 +170,12 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts
 
     public IEnumerable<TimeSpent> Absences(AgentId agent, SimTime from, SimTime until) =>
         WorkerTimes.Absences(plan, CrewAgents.PlaceOf(agent), from, until);
+
+    public IEnumerable<TimeSpent> WithoutPauses(TimeSpent time) =>
+        time is { Use: TimeUse.Work or TimeUse.SetUp, Task: { } task } && _tasks.PausesOf(task.Number) is { } shifts
+            ? shifts.Within(time.From, time.Until, plan.Opening)
+                .Select(p => time with { From = p.From, Until = p.Until })
+            : [time];
 
     /// <summary>Why an agent cannot take part in a task at all; null if it can.</summary>
     internal static UnmetConstraint? Why(CrewPlan plan, int place, int index)

@@ -218,7 +218,7 @@ internal sealed class CrewTasks
         };
     }
 
-    private ShiftCalendar? PausesOf(int task) =>
+    internal ShiftCalendar? PausesOf(int task) =>
         Plan.Pausing.Count > 0 && Plan.Pausing[_wholeOf[task]] ? Plan.Shifts : null;
 
     /// <summary>An absence that some work would run into. One that lies within a pause is no obstacle.</summary>

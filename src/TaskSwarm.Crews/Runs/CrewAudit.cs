@@ -42,6 +42,17 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         .. _changed is null ? Totals(result) : [],
     ];
 
+    /// <summary>Names the skills that nobody has: the dispatcher knows only that it found no agent.</summary>
+    public override IEnumerable<TaskCause> Causes(RunResult result) =>
+        from task in result.Ledger.Tasks
+        where task.State is not (TaskState.Done or TaskState.Cancelled)
+        let whole = Plan.Whole.Tasks[tasks.WholeOf(task.Id.Number)]
+        let missing = Plan.Whole.Agents.Aggregate(whole.Skills, static (rest, agent) => rest & ~agent.Skills)
+        where missing != 0 || (!whole.IsCoalition && Plan.Whole.Agents.All(a => (whole.Skills & ~a.Skills) != 0))
+        select new TaskCause(task.Id, "every agent lacks the skill " + (missing != 0
+            ? string.Join(" and ", Plan.SkillsOf(missing))
+            : string.Join(" or ", Plan.SkillsOf(whole.Skills))));
+
     private IEnumerable<AuditFinding> Accounts(TaskLedger ledger)
     {
         HashSet<TaskId> worked = [.. _work.Select(work => work.Task)];

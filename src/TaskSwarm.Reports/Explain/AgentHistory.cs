@@ -32,7 +32,12 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             [.. _tasks.Values.Select(t => new AgentTaskTimeline(facts, agent, t, times.Outages, _timeline).Add())];
         foreach (Outage outage in times.Outages.Find(agent))
         {
-            _timeline.Add(outage.From, EntryKind.Failure, agent, outage.Describe());
+            _timeline.Add(outage.From, EntryKind.Failure, agent, outage.Describe(facts));
+        }
+
+        foreach ((AgentId leader, Outage outage) in times.Outages.All.Where(o => o.Outage.Successor == agent))
+        {
+            _timeline.Add(outage.Until, EntryKind.Plan, agent, $"takes over the role of {facts.NameOf(leader)}");
         }
 
         return new Explanation(facts.NameOf(agent), Shorten(_timeline.Entries), Conclude(parts));
@@ -43,7 +48,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         SimDuration down = new(times.Outages.Find(agent).Sum(
             o => (SimTime.Min(o.Until, facts.SimulatedTime) - o.From).Micros));
         double span = Math.Max(1, facts.SimulatedTime.Micros);
-        double busy = times.WorkedBy(agent).Micros / span;
+        double busy = (times.BusyOrDown(agent) - down).Micros / span;
         double idle = Math.Max(0, 1 - busy - (down.Micros / span));
         int done = _tasks.Values.Count(t => t.End is TaskCompleted completed && completed.By == agent);
         Sentence text =

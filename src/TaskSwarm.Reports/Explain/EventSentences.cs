@@ -44,9 +44,9 @@ internal sealed class EventSentences(RunFacts facts, TaskLedger? ledger = null)
         _ => null,
     };
 
-    private static FormattableString? OfKernel(DomainEvent domainEvent) => domainEvent switch
+    private FormattableString? OfKernel(DomainEvent domainEvent) => domainEvent switch
     {
-        AgentCrashed e => $"{new Outage(default, e) { Until = e.UpAt }.Describe()}",
+        AgentCrashed e => $"{new Outage(default, e) { Until = e.UpAt }.Describe(facts)}",
         AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
         AgentRestarted => $"is back",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",

@@ -17,9 +17,13 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     public Sentence Aside =>
         Cause == Reason.ScriptedCrash ? (Sentence)$"{new Term($" ({Cause})", "")}" : $" ({(Reason)Cause})";
 
-    public Sentence Describe()
+    /// <summary>Who ended the outage of a leader by taking over its role.</summary>
+    public AgentId? Successor { get; set; }
+
+    public Sentence Describe(RunFacts facts)
     {
-        Sentence end = Until < SimTime.Never ? (Sentence)$"is down until {Until}" : $"does not come back";
+        Sentence end = Successor is AgentId next ? $"is succeeded by {facts.NameOf(next)} at {Until}"
+            : Until < SimTime.Never ? (Sentence)$"is down until {Until}" : $"does not come back";
         return $"{(Start is AgentCrashed ? "crashes" : "leaves the run")}{PlainWords.Aside(Cause)} and {end}";
     }
 }
@@ -39,6 +43,9 @@ internal sealed class Outages
     {
         switch (record.Event)
         {
+            case RoleTakenOver taken when taken.Holder != record.Agent:
+                Current(record.Agent)?.Successor = taken.Holder;
+                break;
             case AgentRestarted when Current(record.Agent) is Outage outage:
                 outage.Until = record.Time;
                 Down--;

@@ -9,7 +9,7 @@ internal static class PlainWords
     /// <summary>None says "it" of the task, since one reason is often told for several tasks.</summary>
     private static readonly Dictionary<Reason, Wording> Wordings = new()
     {
-        [ReasonCode.NobodyToCall] = new("there is no agent to ask"),
+        [ReasonCode.NobodyToCall] = new("there is no suitable agent to ask"),
         [ReasonCode.NoBids] = new("nobody made a bid"),
         [ReasonCode.NoSufficientBid] = new("no bid was good enough"),
         [ReasonCode.NoBidInAuction] = new("nobody made a bid"),

@@ -55,18 +55,25 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     /// <summary>What an agent did between two instants, besides waiting.</summary>
     public IEnumerable<TimeSpent> TimesOf(AgentId agent, SimTime from, SimTime until) =>
-        _times.GetValueOrDefault(agent, []).Concat(Work[agent])
+        _times.GetValueOrDefault(agent, []).Concat(Work[agent]).Where(t => t.From < until && t.Until > from)
+            .SelectMany(WithoutPauses)
             .Concat(Outages.Find(agent).Select(o => new TimeSpent(TimeUse.Repair, o.From, o.Until)))
             .Concat(facts.Simulation.Facts?.Absences(agent, from, until) ?? [])
             .Where(t => t.From < until && t.Until > from);
 
-    /// <summary>How long an agent worked or was on its way; times that overlap count once.</summary>
-    public SimDuration WorkedBy(AgentId agent)
+    public IEnumerable<TimeSpent> WithoutPauses(TimeSpent time) => facts.Simulation.Facts is IPausingWork work
+        ? work.WithoutPauses(time with { Until = SimTime.Min(time.Until, facts.SimulatedTime) })
+        : [time];
+
+    /// <summary>How long an agent worked, was on its way or was down; times that overlap count once.</summary>
+    public SimDuration BusyOrDown(AgentId agent)
     {
         long micros = 0;
         SimTime until = SimTime.Zero;
         foreach (TimeSpent time in TimesOf(agent, SimTime.Zero, facts.SimulatedTime)
-            .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic).OrderBy(t => t.From))
+            .Where(t => t.Use is TimeUse.Work or TimeUse.Travel or TimeUse.Traffic)
+            .Concat(Outages.Find(agent).Select(o => new TimeSpent(TimeUse.Repair, o.From, o.Until)))
+            .OrderBy(t => t.From))
         {
             var end = SimTime.Min(time.Until, facts.SimulatedTime);
             micros += Math.Max(0, (end - SimTime.Max(time.From, until)).Micros);

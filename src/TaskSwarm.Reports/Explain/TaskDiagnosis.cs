@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
@@ -39,11 +40,12 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         Sentence by = $"{task.Name} was done by {facts.NameOf(completed.By)} at {task.EndedAt}";
         if (late.Micros > 0)
         {
-            Diagnosis diagnosis = Delayed(task);
+            TimeDivision division = Divide(task);
+            Diagnosis diagnosis = Delayed(task, division);
             Sentence how = task.Missed is { } missed ? (Sentence)$"but {new Quote(missed.Text)}" : $"{late} late";
             return new Conclusion(
                 ExplanationOutcome.Late, diagnosis.Cause, $"Why so late: {by}, {how}, because {diagnosis.Clause}. "
-                + $"In all {task.EndedAt - task.AnnouncedAt}: {Divide(task).Describe()}.");
+                + $"{Paused(task, division)}In all {task.EndedAt - task.AnnouncedAt}: {division.Describe()}.");
         }
 
         string time = InTime(task.EndedAt, task.Release, SimTime.Min(task.Due, task.Spec?.Deadline ?? task.Due));
@@ -57,6 +59,15 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             ExplanationOutcome.Done, again.Cause,
             $"{by}, {time}; it was {Term.Announced} {task.Reannouncements.Count + 1} times because {again.Clause}.");
     }
+
+    /// <summary>How much work the end of a shift has cut off, and what would help; empty if none.</summary>
+    private Sentence Paused(TaskLife task, TimeDivision time) => facts.Simulation.Facts is IPausingWork
+        && time.Counted.Where(p => p.Use == TimeUse.Work && p.From >= task.LastAward?.StartedAt).ToArray() is var work
+        && work.SkipWhile((part, i) => i == 0 || part.From == work[i - 1].Until).ToArray() is [_, ..] rest
+            ? (Sentence)($"The work paused at {work[^(rest.Length + 1)].Until} with "
+                + $"{new SimDuration(rest.Sum(p => (p.Until - p.From).Micros))} left; "
+                + $"lengthen the shift, or set pause: false. ")
+            : $"";
 
     private Diagnosis NotDone(TaskLife task)
     {
@@ -109,7 +120,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     private TimeDivision Divide(TaskLife task) => new(task, times, facts, _awards);
 
     /// <summary>The main delay of a completed task: the longest part of its time beyond the plan.</summary>
-    private Diagnosis Delayed(TaskLife task)
+    private Diagnosis Delayed(TaskLife task, TimeDivision time)
     {
         if (task.LastAward is not AwardRecord last)
         {
@@ -127,7 +138,6 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             return BelowLevel(task, last, missed);
         }
 
-        TimeDivision time = Divide(task);
         return Blame(task, last, time, MainUse(task, last, time));
     }
 
@@ -158,7 +168,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
         Diagnosis diagnosis = Why(task, last, time, use);
         string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
-        return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: that took {time.Of(use)}" };
+        string what = use == TimeUse.Work && diagnosis.Cause != Cause.Work ? "the work" : "that";
+        return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: {what} took {time.Of(use)}" };
     }
 
     private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);
@@ -224,6 +235,8 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
                 .Select(a => _awards.Of(a.Award)).First(),
             TimeUse.Release => new(Cause.Window, $"it was released only at {longest.Until}"),
             TimeUse.Window => new(Cause.Window, $"its window opened only at {longest.Until}"),
+            TimeUse.Work or TimeUse.Traffic when Slowing(task, then.Winner, time, use) is { } slow =>
+                new(Cause.Other, $"a fault slowed {name} to {100 * slow.Factor:0.#} % of its speed from {slow.At} on"),
             TimeUse.Work => new(Cause.Work, $"the work itself, begun by {name} at {last.StartedAt}, is so long"),
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
             TimeUse.Repair => new(Cause.Crash, times.Outages.Within(then.Winner, longest.From, longest.Until) is
@@ -241,6 +254,13 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             _ => new(Cause.Plan, $"{name} was to begin it only at {longest.Until}"),
         };
     }
+
+    /// <summary>The slow-down that has cost at least half of a hold-up, or in work half of the lateness.</summary>
+    private Fault.SlowDown? Slowing(TaskLife task, AgentId agent, TimeDivision time, TimeUse use) =>
+        facts.Simulation.Faults.OfType<Fault.SlowDown>().FirstOrDefault(slow => slow.Agent == agent
+            && time.Counted.Where(p => p.Use == use || (p.Use, use) is (TimeUse.Travel, TimeUse.Traffic))
+                .Sum(p => Math.Max(0, (SimTime.Min(p.Until, slow.Until) - SimTime.Max(p.From, slow.At)).Micros))
+            * (1 - slow.Factor) * 2 >= (use == TimeUse.Work ? task.Late : time.Of(use)).Micros);
 
     private Diagnosis? LostBetterBid(TaskLife task, AwardRecord last)
     {

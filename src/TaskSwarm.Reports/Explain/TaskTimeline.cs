@@ -215,7 +215,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
         foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
         {
-            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe()}");
+            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe(facts)}");
         }
     }
 

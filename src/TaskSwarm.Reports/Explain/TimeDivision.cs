@@ -86,7 +86,7 @@ internal sealed class TimeDivision
         TimeUse.Input => $"input not made yet",
         TimeUse.Repair => $"in repair",
         TimeUse.Busy => $"its agent busy with others",
-        TimeUse.Traffic => $"traffic",
+        TimeUse.Traffic => $"held up",
         TimeUse.Travel => $"on the way",
         TimeUse.Break => $"break",
         TimeUse.Charging => $"charging",
@@ -128,9 +128,12 @@ internal sealed class TimeDivision
         if (!isCarried && award.StartedAt < until && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
         {
             // A task that is itself a drive stands still in between; other kinds do not say when they work.
-            Add(
-                times.Any(t => t.Task == _task.Id) ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, until, _task.Id,
-                award.At, until);
+            bool drives = times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Travel);
+            var begun = new TimeSpent(drives ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, until, _task.Id);
+            foreach (TimeSpent part in _times.WithoutPauses(begun))
+            {
+                Add(part.Use, part.From, part.Until, _task.Id, award.At, until);
+            }
         }
     }
 

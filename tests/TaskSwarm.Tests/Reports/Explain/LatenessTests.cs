@@ -78,6 +78,73 @@ public sealed class LatenessTests : DispatcherTest
         Explain("a").ShouldContain("on the way 1800");
     }
 
+    /// <summary>The job is announced with exactly its four hours left in the shift; negotiation takes 30 ms.</summary>
+    [Fact]
+    public void The_night_in_which_work_pauses_is_no_work()
+    {
+        RunKind("""
+            kind: manufacturing
+            duration: 3d
+            start: 2026-03-02 06:00
+            machines: [{ name: m }]
+            shifts: { pause: true, open: [{ from: '06:00', for: 8h }] }
+            products: [{ name: p, at: [4h], due: 6h, operations: [{ on: m, takes: 4h }] }]
+            """);
+
+        Explain("p-1/1").ShouldContain("the shift of m was closed until 2026-03-03 06:00: that took 57600s. "
+            + "The work paused at 2026-03-02 14:00 with 0.03s left; lengthen the shift, or set pause: false.");
+        Explain("--agent=m").ShouldContain("worked 17 %");
+    }
+
+    [Theory]
+    [InlineData("0.5", "", "a fault slowed van to 50 % of its speed")]
+    [InlineData("0.99", "{ during: 08:00-10:00, factor: 0.5 }", "traffic held van up")]
+    public void A_slow_van_is_told_from_traffic(string factor, string traffic, string cause)
+    {
+        Run($$"""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+            requests: [{ name: a, delivery: { at: [30km, 0km], window: 08:00-08:35 } }]
+            traffic: [{{traffic}}]
+            faults: [{ at: '08:10', slow: van, factor: {{factor}}, for: 2h }]
+            """);
+
+        Explain("a").ShouldContain(cause);
+    }
+
+    [Fact]
+    public void A_successor_is_named_in_both_histories()
+    {
+        Run("""
+            depots: { hub: [0, 0] }
+            vehicles: [{ name: van, count: 3, depot: hub, speed: 60km/h }]
+            supervision: { standby: van-2 }
+            requests: [{ name: a, delivery: { at: [30km, 0km] } }]
+            faults: [{ at: 15min, crash: dispatcher, permanent: true }]
+            """);
+
+        Do("explain", "last", "--agent", "dispatcher");
+        Do("explain", "last", "--agent", "van-2");
+
+        _out.ToString().ShouldContain("crashes and is succeeded by van-2 at");
+        _out.ToString().ShouldContain("takes over the role of dispatcher");
+    }
+
+    [Theory]
+    [InlineData("gas, roof", "roof")]
+    [InlineData("gas, water", "gas or water")]
+    public void The_summary_names_a_skill_that_nobody_has(string needed, string missing)
+    {
+        RunKind($$"""
+            kind: assignment
+            duration: 1h
+            agents: [{ name: ann, skills: [gas] }, { name: bob, skills: [water] }]
+            tasks: [{ name: a, duration: 1min }, { name: b, duration: 1min, skills: [{{needed}}] }]
+            """);
+
+        _out.ToString().ShouldContain($"b: every agent lacks the skill {missing}");
+    }
+
     [Fact]
     public void A_comparison_names_the_van_that_took_over_from_the_first_winner()
     {
