@@ -32,6 +32,13 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException("report: expected --out FILE.html or --video FILE");
         }
 
+        if (Path.GetExtension(page)?.ToLowerInvariant() is ".png" or ".svg" or ".jpg" or ".jpeg" or ".pdf" or ".gif"
+            or ".mp4" or ".webm" or ".csv" or ".xlsx" or ".json")
+        {
+            throw new UsageException($"--out {page}: a report is HTML, so name it FILE.html; "
+                + "use --video for a video, 'run --plot' for a picture, 'export' for data");
+        }
+
         OutputFile.Require(page, mayReplace, "--out");
         return _store.Use(parsed, archive =>
         {
