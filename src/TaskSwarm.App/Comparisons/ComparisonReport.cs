@@ -10,15 +10,16 @@ namespace TaskSwarm.App.Comparisons;
 /// <summary>The findings of a comparison, in wording shared by the text and the Markdown report.</summary>
 internal static class ComparisonSummary
 {
-    /// <summary>Minimum number of pairs with which the signed-rank test can reach significance.</summary>
-    public const int FewestPairs = 6;
-
     public const string LeftMoreUndoneTitle =
         "Completed fewer tasks than another run with the same seed (makespan and costs are not compared)";
 
     public const string Tests = "paired t-test and signed-rank test, Holm-corrected, both p < 0.05";
 
     private const int MaxNames = 8;
+
+    /// <summary>Minimum number of pairs n for significance: no corrected signed-rank test gives less than
+    /// 2 (columns - 1) / 2^n.</summary>
+    public static int FewestPairs(int columns) => (int)Math.Log2(2 * Math.Max(1, columns - 1) / Estimate.Error) + 1;
 
     public static string NameOf(string metric)
     {
@@ -47,8 +48,6 @@ internal static class ComparisonSummary
     /// <summary>The test results: one line per metric with a significant difference, and one for all others.</summary>
     public static IReadOnlyList<string> Differences(ComparisonResult result)
     {
-        string[] unclear = [.. result.Metrics.Where(m => m.Best is not null && !HasClearDifference(m))
-            .Select(m => NameOf(m.Metric))];
         string[] equal = [.. result.Metrics
             .Where(m => m.Best is null && m.Direction != MetricDirection.Unknown
                 && m.Estimates.Count(e => e.Count > 0) > 1)
@@ -57,7 +56,9 @@ internal static class ComparisonSummary
         [
             .. result.Metrics.Where(HasClearDifference).Select(
                 m => $"{NameOf(m.Metric)}: {Verdict(m, result.Columns)}"),
-            .. unclear.Length > 0 ? (string[])[$"no significant difference: {string.Join(", ", unclear)}"] : [],
+            .. result.Metrics.Where(m => m.Best is not null && !HasClearDifference(m)).GroupBy(
+                m => m.Differences.Any(d => IsTie(m, d)) ? "no significant difference" : "too few seeds to test",
+                m => NameOf(m.Metric), (verdict, names) => $"{verdict}: {string.Join(", ", names)}"),
             .. equal.Length > 0 ? (string[])[$"no difference: {string.Join(", ", equal)}"] : [],
         ];
     }
@@ -72,11 +73,13 @@ internal static class ComparisonSummary
 
     private static bool HasClearDifference(MetricComparison metric) => metric.Differences.Any(d => d.IsClear);
 
+    private static bool IsTie(MetricComparison metric, PairedDifference? difference) =>
+        difference is { IsClear: false } && difference.Pairs >= FewestPairs(metric.Estimates.Count);
+
     private static string Verdict(MetricComparison metric, IReadOnlyList<ComparisonColumn> columns)
     {
         int best = metric.Best!.Value;
-        string[] unclear = First(metric.Differences.Where(d => !d.IsClear && d.Pairs > 0)
-            .Select(d => columns[d.Column].Name));
+        string[] unclear = First(metric.Differences.Where(d => IsTie(metric, d)).Select(d => columns[d.Column].Name));
         string[] clear = First(metric.Differences.Where(d => d.IsClear).OrderBy(d => Math.Abs(d.Mean)).Select(d =>
             $"{columns[d.Column].Name} ({By(metric, d, best)}{Chance(d)})"));
         return $"best {columns[best].Name}"
@@ -113,9 +116,7 @@ internal static class ComparisonSummary
     }
 
     private static string Mark(MetricComparison metric, int column) =>
-        metric.Best == column ? " *"
-        : metric.DifferenceOf(column) is { IsClear: false, Pairs: > 0 } ? " ="
-        : "";
+        metric.Best == column ? " *" : IsTie(metric, metric.DifferenceOf(column)) ? " =" : "";
 
     private static string By(MetricComparison metric, PairedDifference difference, int best)
     {

@@ -53,9 +53,10 @@ internal static class ComparisonText
         console.WriteLine();
         console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse "
             + $"({ComparisonSummary.Tests}).[/]");
-        if (result.Seeds.Count < ComparisonSummary.FewestPairs)
+        int fewest = ComparisonSummary.FewestPairs(result.Columns.Count);
+        if (result.Seeds.Count < fewest)
         {
-            console.MarkupLine($"[yellow]Significance needs at least {ComparisonSummary.FewestPairs} seeds.[/]");
+            console.MarkupLine($"[yellow]Significance needs at least {fewest} seeds.[/]");
         }
 
         WriteList(console, "Differences", ComparisonSummary.Differences(result));

@@ -53,7 +53,8 @@ public sealed class CompareTests : CommandLineTest
         string text = _out.ToString();
         text.ShouldContain("2 strategies with 2 seeds each, 4 runs");
         text.ShouldContain(" ± ");
-        text.ShouldContain("no significant difference");
+        text.ShouldContain("too few seeds to test");
+        text.ShouldNotContain("no significant difference");
         text.ShouldContain("Significance needs at least 6 seeds.");
         text.Split('\n').ShouldAllBe(l => l.Length <= 80);
     }
@@ -148,6 +149,20 @@ public sealed class CompareTests : CommandLineTest
             ],
             seeds: 1)
             .Metrics.Single(m => m.Metric == "distance.km").Estimates[1].Count.ShouldBe(isCompared ? 1 : 0);
+
+    /// <summary>Six seeds give p = 2/64 at best, which the correction for two rivals doubles.</summary>
+    [Theory]
+    [InlineData(1, "too few seeds to test: distance")]
+    [InlineData(6, "too few seeds to test: distance")]
+    [InlineData(7, "distance: best a; significantly worse: b")]
+    public void Too_few_seeds_are_not_reported_as_a_tie(int seeds, string verdict)
+    {
+        ComparisonResult result = SomeComparison.Of(
+            ["a", "b", "c"], [[("distance.km", 10)], [("distance.km", 20)], [("distance.km", 30)]], seeds: seeds);
+
+        ComparisonSummary.Differences(result)[0].ShouldStartWith(verdict);
+        ComparisonSummary.Cell(result.Metrics[0], 1).ShouldNotEndWith("=");
+    }
 
     [Fact]
     public void The_summary_lists_differing_metrics_first_and_equal_ones_in_one_line()
