@@ -11,11 +11,14 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
 {
     private const int MaxTokens = 1_000_000_000;
 
-    private static readonly string[] Azure = ["TIMESTAMP", "ContextTokens", "GeneratedTokens"];
-    private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
+    private static readonly string[][] Headers =
+    [
+        ["TIMESTAMP", "ContextTokens", "GeneratedTokens"], ["Timestamp", "Request tokens", "Response tokens"],
+        ["timestamp", "prompt_tokens", "completion_tokens"], ["timestamp", "input_tokens", "output_tokens"],
+    ];
 
     private static readonly string Expected =
-        $"the columns {string.Join(',', Azure)} or {string.Join(',', BurstGpt)}, or a JSON object a line";
+        $"the columns {string.Join(" or ", Headers.Select(h => string.Join(',', h)))}, or a JSON object a line";
 
     private double? _firstTimestamp;
 
@@ -28,7 +31,7 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     {
         ['{', ..] => Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfLine),
         ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
-        _ => TextTable.Open(section.File, text, problems, Expected, Azure, BurstGpt)?.Rows.Select(OfTable) ?? [],
+        _ => TextTable.Open(section.File, text, problems, Expected, Headers)?.Rows.Select(OfTable) ?? [],
     };
 
     private static TracedRequest OfTable(TableRow row) =>

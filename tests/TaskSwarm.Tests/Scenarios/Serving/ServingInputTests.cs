@@ -45,6 +45,8 @@ public sealed class ServingInputTests
     [InlineData(
         "TIMESTAMP,ContextTokens,GeneratedTokens", "2024-05-10 00:00:00.5+00:00,7,1", "2024-05-10 02:00:01+02:00,8,2")]
     [InlineData("Timestamp,Model,Request tokens,Response tokens", "5,ChatGPT,7,1", "5.2,ChatGPT,9,0\n5.5,GPT-4,8,2")]
+    [InlineData("timestamp,prompt_tokens,completion_tokens", "2,7,1", "2.5,8,2")]
+    [InlineData("Timestamp,Input Tokens,Output Tokens", "2,7,1", "2.5,8,2")]
     [InlineData("generatedtokens, contexttokens, timestamp", "2, 8, 2.5", "1, 7, 2")]
     public void Columns_are_found_by_their_names(string header, string row, string more)
     {
