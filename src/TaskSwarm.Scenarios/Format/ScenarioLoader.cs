@@ -148,8 +148,9 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
 
         IScenarioKind? kind = KindOf(raw);
         int before = problems.Count;
+        Lazy<JsonNode?> schema = new(() => kind is null ? null : IScenarioFields.Of(kind, strategies).Schema());
         MapNode listed =
-            TableSections.Read(raw, kind?.Tables ?? [], ScenarioFile.FolderOf(source.File), problems, notes);
+            TableSections.Read(raw, kind?.Tables ?? [], schema, ScenarioFile.FolderOf(source.File), problems, notes);
 
         // A table with errors has no rows, which would be reported as a second error.
         MapNode? whole = problems.Count > before ? null : DataSetLists.Read(listed, kind?.Importers ?? [], problems);

@@ -17,11 +17,13 @@ internal static class TableSections
     /// <summary>The same scenario with the rows of its tables.</summary>
     /// <param name="root">The scenario.</param>
     /// <param name="layouts">The tables that its kind knows. Where it knows none, the columns are the fields.</param>
+    /// <param name="schema">The schema of its kind, which says what fields are lists.</param>
     /// <param name="folder">The folder of the scenario.</param>
     /// <param name="problems">Receives errors in the tables.</param>
     /// <param name="notes">Receives what was understood.</param>
     public static MapNode Read(
-        MapNode root, IReadOnlyList<TableLayout> layouts, string folder, Problems problems, List<string> notes) =>
+        MapNode root, IReadOnlyList<TableLayout> layouts, Lazy<JsonNode?> schema, string folder, Problems problems,
+        List<string> notes) =>
         (MapNode)root.Rewrite(node =>
         {
             if (node is not MapNode map || FileOf(map) is not { } table)
@@ -49,7 +51,8 @@ internal static class TableSections
             notes.AddRange(NotesOf(read).Select(note => $"{table.Text}: {note}"));
             read.ForEach(row => row.Record.Remove(NotesKey));
             errors.ForEach(problems.Add);
-            return new ListNode(map.Place, [.. items.Select(item => ToNode(item.Record, item.Place))]);
+            JsonNode? fields = schema.Value?["properties"]?[section]?["items"];
+            return new ListNode(map.Place, [.. items.Select(item => ToNode(item.Record, item.Place, fields))]);
         });
 
     /// <summary>Says how a row was understood. Equal sentences become one note, which names their rows.</summary>
@@ -86,7 +89,8 @@ internal static class TableSections
         Place = map.Place,
         Sheets = map.Find(SheetKey)?.Value is ScalarNode sheet ? [("", sheet.Text)] : [],
         Columns = [.. ((map.Find(ColumnsKey)?.Value as MapNode)?.Entries ?? [])
-            .Select(entry => (entry.Key, (entry.Value as ScalarNode)?.Text ?? entry.Value.Describe()))],
+            .SelectMany(entry => (entry.Value as ListNode)?.Items ?? [entry.Value],
+                (entry, title) => (entry.Key, (title as ScalarNode)?.Text ?? title.Describe()))],
     };
 
     public static TableColumn FieldColumn(string key) => new(key, key == "name" ? CellForm.Text : CellForm.Any);
@@ -113,11 +117,14 @@ internal static class TableSections
         return record;
     }
 
-    /// <summary>Converts JSON to nodes that all have the same source location.</summary>
-    public static SourceNode ToNode(JsonNode? node, SourcePlace place) => node switch
+    /// <summary>Converts JSON to nodes that all have the same source location. Where a schema asks for a list of
+    /// texts, a cell such as <c>a; b</c> is one.</summary>
+    public static SourceNode ToNode(JsonNode? node, SourcePlace place, JsonNode? schema = null) => node switch
     {
-        JsonObject map => new MapNode(
-            place, [.. map.Select(pair => new MapEntry(pair.Key, place, ToNode(pair.Value, place)))]),
+        JsonObject map => new MapNode(place, [.. map.Select(
+            pair => new MapEntry(pair.Key, place, ToNode(pair.Value, place, schema?["properties"]?[pair.Key])))]),
+        JsonValue cell when (int?)schema?["minItems"] <= 1 && $"{schema?["items"]?["type"]}" == "string" => ToNode(
+            new JsonArray([.. cell.ToString().Split([',', ';', '|'], StringSplitOptions.TrimEntries)]), place),
         JsonArray list => new ListNode(place, [.. list.Select(item => ToNode(item, place))]),
         JsonValue value when value.GetValueKind() == JsonValueKind.String =>
             new ScalarNode(place, value.GetValue<string>(), isQuoted: true),

@@ -49,8 +49,6 @@ internal static class TechnicianTables
             new("priority", CellForm.Text, "priority prio") { Notation = (PriorityOf, "low, normal, high or urgent") },
             new("address", CellForm.Text, "address adresse street", "customer kunde"),
         ]),
-        new("agents", [], WithLists) { KeepsOthers = true },
-        new("tasks", [], WithLists) { KeepsOthers = true },
     ];
 
     private static TableLayout Of(string section, string noun, string fields, TableColumn[] columns) => new(
@@ -138,19 +136,6 @@ internal static class TechnicianTables
         row.Where(pair => pair.Value is null || pair.Key.Contains('.', StringComparison.Ordinal)
             || pair.Key is "lat" or "lon" or "x" or "y" or "window" or "arrival" or "date")
             .ToList().ForEach(pair => row.Remove(pair.Key));
-        return WithLists(row);
-    }
-
-    private static JsonObject WithLists(JsonObject row)
-    {
-        foreach (string key in (string[])["skills", "only", "after"])
-        {
-            if (row[key]?.ToString() is [not '[', ..] words)
-            {
-                row[key] = new JsonArray([.. words.Split([',', ';', '|'], StringSplitOptions.TrimEntries)]);
-            }
-        }
-
         return TableSections.ToFields(row);
     }
 }
