@@ -68,7 +68,7 @@ public static class LiLimWorkload
         }
 
         scenario = args.Contains("--plain")
-            ? scenario.Replace("reauction: { rounds", "reauction: { enabled: false, rounds", StringComparison.Ordinal)
+            ? scenario.Replace("reauction: {", "reauction: { enabled: false,", StringComparison.Ordinal)
             : scenario;
         scenario = scenario.Replace("seed: 1\n", $"seed: {Option(args, "--seed") ?? "1"}\n", StringComparison.Ordinal);
         ScenarioResult loaded = Shipped.Loader.LoadText(path, scenario, new ScenarioOverrides());

@@ -45,8 +45,14 @@ internal sealed record RoutingInstance(
 {
     public RoutingNode Depot => Nodes[0];
 
-    /// <summary>Each vehicle, in variants that minimise cost; null if all are alike and their number counts.</summary>
+    /// <summary>Each vehicle, in variants that state its costs or let it reload; otherwise null.</summary>
     public IReadOnlyList<VehicleKind>? Fleet { get; init; }
+
+    /// <summary>The cost of a vehicle that has none of its own: high where their number is minimised first.</summary>
+    public double FixedCost { get; init; } = 1000;
+
+    /// <summary>More than enough tours for all loads, if nothing but the capacity limits them.</summary>
+    public int? FreeTours { get; init; }
 
     /// <summary>Whether vehicles may come back for more loads.</summary>
     public bool Reloads { get; init; }

@@ -18,6 +18,7 @@ internal sealed class RoutingImporter(
         InstanceReadResult result = read(text, file);
         if (result.Instance is { } instance)
         {
+            instance = instance.FreeTours is { } t ? instance with { Vehicles = t, LimitsTours = true } : instance;
             return new ImportResult(Write(instance, file), [])
             {
                 Notes = [.. result.Notes.Concat(SecondTours(instance)).Select(note => $"{file}: {note}")],
@@ -42,7 +43,6 @@ internal sealed class RoutingImporter(
     {
         RoutingNode depot = instance.Depot;
         int end = PlanningMinutes + (int)Math.Ceiling(depot.Due) + 60;
-        int rounds = 4000 + (20 * instance.Requests.Count());
         string[] places = instance.Weights is { } weights
             ? [.. VroomPlaces.Draw(weights, Math.Min(1000, 800e3 / weights.Max(row => row.Max())))
                 .Select(TableImport.ToYaml)]
@@ -62,7 +62,7 @@ internal sealed class RoutingImporter(
 
             network: { latency: 1ms }
             allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 10min }
-            reauction: { rounds: {{rounds}}, dayRounds: 40, clusterSize: 10, swaps: true }
+            reauction: { dayRounds: 40, clusterSize: 10, swaps: true }
             {{travel}}
             depots:
               depot: {{places[depot.Number]}}
@@ -74,7 +74,7 @@ internal sealed class RoutingImporter(
     }
 
     private static IEnumerable<string> Vehicles(RoutingInstance instance) =>
-        InstanceConversion.KindsOf(instance, 1000).CountBy(kind => kind).Select((group, g) => Invariant($$"""
+        InstanceConversion.KindsOf(instance, instance.FixedCost).CountBy(k => k).Select((group, g) => Invariant($$"""
               - { name: truck{{(g == 0 ? "" : g + 1)}}, count: {{group.Value}}, depot: depot, speed: 60km/h,
                   costPerKm: {{group.Key.Rate}}, fixedCost: {{group.Key.FixedCost}},
                   capacity: { load: {{ImportText.Number(group.Key.Capacity)}} }, shift: {{Window(instance.Depot)}}

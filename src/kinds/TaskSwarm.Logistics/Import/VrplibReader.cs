@@ -123,10 +123,14 @@ internal sealed partial class VrplibReader
         LeaveOutIf(
             reloads && Rows("VEHICLES_RELOAD_DEPOT_SECTION").Count(r => r is [_, var at] && at.Text == depot) != count,
             "which vehicles reload where (all do, in the depot)");
+        bool isPlain = (sizes ?? fees ?? rates) is null && !reloads;
         return new RoutingInstance(name, RoutingFamily.DeliveryOnly, count, capacity, nodes)
         {
+            FixedCost = 0,
+            FreeTours = isPlain && Find("VEHICLES") is null && nodes.All(node => node.Due >= LongEnough)
+                && EnoughTours(nodes, capacity) is <= InstanceLimits.MaxVehicles and var tours ? tours : null,
             LimitsTours = Find("VEHICLES") is not null && count < nodes.Length - 1,
-            Fleet = (sizes ?? fees ?? rates) is null && !reloads ? null : [.. Enumerable.Range(0, count).Select(
+            Fleet = isPlain ? null : [.. Enumerable.Range(0, count).Select(
                 v => new VehicleKind(sizes?[v][0] ?? capacity, fees?[v][0] ?? 0, Math.Max(0.001, rates?[v][0] ?? 1)))],
         };
     }
@@ -191,6 +195,19 @@ internal sealed partial class VrplibReader
         int customers = nodes.Length - 1;
         int forLoads = (int)Math.Clamp(Math.Ceiling(nodes.Sum(n => n.Demand) / capacity * 1.2), 0, customers) + 1;
         return Math.Min(customers, nodes[0].Due < LongEnough ? Math.Max(forLoads, (customers + 3) / 4) : forLoads);
+    }
+
+    /// <summary>A fifth more than the loads need when each goes into the last tour or opens a new one (next fit):
+    /// large loads leave much room unused.</summary>
+    private static int EnoughTours(RoutingNode[] nodes, double capacity)
+    {
+        (int tours, double load) = (1, 0);
+        foreach (RoutingNode node in nodes.Skip(1))
+        {
+            (tours, load) = load + node.Demand > capacity ? (tours + 1, node.Demand) : (tours, load + node.Demand);
+        }
+
+        return Math.Min(nodes.Length - 1, tours + (tours / 5) + 2);
     }
 
     /// <summary>The values of a section, by the numbers of their nodes or vehicles; null if it is missing or

@@ -15,7 +15,7 @@ public sealed class VrplibTests : DispatcherTest
     [InlineData("UPPER_DIAG_ROW", "0 3 5 0 4 0")]
     public void A_matrix_gives_the_lengths(string format, string weights) =>
         Cost($"CAPACITY: 12\nEDGE_WEIGHT_TYPE: EXPLICIT\nEDGE_WEIGHT_FORMAT: {format}\nEDGE_WEIGHT_SECTION\n{weights}")
-            .ShouldBe(1000 + 3 + 4 + 5);
+            .ShouldBe(3 + 4 + 5);
 
     [Fact]
     public void Each_vehicle_of_a_mixed_fleet_has_its_costs_and_one_tour() => Cost(
@@ -32,6 +32,15 @@ public sealed class VrplibTests : DispatcherTest
     }
 
     [Fact]
+    public void The_number_in_a_name_does_not_limit_the_fleet_and_only_distance_counts()
+    {
+        Cost(Line + "NAME: X-n3-k1\nCAPACITY: 10").ShouldBe(20 + 40);
+
+        Sheet("vehicle").Distinct().Count().ShouldBe(2);
+        (Said + _out).ShouldNotContain("do not compare");
+    }
+
+    [Fact]
     public void A_stated_number_of_vehicles_limits_the_tours()
     {
         Import(Line + "VEHICLES: 1\nCAPACITY: 10");
@@ -44,7 +53,7 @@ public sealed class VrplibTests : DispatcherTest
     [Fact]
     public void A_load_waits_for_its_release_without_reloading_too()
     {
-        Cost(Line + "CAPACITY: 12\nRELEASE_TIME_SECTION\n1 0\n2 0\n3 60").ShouldBe(1000 + 40);
+        Cost(Line + "CAPACITY: 12\nRELEASE_TIME_SECTION\n1 0\n2 0\n3 60").ShouldBe(40);
 
         Sheet("what begin").ShouldContain("delivery 01:20");
     }
@@ -54,7 +63,7 @@ public sealed class VrplibTests : DispatcherTest
     [InlineData(Line)]
     [InlineData("EDGE_WEIGHT_TYPE: EXPLICIT\nEDGE_WEIGHT_FORMAT: LOWER_ROW\nEDGE_WEIGHT_SECTION\n15 20 10\n")]
     public void Any_node_may_be_the_depot(string places) =>
-        Cost(places + "CAPACITY: 6\nDEMAND_SECTION\n1 6\n2 6\n3 0\nDEPOT_SECTION\n3\n-1").ShouldBe(2000 + 40 + 20);
+        Cost(places + "CAPACITY: 6\nDEMAND_SECTION\n1 6\n2 6\n3 0\nDEPOT_SECTION\n3\n-1").ShouldBe(40 + 20);
 
     [Theory]
     [InlineData("RELEASE_TIME_SECTION\n1 0\n2 0\n3 60", "the limit of one tour")]
