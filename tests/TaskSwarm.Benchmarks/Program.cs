@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using BenchmarkDotNet.Running;
 using TaskSwarm.Benchmarks;
+using TaskSwarm.Benchmarks.Fleets;
 using TaskSwarm.Benchmarks.Growth;
 using TaskSwarm.Benchmarks.Quality;
 using TaskSwarm.Benchmarks.Scaling;
@@ -27,6 +28,7 @@ return Option("--save") is { } file
 async Task<int> RunAsync() => (Option("--workload") ?? "") switch
 {
     LiLimWorkload.Name => LiLimWorkload.Run(args, Count("--every", 1)),
+    RoutingWorkload.Name => RoutingWorkload.Run(Option),
     TrafficWorkload.Name => TrafficWorkload.Run(
         Option("--set"), Option("--only") ?? "", Option("--policy"), Count("--repeats", 3)),
     ThroughputWorkload.Name => ThroughputWorkload.Run(Count("--repeats", 3), Number("--most", int.MaxValue)),

@@ -12,8 +12,6 @@ internal static class GrowthWorkload
 {
     public const string Name = "growth";
 
-    private const string BuiltProgram = "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll";
-
     /// <summary>Runs of the start and of the smallest size, whose difference is small beside the noise.</summary>
     private const int Repeats = 3;
 
@@ -41,7 +39,7 @@ internal static class GrowthWorkload
             return 0;
         }
 
-        string program = option("--program") ?? BuiltProgram;
+        string program = option("--program") ?? MeasuredRun.BuiltProgram;
         if (Array.Find([program, MeasuredRun.Timer], file => !File.Exists(file)) is string missing)
         {
             Console.Error.WriteLine(

@@ -4,12 +4,14 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.Benchmarks.Growth;
 
-/// <summary>What one <c>taskswarm run</c> cost, as a process of its own.</summary>
+/// <summary>What one command cost, as a process of its own.</summary>
 /// <param name="Seconds">Processor time, of user and system.</param>
 /// <param name="Megabytes">Peak of the resident set.</param>
 /// <param name="Report">What it printed as JSON; null if it was stopped or printed none.</param>
 internal sealed record MeasuredRun(double Seconds, double Megabytes, JsonNode? Report)
 {
+    public const string BuiltProgram = "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll";
+
     /// <summary>GNU time: .NET cannot tell the peak memory of a process that has ended.</summary>
     public const string Timer = "/usr/bin/time";
 
@@ -21,14 +23,17 @@ internal sealed record MeasuredRun(double Seconds, double Megabytes, JsonNode? R
     /// <param name="program">The path of the program's assembly.</param>
     /// <param name="limit">Seconds of real time after which it is stopped.</param>
     /// <param name="arguments">The scenario file and further options.</param>
-    public static MeasuredRun Of(string program, int limit, params string[] arguments)
+    public static MeasuredRun Of(string program, int limit, params string[] arguments) => OfCommand(
+        limit, ["dotnet", program, "run", .. arguments, "--store", "none", "--workers", "1", "--format", "json"]);
+
+    /// <summary>Runs any program with its arguments, for at most so many seconds of real time.</summary>
+    public static MeasuredRun OfCommand(int limit, params string[] arguments)
     {
         string usage = Path.GetTempFileName();
         string[] command =
         [
             "-f", "%U %S %M", "-o", usage, "timeout", "--foreground", "-s", "KILL",
-            limit.ToString(CultureInfo.InvariantCulture), "dotnet", program, "run", .. arguments, "--store", "none",
-            "--workers", "1", "--format", "json",
+            limit.ToString(CultureInfo.InvariantCulture), .. arguments,
         ];
         using Process process = Process.Start(new ProcessStartInfo(Timer, command)
         {
