@@ -59,7 +59,8 @@ internal static class RouteShortfall
             return NoRoad;
         }
 
-        if (vehicle.TurnaroundMicros > 0 && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
+        bool comesBack = !route.Start.InDepot || route.Stops.Any(stop => stop.Kind == StopKind.Reload);
+        if (comesBack && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
         {
             return OnTour;
         }
@@ -73,7 +74,7 @@ internal static class RouteShortfall
                 Obstacle.Range, Invariant($"gets {range:0.#} km where its tour would be {tour:0.#} km"));
         }
 
-        if (Fits(route, vehicle with { Capacity = Boundless }, request))
+        if (!HasRoomThroughout(route, request) && Fits(route, vehicle with { Capacity = Boundless }, request))
         {
             return new UnmetConstraint(Obstacle.Room, "has no room left beside its other loads");
         }
@@ -81,7 +82,8 @@ internal static class RouteShortfall
         if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request))
         {
             bool FitsWith(DutyRules rules) => Fits(route, vehicle with { Duty = rules }, request);
-            return !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks })
+            return duty.MaxStops < int.MaxValue
+                && !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks })
                 ? new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"))
                 : new UnmetConstraint(Obstacle.Time, FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited })
                     ? "would be on duty for too long"
@@ -110,8 +112,16 @@ internal static class RouteShortfall
         return longest;
     }
 
+    private static bool HasRoomThroughout(Route route, TransportRequest request)
+    {
+        LoadVector room = route.Vehicle.Capacity - request.Load - request.TakenBack;
+        return route.InitialLoad.FitsIn(room)
+            && Enumerable.Range(0, route.Count).All(stop => route.LoadAfter(stop).FitsIn(room));
+    }
+
+    /// <summary>Whether a refused request fits with other limits. One that the vehicle never had is no cause.</summary>
     private static bool Fits(Route route, VehicleSpec vehicle, TransportRequest request) =>
-        Relaxed(route, vehicle).BestInsertion(request).IsFeasible;
+        vehicle != route.Vehicle && Relaxed(route, vehicle).BestInsertion(request).IsFeasible;
 
     private static Route Relaxed(Route route, VehicleSpec vehicle) => new(vehicle, route.Start, route.Stops);
 }
