@@ -25,6 +25,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// directory costs up to 2%.</summary>
     private const int MaxInOneDepot = 100;
 
+    /// <summary>More bids before the day take many seconds, for routes that are traded anyway.</summary>
+    private const int MaxFirstBids = 250_000;
+
     /// <summary>How many vehicles a directory names first. They also re-auction afterwards, and fewer find worse
     /// routes.</summary>
     private const int CalledFirst = 32;
@@ -127,9 +130,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
         UnfitRequests.Warn(scenario, found.Fleet);
         FitHeartbeat(scenario, found);
-        AllocationSettings settings = found.Fleet.CountBy(v => v.Depot).All(depot => depot.Value <= MaxInOneDepot)
-            ? scenario.ForFleet(found.Fleet.Count, MaxWithoutDirectory, CalledFirst)
-            : scenario.Allocation;
+        AllocationSettings settings = scenario.ForFleet(found.Fleet.Count, MaxCalled(scenario, found), CalledFirst);
         ReauctionSection reauction = scenario.Sections.Reauction;
         long day = scenario.Sections.Planning.Micros;
         bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
@@ -215,6 +216,15 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         scenario.ForWork(
             requests.Select(WorkOf), new SimDuration(requests.Select(r => r.ReleaseMicros).DefaultIfEmpty().Max()),
             window is { } micros ? new SimDuration(Math.Max(0, micros)) : null);
+    }
+
+    /// <summary>The size above which this fleet gets a directory. Requests that a fork adds do not change it.</summary>
+    private static int MaxCalled(ScenarioReading scenario, LogisticsInput found)
+    {
+        int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), found.Requests.Count);
+        long bids = found.Fleet.Count * found.Requests.Take(first).LongCount(r => r.ReleaseMicros == 0);
+        return bids > MaxFirstBids ? MaxInOneDepot
+            : found.Fleet.CountBy(v => v.Depot).All(d => d.Value <= MaxInOneDepot) ? MaxWithoutDirectory : int.MaxValue;
     }
 
     private static long FirstDueOf(TransportRequest request) =>

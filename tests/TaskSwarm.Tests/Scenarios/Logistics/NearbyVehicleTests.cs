@@ -40,6 +40,17 @@ public sealed class NearbyVehicleTests
         SomeTown.Watch(Towns(towns, vans, directory, Visit("a", 0)).Replace("6h", "11min", StringComparison.Ordinal))
             .Events.Of<RoundDecided>().Single().Called.ShouldBe(called);
 
+    /// <summary>Calling 1,000 vans for 251 requests would take 251,000 bids.</summary>
+    [Fact]
+    public void Of_a_large_fleet_in_one_depot_some_are_called_if_many_requests_are_known_before_the_day()
+    {
+        string requests = string.Concat(Enumerable.Range(0, 251).Select(
+            r => Invariant($"  - {{ name: r{r}, load: {{ kg: 1 }}, delivery: {{ at: [{r}m, 5km] }} }}\n")));
+
+        SomeTown.Watch(Towns(1, 1000, "", requests).Replace("6h", "11min", StringComparison.Ordinal))
+            .Events.Of<RoundDecided>().First().Called.ShouldBe(32);
+    }
+
     /// <summary>The second visit lies 1 km from the first, which costs less than the 50 of another van.</summary>
     [Fact]
     public void A_busy_vehicle_with_a_stop_nearby_is_called_before_idle_ones()
