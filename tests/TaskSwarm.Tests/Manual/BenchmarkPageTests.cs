@@ -16,6 +16,7 @@ public sealed class BenchmarkPageTests
     [
         ("regret", Regret),
         ("survival", Survival),
+        ("routing", Without()),
         ("li-lim", Without()),
         ("bidding", Without()),
         ("quality", Quality),
