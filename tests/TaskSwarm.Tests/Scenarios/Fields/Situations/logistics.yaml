@@ -87,6 +87,12 @@ situations:
           breaks: [{ window: [1h, 2h], duration: 45min }] }
     requests: [{ name: keg, load: { kg: 5 }, takeBack: { kg: 2 }, delivery: { at: [9km, 4km] } }]
   - <<: *base
+    name: rests
+    x-for: vehicles...breakAfter
+    traffic: []
+    vehicles: [{ name: van, depot: north, speed: 30km/h, breakAfter: { work: 1h, driving: 40min, takes: 15min } }]
+    requests: [{ name: far, delivery: { at: [25km, 4km], service: 40min } }]
+  - <<: *base
     name: exchanges
     x-for: reauction
     traffic: []
@@ -102,9 +108,25 @@ situations:
     x-for: reauction.rounds
     traffic: []
     reauction: { rounds: 4, dayRounds: 2 }
-    vehicles: [{ name: van, count: 2, depot: north, speed: 30km/h, maxStops: 1, shift: [2h, 6h] }]
+    vehicles: [{ name: van, count: 2, depot: north, speed: 30km/h, maxTasks: 1, shift: [2h, 6h] }]
     requests:
       - &late { name: a, release: 1h, delivery: { at: [9km, 4km] } }
       - { <<: *late, name: b }
       - { <<: *late, name: c }
       - { <<: *late, name: d }
+  - <<: *base
+    name: kept
+    x-for: fromPlan.(file|asIs|movePrice)
+    x-try: { fromPlan.file: together.csv, fromPlan.movePrice: 0 }
+    traffic: []
+    fromPlan: { file: apart.csv }
+    vehicles: &pair [{ name: van, count: 2, depot: north, speed: 30km/h, shift: [2h, 6h] }]
+    requests: &neighbours [{ name: a, delivery: { at: [9km, 4km] } }, { name: b, delivery: { at: [9km, 5km] } }]
+  - <<: *base
+    name: pinned
+    x-for: fromPlan.pinned
+    x-try: { fromPlan.pinned: van-1 }
+    traffic: []
+    fromPlan: { file: apart.csv, movePrice: 0 }
+    vehicles: *pair
+    requests: *neighbours
