@@ -16,13 +16,14 @@ public sealed class DependencyTests
     /// kinds.</summary>
     [Theory]
     [InlineData("TaskSwarm.Kernel", "")]
-    [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Routing", "TaskSwarm.Kernel")]
+    [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Learning", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Scenarios", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Policies", "TaskSwarm.Learning TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Scenarios")]
-    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Scenarios")]
+    [InlineData("TaskSwarm.Logistics", "TaskSwarm.Routing TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Assignment", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Workflow", "TaskSwarm.Crews")]
     [InlineData("TaskSwarm.Manufacturing", "TaskSwarm.Crews")]
@@ -90,6 +91,7 @@ public sealed class DependencyTests
         (Assembly Assembly, string[] Forbidden)[] rules =
         [
             (Source.Kernel, ["TaskSwarm", "Akka", "YamlDotNet", "Google.OrTools", "Serilog", "MessagePack"]),
+            (Source.Routing, ["TaskSwarm.Scenarios", "YamlDotNet", .. aboveScenarios]),
             (Source.Allocation, ["TaskSwarm.Scenarios", "TaskSwarm.Actors", "Akka", "YamlDotNet"]),
             (Source.Scenarios, ["TaskSwarm.Crews", "TaskSwarm.Learning", .. aboveScenarios]),
             (Source.Crews, ["TaskSwarm.Learning", .. aboveScenarios]),
@@ -115,8 +117,9 @@ public sealed class DependencyTests
         "TaskSwarm.Cli", "TaskSwarm.Cluster", "TaskSwarm.ContentDelivery", "TaskSwarm.Crews", "TaskSwarm.Experiments",
         "TaskSwarm.Foraging", "TaskSwarm.FormationFlight",
         "TaskSwarm.Hosting", "TaskSwarm.Kernel", "TaskSwarm.Learning", "TaskSwarm.Logistics", "TaskSwarm.Manufacturing",
-        "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Reports", "TaskSwarm.Scenarios",
-        "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web", "TaskSwarm.Workflow",
+        "TaskSwarm.ModelCollaboration", "TaskSwarm.Policies", "TaskSwarm.Reports", "TaskSwarm.Routing",
+        "TaskSwarm.Scenarios", "TaskSwarm.Serving", "TaskSwarm.Store", "TaskSwarm.Traffic", "TaskSwarm.Web",
+        "TaskSwarm.Workflow",
     ]);
 
     private static IEnumerable<string> Projects() => ProjectFiles.Keys.Order(StringComparer.Ordinal);
