@@ -4,7 +4,13 @@ namespace TaskSwarm.Routing;
 /// cost; they steer the search, and are no part of a run's cost.</summary>
 internal sealed record PlanTerms
 {
+    /// <summary>1 of the scenario's currency.</summary>
+    public const double Unit = 1e9;
+
     public static PlanTerms None { get; } = new();
+
+    /// <summary>The price of a day that is an hour longer than the fleet's mean; it grows with the square.</summary>
+    public double Balance { get; init; }
 
     /// <summary>Where an earlier plan has a request, by the request's number.</summary>
     public IReadOnlyDictionary<int, Placement> Kept { get; init; } = new SortedDictionary<int, Placement>();

@@ -96,7 +96,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
         network: { latency: 20ms }
         allocation: { strategy: contract-net, heartbeat: 10s }
-        reauction: { rounds: 200, dayRounds: 20 }   # enabled: false for the plain contract net
+        reauction: { dayRounds: 20 }   # enabled: false for the plain contract net
 
         planning: 10min            # the day begins 10 minutes after the run; times of the day count from there
         depots:
@@ -134,6 +134,12 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         ReauctionSection reauction = scenario.Sections.Reauction;
         long day = scenario.Sections.Planning.Micros;
         bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
+        ReauctionOptions options = reauction.Options(settings.Options.Effort, scenario.Sections.Balance > 0);
+        if (settings.Options.Effort > 1 && options.TradeEffort == 0 && scenario.IsByAwardRule)
+        {
+            scenario.Note("effort is ignored: remove reauction.rounds to let the vehicles trade");
+        }
+
         var plan = new FleetPlan
         {
             Fleet = found.Fleet,
@@ -144,7 +150,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             Strategy = settings.Strategy.Name,
             ContractNet = settings.ContractNet with { RetryAfter = settings.ContractNet.ReplyWithin * 10 },
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
-            Reauction = isPlain ? reauction.Options with { Rounds = 0 } : reauction.Options,
+            Reauction = isPlain ? options with { Rounds = 0 } : options,
+            Terms = new PlanTerms { Balance = scenario.Sections.Balance * PlanTerms.Unit },
             DayRounds = reauction.DayRounds,
             TalkTime = scenario.TalkTime,
             // All planning messages must be answered before the first vehicle leaves.
@@ -165,6 +172,13 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         plan = scenario.Sections.FromPlan is null ? plan : new PlanInput(scenario, plan, faults).Read();
         bool isAsIs = plan.Kept is { IsAsIs: true };
         scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, scenario.IsByAwardRule || scenario.HasPeers);
+        if (plan.Terms.Balance > 0 && (scenario.HasPeers || plan.Terms is { Kept.Count: > 0, MovePrice: null }
+            || (plan.Router is not ITermsRouter && (plan.Reauction.Rounds == 0 || plan.PlanningEndMicros == 0
+                || plan.Requests.All(request => request.ReleaseMicros > 0)))))
+        {
+            scenario.Note("balance is ignored: it needs trades before the day, and with fromPlan a movePrice");
+        }
+
         var background = Background.Read(scenario, scenario.Sections.Background);
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)

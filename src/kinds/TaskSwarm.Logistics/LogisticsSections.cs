@@ -33,6 +33,10 @@ internal sealed record LogisticsSections(
     [Field("false: a request that cannot be served in its window stays unserved", Default = true)] bool LateService,
     [Field("picture or GeoJSON shown below the map of a run; does not affect results")]
     BackgroundSection? Background,
+    [Field(
+        "evens out hours: the price of a day one hour above the fleet's mean; two hours cost four times as much",
+        Min = 0, Max = 1_000_000, Default = 0)]
+    double Balance,
     [Field("names of requests that are no longer wanted", MaxItems = 100_000, Default = "[]")]
     IReadOnlyList<Located<string>> Cancelled,
     [Field("names of vehicles that take no further work", MaxItems = 100_000, Default = "[]")]
@@ -229,15 +233,19 @@ internal sealed record DayWindow(SimDuration From, SimDuration To) : IShaped<Day
 [Section("re-auction")]
 internal sealed record ReauctionSection(
     [Field("false: the plain contract net, without re-auction and swaps", Default = true)] bool Enabled,
-    [Field("rounds of re-auction in the planning before the day", Min = 1, Max = 10_000_000, Default = 1000)]
-    int Rounds,
+    [Field("rounds of re-auction before the day (default: vehicles trade instead)", Min = 1, Max = 10_000_000)]
+    int? Rounds,
     [Field("rounds of re-auction after each change during the day", Min = 0, Max = 100_000, Default = 40)]
     int DayRounds,
     [Field("mean number of loads that are taken back in a round", Min = 1, Max = 1000, Default = 10)] int ClusterSize,
     [Field("whether pairs of loads are swapped between vehicles as well", Default = true)] bool Swaps)
 {
-    /// <summary>The planning options; zero rounds if re-auction is disabled.</summary>
-    public ReauctionOptions Options => new(Enabled ? Rounds : 0, ClusterSize, Swaps);
+    /// <summary>Unless rounds are stated, a burst of requests during the day gets at most so many.</summary>
+    private const int BurstRounds = 1000;
+
+    /// <summary>The planning options; zero rounds if re-auction is disabled. Only trades can balance.</summary>
+    public ReauctionOptions Options(double effort, bool balances) =>
+        new(Enabled ? Rounds ?? BurstRounds : 0, ClusterSize, Swaps, Rounds is null || balances ? effort : 0);
 }
 
 [Section("the best known plan")]

@@ -59,6 +59,16 @@ internal sealed record FleetPlan
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
 
+    /// <summary>The reports of some vehicles with their roads, which messages do not carry, from a time on.</summary>
+    public VehicleState[] StatesFrom(long micros, IEnumerable<int> vehicles, IEnumerable<VehicleState> reports) =>
+    [
+        .. vehicles.Zip(reports, (vehicle, report) => report with
+        {
+            Vehicle = report.Vehicle with { Roads = Fleet[vehicle].Roads },
+            Start = report.Start with { Time = Math.Max(report.Start.Time, micros) },
+        }),
+    ];
+
     /// <summary>The first dimension of a load, as demand.</summary>
     public static Demand DemandOf(LoadVector load) => new(0, 0, 0, load.A / (double)LoadVector.Scale);
 

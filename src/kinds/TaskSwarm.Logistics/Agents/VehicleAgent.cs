@@ -273,7 +273,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
             _bidder.IsClosed = IsClosedTo(call, now);
         }
 
-        if (_bidder.Answer(call, context.Stream(StreamPurposes.Market)) is { } answer)
+        if (_bidder.Answer(call, context.Stream(StreamPurposes.Market), _plan) is { } answer)
         {
             context.Send(dispatcher, answer);
         }

@@ -14,7 +14,7 @@ internal sealed class Acceptance(AuctionState state)
     private int _plannedRounds;
     private long _limit;
     private int[] _openBefore = [];
-    private (int Open, long Cost) _best;
+    private (int[] Open, long Cost) _best = ([], 0);
 
     /// <summary>Number of the best joint plan so far.</summary>
     public int Epoch { get; private set; }
@@ -22,7 +22,7 @@ internal sealed class Acceptance(AuctionState state)
     /// <summary>Begins a session; during the day it has 0 planned rounds.</summary>
     public void BeginSession(int plannedRounds)
     {
-        (_plannedRounds, _best) = (plannedRounds, (int.MaxValue, long.MaxValue));
+        (_plannedRounds, _best) = (plannedRounds, ([int.MaxValue], long.MaxValue));
         RememberIfBest();
     }
 
@@ -55,9 +55,10 @@ internal sealed class Acceptance(AuctionState state)
 
     public void RememberIfBest()
     {
-        if ((state.OpenCount, state.TotalCost).CompareTo(_best) < 0)
+        int order = state.OpenPriorities.AsSpan().SequenceCompareTo(_best.Open);
+        if (order < 0 || (order == 0 && state.TotalCost < _best.Cost))
         {
-            _best = (state.OpenCount, state.TotalCost);
+            _best = (state.OpenPriorities, state.TotalCost);
             Epoch++;
         }
     }

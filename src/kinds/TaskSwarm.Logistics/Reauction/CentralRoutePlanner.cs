@@ -20,6 +20,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         Thinking,
         Following,
         Settling,
+        Proposing,
     }
 
     public override bool IsIdle => _phase == Phase.Idle;
@@ -30,7 +31,14 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Whether the last session's plan took effect.</summary>
     public bool IsKept { get; private set; }
 
-    /// <summary>The vehicle of each request of the plan.</summary>
+    public bool HasNewRoutes => _routes.Count > 0;
+
+    /// <summary>The routes of the vehicles that take part.</summary>
+    public IReadOnlyDictionary<int, VehicleState> Reports => _reports;
+
+    public long ReportedCost { get; private set; }
+
+    /// <summary>The vehicle of each request of the plan, or <see cref="AuctionState.Nobody"/>.</summary>
     public SortedDictionary<int, int> Holders { get; } = [];
 
     /// <summary>Numbers of the requests that fit into no route, ascending.</summary>
@@ -41,7 +49,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         NextRound();
         NextStep();
         _phase = Phase.Polling;
-        (_isRefused, IsKept) = (false, false);
+        (_isRefused, IsKept, ReportedCost) = (false, false, 0);
         _reports.Clear();
         _routes.Clear();
         Holders.Clear();
@@ -72,11 +80,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         int[] vehicles = _reports.Keys.ToArray();
         var problem = new RoutingProblem
         {
-            Vehicles = [.. _reports.Select(r => r.Value with
-            {
-                Vehicle = r.Value.Vehicle with { Roads = fleet.Fleet[r.Key].Roads },
-                Start = r.Value.Start with { Time = Math.Max(r.Value.Start.Time, fromMicros) },
-            })],
+            Vehicles = fleet.StatesFrom(fromMicros, vehicles, _reports.Values),
             Requests = open,
             EffortLimit = effortLimit,
         };
@@ -87,23 +91,44 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             return null;
         }
 
-        RoutingPlan plan = router.Plan(problem, random);
+        RoutingPlan plan = router is ITermsRouter own
+            ? own.Plan(problem, fleet.Terms, showsProgress: fromMicros == fleet.PlanningEndMicros, random)
+            : router.Plan(problem, random);
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
-        for (int v = 0; v < vehicles.Length; v++)
+        Adopt(plan, vehicles, open);
+        _phase = Phase.Thinking;
+        return plan;
+    }
+
+    /// <summary>Instead of planning, asks a member of each group for a deal, with an effort for each request.</summary>
+    public void CallForDeals(List<TradeGroup> groups, double effort)
+    {
+        NextStep();
+        _phase = Phase.Proposing;
+        foreach ((List<int> vehicles, List<TransportRequest> requests) in groups)
         {
-            if (!IsSame(plan.Routes[v], _reports[vehicles[v]].Stops))
+            int[] members = [.. vehicles.Order()];
+            Call(vehicles[0], new CallForDeal(
+                Current, members, [.. members.Select(v => _reports[v])], requests, effort * requests.Count));
+        }
+
+        GoOn();
+    }
+
+    private void Adopt(RoutingPlan plan, IReadOnlyList<int> vehicles, IReadOnlyList<TransportRequest> requests)
+    {
+        foreach ((int vehicle, IReadOnlyList<Stop> stops) in vehicles.Zip(plan.Routes))
+        {
+            if (!IsSame(stops, _reports[vehicle].Stops))
             {
-                _routes[vehicles[v]] = plan.Routes[v];
+                _routes[vehicle] = stops;
             }
         }
 
-        foreach ((TransportRequest request, int carrier) in open.Zip(plan.Carriers).Where(r => r.Second >= 0))
+        foreach ((TransportRequest request, int carrier) in requests.Zip(plan.Carriers))
         {
-            Holders[request.Id] = vehicles[carrier];
+            Holders[request.Id] = carrier < 0 ? AuctionState.Nobody : vehicles[carrier];
         }
-
-        _phase = Phase.Thinking;
-        return plan;
     }
 
     /// <summary>Sends the new routes to the vehicles after the planning time.</summary>
@@ -126,6 +151,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
 
     public void Receive(int vehicle, RoundReply answer)
     {
+        RoundCall? asked = Awaited.GetValueOrDefault(vehicle);
         if (!Take(vehicle, answer))
         {
             return;
@@ -134,6 +160,11 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         if (answer is RouteReported { Report: { } report })
         {
             _reports[vehicle] = report;
+            ReportedCost += answer.Cost;
+        }
+        else if ((asked, answer) is (CallForDeal call, DealProposed proposed))
+        {
+            Adopt(proposed.Deal, call.Vehicles, call.Requests);
         }
 
         _isRefused |= answer is RouteFollowed { Taken: false };
@@ -154,6 +185,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         {
             case Phase.Polling:
                 _phase = Phase.Polled;
+                break;
+            case Phase.Proposing:
+                _phase = Phase.Thinking;
+                SendRoutes();
                 break;
             case Phase.Following:
                 Settle();

@@ -6,7 +6,8 @@ namespace TaskSwarm.Logistics.Reauction;
 /// <param name="Rounds">Rounds of re-auction in a planning session; 0 is the plain contract net.</param>
 /// <param name="ClusterSize">Mean number of loads withdrawn in a round; at least 1.</param>
 /// <param name="Swaps">Whether pairs of loads are swapped between two vehicles as well.</param>
-internal sealed record ReauctionOptions(int Rounds, int ClusterSize = 10, bool Swaps = true);
+/// <param name="TradeEffort">If positive, vehicles trade before the day instead, with this effort.</param>
+internal sealed record ReauctionOptions(int Rounds, int ClusterSize = 10, bool Swaps = true, double TradeEffort = 0);
 
 /// <summary>
 /// The dispatcher's side of re-auction: repeated auctions of clusters of related loads (Heap and Pagnucco 2012) in the

@@ -108,3 +108,19 @@ internal sealed record FollowRoute(RoundStep At, IReadOnlyList<Stop> Before, IRe
 
 /// <summary>The new route is not taken if it is no longer feasible, or the reported one has changed.</summary>
 internal sealed record RouteFollowed(RoundStep At, int Version, long Cost, bool Taken) : RoundReply(At, Version, Cost);
+
+/// <summary>Asks a vehicle for a deal among some vehicles, given their routes and the requests that may move.
+/// </summary>
+internal sealed record CallForDeal(
+    RoundStep At, IReadOnlyList<int> Vehicles, IReadOnlyList<VehicleState> Routes,
+    IReadOnlyList<TransportRequest> Requests, double Effort) : RoundCall(At)
+{
+    public override int SizeBytes => HeaderBytes + (RequestBytes * (Routes.Count + Requests.Count));
+}
+
+/// <summary>New routes for the vehicles of the call, in its order.</summary>
+internal sealed record DealProposed(RoundStep At, int Version, long Cost, RoutingPlan Deal)
+    : RoundReply(At, Version, Cost)
+{
+    public override int SizeBytes => RoundCall.HeaderBytes + (RoundCall.QuoteBytes * Deal.Carriers.Count);
+}

@@ -7,7 +7,7 @@ namespace TaskSwarm.Logistics.Reauction;
 internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAllocationProtocol
 {
     /// <summary>Changes after which routes can be improved.</summary>
-    private const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
+    protected const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
     private const int MaxChecksPerReplyTime = 20;
@@ -34,13 +34,13 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
     /// announced.</summary>
     public static RouteSession For(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting) =>
-        plan.Router is null ? new ReauctionSession(plan, fleet, waiting) : new CentralRouteSession(plan, fleet);
+        plan.Router is null ? new TradeSession(plan, fleet, waiting) : new CentralRouteSession(plan, fleet);
 
     public virtual bool IsReady(AgentContext context) => !IsOpen;
 
     public IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes)
     {
-        if ((changes & News) == 0 || !fleet.HasOpenRequests || !TryBegin(context))
+        if ((changes & News) == 0 || !fleet.HasOpenRequests || !TryBegin(context, changes))
         {
             return [];
         }
@@ -101,7 +101,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     }
 
     /// <summary>Begins a session, if there is anything to improve.</summary>
-    protected abstract bool TryBegin(AgentContext context);
+    protected abstract bool TryBegin(AgentContext context, AllocationChange changes);
 
     protected abstract void Receive(AgentContext context, int vehicle, RoundReply reply);
 
@@ -130,7 +130,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 /// A session of re-auctions: asks for the costs of all routes, holds rounds while there is time, and before the day
 /// restores the best joint plan at the end.
 /// </summary>
-internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
+internal abstract class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
     : RouteSession(plan, fleet)
 {
     private readonly ReauctionInitiator _auction =
@@ -139,7 +139,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
     private readonly SortedDictionary<int, int> _holders = [];
     private Stage _stage;
     private bool _isPlanning;
-    private int _plannedRoundsLeft = plan.Reauction.Rounds;
+    private int _plannedRoundsLeft = plan.Reauction.TradeEffort > 0 ? 0 : plan.Reauction.Rounds;
     private int _roundsLeft;
     private long _costBefore;
 
@@ -152,11 +152,13 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
 
     protected override RoundInitiator Rounds => _auction;
 
+    protected bool IsCallDue => waiting.Count > 0;
+
     /// <summary>A session waits until no bids or awards are in transit.</summary>
     public override bool IsReady(AgentContext context) =>
         !IsOpen && (Plan.Reauction.Rounds == 0 || !Fleet.IsCalling(context));
 
-    protected override bool TryBegin(AgentContext context)
+    protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
         ReportMissedRounds(context);
         _isPlanning = context.Now.Micros < Plan.PlanningEndMicros && _plannedRoundsLeft > 0;
@@ -257,7 +259,7 @@ internal sealed class ReauctionSession(FleetPlan plan, FleetState fleet, IReadOn
 
     /// <summary>A session ends early at the end of planning or when a new request waits to be announced.</summary>
     private bool MayGoOn(AgentContext context) =>
-        _roundsLeft > 0 && waiting.Count == 0 && _auction.State.Count > 0
+        _roundsLeft > 0 && !IsCallDue && _auction.State.Count > 0
         && (!_isPlanning || context.Now.Micros < Plan.PlanningEndMicros);
 
     /// <summary>Awards reassigned requests to their new holders and cancels the old awards.</summary>
@@ -309,13 +311,18 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
     /// from the session.</summary>
     private const int DayThinkingReplies = 2;
 
-    /// <summary>Limit on the insertions evaluated in a session during the day.</summary>
-    private const long DayEffort = 300_000;
+    /// <summary>Limit on the effort of a session during the day.</summary>
+    private const long DayEffort = 60_000;
+
+    private const long RepeatedEffort = 200;
 
     private static readonly Reason NoRoom = new(ReasonCode.NoBids, "it fits into no route");
 
     private readonly CentralRoutePlanner _planner = new();
     private readonly SortedDictionary<int, int> _holders = [];
+
+    /// <summary>Whether only requests that fitted nowhere have been announced again since the last plan.</summary>
+    private bool _isRepeated;
 
     protected override RoundInitiator Rounds => _planner;
 
@@ -335,8 +342,10 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         return GoOn(context);
     }
 
-    protected override bool TryBegin(AgentContext context)
+    protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
+        _isRepeated = _planner.IsKept && (changes & ~(AllocationChange.Again | AllocationChange.Awarded) & News) == 0
+            && Fleet.Holdings.Of(AuctionState.Nobody).ToArray().All(_planner.Unplaced.Contains);
         _planner.Begin(Fleet.Available);
         return true;
     }
@@ -384,6 +393,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
             : (now + (2 * DayThinkingReplies * reply),
                 Math.Min(DayEffort, step == 0 ? DayEffort : DayThinkingReplies * reply / step));
         List<TransportRequest> open = OpenRequests();
+        effort = _isRepeated ? Math.Min(effort, RepeatedEffort) : effort;
         if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
@@ -414,7 +424,7 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         foreach ((int id, int held) in _holders)
         {
             bool isUnplaced = _planner.Unplaced.Contains(id);
-            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle))
+            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle) && !isUnplaced)
             {
                 if (vehicle != held)
                 {

@@ -48,7 +48,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// <summary>
     /// Answers a call. A repeated call gets the same answer again; a call older than the last one answered gets none.
     /// </summary>
-    public RoundReply? Answer(RoundCall call, RandomStream random)
+    public RoundReply? Answer(RoundCall call, RandomStream random, FleetPlan? plan = null)
     {
         if (call.At.CompareTo(_lastAt) <= 0)
         {
@@ -66,6 +66,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             RevertToBest revert => Revert(revert),
             ReportRoute report => Report(report),
             FollowRoute follow => Follow(follow),
+            CallForDeal deal when plan is not null => Propose(deal, plan, random),
             _ => throw new ArgumentException(
                 $"A vehicle does not know the call [{call.GetType().Name}].", nameof(call)),
         };
@@ -310,9 +311,16 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         return new Reverted(revert.At, Version, Price, held);
     }
 
+    private DealProposed Propose(CallForDeal call, FleetPlan plan, RandomStream random)
+    {
+        VehicleState[] group = plan.StatesFrom(0, call.Vehicles, call.Routes);
+        var search = new RouteSearch(new RoutingProblem { Vehicles = group, Requests = call.Requests }, plan.Terms);
+        return new DealProposed(call.At, Version, Price, search.Run(call.Effort, random));
+    }
+
     /// <summary>The report has no roads, just as after a snapshot or on another node.</summary>
     private RouteReported Report(ReportRoute report) => new(
-        report.At, Version, Price,
+        report.At, Version, Route.Cost,
         IsClosed || OpenRound != 0 ? null : State with { Vehicle = Route.Vehicle with { Roads = null } });
 
     /// <summary>

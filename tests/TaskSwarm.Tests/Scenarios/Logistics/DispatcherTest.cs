@@ -18,6 +18,9 @@ public abstract class DispatcherTest : CommandLineTest
 
         """;
 
+    private protected const string Trades = "reauction.rounds=null";
+    private protected const string Central = "allocation.strategy=large-neighbourhood-search";
+
     private protected string Said => _error.ToString();
 
     private protected string PathOf(string name) => Path.Combine(_folder, name);

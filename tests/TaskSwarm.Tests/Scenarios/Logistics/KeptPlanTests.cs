@@ -39,9 +39,12 @@ public sealed class KeptPlanTests : DispatcherTest
     [InlineData("movePrice: 0, pinned: '*-2'", 100, 0)]
     public void An_order_moves_if_that_saves_its_price_and_no_pin_holds_it(string terms, double cost, int moved)
     {
-        Keep(Detour, terms);
+        foreach (string planner in (string[])["reauction.rounds=30", Trades, Central])
+        {
+            Keep(Detour, terms, planner, "allocation.effort=1");
 
-        (Cost, (int)_metrics["plan.moved"]!).ShouldBe((cost, moved));
+            (Cost, (int)_metrics["plan.moved"]!).ShouldBe((cost, moved), planner);
+        }
     }
 
     [Theory]
@@ -52,9 +55,10 @@ public sealed class KeptPlanTests : DispatcherTest
     [Theory]
     [InlineData("contract-net")]
     [InlineData("iterated-contract-net")]
+    [InlineData("large-neighbourhood-search")]
     [InlineData("lp")]
     public void A_new_order_moves_no_other(string strategy) =>
-        Keep("vehicle,order|van-1,b|van-2,a|van-2,c", "", $"allocation.strategy={strategy}")
+        Keep("vehicle,order|van-1,b|van-2,a|van-2,c", "", $"allocation.strategy={strategy}", Trades)
             .ShouldBeOneOf("1b 2a 2d 2c", "1b 2a 2c 2d");
 
     [Fact]

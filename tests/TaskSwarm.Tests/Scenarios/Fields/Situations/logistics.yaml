@@ -130,3 +130,12 @@ situations:
     fromPlan: { file: apart.csv, movePrice: 0 }
     vehicles: *pair
     requests: *neighbours
+  - <<: *base
+    name: uneven
+    x-for: balance
+    x-try: { balance: 1000 }
+    traffic: []
+    vehicles: *pair
+    requests:
+      - { name: a, delivery: { at: [9km, 4km], service: 1h } }
+      - { name: b, delivery: { at: [9km, 5km], service: 1h } }

@@ -1,0 +1,204 @@
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Routing;
+
+/// <summary>Simulated annealing over <see cref="RuinAndRecreate"/>. A plan is better if it leaves out less important
+/// requests, then fewer, and then if it costs less. Temperatures are in units of cost.</summary>
+internal sealed class Annealing
+{
+    /// <summary>The first and the last temperature, as shares of the variable cost of a mean request.</summary>
+    private const double Hot = 0.7;
+    private const double Cold = 0.015;
+
+    /// <summary>The steps between two changes of the fleet, and those in which one has to prove itself.</summary>
+    private const int Period = 100;
+    private const int Probation = 100;
+
+    /// <summary>The share of the work in which the fleet is changed.</summary>
+    private const double FleetShare = 0.5;
+
+    private readonly RoutingModel _model;
+    private readonly RandomStream _random;
+    private readonly Draft _draft;
+    private readonly RuinAndRecreate _moves;
+    private readonly bool _isMixed;
+    private Score _best;
+
+    public Annealing(RoutingModel model, RandomStream random)
+    {
+        (_model, _random, _draft) = (model, random, new Draft(model, random));
+        _moves = new RuinAndRecreate(model, _draft, random);
+        _isMixed = model.Fleet.Any(vehicle => vehicle.Twin > 0);
+        _moves.Recreate(0, double.PositiveInfinity);
+        Best = _draft.Save();
+    }
+
+    /// <summary>The nodes of each route of the best plan so far.</summary>
+    public int[][] Best { get; private set; }
+
+    public long Work => _draft.Work;
+
+    public bool IsComplete => _draft.Absent.Count == 0;
+
+    private Score Current => IsComplete ? new([], _draft.Cost) : ScoreWithAbsent();
+
+    /// <summary>Improves the best plan until the draft's work has reached an amount.</summary>
+    public void Run(long until, Action onStep)
+    {
+        _draft.Load(Best);
+        _model.MeanHours = _draft.Routes.Average(route => route.Hours);
+        _draft.Load(Best);
+        _best = Current;
+        double fixedCost = _draft.Routes.Sum(route => route.IsIdle ? 0.0 : route.Vehicle.Spec.FixedCost);
+        double driving = _draft.Routes.Sum(route => route.Halts.Skip(1).Take(route.Count + 1)
+            .Sum(halt => halt.Cost + (halt.Time * route.Vehicle.Wage)));
+        double mean = Math.Max(1, driving / Math.Max(1, _model.Requests.Length - _draft.Absent.Count));
+        if (!IsComplete || (fixedCost > driving && !_isMixed))
+        {
+            MinimiseFleet(Work + (long)((IsComplete ? FleetShare : 0.15) * (until - Work)), Hot * mean, onStep);
+        }
+
+        // Windows and mixed fleets want more heat than tight packings, so each pass draws its own.
+        double hot = Hot * _random.NextUniform(0.3, 1.7);
+        for (long from = Work; Work < until; onStep())
+        {
+            double share = (double)(Work - from) / (until - from);
+            double temperature = mean * hot * Math.Pow(Cold / hot, share);
+            for (int step = 0; step < Period && Work < until; step++)
+            {
+                Step(AnyRequest(), temperature, retries: step % 8 == 0, swaps: _isMixed && step % 16 == 1);
+            }
+
+            if (share < FleetShare && (_isMixed || fixedCost > 0))
+            {
+                ChangeFleet(temperature);
+            }
+        }
+    }
+
+    private int AnyRequest() => _random.NextInt(_model.Requests.Length);
+
+    private int AbsentOr(int request) =>
+        IsComplete || _random.NextInt(2) == 0 ? request : _draft.Absent[_random.NextInt(_draft.Absent.Count)];
+
+    private void Step(int request, double temperature, bool retries, bool swaps = false, bool opens = true)
+    {
+        (int absent, double tolerance) = (_draft.Absent.Count, _random.NextExponential(temperature));
+        Score? before = retries && absent > 0 ? Current : null;
+        double limit = before is null ? _draft.Cost + tolerance : double.PositiveInfinity;
+        if (swaps)
+        {
+            _moves.SwapVehicle(_draft.Holders[request]);
+        }
+
+        _moves.Ruin(retries ? AbsentOr(request) : request);
+        Settle(_moves.Recreate(absent, limit, opens)
+            && (before is { } old ? Current.Beats(old, tolerance) : _draft.Cost <= limit));
+    }
+
+    private void Settle(bool keeps)
+    {
+        Interruption.ThrowIfRequested();
+        _draft.Work += 20 + (_draft.Absent.Count / 2);
+        if (!keeps)
+        {
+            _draft.Undo();
+            return;
+        }
+
+        _draft.Accept();
+        if (Current is var score && score.Beats(_best, -1e-9 * _best.Cost))
+        {
+            (Best, _best) = (_draft.Save(), score);
+        }
+    }
+
+    /// <summary>Empties a route, passes one to another kind of vehicle, or both. That seldom pays at once, so it is
+    /// judged after the routes around have adapted.</summary>
+    private void ChangeFleet(double temperature)
+    {
+        (int[][] plan, Score before, int absent) = (_draft.Save(), Current, _draft.Absent.Count);
+        int[] around = _model.Around((2 * AnyRequest()) + 1);
+        int Near(int count) => around[_random.NextInt(Math.Min(count, around.Length))] >> 1;
+        int kind = _isMixed ? _random.NextInt(3) : 0;
+        if (kind > 0)
+        {
+            _moves.SwapVehicle(_draft.Holders[Near(1)]);
+        }
+
+        if (kind < 2 && _draft.Holders[Near(30)] is var emptied && _moves.MayEmpty(emptied))
+        {
+            _moves.Empty(emptied);
+        }
+
+        bool opens = _isMixed && _random.NextInt(2) == 0;
+        _moves.Recreate(absent, double.PositiveInfinity, opens);
+        Settle(keeps: true);
+        for (int step = 0; step < Probation && _draft.Absent.Count <= absent + 8 - (8 * step / Probation); step++)
+        {
+            Step(Near(60), temperature / 2, retries: _draft.Absent.Count > absent, opens: opens);
+        }
+
+        if (!Current.Beats(before, _random.NextExponential(temperature)))
+        {
+            _draft.Load(plan);
+        }
+    }
+
+    /// <summary>Fits absent requests in, and empties a route whenever there is none. A step is kept if those that it
+    /// leaves out have been left out less often (Christiaens and Vanden Berghe 2020).</summary>
+    private void MinimiseFleet(long until, double temperature, Action onStep)
+    {
+        long[] absences = new long[_model.Requests.Length];
+        Func<int, long> absencesOf = request => absences[request];
+        for (bool opens = !IsComplete; Work < until; onStep())
+        {
+            if (IsComplete)
+            {
+                int[] used = [.. _draft.Bidders.Where(v => !_draft.Routes[v].IsIdle && _moves.MayEmpty(v))];
+                if (opens || used.Length < 2)
+                {
+                    break;
+                }
+
+                _moves.Empty(used.MinBy(v => _draft.Routes[v].Count));
+                _draft.Accept();
+            }
+
+            (int absent, long before) = (_draft.Absent.Count, _draft.Absent.Sum(absencesOf));
+            double limit = _draft.Cost + _random.NextExponential(temperature);
+            _moves.Ruin(AbsentOr(AnyRequest()));
+            _moves.Recreate(absent, double.PositiveInfinity, opens);
+            long after = _draft.Absent.Sum(absencesOf);
+            Settle(_draft.Absent.Count < absent || after < before || (after == before && _draft.Cost <= limit));
+            _draft.Absent.ForEach(request => absences[request]++);
+        }
+
+        _draft.Load(Best);
+    }
+
+    /// <summary>A request of a kept plan does not give way to a cheaper one of its priority.</summary>
+    private Score ScoreWithAbsent()
+    {
+        int[] ranks = new int[_draft.Absent.Count];
+        for (int k = 0; k < ranks.Length; k++)
+        {
+            Node node = _model.Nodes[(2 * _draft.Absent[k]) + 1];
+            ranks[k] = (2 * node.Stop.Request.Priority) + (node.KeptBy >= 0 ? 1 : 0);
+        }
+
+        Array.Sort(ranks);
+        Array.Reverse(ranks);
+        return new Score(ranks, _draft.Cost);
+    }
+
+    /// <summary>The ranks of the absent requests, highest first, and the cost.</summary>
+    private readonly record struct Score(int[] Absent, double Cost)
+    {
+        public bool Beats(Score other, double tolerance) =>
+            Absent.AsSpan().SequenceCompareTo(other.Absent) is not 0 and int order
+                ? order < 0
+                : Cost < other.Cost + tolerance;
+    }
+}

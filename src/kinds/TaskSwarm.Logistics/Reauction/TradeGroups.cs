@@ -1,0 +1,50 @@
+namespace TaskSwarm.Logistics.Reauction;
+
+/// <summary>Vehicles, by number, that trade their requests and some unassigned ones.</summary>
+internal sealed record TradeGroup(List<int> Vehicles, List<TransportRequest> Requests);
+
+/// <summary>Divides a fleet into groups of neighbours, differently in each round.</summary>
+internal static class TradeGroups
+{
+    /// <summary>A group gets at most so many unassigned requests, which bounds its table of trips.</summary>
+    private const int MaxUnassigned = 300;
+
+    /// <summary>Forms groups with about <paramref name="size"/> requests, and deals out the idle vehicles.</summary>
+    public static List<TradeGroup> Form(
+        IReadOnlyDictionary<int, VehicleState> fleet, ILookup<int, TransportRequest> held, int size,
+        RandomStream random)
+    {
+        List<int> busy = [.. fleet.Keys.Where(held.Contains)];
+        Dictionary<int, Vec3> centres = busy.ToDictionary(v => v, v => held[v].Aggregate(
+            Vec3.Zero, (sum, request) => sum + request.Delivery.Place) * (1.0 / held[v].Count()));
+        int count = Math.Max(1, Math.Min(busy.Count / 3, (busy.Sum(v => held[v].Count()) + (size / 2)) / size));
+        List<TradeGroup> groups = [];
+        for (; count > 0; count--)
+        {
+            Vec3 seed = busy.Count > 0 ? centres[busy[random.NextInt(busy.Count)]] : default;
+            List<int> near = [.. busy.OrderBy(v => centres[v].DistanceTo(seed) * random.NextUniform(1, 1.5))
+                .Take(busy.Count / count)];
+            busy.RemoveAll(near.Contains);
+            groups.Add(new TradeGroup(near, [.. near.SelectMany(v => held[v])]));
+        }
+
+        TransportRequest[] open = [.. held[AuctionState.Nobody]];
+        random.Shuffle(open.AsSpan());
+        TradeGroup GroupFor(TransportRequest request) => groups.MinBy(group => group.Vehicles
+            .Where(v => fleet[v].Vehicle.IsSkilledFor(request))
+            .Select(v => centres[v].DistanceTo(request.Delivery.Place))
+            .DefaultIfEmpty(1e9).Min() * random.NextUniform(1, 2))!;
+        foreach (IGrouping<TradeGroup, TransportRequest> near in open.GroupBy(GroupFor))
+        {
+            near.Key.Requests.AddRange(near.Take(MaxUnassigned));
+        }
+
+        int turn = random.NextInt(groups.Count);
+        foreach (int idle in fleet.Keys.Where(v => !held.Contains(v)))
+        {
+            groups[turn++ % groups.Count].Vehicles.Add(idle);
+        }
+
+        return groups.FindAll(group => group.Vehicles.Count > 0 && group.Requests.Count > 0);
+    }
+}
