@@ -3,17 +3,16 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;
 
+/// <summary>A first and a last temperature, as shares of the cost of driving to a mean request.</summary>
+internal readonly record struct Cooling(double Hot, double Cold);
+
 /// <summary>Simulated annealing over <see cref="RuinAndRecreate"/>. A plan is better if it leaves out less important
 /// requests, then fewer, and then if it costs less. Temperatures are in units of cost.</summary>
 internal sealed class Annealing
 {
-    /// <summary>The first and the last temperature, as shares of the variable cost of a mean request.</summary>
-    private const double Hot = 0.7;
-    private const double Cold = 0.015;
-
     /// <summary>The steps between two changes of the fleet, and those in which one has to prove itself.</summary>
-    private const int Period = 100;
-    private const int Probation = 100;
+    private const int Period = 500;
+    private const int Probation = 200;
 
     /// <summary>The share of the work in which the fleet is changed.</summary>
     private const double FleetShare = 0.5;
@@ -44,7 +43,7 @@ internal sealed class Annealing
     private Score Current => IsComplete ? new([], _draft.Cost) : ScoreWithAbsent();
 
     /// <summary>Improves the best plan until the draft's work has reached an amount.</summary>
-    public void Run(long until, Action onStep)
+    public void Run(long until, Cooling cooling, Action onStep)
     {
         _draft.Load(Best);
         _model.MeanHours = _draft.Routes.Average(route => route.Hours);
@@ -54,17 +53,16 @@ internal sealed class Annealing
         double driving = _draft.Routes.Sum(route => route.Halts.Skip(1).Take(route.Count + 1)
             .Sum(halt => halt.Cost + (halt.Time * route.Vehicle.Wage)));
         double mean = Math.Max(1, driving / Math.Max(1, _model.Requests.Length - _draft.Absent.Count));
+        (double hot, double cold) = (cooling.Hot * mean, cooling.Cold * mean);
         if (!IsComplete || (fixedCost > driving && !_isMixed))
         {
-            MinimiseFleet(Work + (long)((IsComplete ? FleetShare : 0.15) * (until - Work)), Hot * mean, onStep);
+            MinimiseFleet(Work + (long)((IsComplete ? FleetShare : 0.15) * (until - Work)), hot, onStep);
         }
 
-        // Windows and mixed fleets want more heat than tight packings, so each pass draws its own.
-        double hot = Hot * _random.NextUniform(0.3, 1.7);
         for (long from = Work; Work < until; onStep())
         {
             double share = (double)(Work - from) / (until - from);
-            double temperature = mean * hot * Math.Pow(Cold / hot, share);
+            double temperature = hot * Math.Pow(cold / hot, share);
             for (int step = 0; step < Period && Work < until; step++)
             {
                 Step(AnyRequest(), temperature, retries: step % 8 == 0, swaps: _isMixed && step % 16 == 1);

@@ -19,8 +19,8 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// <summary>Whether the user is shown the best plan so far.</summary>
     public bool ShowsProgress { get; init; }
 
-    /// <summary>How often the plan is cooled, each time as long as all times before.</summary>
-    public int Passes { get; init; } = 1;
+    /// <summary>The passes of the search, each as long as all before it.</summary>
+    public required Cooling[] Passes { get; init; }
 
     /// <summary>Searches with an effort, or with the problem's limit if that is lower.</summary>
     public RoutingPlan Run(double effort, RandomStream random)
@@ -107,9 +107,9 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             }
         }
 
-        for (int left = Passes - 1; left >= 0; left--)
+        for (int left = Passes.Length - 1; left >= 0; left--)
         {
-            annealing.Run(work >> left, Show);
+            annealing.Run(work >> left, Passes[^(left + 1)], Show);
         }
 
         if (ShowsProgress)

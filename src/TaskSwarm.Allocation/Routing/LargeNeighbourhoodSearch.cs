@@ -15,6 +15,9 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     private const double SearchPerPair = 1000;
 
+    /// <summary>Windows and mixed fleets want more heat than tight packings.</summary>
+    private static readonly Cooling[] Passes = [new(2, 0.05), new(1, 0.03), new(0.4, 0.008)];
+
     private readonly double _effort;
 
     /// <summary>Creates the search with an effort.</summary>
@@ -41,7 +44,7 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
         Plan(problem, PlanTerms.None, showsProgress: false, random);
 
     public RoutingPlan Plan(RoutingProblem problem, PlanTerms terms, bool showsProgress, RandomStream random) =>
-        new RouteSearch(problem, terms) { ShowsProgress = showsProgress, Passes = 3 }.Run(
+        new RouteSearch(problem, terms) { ShowsProgress = showsProgress, Passes = Passes }.Run(
             _effort * Math.Min(MaxSearch, SearchPerPair * problem.Requests.Count * problem.Requests.Count), random);
 }
 

@@ -101,7 +101,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     }
 
     /// <summary>Instead of planning, asks a member of each group for a deal, with an effort for each request.</summary>
-    public void CallForDeals(List<TradeGroup> groups, double effort)
+    public void CallForDeals(List<TradeGroup> groups, double effort, Cooling cooling)
     {
         NextStep();
         _phase = Phase.Proposing;
@@ -109,7 +109,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         {
             int[] members = [.. vehicles.Order()];
             Call(vehicles[0], new CallForDeal(
-                Current, members, [.. members.Select(v => _reports[v])], requests, effort * requests.Count));
+                Current, members, [.. members.Select(v => _reports[v])], requests, effort * requests.Count, cooling));
         }
 
         GoOn();

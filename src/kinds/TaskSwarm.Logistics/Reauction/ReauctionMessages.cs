@@ -113,7 +113,7 @@ internal sealed record RouteFollowed(RoundStep At, int Version, long Cost, bool 
 /// </summary>
 internal sealed record CallForDeal(
     RoundStep At, IReadOnlyList<int> Vehicles, IReadOnlyList<VehicleState> Routes,
-    IReadOnlyList<TransportRequest> Requests, double Effort) : RoundCall(At)
+    IReadOnlyList<TransportRequest> Requests, double Effort, Cooling Cooling) : RoundCall(At)
 {
     public override int SizeBytes => HeaderBytes + (RequestBytes * (Routes.Count + Requests.Count));
 }

@@ -11,14 +11,20 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
 {
     private const int MaxRounds = 10;
 
-    /// <summary>The trades end after so many rounds in a row without a deal.</summary>
+    /// <summary>The trades end after so many rounds in a row without a deal. The first ones do not count: they are
+    /// too hot to improve a good plan.</summary>
     private const int MaxIdleRounds = 4;
 
     /// <summary>The mean number of requests in a group.</summary>
-    private const int GroupSize = 160;
+    private const int GroupSize = 240;
 
     /// <summary>The search for a proposal, for each request of the group.</summary>
-    private const double EffortPerRequest = 850;
+    private const double EffortPerRequest = 900;
+
+    /// <summary>Each round begins cooler than the one before, so that it keeps more of what has been gained.</summary>
+    private const double FirstHeat = 4.5;
+    private const double LastHeat = 0.17;
+    private const double CooledBy = 14;
 
     private readonly CentralRoutePlanner _deals = new();
 
@@ -114,14 +120,15 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
 
         // Small problems need less for each request.
         double effort = Plan.Reauction.TradeEffort * EffortPerRequest * Math.Min(1, _owners.Count / 100.0);
-        _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort);
+        double hot = FirstHeat * Math.Pow(LastHeat / FirstHeat, _outcome.Rounds / (MaxRounds - 1.0));
+        _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort, new(hot, hot / CooledBy));
         return true;
     }
 
     private void Record()
     {
         bool hasGained = _deals.IsKept && _deals.HasNewRoutes;
-        _idleRounds = hasGained ? 0 : _idleRounds + 1;
+        _idleRounds = hasGained || _outcome.Rounds < MaxIdleRounds ? 0 : _idleRounds + 1;
         int deals = _outcome.Improvements + (hasGained ? 1 : 0);
         _outcome = _outcome with { Rounds = _outcome.Rounds + 1, Improvements = deals };
         foreach ((int id, int vehicle) in _deals.Holders.Where(_ => _deals.IsKept))

@@ -314,7 +314,10 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     private DealProposed Propose(CallForDeal call, FleetPlan plan, RandomStream random)
     {
         VehicleState[] group = plan.StatesFrom(0, call.Vehicles, call.Routes);
-        var search = new RouteSearch(new RoutingProblem { Vehicles = group, Requests = call.Requests }, plan.Terms);
+        var search = new RouteSearch(new RoutingProblem { Vehicles = group, Requests = call.Requests }, plan.Terms)
+        {
+            Passes = [call.Cooling],
+        };
         return new DealProposed(call.At, Version, Price, search.Run(call.Effort, random));
     }
 

@@ -4,6 +4,7 @@ using TaskSwarm.Allocation.Routing;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Routing;
 using Xunit;
 
 namespace TaskSwarm.Tests.Scenarios.Logistics;
@@ -99,16 +100,46 @@ public sealed class RoutingLaws
             Vehicles = [new VehicleState(vehicle, Route.StartInDepot(vehicle, 0), [], [])],
             Requests = requests,
         };
-        (Route measured, RoutingModel tabulated) = (new Route(vehicle), new RoutingModel(problem));
-        Route route = tabulated.InitialRoutes().Single();
+        var table = new DistanceTable(problem.Places(), vehicle);
+        ServiceSite Numbered(ServiceSite site) => site with { Node = table.NumberOf(site.Place) };
+        TransportRequest[] tabulated = [.. requests.Select(r =>
+            r with { Pickup = r.Pickup is null ? null : Numbered(r.Pickup), Delivery = Numbered(r.Delivery) })];
+        (Route measured, Route route) = (new(vehicle), new(vehicle, Route.StartInDepot(vehicle, 0), [], table));
         for (int id = 0; id < requests.Length; id++)
         {
             Insertion insertion = measured.BestInsertion(requests[id]);
-            route.BestInsertion(tabulated.Requests[id]).ShouldBe(insertion);
+            route.BestInsertion(tabulated[id]).ShouldBe(insertion);
             if (insertion.IsFeasible)
             {
                 measured.Insert(requests[id], insertion);
-                route.Insert(tabulated.Requests[id], insertion);
+                route.Insert(tabulated[id], insertion);
+            }
+        }
+    }
+
+    [Property(MaxTest = 100)]
+    public void The_search_judges_and_prices_any_order_of_stops_as_the_vehicle_does(int seed)
+    {
+        (RoutingProblem problem, RandomStream random) = (Some(seed, requests: 3), Stream(seed));
+        VehicleSpec vehicle = problem.Vehicles[0].Vehicle with
+        {
+            TurnaroundMicros = random.NextInt(20) * SomeLogistics.Minute,
+            Duty = random.NextInt(2) == 0 ? null : new DutyRules { CostPerSecond = 9000, MaxStops = 5 },
+        };
+        var model = new RoutingModel([.. problem.Requests], [new Route(vehicle)], problem.Places(), PlanTerms.None);
+        List<int> nodes = [];
+        foreach ((int r, TransportRequest request) in problem.Requests.Index())
+        {
+            nodes.AddRange(random.NextInt(3) == 0 ? [RoutingModel.Reload] : []);
+            int at = nodes.Count - random.NextInt(nodes.Count - nodes.LastIndexOf(RoutingModel.Reload));
+            nodes.InsertRange(at, request.Pickup is null ? [(2 * r) + 1] : [2 * r, (2 * r) + 1]);
+            var driven = new Route(vehicle, Route.StartInDepot(vehicle, 0), model.StopsOf(0, [.. nodes]));
+            var searched = new SearchRoute(model);
+
+            searched.Set(model.Fleet[0], [.. nodes]).ShouldBe(driven.IsFeasible);
+            if (driven.IsFeasible)
+            {
+                searched.Cost.ShouldBe(driven.Cost, 2.0);
             }
         }
     }
