@@ -27,7 +27,7 @@ internal sealed class Cargo(ContractNetParticipant participant)
             fullest = capacity[d] > 0 ? Math.Max(fullest, 1000 * Carried[d] / capacity[d]) : fullest;
         }
 
-        return (int)Math.Min(fullest, 1000);
+        return (int)Math.Min(fullest, int.MaxValue);
     }
 
     public void Start(AgentContext context, int request) => participant.Start(context, new TaskId(request));

@@ -42,10 +42,26 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         if (AwaitsClearance)
         {
             context.Emit(new BrokeDownOnTour(driver.PositionAt(context.Now), cargo.Aboard.Count));
-            AskForClearance(context);
+            KeepAsking(context, plan.ContractNet.ReplyWithin * 2);
         }
 
         driver.SendStatus(context);
+    }
+
+    /// <summary>The dispatcher does not answer while it negotiates or asks loads back, which takes far less than a
+    /// heartbeat. So the vehicle asks at doubling intervals, until its heartbeats take over.</summary>
+    public void KeepAsking(AgentContext context, SimDuration wait)
+    {
+        if (!AwaitsClearance)
+        {
+            return;
+        }
+
+        AskForClearance(context);
+        if (wait < plan.ContractNet.Heartbeat)
+        {
+            context.Schedule(wait, new ClearanceTag(wait * 2));
+        }
     }
 
     public void AskForClearance(AgentContext context) =>
@@ -113,3 +129,6 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
         }
     }
 }
+
+/// <summary>The timer after which a repaired vehicle asks for clearance again.</summary>
+internal sealed record ClearanceTag(SimDuration NextWait) : IMessage;

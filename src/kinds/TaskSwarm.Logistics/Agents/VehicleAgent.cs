@@ -96,6 +96,10 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash
         {
             _driver.Wake(context, wake);
         }
+        else if (tag is ClearanceTag clearance)
+        {
+            _recovery.KeepAsking(context, clearance.NextWait);
+        }
         else if (_participant.OnTimer(context, tag))
         {
             OnHeartbeat(context);
