@@ -8,6 +8,7 @@ namespace TaskSwarm.Reports.Explain;
 internal sealed class RunTimes(RunFacts facts, RunAccount account)
 {
     private readonly Dictionary<AgentId, List<TimeSpent>> _times = [];
+    private readonly HashSet<(AgentId, TaskId)> _instant = [];
 
     /// <summary>From when on the events of an agent say when it works.</summary>
     private readonly Dictionary<AgentId, SimTime> _stated = [];
@@ -94,6 +95,9 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);
 
+    /// <summary>Whether an agent has reported work that took no time, such as a stop without service.</summary>
+    public bool TookNoTime(AgentId agent, TaskId task) => _instant.Contains((agent, task));
+
     private void Add(in EventRecord record, AgentId agent, in TimeSpent time)
     {
         if (time.Use is TimeUse.Work or TimeUse.Travel)
@@ -105,6 +109,10 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
         if (time.Until > time.From)
         {
             _times.GetOrAdd(agent, static _ => []).Add(time);
+        }
+        else if (time is { Use: TimeUse.Work, Task: TaskId task })
+        {
+            _instant.Add((agent, task));
         }
     }
 }

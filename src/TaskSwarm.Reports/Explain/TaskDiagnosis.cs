@@ -169,7 +169,10 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         Diagnosis diagnosis = Why(task, last, time, use);
         string ahead = use == TimeUse.Shift && queue is not null ? $"{List(queue.Ahead)} came first, and " : "";
         string what = use == TimeUse.Work && diagnosis.Cause != Cause.Work ? "the work" : "that";
-        return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: {what} took {time.Of(use)}" };
+        Sentence way = use == TimeUse.Busy && time.Of(TimeUse.Travel).Micros > 0
+            ? (Sentence)$", and the way, with any detour, {time.Of(TimeUse.Travel)}"
+            : $"";
+        return diagnosis with { Clause = $"{ahead}{diagnosis.Clause}: {what} took {time.Of(use)}{way}" };
     }
 
     private string List(IEnumerable<TaskId> tasks) => Enumerate([.. tasks.Distinct().Select(times.NameOf)]);

@@ -125,7 +125,8 @@ internal sealed class TimeDivision
             Add(isOther ? TimeUse.Busy : time.Use, time.From, time.Until, time.Task, award.At, until);
         }
 
-        if (!isCarried && award.StartedAt < until && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
+        if (!isCarried && award.StartedAt < until && !_times.TookNoTime(award.Winner, _task.Id)
+            && !times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Work))
         {
             // A task that is itself a drive stands still in between; other kinds do not say when they work.
             bool drives = times.Any(t => t.Task == _task.Id && t.Use == TimeUse.Travel);

@@ -62,6 +62,32 @@ public sealed class KeptPlanTests : DispatcherTest
             .ShouldBeOneOf("1b 2a 2d 2c", "1b 2a 2c 2d");
 
     [Fact]
+    public void Six_kilograms_in_a_van_for_three_are_twice_its_capacity()
+    {
+        Keep(Detour, AsIs, "requests[0].load.kg=4");
+
+        ((double)_metrics["vehicle.van-2.load.share"]!).ShouldBe(2);
+    }
+
+    [Fact]
+    public void A_repaired_van_drives_on_at_once_although_another_was_sent_for_its_load()
+    {
+        Keep("vehicle,order|van-1,b", "", "cancelled=[a, c, d]", "allocation.heartbeat=5min",
+            "faults=[{ at: '08:15', crash: van-1, repair: 22min }]").ShouldBe("1b");
+
+        Sheet().Single(row => row["order"] == "b")["arrival"].ShouldStartWith("08:42");
+    }
+
+    [Fact]
+    public void Lateness_after_another_stop_is_also_blamed_on_the_detour()
+    {
+        Keep(Detour, AsIs, "requests[0].delivery.service=10min", "requests[2].delivery.window=08:00-08:15");
+
+        Do("explain", "last", "c");
+        _out.ToString().ShouldMatch(@"was at a first: that took 600s, and the way, with any detour, 1800(\.\d+)?s");
+    }
+
+    [Fact]
     public void Yesterdays_plan_runs_and_its_stale_rows_are_named()
     {
         Keep("vehicle,order|van-1,b|van-1,gone|van-1,a|van-2,b|lorry,c", "", "cancelled=[a]");
