@@ -143,11 +143,11 @@ public sealed class FleetForkTests
         .At(250, "vehicles[0].count=2", "retired[]=van").At(300, "vehicles[0].count=1").End().DoerOf("later")
         .ShouldBe("van");
 
-    /// <summary>The van stands 1.8 km out from 280 s to 320 s, and is cleared within a heartbeat.</summary>
+    /// <summary>The van stands 1.9 km out from 290 s to 320 s, and needs 220 s for the other 1.1 km.</summary>
     [Fact]
     public void A_vehicle_in_repair_finds_the_change_in_its_journal() => Forked
         .Of(Road, "onError=restart", "faults=[{ at: 290s, crash: van, repair: 30s }]")
-        .At(300, "vehicles[0].speed=5m/s").End().TaskNamed("far").EndedAt.Seconds.ShouldBeInRange(559, 581);
+        .At(300, "vehicles[0].speed=5m/s").End().TaskNamed("far").EndedAt.Seconds.ShouldBeInRange(540, 543);
 
     [Fact]
     public void No_peer_can_be_added() =>
