@@ -41,9 +41,16 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 
         int[] carriers = Complete(routes);
         return new RoutingPlan(
-            [.. routes.Select(route => route.Stops.ToArray())], carriers, routes.Sum(route => route.Cost),
+            [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
             Math.Min(problem.EffortLimit, work / WorkPerEffort));
     }
+
+    /// <summary>Loads aboard get their own windows back, which the search extends if they are late.</summary>
+    private static Stop[] StopsOf(Route route, VehicleState before) =>
+    [
+        .. route.Stops.Select(stop => before.IsOpen(stop.Request.Id) ? stop
+            : before.Stops.FirstOrDefault(old => (old.Request.Id, old.Kind) == (stop.Request.Id, stop.Kind), stop)),
+    ];
 
     private static Route[] RoutesOf(RoutingModel model, int[][] plan) =>
         [.. model.Fleet.Select(v => new Route(v.Spec, v.Start, model.StopsOf(v.Index, plan[v.Index])))];

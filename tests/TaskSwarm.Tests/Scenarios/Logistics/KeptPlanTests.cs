@@ -41,7 +41,7 @@ public sealed class KeptPlanTests : DispatcherTest
     {
         foreach (string planner in (string[])["reauction.rounds=30", Trades, Central])
         {
-            Keep(Detour, terms, planner, "allocation.effort=1");
+            Keep(Detour, terms, planner, "allocation.effort=1", "vehicles[0].turnaround=1d");
 
             (Cost, (int)_metrics["plan.moved"]!).ShouldBe((cost, moved), planner);
         }
