@@ -44,6 +44,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
     public override IEnumerable<TaskCause> Causes(RunResult result)
     {
         var search = new RemedySearch(plan, units);
+        string pins = plan.Terms.Kept.Values.Any(place => place.IsPinned) ? "; it may fit without the pins" : "";
         foreach (TaskRecord task in result.Ledger.Tasks
             .Where(t => t.State is TaskState.Announced or TaskState.Failed && t.AnnouncedAt < SimTime.Never)
             .TakeWhile(_ => search.HasEffortLeft))
@@ -61,6 +62,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
                     .Select(van => $"{van.Name} is retired").FirstOrDefault();
             if (search.CauseOf(order, routes) is string cause)
             {
+                cause += pins;
                 yield return new TaskCause(task.Id, absent is null ? cause : $"{absent}; for the others, {cause}");
             }
         }

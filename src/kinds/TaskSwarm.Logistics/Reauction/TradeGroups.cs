@@ -15,7 +15,7 @@ internal static class TradeGroups
         RandomStream random)
     {
         List<int> busy = [.. fleet.Keys.Where(held.Contains)];
-        Dictionary<int, Vec3> centres = busy.ToDictionary(v => v, v => held[v].Aggregate(
+        var centres = busy.ToDictionary(v => v, v => held[v].Aggregate(
             Vec3.Zero, (sum, request) => sum + request.Delivery.Place) * (1.0 / held[v].Count()));
         int count = Math.Max(1, Math.Min(busy.Count / 3, (busy.Sum(v => held[v].Count()) + (size / 2)) / size));
         List<TradeGroup> groups = [];

@@ -88,6 +88,19 @@ public sealed class KeptPlanTests : DispatcherTest
     }
 
     [Fact]
+    public void Orders_move_to_make_room_or_the_reason_names_the_pins()
+    {
+        const string Plan = "vehicle,order|van-1,a|van-1,b|van-2,c";
+        string[] tight = [Trades, "allocation.effort=1", "vehicles[0].turnaround=1d", "requests[3].load.kg=3"];
+
+        Keep(Plan, "", tight).ShouldEndWith(" 2d");
+        ((int)_metrics["plan.moved"]!).ShouldBe(1);
+
+        Keep(Plan, "pinned: [a, c]", tight).ShouldBe("1a 1b 2c");
+        string.Join('\n', Sheet("reason")).ShouldContain("it may fit without the pins");
+    }
+
+    [Fact]
     public void Yesterdays_plan_runs_and_its_stale_rows_are_named()
     {
         Keep("vehicle,order|van-1,b|van-1,gone|van-1,a|van-2,b|lorry,c", "", "cancelled=[a]");
