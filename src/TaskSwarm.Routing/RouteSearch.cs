@@ -19,7 +19,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// <summary>Whether the user is shown the best plan so far.</summary>
     public bool ShowsProgress { get; init; }
 
-    /// <summary>The passes of the search, each as long as all before it.</summary>
+    /// <summary>The passes of the search, each three times as long as all before it.</summary>
     public required Cooling[] Passes { get; init; }
 
     /// <summary>Searches with an effort, or with the problem's limit if that is lower.</summary>
@@ -116,7 +116,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 
         for (int left = Passes.Length - 1; left >= 0; left--)
         {
-            annealing.Run(work >> left, Passes[^(left + 1)], Show);
+            annealing.Run(work >> (2 * left), Passes[^(left + 1)], Show);
         }
 
         if (ShowsProgress)

@@ -10,13 +10,11 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
     private const int MaxPlaces = 4000;
     private const int MaxPairs = 4_000_000;
 
-    /// <summary>The search at effort 1 grows with the square of the requests up to this, a minute or two.</summary>
-    private const double MaxSearch = 45e6;
-
-    private const double SearchPerPair = 1000;
+    /// <summary>The search at effort 1 grows with the requests up to this, about two minutes.</summary>
+    private const double MaxSearch = 120e6;
 
     /// <summary>Windows and mixed fleets want more heat than tight packings.</summary>
-    private static readonly Cooling[] Passes = [new(2, 0.05), new(1, 0.03), new(0.4, 0.008)];
+    private static readonly Cooling[] Passes = [new(2, 0.05), new(1, 0.03), new(0.4, 0.005)];
 
     private readonly double _effort;
 
@@ -45,7 +43,11 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     public RoutingPlan Plan(RoutingProblem problem, PlanTerms terms, bool showsProgress, RandomStream random) =>
         new RouteSearch(problem, terms) { ShowsProgress = showsProgress, Passes = Passes }.Run(
-            _effort * Math.Min(MaxSearch, SearchPerPair * problem.Requests.Count * problem.Requests.Count), random);
+            _effort * SearchFor(problem.Requests.Count), random);
+
+    /// <summary>Tuned on the X instances of Uchoa et al. (2017).</summary>
+    private static double SearchFor(double requests) =>
+        Math.Min(MaxSearch, requests * requests * Math.Max(1000, 15 * requests));
 }
 
 /// <summary>The central form of pure routing strategies: rejects every other problem.</summary>
