@@ -51,6 +51,13 @@ public sealed class ReaderCaptureTests
             faults: [{ at: 0s, lie: a, factor: 0.1 }]
             """, ScenarioOverrides.None), bytes);
 
+        string folder = Directory.CreateTempSubdirectory("taskswarm-").FullName;
+        File.WriteAllText(Path.Combine(folder, "plan.csv"), "vehicle,order\nsold-van,flowers\nvan-1,furniture\n");
+        Check("kept", Shipped.Loader.LoadText(
+            Path.Combine(folder, "kept.yaml"), Shipped.Kind("logistics").Template + "\nfromPlan: { file: plan.csv }",
+            ScenarioOverrides.None), bytes);
+        Directory.Delete(folder, recursive: true);
+
         bytes.Keys.ShouldBe(
             Readers().Except(Parts), ignoreOrder: true, "each reader needs a scenario here in which it reads");
         bytes.Where(b => b.Value == 0).Select(b => b.Key).ShouldBe(
