@@ -6,15 +6,11 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 using TaskSwarm.Web;
 

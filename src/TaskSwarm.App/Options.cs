@@ -2,7 +2,6 @@ using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
 using Serilog.Events;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App;
 

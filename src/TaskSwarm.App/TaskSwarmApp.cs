@@ -2,11 +2,8 @@ using Akka.Actor;
 using TaskSwarm.Actors;
 using TaskSwarm.Allocation;
 using TaskSwarm.App;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Swarms;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm;
 

@@ -1,7 +1,6 @@
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,10 +1,8 @@
 using System.Diagnostics;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;

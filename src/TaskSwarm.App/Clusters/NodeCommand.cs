@@ -1,11 +1,9 @@
 using System.Runtime.InteropServices;
 using Serilog.Core;
-using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Clusters;

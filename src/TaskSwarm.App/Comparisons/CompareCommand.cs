@@ -1,9 +1,6 @@
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

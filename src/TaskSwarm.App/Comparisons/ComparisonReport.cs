@@ -1,4 +1,3 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;

@@ -1,5 +1,4 @@
 using Spectre.Console;
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
 

@@ -1,11 +1,9 @@
 using System.Diagnostics;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

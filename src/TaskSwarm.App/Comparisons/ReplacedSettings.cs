@@ -1,6 +1,4 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,12 +1,8 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Pictures;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,8 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;

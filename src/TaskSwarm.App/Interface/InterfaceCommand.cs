@@ -2,10 +2,8 @@ using System.CommandLine.Completions;
 using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Reports.Export;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Interface;

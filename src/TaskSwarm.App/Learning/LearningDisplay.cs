@@ -1,4 +1,3 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Policies;
 

@@ -1,9 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Policies;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Learning;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.App.Runs;
 using TaskSwarm.Policies;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Learning;
 

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using Spectre.Console;
-using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.App.Output;
 

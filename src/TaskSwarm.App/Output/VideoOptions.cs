@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Reports.Playback;
 

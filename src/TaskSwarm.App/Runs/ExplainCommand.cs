@@ -1,10 +1,7 @@
 using System.Text.Json;
-using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Export.Routes;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,10 +1,7 @@
-using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

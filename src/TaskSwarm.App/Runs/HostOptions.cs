@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.App.Runs;
 
 /// <summary>The host options: they change the speed of a run, never its result.</summary>

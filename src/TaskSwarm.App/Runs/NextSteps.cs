@@ -1,7 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,4 @@
 using Serilog.Core;
-using TaskSwarm.App.Output;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;

@@ -1,12 +1,9 @@
 using System.Diagnostics;
 using System.Text;
-using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
-using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,11 +1,7 @@
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;

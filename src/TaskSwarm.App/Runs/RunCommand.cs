@@ -2,15 +2,11 @@ using Serilog.Core;
 using Serilog.Events;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Pictures;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 

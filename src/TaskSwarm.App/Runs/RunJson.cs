@@ -1,7 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Cluster;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;

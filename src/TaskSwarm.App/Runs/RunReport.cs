@@ -1,10 +1,8 @@
 using System.Reflection;
 using Spectre.Console;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;

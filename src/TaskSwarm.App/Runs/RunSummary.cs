@@ -1,8 +1,6 @@
 using Spectre.Console;
-using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;

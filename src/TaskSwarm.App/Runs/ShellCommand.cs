@@ -1,6 +1,4 @@
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Output;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 

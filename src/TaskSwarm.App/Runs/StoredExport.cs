@@ -1,7 +1,5 @@
 using System.IO.Compression;
-using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,7 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Data;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Scenarios;
 

@@ -1,10 +1,7 @@
 using System.Text.Json.Nodes;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Export.Routes;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
 

@@ -1,8 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Hosting;
-using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

@@ -1,5 +1,4 @@
 using System.CommandLine.Parsing;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Scenarios;
 

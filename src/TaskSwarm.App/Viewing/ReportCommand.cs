@@ -1,7 +1,4 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Viewing;

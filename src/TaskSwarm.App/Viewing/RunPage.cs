@@ -1,10 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
 using TaskSwarm.Web;
 using TaskSwarm.Web.Start;

@@ -1,8 +1,5 @@
-using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Viewing;
