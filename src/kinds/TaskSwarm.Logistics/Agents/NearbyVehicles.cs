@@ -18,9 +18,6 @@ internal sealed class NearbyVehicles
     /// lie on its way between two of them.</summary>
     private const double DetourShare = 0.5;
 
-    /// <summary>A bid of 1 in the unit of costs of routes.</summary>
-    private const double CostOfBid = 1e9;
-
     private readonly FleetPlan _plan;
     private readonly FleetState _fleet;
     private readonly int[][] _twins;
@@ -79,7 +76,7 @@ internal sealed class NearbyVehicles
         VehicleSpec spec = _plan.Fleet[vehicle];
         double metres = DistanceTo(vehicle, request.Delivery.Place)
             + (request.Pickup is { } pickup ? DistanceTo(vehicle, pickup.Place) : 0);
-        return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / CostOfBid;
+        return DetourShare * metres * spec.DetourPermille * spec.CostPerMillimetre / PlanTerms.Unit;
     }
 
     /// <summary>Metres to a place from the nearest that a vehicle is at or will come to.</summary>

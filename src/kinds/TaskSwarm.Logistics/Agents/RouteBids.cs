@@ -73,7 +73,7 @@ internal sealed class RouteBids(VehicleSpec spec, VehicleBidder bidder, IReadOnl
         }
 
         long surcharge = bidder.SurchargeOn(with) - bidder.SurchargeOn(Route);
-        return BidDecision.Propose((cost + surcharge) / 1e9, new BidTerms
+        return BidDecision.Propose((cost + surcharge) / PlanTerms.Unit, new BidTerms
         {
             Metres = (with.Length - Route.Length) / 1e3,
             Load = load,

@@ -50,7 +50,7 @@ internal sealed partial class PlanInput(ScenarioReading<LogisticsSections> scena
             + (others is [] ? "" : $"; not in the plan, and {Fate}: {string.Join(", ", others.Take(10))}")
             + (others.Length > 10 ? " ..." : "") + (_warnings.Count > Problems.Limit ? "; more rows are wrong" : ""));
 
-        long? price = (long?)(_section.MovePrice * 1e9);
+        long? price = (long?)(_section.MovePrice * PlanTerms.Unit);
         PlanTerms terms = plan.Terms with { Kept = _kept, MovePrice = price, PinnedVehicles = _pinnedVehicles };
         Stop[][] first = [.. routes.Select(
             route => route.Stops.Where(stop => _section.AsIs || stop.Request.ReleaseMicros == 0).ToArray())];
