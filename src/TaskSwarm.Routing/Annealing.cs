@@ -3,31 +3,39 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;
 
-/// <summary>A first and a last temperature, as shares of the cost of driving to a mean request.</summary>
-internal readonly record struct Cooling(double Hot, double Cold);
+/// <summary>A first and a last temperature, as shares of the cost of driving to a mean request, and the share of
+/// the work in which other vehicles are tried.</summary>
+internal readonly record struct Cooling(double Hot, double Cold, double Fleet = 0.5);
 
 /// <summary>Simulated annealing over <see cref="RuinAndRecreate"/>. A plan is better if it leaves out less important
 /// requests, then fewer, and then if it costs less. Temperatures are in units of cost.</summary>
 internal sealed class Annealing
 {
     /// <summary>The steps between two changes of the fleet, and those in which one has to prove itself.</summary>
-    private const int Period = 500;
+    private const int Period = 300;
     private const int Probation = 200;
 
-    /// <summary>The share of the work in which the fleet is changed.</summary>
-    private const double FleetShare = 0.5;
+    /// <summary>The steps in which a changed fleet has to fit its last request in; fewer if more are out.</summary>
+    private const int Patience = 900;
+
+    /// <summary>A smaller fleet has had less time to adapt, so its saving of fixed costs counts this much more.
+    /// </summary>
+    private const double FleetBonus = 0.6;
 
     private readonly RoutingModel _model;
     private readonly RandomStream _random;
     private readonly Draft _draft;
     private readonly RuinAndRecreate _moves;
+    private readonly TailExchange _tails;
+    private readonly long[] _absences;
     private readonly bool _isMixed;
     private Score _best;
 
     public Annealing(RoutingModel model, RandomStream random)
     {
         (_model, _random, _draft) = (model, random, new Draft(model, random));
-        _moves = new RuinAndRecreate(model, _draft, random);
+        (_moves, _tails) = (new RuinAndRecreate(model, _draft, random), new TailExchange(model, _draft, random));
+        _absences = new long[model.Requests.Length];
         _isMixed = model.Fleet.Any(vehicle => vehicle.Twin > 0);
         _moves.Recreate(0, double.PositiveInfinity);
         Best = _draft.Save();
@@ -40,6 +48,10 @@ internal sealed class Annealing
 
     public bool IsComplete => _draft.Absent.Count == 0;
 
+    private double FixedCost => _draft.Routes.Sum(route => route.IsIdle ? 0.0 : route.Vehicle.Spec.FixedCost);
+
+    private long Absences => _draft.Absent.Sum(request => _absences[request]);
+
     private Score Current => IsComplete ? new([], _draft.Cost) : ScoreWithAbsent();
 
     /// <summary>Improves the best plan until the draft's work has reached an amount.</summary>
@@ -49,14 +61,14 @@ internal sealed class Annealing
         _model.MeanHours = _draft.Routes.Average(route => route.Hours);
         _draft.Load(Best);
         _best = Current;
-        double fixedCost = _draft.Routes.Sum(route => route.IsIdle ? 0.0 : route.Vehicle.Spec.FixedCost);
+        double fixedCost = FixedCost;
         double driving = _draft.Routes.Sum(route => route.Halts.Skip(1).Take(route.Count + 1)
             .Sum(halt => halt.Cost + (halt.Time * route.Vehicle.Wage)));
         double mean = Math.Max(1, driving / Math.Max(1, _model.Requests.Length - _draft.Absent.Count));
         (double hot, double cold) = (cooling.Hot * mean, cooling.Cold * mean);
         if (!IsComplete || (fixedCost > driving && !_isMixed))
         {
-            MinimiseFleet(Work + (long)((IsComplete ? FleetShare : 0.15) * (until - Work)), hot, onStep);
+            MinimiseFleet(Work + (long)((IsComplete ? 0.5 : 0.15) * (until - Work)), hot, onStep);
         }
 
         for (long from = Work; Work < until; onStep())
@@ -68,7 +80,7 @@ internal sealed class Annealing
                 Step(AnyRequest(), temperature, retries: step % 8 == 0, swaps: _isMixed && step % 16 == 1);
             }
 
-            if (share < FleetShare && (_isMixed || fixedCost > 0))
+            if (share < cooling.Fleet && (_isMixed || fixedCost > 0))
             {
                 ChangeFleet(temperature);
             }
@@ -80,18 +92,24 @@ internal sealed class Annealing
     private int AbsentOr(int request) =>
         IsComplete || _random.NextInt(2) == 0 ? request : _draft.Absent[_random.NextInt(_draft.Absent.Count)];
 
-    private void Step(int request, double temperature, bool retries, bool swaps = false, bool opens = true)
+    private void Step(int request, double temperature, bool retries, bool swaps = false)
     {
         (int absent, double tolerance) = (_draft.Absent.Count, _random.NextExponential(temperature));
+        double cost = _draft.Cost;
         Score? before = retries && absent > 0 ? Current : null;
         double limit = before is null ? _draft.Cost + tolerance : double.PositiveInfinity;
         if (swaps)
         {
-            _moves.SwapVehicle(_draft.Holders[request]);
+            _moves.SwapVehicle(_draft.Holders[request], withIdle: _random.NextInt(2) == 0);
         }
 
         _moves.Ruin(retries ? AbsentOr(request) : request);
-        Settle(_moves.Recreate(absent, limit, opens)
+        if (_random.NextInt(6) == 0)
+        {
+            _tails.Try(cost + tolerance - _draft.Cost);
+        }
+
+        Settle(_moves.Recreate(absent, limit)
             && (before is { } old ? Current.Beats(old, tolerance) : _draft.Cost <= limit));
     }
 
@@ -117,39 +135,46 @@ internal sealed class Annealing
     private void ChangeFleet(double temperature)
     {
         (int[][] plan, Score before, int absent) = (_draft.Save(), Current, _draft.Absent.Count);
+        double fixedCost = FixedCost;
         int[] around = _model.Around((2 * AnyRequest()) + 1);
         int Near(int count) => around[_random.NextInt(Math.Min(count, around.Length))] >> 1;
-        int kind = _isMixed ? _random.NextInt(3) : 0;
+        int Small() => Enumerable.Range(0, 1 + _random.NextInt(6)).Select(_ => _draft.Holders[Near(150)])
+            .Where(_moves.MayEmpty).OrderBy(v => _draft.Routes[v].Count).FirstOrDefault(Draft.Nobody);
+        int kind = _isMixed ? _random.NextInt(4) : 0;
+        if (kind < 3 && Small() is not Draft.Nobody and int emptied)
+        {
+            around = _model.Around(_moves.Empty(emptied)[^1]);
+        }
+
         if (kind > 0)
         {
-            _moves.SwapVehicle(_draft.Holders[Near(1)]);
+            _moves.SwapVehicle(Small(), withIdle: true);
         }
 
-        if (kind < 2 && _draft.Holders[Near(30)] is var emptied && _moves.MayEmpty(emptied))
-        {
-            _moves.Empty(emptied);
-        }
-
-        bool opens = _isMixed && _random.NextInt(2) == 0;
+        bool opens = kind == 3;
         _moves.Recreate(absent, double.PositiveInfinity, opens);
         Settle(keeps: true);
-        for (int step = 0; step < Probation && _draft.Absent.Count <= absent + 8 - (8 * step / Probation); step++)
+        Array.Fill(_absences, 1);
+        for (int step = Patience / 16; (_draft.Absent.Count - absent) * step is > 0 and < Patience; step++)
         {
-            Step(Near(60), temperature / 2, retries: _draft.Absent.Count > absent, opens: opens);
+            Squeeze(temperature, opens, isThrifty: true);
         }
 
-        if (!Current.Beats(before, _random.NextExponential(temperature)))
+        for (int step = 0; step < Probation && _draft.Absent.Count <= absent; step++)
+        {
+            Step(step % 2 == 0 ? Near(60) : AnyRequest(), temperature / 2, retries: false);
+        }
+
+        if (!Current.Beats(before, _random.NextExponential(temperature) + (FleetBonus * (fixedCost - FixedCost))))
         {
             _draft.Load(plan);
         }
     }
 
-    /// <summary>Fits absent requests in, and empties a route whenever there is none. A step is kept if those that it
-    /// leaves out have been left out less often (Christiaens and Vanden Berghe 2020).</summary>
+    /// <summary>Fits absent requests in, and empties a route whenever there is none.</summary>
     private void MinimiseFleet(long until, double temperature, Action onStep)
     {
-        long[] absences = new long[_model.Requests.Length];
-        Func<int, long> absencesOf = request => absences[request];
+        Array.Clear(_absences);
         for (bool opens = !IsComplete; Work < until; onStep())
         {
             if (IsComplete)
@@ -164,16 +189,24 @@ internal sealed class Annealing
                 _draft.Accept();
             }
 
-            (int absent, long before) = (_draft.Absent.Count, _draft.Absent.Sum(absencesOf));
-            double limit = _draft.Cost + _random.NextExponential(temperature);
-            _moves.Ruin(AbsentOr(AnyRequest()));
-            _moves.Recreate(absent, double.PositiveInfinity, opens);
-            long after = _draft.Absent.Sum(absencesOf);
-            Settle(_draft.Absent.Count < absent || after < before || (after == before && _draft.Cost <= limit));
-            _draft.Absent.ForEach(request => absences[request]++);
+            Squeeze(temperature, opens, isThrifty: false);
         }
 
         _draft.Load(Best);
+    }
+
+    /// <summary>A step that is kept if the requests that it leaves out have been left out less often (Christiaens and
+    /// Vanden Berghe 2020). A thrifty one must not spoil the routes for that.</summary>
+    private void Squeeze(double temperature, bool opens, bool isThrifty)
+    {
+        (int absent, long before) = (_draft.Absent.Count, Absences);
+        double limit = _draft.Cost + _random.NextExponential(temperature);
+        _moves.Ruin(AbsentOr(AnyRequest()));
+        _moves.Recreate(absent, double.PositiveInfinity, opens);
+        long after = Absences;
+        bool spoils = isThrifty && (_draft.Absent.Count > absent || _draft.Cost >= limit + (5 * temperature));
+        Settle(_draft.Absent.Count < absent || (after == before ? _draft.Cost <= limit : after < before && !spoils));
+        _draft.Absent.ForEach(request => _absences[request]++);
     }
 
     /// <summary>A request of a kept plan does not give way to a cheaper one of its priority.</summary>

@@ -45,6 +45,9 @@ internal sealed class Draft
     /// <summary>The vehicles that have stops or are on tour, and one of each kind of idle ones.</summary>
     public List<int> Bidders => _bidders.Count > 0 ? _bidders : FindBidders();
 
+    /// <summary>The routes that have changed, as they were.</summary>
+    public IReadOnlyList<SearchRoute> Changed => _before;
+
     public bool IsChanged(int vehicle) => _isChanged[vehicle];
 
     public int[][] Save() => Array.ConvertAll(Routes, route => route.Nodes.ToArray());
@@ -163,15 +166,19 @@ internal sealed class Draft
     {
         (SearchRoute? best, double lowest) = (null, limit - Cost);
         _openings.Begin(request, lowest, trials);
-        foreach (int v in Bidders)
+        List<int> bidders = Bidders;
+
+        // The routes that have just changed are near and have room, so they bound the search of the others.
+        foreach (SearchRoute old in _before)
         {
-            SearchRoute route = Routes[v];
-            if (opens || !route.IsIdle)
+            Offer(Routes[old.Vehicle.Index], request, opens);
+        }
+
+        foreach (int v in bidders)
+        {
+            if (!_isChanged[v])
             {
-                // An idle twin makes the same tour for the same cost, and sooner.
-                _openings.Search(route, opens && !route.IsIdle && route.Vehicle.Reloads
-                    && (!_hasIdleTwin[route.Vehicle.Twin] || route.Vehicle.Spec.End is not null));
-                Work += 1 + (route.Count >> (_model.Requests[request].Pickup is null ? 2 : 0));
+                Offer(Routes[v], request, opens);
             }
         }
 
@@ -196,6 +203,46 @@ internal sealed class Draft
         }
 
         return best is not null;
+    }
+
+    /// <summary>Lets two vehicles exchange all that follows a halt of each, if both can drive that.</summary>
+    public bool TryCross(SearchRoute one, int i, SearchRoute other, int j)
+    {
+        if (Joined(one, i, other.Nodes[j..]) is not { } first)
+        {
+            return false;
+        }
+
+        if (Joined(other, j, one.Nodes[i..]) is not { } second)
+        {
+            _spare.Push(first);
+            return false;
+        }
+
+        Put(first);
+        Put(second);
+        Hold(first);
+        Hold(second);
+        return true;
+    }
+
+    private SearchRoute? Joined(SearchRoute head, int count, ReadOnlySpan<int> tail)
+    {
+        _nodes.Clear();
+        _nodes.AddRange(head.Nodes[..count]);
+        _nodes.AddRange(tail);
+        return Build(head.Vehicle.Index);
+    }
+
+    private void Offer(SearchRoute route, int request, bool opens)
+    {
+        if (opens || !route.IsIdle)
+        {
+            // An idle twin makes the same tour for the same cost, and sooner.
+            _openings.Search(route, opens && !route.IsIdle && route.Vehicle.Reloads
+                && (!_hasIdleTwin[route.Vehicle.Twin] || route.Vehicle.Spec.End is not null));
+            Work += 1 + (route.Count >> (_model.Requests[request].Pickup is null ? 2 : 0));
+        }
     }
 
     private SearchRoute? With(int request, Opening at)

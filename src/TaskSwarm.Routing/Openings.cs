@@ -104,12 +104,10 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
     private void SearchStops(int first)
     {
         (SearchVehicle vehicle, Halt[] halts) = (_route.Vehicle, _route.Halts);
-        (int size, int place, int from) = (vehicle.Trips.Size, _delivery.Place, FirstWithRoom(first));
-
-        // Straight lines are symmetric, and a row stays in the cache.
-        (int column, int stride) = vehicle.HasRoads ? (place, size) : (place * size, 1);
+        Spoke[] spokes = vehicle.Trips.SpokesOf(_delivery.Place);
+        (float perWay, float perTime) = ((float)vehicle.PerWay, (float)vehicle.PerTime);
         (long due, long done, LoadVector carried) = (_delivery.Due, _delivery.Ready + _delivery.Service, _carried);
-        for (int k = first, last = halts[first].Last; k <= last; k++)
+        for (int k = first, from = FirstWithRoom(first), last = halts[first].Last; k <= last; k++)
         {
             ref Halt here = ref halts[k], next = ref halts[k + 1];
             if (here.Leave > due || !carried.FitsIn(here.Room))
@@ -117,14 +115,18 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
                 return;
             }
 
-            if (k >= from && Math.Max(done, here.Leave + _delivery.Service) <= next.Latest + next.Stay
-                && vehicle.Cost(column + (here.Place * stride)) + vehicle.Cost((place * size) + next.Place) - next.Cost
-                    < _bound)
+            ref Spoke before = ref spokes[here.Place], after = ref spokes[next.Place];
+            float cost = (perWay * (before.WayIn + after.WayOut)) + (perTime * (before.TimeIn + after.TimeOut));
+            if (cost - next.Cost < _bound && k >= from
+                && Math.Max(done, here.Leave + _delivery.Service) <= next.Latest + next.Stay)
             {
-                Deliver(new Detour(here, halts[first].Range), k, k);
+                DeliverAfter(k, halts[first].Range);
             }
         }
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void DeliverAfter(int halt, long range) => Deliver(new Detour(_route.Halts[halt], range), halt, halt);
 
     private void SearchPairs(int first)
     {
@@ -157,11 +159,12 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Deliver(Detour way, int pickup, int delivery)
     {
         if (way.Visit(_route.Vehicle, _delivery) <= _delivery.Due && way.Rejoin(_route, delivery + 1) && way.Range >= 0)
         {
-            Note(way, pickup, delivery, isTour: false);
+            Note(way.Cost, way.Busy, pickup, delivery, isTour: false);
         }
     }
 
@@ -176,14 +179,13 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
             && way.Visit(vehicle, _delivery) <= _delivery.Due
             && (isLast || way.Visit(vehicle, vehicle.Depot) <= vehicle.Spec.Shift.Due) && way.Rejoin(_route, halt + 1))
         {
-            way.Busy -= vehicle.Depot.Service;
-            Note(way, halt, halt, isTour: true);
+            Note(way.Cost, way.Busy - vehicle.Depot.Service, halt, halt, isTour: true);
         }
     }
 
-    private void Note(in Detour way, int pickup, int delivery, bool isTour)
+    private void Note(double cost, long busy, int pickup, int delivery, bool isTour)
     {
-        double cost = way.Cost + (_route.Vehicle.Wage * Math.Max(0, way.Busy - _route.Waited));
+        cost += _route.Vehicle.Wage * Math.Max(0, busy - _route.Waited);
         if (cost >= _bound || --_untilBlink == 0)
         {
             _untilBlink += _untilBlink == 0 ? 1 + random.NextInt(2 * BlinkEvery) : 0;
@@ -218,6 +220,7 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
     {
         public int Place = from.Place;
         public long Time = from.Leave;
+        public long Rested = from.Rested;
         public long Range = range;
         public long Busy;
         public double Cost;
@@ -230,18 +233,20 @@ internal sealed class Openings(RoutingModel model, RandomStream random)
             (long travel, long stay) = (vehicle.Micros(arc), node.Service + (Place == node.Place ? 0 : node.Setup));
             long begin = node.BeginAt(Time + travel);
             (Place, Time, Range) = (node.Place, begin + stay, Range - vehicle.Trips.Ways[arc]);
+            Rested = vehicle.HasOneBreak ? vehicle.RestedAt(node, Rested + travel, stay, Time) : Time;
             (Busy, Cost) = (Busy + travel + stay, Cost + vehicle.Cost(arc));
             return travel < TripTable.NoRoad ? begin : long.MaxValue;
         }
 
         /// <summary>Goes on to a halt of the route; false if that leaves no time for the rest.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool Rejoin(SearchRoute route, int index)
         {
             ref Halt halt = ref route.Halts[index];
             Node node = route.NodeAt(index);
             bool isInTime = Visit(route.Vehicle, node) <= node.Due;
             (Range, Busy, Cost) = (Range + halt.Way, Busy - halt.Time - halt.Stay, Cost - halt.Cost);
-            return isInTime && Time <= halt.Latest + halt.Stay;
+            return isInTime && (Rested <= halt.Latest + halt.Stay || Time <= halt.LatestTired + halt.Stay);
         }
     }
 }

@@ -34,15 +34,15 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         {
             var model = new RoutingModel(movable, routes, problem.Places(), terms);
             var annealing = new Annealing(model, random);
-            bool isKept = terms is { Kept.Count: > 0, MovePrice: null } && annealing.IsComplete;
+            bool isKept = terms is { Kept.Count: > 0, MovePrice: null } && annealing.IsComplete
+                && !model.HasFreeRequests;
             Anneal(model, annealing, isKept ? 0 : (long)(Math.Min(effort, problem.EffortLimit) * WorkPerEffort));
             (routes, work) = (RoutesOf(model, annealing.Best), annealing.Work);
         }
 
         int[] carriers = Complete(routes);
         return new RoutingPlan(
-            [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
-            Math.Min(problem.EffortLimit, work / WorkPerEffort));
+            [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost), work / WorkPerEffort);
     }
 
     /// <summary>Loads aboard get their own windows back, which the search extends if they are late.</summary>

@@ -64,6 +64,11 @@ internal sealed class RoutingModel
 
     public bool HasPriorities { get; }
 
+    /// <summary>Whether some requests have no vehicle of the problem in a kept plan, so that they move for nothing.
+    /// </summary>
+    public bool HasFreeRequests => Enumerable.Range(0, Requests.Length)
+        .Count(request => (uint)Nodes[(2 * request) + 1].KeptBy >= Fleet.Length) > 1;
+
     /// <summary>The day beyond which <see cref="PlanTerms.Balance"/> is charged, hours.</summary>
     public double MeanHours { get; set; }
 
@@ -135,11 +140,21 @@ internal sealed class Node(Stop stop, int place, int keptBy = -1, int rank = -1)
     public readonly long Setup = stop.Site.SetupMicros;
     public readonly LoadVector Change = stop.Change;
     public readonly LoadVector FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : default;
-    private readonly bool _hasWindows = stop.Site.Windows is not null;
+
+    /// <summary>From the end of the first window to the start of the last; only then do the others matter.</summary>
+    private readonly long _gap = stop.Site.Windows is [var first, .., var last] ? last.Ready - first.Due : 0;
+    private readonly long _firstDue = stop.Site.Windows?[0].Due ?? 0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long BeginAt(long arrival) => _hasWindows ? Stop.Site.BeginAt(arrival) : Math.Max(arrival, Ready);
+    public long BeginAt(long arrival) => IsInGap(arrival) ? Stop.Site.BeginAt(arrival) : Math.Max(arrival, Ready);
+
+    /// <summary>The end of a stay; later than any shift if the arrival is too late.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public long DoneAt(long arrival, long stay) => arrival <= Due ? BeginAt(arrival) + stay : 2 * TimeWindow.Latest;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long LatestBegin(long bound) => _hasWindows ? Stop.Site.LatestBegin(bound) : Math.Min(bound, Due);
+    public long LatestBegin(long bound) => IsInGap(bound) ? Stop.Site.LatestBegin(bound) : Math.Min(bound, Due);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsInGap(long time) => (ulong)(time - _firstDue) < (ulong)_gap;
 }

@@ -96,17 +96,13 @@ internal sealed class RuinAndRecreate(RoutingModel model, Draft draft, RandomStr
         return nodes;
     }
 
-    /// <summary>Swaps a vehicle's route with that of a vehicle of another kind, idle or not. Insertions alone never
-    /// begin a route for a large vehicle, nor pass one to a small vehicle.</summary>
-    public void SwapVehicle(int vehicle)
+    /// <summary>Swaps a vehicle's route with that of a vehicle of another kind. Insertions alone never begin a route
+    /// for a large vehicle, nor pass one to a small vehicle.</summary>
+    public void SwapVehicle(int vehicle, bool withIdle)
     {
-        int other = draft.Bidders[random.NextInt(draft.Bidders.Count)];
-        for (int draws = 8 * random.NextInt(2); draws > 0 && !draft.Routes[other].IsIdle; draws--)
-        {
-            other = draft.Bidders[random.NextInt(draft.Bidders.Count)];
-        }
-
-        if (MayEmpty(vehicle) && MayEmpty(other) && model.Fleet[vehicle].Twin != model.Fleet[other].Twin)
+        int[] takers = !MayEmpty(vehicle) ? [] : [.. draft.Bidders.Where(
+            v => model.Fleet[v].Twin != model.Fleet[vehicle].Twin && (!withIdle || draft.Routes[v].IsIdle))];
+        if (takers.Length > 0 && takers[random.NextInt(takers.Length)] is var other && MayEmpty(other))
         {
             (int[] own, int[] others) = (Empty(vehicle), Empty(other));
             draft.HandOver(own, other, random.NextInt(2) == 0);

@@ -50,20 +50,35 @@ internal sealed class SearchRoute(RoutingModel model)
         (Vehicle, Count) = (vehicle, isHome && count > 0 ? count - 1 : count);
         IsIdle = Count == 0 && vehicle.Start.InDepot;
         bool fits = Drive(out long busy) && (IsIdle || (HasStopsLeft() && Price(busy)));
-        (Halt[] halts, long leave) = (Halts, vehicle.Spec.Shift.Due);
-        for (int k = Count + 1; k > 0; k--)
-        {
-            ref Halt halt = ref halts[k];
-            halt.Latest = NodeAt(k).LatestBegin(leave - halt.Stay);
-            leave = halt.Latest - halt.Time;
-        }
-
-        return fits;
+        return FindLatest() && fits;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Node NodeAt(int halt) => halt > Count ? Vehicle.End
         : _nodes[halt - 1] == RoutingModel.Reload ? Vehicle.Depot : model.Nodes[_nodes[halt - 1]];
+
+    /// <summary>Computes the latest times; false if they leave no room for the one break.</summary>
+    private bool FindLatest()
+    {
+        (SearchVehicle vehicle, Halt[] halts, long leave) = (Vehicle, Halts, Vehicle.Spec.Shift.Due);
+        long tired = vehicle.Spec.Duty is { TakesAllBreaks: true } ? -1 : Math.Min(leave, vehicle.Break.Window.Due);
+        bool mayEndTired = halts[Count + 1].Leave <= tired;
+        for (int k = Count + 1; k > 0; k--)
+        {
+            Node node = NodeAt(k);
+            ref Halt halt = ref halts[k];
+            halt.Latest = halt.LatestTired = node.LatestBegin(leave - halt.Stay);
+            if (vehicle.HasOneBreak)
+            {
+                halt.LatestTired = node.LatestBegin(Math.Max(tired, vehicle.LatestBreak(leave)) - halt.Stay);
+                tired = halt.LatestTired < node.Ready ? -1 : halt.LatestTired - halt.Time;
+            }
+
+            leave = halt.Latest - halt.Time;
+        }
+
+        return !vehicle.HasOneBreak || IsIdle || mayEndTired || halts[Count + 1].Rested <= vehicle.Spec.Shift.Due;
+    }
 
     private bool Drive(out long busy)
     {
@@ -71,6 +86,7 @@ internal sealed class SearchRoute(RoutingModel model)
         (long time, long length, int place) = (vehicle.Start.Time, vehicle.Start.Driven, vehicle.Origin);
         (double cost, bool fits, int first) = (length * vehicle.PerWay, true, 0);
         (halts[0].Place, halts[0].Leave, busy) = (place, time, 0);
+        long rested = halts[0].Rested = Math.Max(time, vehicle.Break.EndFrom(0));
         for (int k = 1; k <= Count + 1; k++)
         {
             Node node = NodeAt(k);
@@ -81,6 +97,8 @@ internal sealed class SearchRoute(RoutingModel model)
             time = node.BeginAt(time + halt.Time);
             fits &= time <= node.Due && halt.Time < TripTable.NoRoad;
             (halt.Leave, halt.Place) = (time, place) = (time + halt.Stay, node.Place);
+            halt.Rested = rested =
+                vehicle.HasOneBreak ? vehicle.RestedAt(node, rested + halt.Time, halt.Stay, time) : time;
             (cost, length, busy) = (cost + halt.Cost, length + halt.Way, busy + halt.Time + halt.Stay);
             if (node.Stop.Kind == StopKind.Reload)
             {
@@ -193,6 +211,11 @@ internal sealed class SearchRoute(RoutingModel model)
 
         /// <summary>Latest start of service that keeps the rest in time.</summary>
         public long Latest;
+
+        /// <summary>With one break: the earliest departure after it, and the latest start of service before it.
+        /// </summary>
+        public long Rested;
+        public long LatestTired;
 
         /// <summary>Free capacity on leaving.</summary>
         public LoadVector Room;

@@ -21,7 +21,10 @@ internal sealed class SearchVehicle
         Wage = (Spec.Duty?.CostPerSecond ?? 0) / 1e6;
         Range = Spec.ChargeMicros > 0 ? VehicleSpec.Unlimited : Spec.RangeMillimetres;
         Whole = Spec.Roads is { } roads && (roads.DependsOnTime || Spec.ChargeMicros > 0) ? route.Copy() : null;
-        HasSchedule = Spec.Duty is { LeavesLate: true } or { MaxDrivingMicros: not null };
+        HasOneBreak = Spec.Duty?.Breaks is [{ DurationMicros: > 0 }] && Start is { InDepot: true, Duty: null };
+        Break = HasOneBreak ? Spec.Duty!.Breaks![0] : default;
+        HasSchedule = (HasOneBreak && !isPriced ? Spec.Duty! with { Breaks = null } : Spec.Duty)
+            is { LeavesLate: true } or { MaxDrivingMicros: not null };
         (MaxStops, Reloads) = (Spec.Duty?.MaxStops ?? int.MaxValue, !Spec.HasOneTour);
         HasExactEstimates = Whole is null && !HasSchedule && !isPriced && MaxStops == int.MaxValue;
     }
@@ -63,6 +66,11 @@ internal sealed class SearchVehicle
     /// <summary>Prices its routes where no table can: with chargers, or travel times by the hour.</summary>
     public Route? Whole { get; }
 
+    /// <summary>Whether its day is ahead and has one <see cref="Break"/>, as most have.</summary>
+    public bool HasOneBreak { get; }
+
+    public DriverBreak Break { get; }
+
     /// <summary>Whether its working time has rules, which only a <see cref="DutySchedule"/> knows.</summary>
     public bool HasSchedule { get; }
 
@@ -76,59 +84,19 @@ internal sealed class SearchVehicle
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public double Cost(int arc) => (PerWay * Trips.Ways[arc]) + (PerTime * Trips.Times[arc]);
-}
 
-/// <summary>The trips between all places, row by row. One more place, which is no way from any other, ends open
-/// routes.</summary>
-internal sealed class TripTable
-{
-    private const long HourMicros = 3_600_000_000;
+    /// <summary>Earliest departure from a node after the break, which is taken before the node or at it.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="arrival">Earliest arrival after the break.</param>
+    /// <param name="stay">The time at the node.</param>
+    /// <param name="leave">Earliest departure without the break.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public long RestedAt(Node node, long arrival, long stay, long leave) => leave <= Break.Window.Due
+        ? Math.Min(Math.Max(leave, Break.Window.Ready) + Break.DurationMicros, node.DoneAt(arrival, stay))
+        : node.DoneAt(arrival, stay);
 
-    /// <summary>The travel time where no road leads.</summary>
-    public static readonly long NoRoad = Trip.None.Micros;
-
-    private readonly VehicleSpec _vehicle;
-
-    public TripTable(VehicleSpec vehicle, IReadOnlyList<Vec3> places)
-    {
-        (_vehicle, Size) = (vehicle, places.Count + 1);
-        Ways = new long[Size * Size];
-        Times = vehicle.Roads is null ? Ways : new long[Size * Size];
-        Waypoint[] points = [.. places.Select(place => vehicle.Roads?.Locate(place) ?? new Waypoint(place, -1))];
-        for (int from = 0; from < points.Length; from++)
-        {
-            for (int to = 0, arc = from * Size; to < points.Length; to++, arc++)
-            {
-                Trip trip = Fastest(points[from], points[to]);
-                (Times[arc], Ways[arc]) = (trip.Micros, trip.Millimetres);
-            }
-        }
-    }
-
-    public int Size { get; }
-
-    /// <summary>Millimetres.</summary>
-    public long[] Ways { get; }
-
-    /// <summary>Microseconds on roads. On straight lines they are the ways, so that all speeds share a table.</summary>
-    public long[] Times { get; }
-
-    public bool Suits(VehicleSpec other) => other.Roads == _vehicle.Roads
-        && other.DetourPermille == _vehicle.DetourPermille
-        && (other.Roads is null || (other.PaceNanos == _vehicle.PaceNanos && other.TimeFactor == _vehicle.TimeFactor
-            && other.HasOpenStart == _vehicle.HasOpenStart && (!other.HasOpenStart || other.Depot == _vehicle.Depot)));
-
-    /// <summary>Times by the hour are sampled: the table then only chooses the insertions to try.</summary>
-    private Trip Fastest(in Waypoint from, in Waypoint to)
-    {
-        ITravelModel? roads = _vehicle.Roads;
-        Trip fastest = roads?.Between(_vehicle, from, to, 0) ?? _vehicle.StraightTrip(from.Place, to.Place);
-        for (int hour = 0; roads is { DependsOnTime: true } && hour <= 12; hour += 3)
-        {
-            Trip trip = roads.Between(_vehicle, from, to, _vehicle.Shift.Ready + (hour * HourMicros));
-            fastest = trip.Micros < fastest.Micros ? trip : fastest;
-        }
-
-        return fastest;
-    }
+    /// <summary>Latest start of the break that lets it end by a time; negative if there is none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public long LatestBreak(long end) =>
+        end - Break.DurationMicros < Break.Window.Ready ? -1 : Math.Min(end - Break.DurationMicros, Break.Window.Due);
 }

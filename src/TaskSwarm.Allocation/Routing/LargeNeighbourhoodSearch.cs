@@ -43,9 +43,9 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
 
     public RoutingPlan Plan(RoutingProblem problem, PlanTerms terms, bool showsProgress, RandomStream random) =>
         new RouteSearch(problem, terms) { ShowsProgress = showsProgress, Passes = Passes }.Run(
-            _effort * SearchFor(problem.Requests.Count), random);
+            _effort * SearchFor(problem.Requests.Sum(request => request.Pickup is null ? 1 : 1.5)), random);
 
-    /// <summary>Tuned on the X instances of Uchoa et al. (2017).</summary>
+    /// <summary>Tuned on the X instances of Uchoa et al. (2017). A pickup counts as half a request.</summary>
     private static double SearchFor(double requests) =>
         Math.Min(MaxSearch, requests * requests * Math.Max(1000, 15 * requests));
 }

@@ -23,6 +23,9 @@ public interface ITravelModel
 
     /// <summary>The latest departure with which a vehicle arrives by a time, both in microseconds.</summary>
     long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival);
+
+    /// <summary>When the speeds next change after a time; <see cref="long.MaxValue"/> for never.</summary>
+    internal long NextChange(long time) => long.MaxValue;
 }
 
 /// <summary>A place as an <see cref="ITravelModel"/> knows it.</summary>

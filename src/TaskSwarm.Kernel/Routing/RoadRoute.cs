@@ -34,11 +34,7 @@ internal sealed class RoadRoute(Route route)
     /// <summary>Takes the schedule of a route that has the same stops.</summary>
     public void CopyFrom(RoadRoute other)
     {
-        if (_hops.Length < other._hops.Length)
-        {
-            _hops = new Hop[other._hops.Length];
-        }
-
+        _hops = _hops.Length < other._hops.Length ? new Hop[other._hops.Length] : _hops;
         Array.Copy(other._hops, _hops, Count + 2);
         (Length, Cost, NextCharge) = (other.Length, other.Cost, other.NextCharge);
     }

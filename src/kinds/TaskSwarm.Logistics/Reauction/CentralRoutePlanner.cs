@@ -41,7 +41,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>The vehicle of each request of the plan, or <see cref="AuctionState.Nobody"/>.</summary>
     public SortedDictionary<int, int> Holders { get; } = [];
 
-    /// <summary>Numbers of the requests that fit into no route, ascending.</summary>
+    /// <summary>Numbers of the requests that fit into no route.</summary>
     public List<int> Unplaced { get; } = [];
 
     public void Begin(IEnumerable<int> vehicles)

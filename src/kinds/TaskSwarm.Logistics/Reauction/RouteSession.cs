@@ -397,7 +397,10 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market)) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));
-            context.Schedule(new SimDuration(Math.Max(1, step * made.Effort)), new ThoughtTag(_planner.Current));
+
+            // Our search overruns its limit by its last step, but the plan counts on the vehicles having it by then.
+            long steps = Plan.Router is ITermsRouter ? Math.Min(effort, made.Effort) : made.Effort;
+            context.Schedule(new SimDuration(Math.Max(1, step * steps)), new ThoughtTag(_planner.Current));
         }
     }
 
@@ -408,7 +411,14 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         var open = new List<TransportRequest>();
         foreach ((TransportRequest request, int holder) in Fleet.Assignable)
         {
-            if (holder == AuctionState.Nobody || _planner.MayMove(holder, request.Id))
+            if (holder == AuctionState.Nobody && Plan.Kept?.PinOf(request.Id) is not null
+                && Fleet.OnlyVehicleFor(request.Id) is { } only && !_planner.Reports.ContainsKey(only))
+            {
+                // Its vehicle works, but takes no part in this session.
+                _holders[request.Id] = holder;
+                _planner.Unplaced.Add(request.Id);
+            }
+            else if (holder == AuctionState.Nobody || _planner.MayMove(holder, request.Id))
             {
                 _holders[request.Id] = holder;
                 open.Add(request);

@@ -6,8 +6,9 @@ internal sealed record TradeGroup(List<int> Vehicles, List<TransportRequest> Req
 /// <summary>Divides a fleet into groups of neighbours, differently in each round.</summary>
 internal static class TradeGroups
 {
-    /// <summary>A group gets at most so many unassigned requests, which bounds its table of trips.</summary>
+    /// <summary>A group gets at most so many requests, which bounds its table of trips.</summary>
     private const int MaxUnassigned = 300;
+    private const int MaxHeld = 2000;
 
     /// <summary>Forms groups with about <paramref name="size"/> requests, and deals out the idle vehicles.</summary>
     public static List<TradeGroup> Form(
@@ -17,7 +18,9 @@ internal static class TradeGroups
         List<int> busy = [.. fleet.Keys.Where(held.Contains)];
         var centres = busy.ToDictionary(v => v, v => held[v].Aggregate(
             Vec3.Zero, (sum, request) => sum + request.Delivery.Place) * (1.0 / held[v].Count()));
-        int count = Math.Max(1, Math.Min(busy.Count / 3, (busy.Sum(v => held[v].Count()) + (size / 2)) / size));
+        int total = busy.Sum(v => held[v].Count());
+        int count = Math.Max(1, Math.Min(busy.Count / 3, (total + (size / 2)) / size));
+        count = Math.Max(count, Math.Min(busy.Count, 1 + (total / MaxHeld)));
         List<TradeGroup> groups = [];
         for (; count > 0; count--)
         {

@@ -9,22 +9,22 @@ namespace TaskSwarm.Logistics.Reauction;
 internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCollection<int> waiting)
     : ReauctionSession(plan, fleet, waiting)
 {
-    private const int MaxRounds = 10;
+    /// <summary>The last stage is repeated while it saves this share of the cost, at most so often.</summary>
+    private const double LeastGain = 0.0005;
+    private const int MaxRepeats = 12;
 
-    /// <summary>The trades end after so many rounds in a row without a deal. The first ones do not count: they are
-    /// too hot to improve a good plan.</summary>
-    private const int MaxIdleRounds = 4;
+    /// <summary>A longer route would need too large a table of trips; the vehicles then hold auctions.</summary>
+    private const int MaxRequestsOfRoute = 3000;
 
-    /// <summary>The mean number of requests in a group.</summary>
-    private const int GroupSize = 240;
-
-    /// <summary>The search for a proposal, for each request of the group.</summary>
-    private const double EffortPerRequest = 900;
-
-    /// <summary>Each round begins cooler than the one before, so that it keeps more of what has been gained.</summary>
-    private const double FirstHeat = 4.5;
-    private const double LastHeat = 0.17;
-    private const double CooledBy = 14;
+    /// <summary>The requests in a group, the search for each, and its cooling. Large and hot deals choose the vehicles;
+    /// small and cool ones keep what has been gained.</summary>
+    private static readonly (int Size, double Effort, Cooling Cooling)[] Stages =
+    [
+        (400, 6500, new(3, 0.25, 0.8)),
+        (400, 5000, new(2.5, 0.15, 0.3)),
+        (300, 2000, new(0.7, 0.04, 0.3)),
+        (120, 300, new(0.3, 0.02, 0)),
+    ];
 
     private readonly CentralRoutePlanner _deals = new();
 
@@ -40,11 +40,18 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
 
     protected override RoundInitiator Rounds => _isTrading ? _deals : base.Rounds;
 
+    /// <summary>A fleet of several groups divides each stage into rounds, so that requests can cross their borders.
+    /// </summary>
+    private int RoundsOfStage => Math.Clamp(_owners.Count / 250, 1, 3);
+
+    private int PlannedRounds => Stages.Length * RoundsOfStage;
+
     private int[] Unassigned => Fleet.Holdings.Of(AuctionState.Nobody).ToArray();
 
     protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
-        bool trades = Plan.Reauction is { Rounds: > 0, TradeEffort: > 0 };
+        bool trades = Plan.Reauction is { Rounds: > 0, TradeEffort: > 0 }
+            && Fleet.Available.All(vehicle => Fleet.Holdings.Of(vehicle).Length <= MaxRequestsOfRoute);
         bool isEarly = context.Now.Micros < Plan.PlanningEndMicros;
         _isTraded &= (changes & (AllocationChange.NewTasks | AllocationChange.Lost | AllocationChange.Back)) == 0;
         (RoundStep last, int[] before) = (LastRound, _leftOut);
@@ -102,8 +109,9 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
     private bool TryCallForDeals(AgentContext context)
     {
         long cost = _deals.ReportedCost;
+        _idleRounds = Math.Abs(_outcome.CostAfter - cost) > LeastGain * cost ? 0 : _idleRounds + 1;
         _outcome = _outcome with { CostBefore = _outcome.Rounds == 0 ? cost : _outcome.CostBefore, CostAfter = cost };
-        _isTraded = _outcome.Rounds == MaxRounds || _idleRounds == MaxIdleRounds;
+        _isTraded = _outcome.Rounds >= PlannedRounds + (_idleRounds < 2 ? MaxRepeats : 0);
         if (_isTraded || IsCallDue || context.Now.Micros >= Plan.PlanningEndMicros)
         {
             return false;
@@ -113,23 +121,21 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
             .Where(request => _owners.ContainsKey(request.Id)).ToLookup(request => _owners[request.Id].Traded);
         VehicleState[] routes = [.. _deals.Reports.Values];
         PlanningProgress.Report(
-            (double)_outcome.Rounds / MaxRounds, cost / PlanTerms.Unit, held[AuctionState.Nobody].Count(),
-            () => routes.Select(route => (route.Vehicle.Name, route.Stops)));
+            Math.Min(0.99, (double)_outcome.Rounds / PlannedRounds), cost / PlanTerms.Unit,
+            held[AuctionState.Nobody].Count(), () => routes.Select(route => (route.Vehicle.Name, route.Stops)));
         RandomStream random = context.Stream(StreamPurposes.Market);
-        int size = (int)(GroupSize * random.NextUniform(0.5, 1.5));
+        int stage = Math.Min(_outcome.Rounds / RoundsOfStage, Stages.Length - 1);
+        (int size, double effort, Cooling cooling) = Stages[stage];
 
         // Small problems need less for each request.
-        double effort = Plan.Reauction.TradeEffort * EffortPerRequest * Math.Min(1, _owners.Count / 100.0);
-        double hot = FirstHeat * Math.Pow(LastHeat / FirstHeat, _outcome.Rounds / (MaxRounds - 1.0));
-        _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort, new(hot, hot / CooledBy));
+        effort *= Plan.Reauction.TradeEffort * Math.Min(1, _owners.Count / 150.0) / RoundsOfStage;
+        _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort, cooling);
         return true;
     }
 
     private void Record()
     {
-        bool hasGained = _deals.IsKept && _deals.HasNewRoutes;
-        _idleRounds = hasGained || _outcome.Rounds < MaxIdleRounds ? 0 : _idleRounds + 1;
-        int deals = _outcome.Improvements + (hasGained ? 1 : 0);
+        int deals = _outcome.Improvements + (_deals.IsKept && _deals.HasNewRoutes ? 1 : 0);
         _outcome = _outcome with { Rounds = _outcome.Rounds + 1, Improvements = deals };
         foreach ((int id, int vehicle) in _deals.Holders.Where(_ => _deals.IsKept))
         {
@@ -144,9 +150,9 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
         _deals.Abort();
         PlanningProgress.Report(1, 0, 0, () => []);
         context.Emit(_outcome);
-        if (!_isTraded && !IsCallDue)
+        if (_outcome.Rounds < PlannedRounds && !IsCallDue)
         {
-            context.Emit(new ReauctionCutShort(_outcome.Rounds, MaxRounds));
+            context.Emit(new ReauctionCutShort(_outcome.Rounds, PlannedRounds));
         }
 
         return

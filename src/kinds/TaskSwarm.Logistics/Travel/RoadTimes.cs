@@ -49,6 +49,8 @@ internal sealed class RoadTimes(
     public long LatestDeparture(VehicleSpec vehicle, in Waypoint origin, in Waypoint destination, long arrival) =>
         Drive(vehicle, origin, destination, Usual(vehicle, origin, destination).Micros, arrival, -1);
 
+    long ITravelModel.NextChange(long time) => Array.Find(_begins, begin => begin > time);
+
     /// <summary>Whether a place that has moved gets a row of the same matrix that was measured for another.</summary>
     public bool Misplaces(Vec3 place, RoadTimes before) => !IsByCoordinates
         && rows.TryGetValue(place, out int row) && row != before.Locate(place).Node

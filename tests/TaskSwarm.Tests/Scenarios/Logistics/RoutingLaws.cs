@@ -117,14 +117,19 @@ public sealed class RoutingLaws
         }
     }
 
-    [Property(MaxTest = 100)]
+    [Property(MaxTest = 1000)]
     public void The_search_judges_and_prices_any_order_of_stops_as_the_vehicle_does(int seed)
     {
         (RoutingProblem problem, RandomStream random) = (Some(seed, requests: 3), Stream(seed));
         VehicleSpec vehicle = problem.Vehicles[0].Vehicle with
         {
             TurnaroundMicros = random.NextInt(20) * SomeLogistics.Minute,
-            Duty = random.NextInt(2) == 0 ? null : new DutyRules { CostPerSecond = 9000, MaxStops = 5 },
+            Duty = random.NextInt(4) switch
+            {
+                0 => null,
+                1 => new DutyRules { CostPerSecond = 9000, MaxStops = 5 },
+                _ => Lunch(random),
+            },
         };
         var model = new RoutingModel([.. problem.Requests], [new Route(vehicle)], problem.Places(), PlanTerms.None);
         List<int> nodes = [];
@@ -142,6 +147,30 @@ public sealed class RoutingLaws
                 searched.Cost.ShouldBe(driven.Cost, 2.0);
             }
         }
+    }
+
+    [Fact]
+    public void Routes_that_are_searched_around_a_break_are_accepted_by_their_vehicles() =>
+        LawCases.ForSeeds(40, seed =>
+        {
+            (RoutingProblem some, RandomStream random) = (Some(seed), Stream(seed));
+            VehicleState[] fleet = [.. some.Vehicles.Where(v => v.Start.InDepot)
+                .Select(v => v with { Vehicle = v.Vehicle with { Duty = Lunch(random) } })];
+
+            RoutingPlan plan = Search(new RoutingProblem { Vehicles = fleet, Requests = some.Requests }, seed);
+
+            fleet.Zip(plan.Routes, (v, stops) => new Route(v.Vehicle, v.Start, stops)).ShouldAllBe(r => r.IsFeasible);
+        });
+
+    private static DutyRules Lunch(RandomStream random)
+    {
+        long Minutes(int most) => (1 + random.NextInt(most)) * SomeLogistics.Minute;
+        long ready = Minutes(240);
+        return new DutyRules
+        {
+            Breaks = [new DriverBreak(new TimeWindow(ready, ready + Minutes(90)), Minutes(60))],
+            TakesAllBreaks = random.NextInt(2) == 0,
+        };
     }
 
     private static RoutingPlan Search(RoutingProblem problem, int seed) =>

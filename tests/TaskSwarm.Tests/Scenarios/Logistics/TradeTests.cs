@@ -61,6 +61,16 @@ public sealed class TradeTests : DispatcherTest
     public void A_fault_during_the_trades_neither_loses_nor_doubles_an_order(string fault) =>
         Plan(Trades, "network.latency=10ms", "allocation.replyWithin=1s", fault)("stops.served").ShouldBe(4);
 
+    /// <summary>The tour has 4 h of service and 26 min of driving; in the rush hour its first 10 km take 40 min.
+    /// </summary>
+    [Theory]
+    [InlineData(Trades)]
+    [InlineData(Central)]
+    public void A_van_waits_out_a_rush_hour_that_would_make_its_day_too_long(string planner) =>
+        Plan(
+            planner, "retired=[van]", "vehicles[1].maxDuty=270min",
+            "travel={ hours: [{ during: 08:00-10:00, factor: 0.25 }] }")("requests.served").ShouldBe(4);
+
     private Func<string, double> Plan(params string[] changes)
     {
         Run(VanOrLorry, ["--format", "json", "--effort", "1", .. changes.SelectMany(c => new[] { "--set", c })]);
