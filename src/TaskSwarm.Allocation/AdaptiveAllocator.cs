@@ -54,17 +54,8 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
         int context = LoadContext.Of(problem);
-        int best = -1;
-        double highest = double.NegativeInfinity;
-        for (int arm = 0; arm < _arms.Length; arm++)
-        {
-            double index = IndexOf(context, arm);
-            if (index > highest && _arms[arm]!.Objection(problem) is null)
-            {
-                (best, highest) = (arm, index);
-            }
-        }
-
+        int best = Enumerable.Range(0, _arms.Length).OrderByDescending(arm => IndexOf(context, arm))
+            .First(arm => _arms[arm]!.Objection(problem) is null);
         Choice = _names[best] + Joint + LoadContext.Names[context];
         _open[(context * _names.Length) + best]++;
         return _arms[best]!.Allocate(problem, random);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using TaskSwarm.Allocation.Scheduling;
 
 namespace TaskSwarm.Allocation;
@@ -65,22 +66,8 @@ internal static class AllocationExtensions
             : null;
 
     /// <summary>The greatest common divisor of all amounts that are not 0; 1 if there are none.</summary>
-    public static long GreatestCommonDivisor(this IEnumerable<long> amounts)
-    {
-        long divisor = 0;
-        foreach (long amount in amounts)
-        {
-            (long a, long b) = (Math.Abs(amount), divisor);
-            while (b != 0)
-            {
-                (a, b) = (b, a % b);
-            }
-
-            divisor = a;
-        }
-
-        return Math.Max(1, divisor);
-    }
+    public static long GreatestCommonDivisor(this IEnumerable<long> amounts) =>
+        Math.Max(1, amounts.Aggregate(0L, (divisor, next) => (long)BigInteger.GreatestCommonDivisor(divisor, next)));
 
     /// <summary>Returns the assignment, or that of <c>static</c> if it is better.</summary>
     public static Assignment OrStatic(this Assignment answer, AllocationProblem problem, RandomStream random)

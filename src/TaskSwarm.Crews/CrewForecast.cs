@@ -10,22 +10,12 @@ namespace TaskSwarm.Crews;
 internal readonly record struct IdleGap(int Agent, SimTime From, Leg Leg, int Previous, int Next);
 
 /// <summary>The dispatcher's forecast of when each agent becomes free.</summary>
-internal sealed class CrewForecast
+internal sealed class CrewForecast(CrewState crew, SimTime now, IEnumerable<int> agents)
 {
-    private readonly CrewState _crew;
-    private readonly SimTime _now;
-    private readonly SimTime _from;
-    private readonly Dictionary<int, AgentForecast> _agents = [];
+    private readonly SimTime _from = SimTime.Max(now, crew.Plan.Opening);
     private readonly List<IdleGap> _gaps = [];
-
-    private CrewForecast(CrewState crew, SimTime now, IEnumerable<int> agents)
-    {
-        (_crew, _now, _from) = (crew, now, SimTime.Max(now, crew.Plan.Opening));
-        foreach (int a in agents)
-        {
-            _agents[a] = new AgentForecast(crew.Tasks, a, now, crew.SpeedFactorOf(a), crew.LegOf(a));
-        }
-    }
+    private readonly Dictionary<int, AgentForecast> _agents = agents.ToDictionary(
+        a => a, a => new AgentForecast(crew.Tasks, a, now, crew.SpeedFactorOf(a), crew.LegOf(a)));
 
     public IReadOnlyList<IdleGap> Gaps => _gaps;
 
@@ -71,11 +61,11 @@ internal sealed class CrewForecast
     /// <summary>Appends a task to the queues of its team, and sets its expected times.</summary>
     public void Append(int task, IReadOnlyList<int> team)
     {
-        int parts = _crew.PartCountOf(task);
+        int parts = crew.PartCountOf(task);
         SimTime start = team.Max(a => _agents.TryGetValue(a, out AgentForecast? queue)
-            ? queue.Peek(task, parts, _crew.InputsAt(task, a, _now)).Start
-            : _crew[task].Start);
-        _crew.Expect(task, team, start);
+            ? queue.Peek(task, parts, crew.InputsAt(task, a, now)).Start
+            : crew[task].Start);
+        crew.Expect(task, team, start);
         foreach (int agent in team.Where(_agents.ContainsKey))
         {
             AgentForecast queue = _agents[agent];
@@ -84,7 +74,7 @@ internal sealed class CrewForecast
                 _gaps.Add(new IdleGap(agent, queue.FreeFrom, queue.Leg, queue.Last, task));
             }
 
-            queue.Add(task, _crew.Tasks.NeedOf(agent, task, parts), start, _crew[task].End);
+            queue.Add(task, crew.Tasks.NeedOf(agent, task, parts), start, crew[task].End);
         }
     }
 
@@ -96,13 +86,13 @@ internal sealed class CrewForecast
         return (forecast, tasks.Where(task => crew[task].Phase == TaskPhase.Held));
     }
 
-    private int[] InOrder(IEnumerable<int> tasks) => [.. tasks.OrderBy(t => _crew[t].Order).ThenBy(t => t)];
+    private int[] InOrder(IEnumerable<int> tasks) => [.. tasks.OrderBy(t => crew[t].Order).ThenBy(t => t)];
 
     private CrewForecast AppendHeld(IEnumerable<int> tasks)
     {
         foreach (int task in InOrder(tasks))
         {
-            Append(task, _crew[task].Team);
+            Append(task, crew[task].Team);
         }
 
         return this;
@@ -110,8 +100,8 @@ internal sealed class CrewForecast
 
     private void AddBegun(int task)
     {
-        TaskProgress progress = _crew[task];
-        int parts = _crew.PartCountOf(task);
+        TaskProgress progress = crew[task];
+        int parts = crew.PartCountOf(task);
         foreach ((int attempt, int leader) in progress.Redundant)
         {
             foreach (int agent in progress.TeamOf(attempt, leader))

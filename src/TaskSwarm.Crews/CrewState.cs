@@ -94,10 +94,8 @@ internal sealed class CrewState
     {
         (Tasks, Promises) = (tasks, new Promises(this));
         int agents = tasks.Plan.Whole.Agents.Count;
-        (_up, _speedFactor) = (new bool[agents], new double[agents]);
+        (_up, _speedFactor) = ([.. Enumerable.Repeat(true, agents)], [.. Enumerable.Repeat(1.0, agents)]);
         _legs = [.. Enumerable.Range(0, agents).Select(agent => (Leg.AtStart(tasks.Plan, agent), SimTime.Zero))];
-        Array.Fill(_up, true);
-        Array.Fill(_speedFactor, 1);
     }
 
     public CrewTasks Tasks { get; }

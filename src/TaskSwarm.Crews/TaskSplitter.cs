@@ -39,15 +39,10 @@ internal sealed class TaskSplitter(CrewState crew)
         }
 
         IReadOnlyList<int> parts = crew.PartsOf(whole);
-        SimTime first = SimTime.Never, last = SimTime.Zero;
-        long work = 0;
-        foreach (int part in parts)
-        {
-            TaskProgress progress = crew[part];
-            var start = SimTime.Min(progress.Start, progress.End);
-            (first, last) = (SimTime.Min(first, start), SimTime.Max(last, progress.End));
-            work += (progress.End - start).Micros;
-        }
+        (SimTime Start, SimTime End)[] times =
+            [.. parts.Select(part => (SimTime.Min(crew[part].Start, crew[part].End), crew[part].End))];
+        (SimTime first, SimTime last) = (times.Min(part => part.Start), times.Max(part => part.End));
+        long work = times.Sum(part => (part.End - part.Start).Micros);
 
         int able = Places(whole, a => crew.Plan.Whole.Agents[a].Slots);
         double span = (double)(last - first).Micros * able * crew.Tasks[task].Slots;

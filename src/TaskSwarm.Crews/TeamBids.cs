@@ -105,15 +105,8 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
         ulong missing = needed;
         while (missing != 0)
         {
-            int best = -1;
-            double least = double.PositiveInfinity;
-            for (int b = 0; b <= last; b++)
-            {
-                int brings = BitOperations.PopCount(SkillsOf(b) & missing);
-                double each = brings == 0 ? double.PositiveInfinity : (1 + _bids[b].Cost) / brings;
-                (best, least) = each < least ? (b, each) : (best, least);
-            }
-
+            int best = Enumerable.Range(0, last + 1).Where(b => (SkillsOf(b) & missing) != 0)
+                .MinBy(b => (1 + _bids[b].Cost) / BitOperations.PopCount(SkillsOf(b) & missing));
             chosen.Add(best);
             missing &= ~SkillsOf(best);
         }

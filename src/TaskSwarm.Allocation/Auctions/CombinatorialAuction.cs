@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 
@@ -74,11 +75,8 @@ internal sealed class WinnerDetermination
             .. Enumerable.Range(0, bids.Count).GroupBy(b => bids[b].Bidder).OrderBy(g => g.Key)
                 .Select(g => g.OrderByDescending(b => value[b]).ToArray()),
         ];
-        _atMost = new double[_ofBidder.Length + 1];
-        for (int a = _ofBidder.Length - 1; a >= 0; a--)
-        {
-            _atMost[a] = _atMost[a + 1] + Math.Max(0, value[_ofBidder[a][0]]);
-        }
+        _atMost = Enumerable.Reverse(_ofBidder).Select(own => Math.Max(0, value[own[0]])).PrefixSums();
+        Array.Reverse(_atMost);
     }
 
     /// <summary>Returns the indices of the winning bids.</summary>

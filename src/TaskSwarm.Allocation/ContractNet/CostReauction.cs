@@ -45,8 +45,7 @@ internal sealed class CostReauction : IReauction
         while (_tried < until && _model.Tasks > 1)
         {
             Interruption.ThrowIfRequested();
-            int[] tasks = [.. Enumerable.Range(0, _model.Tasks)];
-            random.Shuffle<int>(tasks);
+            int[] tasks = random.Shuffled(Enumerable.Range(0, _model.Tasks));
             int[] back = tasks[..Math.Min(_model.Tasks, 2 + random.NextInt(4 + (_model.Tasks / 20)))];
             Array.ForEach(back, t => _now.Move(t, _model.Nobody));
             Call([.. back.Order()], random.NextInt(4));

@@ -50,14 +50,9 @@ internal sealed class LinearRelaxation
         (double dearest, double cheapest, double spread, double dropped) = (0, 0, 0, double.PositiveInfinity);
         for (int t = 0; t < _model.Tasks; t++)
         {
-            (double least, double most) = (double.PositiveInfinity, double.NegativeInfinity);
-            foreach (int a in AgentsFor(t))
+            if (AgentsFor(t).Select(a => PriceOf(a, t)).ToArray() is [_, ..] prices)
             {
-                (least, most) = (Math.Min(least, PriceOf(a, t)), Math.Max(most, PriceOf(a, t)));
-            }
-
-            if (double.IsFinite(least))
-            {
+                (double least, double most) = (prices.Min(), prices.Max());
                 (dearest, spread) = (dearest + most, spread + most - least);
                 cheapest += Math.Min(least, Unplaced);
                 dropped = Math.Min(dropped, Unplaced - Math.Min(least, Unplaced));

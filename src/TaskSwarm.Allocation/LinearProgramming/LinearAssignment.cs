@@ -53,10 +53,6 @@ internal static class LinearAssignment
             : throw new InvalidOperationException($"The linear assignment of [{rows}] rows ended as [{status}].");
     }
 
-    private static IEnumerable<int> Cheapest(double[,] price, int row, int count)
-    {
-        int[] columns = [.. Enumerable.Range(0, price.GetLength(1))];
-        double[] keys = [.. columns.Select(c => price[row, c])];
-        return columns.OrderBy(c => keys[c]).ThenBy(c => c).Take(count);
-    }
+    private static IEnumerable<int> Cheapest(double[,] price, int row, int count) =>
+        Enumerable.Range(0, price.GetLength(1)).OrderBy(column => price[row, column]).Take(count);
 }

@@ -171,10 +171,7 @@ internal sealed partial class MipModel
             Constraint Carried() => _model.Add(_begin![t] >= _finish![input.Task] + carry);
             if (makes is not null)
             {
-                List<ILiteral> sends = [makes];
-                sends.AddRange(uses is null ? [] : [uses.Not()]);
-                sends.AddRange(_placed[t] is BoolVar p ? [p] : Array.Empty<ILiteral>());
-                Carried().OnlyEnforceIf([.. sends]);
+                Carried().OnlyEnforceIf([.. new[] { makes, uses?.Not(), _placed[t] }.OfType<ILiteral>()]);
             }
 
             if (uses is not null)
@@ -266,18 +263,14 @@ internal sealed partial class MipModel
         long sum = 0;
         for (int to = -1; to < _problem.Tasks.Count; to++)
         {
-            long longest = 0;
-            for (int a = 0; a < _problem.Agents.Count; a++)
-            {
-                for (int from = -1; from < _problem.Tasks.Count; from++)
-                {
-                    long travel = from == to && to >= 0 ? 0 : _problem.TravelMicros(a, from, to);
-                    amounts.Add(travel);
-                    longest = Math.Max(longest, travel);
-                }
-            }
-
-            sum += longest;
+            long[] travels =
+            [
+                .. from agent in Enumerable.Range(0, _problem.Agents.Count)
+                   from last in Enumerable.Range(-1, _problem.Tasks.Count + 1)
+                   select last == to && to >= 0 ? 0 : _problem.TravelMicros(agent, last, to),
+            ];
+            amounts.AddRange(travels);
+            sum += travels.Append(0).Max();
         }
 
         return sum;

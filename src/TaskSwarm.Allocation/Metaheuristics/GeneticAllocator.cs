@@ -49,8 +49,7 @@ internal sealed class GeneticAllocator(StrategyOptions options) : SearchAllocato
     private static GapSolution Child(GapModel model, GapSolution mother, GapSolution father, RandomStream random)
     {
         var child = new GapSolution(model);
-        int[] order = [.. Enumerable.Range(0, model.Tasks)];
-        random.Shuffle(order.AsSpan());
+        int[] order = random.Shuffled(Enumerable.Range(0, model.Tasks));
         int torn = random.NextInt(Math.Max(2, model.Tasks / 8));
         for (int i = torn; i < order.Length; i++)
         {
@@ -106,17 +105,8 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
         return _search.Answer();
     }
 
-    private ActivityList Fittest(List<ActivityList> people)
-    {
-        ActivityList best = people[random.NextInt(people.Count)];
-        for (int i = 0; i < 2; i++)
-        {
-            ActivityList other = people[random.NextInt(people.Count)];
-            best = other.Value < best.Value ? other : best;
-        }
-
-        return best;
-    }
+    private ActivityList Fittest(List<ActivityList> people) =>
+        Enumerable.Range(0, 3).Select(_ => people[random.NextInt(people.Count)]).MinBy(p => p.Value)!;
 
     private ActivityList Mutated(ActivityList plan) => _search.Varied(plan.Order, plan.Agents, 1 + random.NextInt(4));
 
@@ -144,12 +134,7 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
             }
         }
 
-        int[] agents = [.. mother.Agents];
-        for (int t = 0; t < count; t++)
-        {
-            agents[t] = random.NextUInt64() >> 63 == 0 ? agents[t] : father.Agents[t];
-        }
-
+        int[] agents = [.. mother.Agents.Select((own, t) => random.NextUInt64() >> 63 == 0 ? own : father.Agents[t])];
         return _search.Varied(order, agents, random.NextInt(4));
     }
 }

@@ -256,35 +256,12 @@ internal sealed class MachineSequences(AllocationProblem problem, MachineDecoder
     /// unlike <see cref="TopologicalOrder"/> it allocates nothing.</summary>
     private bool TrySort()
     {
-        int count = 0;
         for (int t = 0; t < _tasks; t++)
         {
-            _waiting[t] = _decoder.InputsOf(t).Length + (_before[t] >= 0 ? 1 : 0);
-            if (_waiting[t] == 0)
-            {
-                _order[count++] = t;
-            }
+            _order[t] = _place[t] = t;
         }
 
-        for (int at = 0; at < count; at++)
-        {
-            int task = _order[at];
-            _place[task] = at;
-            if (_next[task] is var next and >= 0 && --_waiting[next] == 0)
-            {
-                _order[count++] = next;
-            }
-
-            foreach (TaskInput successor in _successors[task])
-            {
-                if (--_waiting[successor.Task] == 0)
-                {
-                    _order[count++] = successor.Task;
-                }
-            }
-        }
-
-        return count == _tasks;
+        return TrySort(0, _tasks - 1);
     }
 
     /// <summary>Sorts a section of the topological order; false, without a change, if it contains a cycle.</summary>

@@ -39,8 +39,7 @@ internal sealed class ScheduleSearch
         (_problem, _random, _isAlone) = (problem, random, isAlone);
         _graph = new PrecedenceGraph(problem);
         int tasks = problem.Tasks.Count;
-        _none = new int[tasks];
-        Array.Fill(_none, -1);
+        _none = [.. Enumerable.Repeat(-1, tasks)];
         _decodesLeft = (long)(Math.Max(20, 200L * tasks) * effort);
         if (!MachineDecoder.Fits(problem))
         {
@@ -98,13 +97,8 @@ internal sealed class ScheduleSearch
     /// <summary>A longest-path-first list with random noise on the path lengths.</summary>
     public ActivityList Noisy()
     {
-        double[] rank = _graph.UpwardRanks();
         double share = 0.1 + (0.4 * _random.NextDouble());
-        for (int t = 0; t < rank.Length; t++)
-        {
-            rank[t] = -rank[t] * (1 + (share * ((2 * _random.NextDouble()) - 1)));
-        }
-
+        double[] rank = [.. _graph.UpwardRanks().Select(r => -r * (1 + (share * ((2 * _random.NextDouble()) - 1))))];
         return Measure(_graph.Order(t => rank[t]), _none);
     }
 

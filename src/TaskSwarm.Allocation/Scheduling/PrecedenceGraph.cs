@@ -148,12 +148,7 @@ internal sealed class PrecedenceGraph
     private double MeanMicrosPerByte()
     {
         double[] rates = [.. _problem.Agents.Select(a => a.BytesPerSecond).Order()];
-        double sum = 0;
-        for (int i = 0; i < rates.Length; i++)
-        {
-            sum += double.IsFinite(rates[i]) ? (rates.Length - 1 - i) * 1e6 / rates[i] : 0;
-        }
-
+        double sum = rates.Select((rate, i) => double.IsFinite(rate) ? (rates.Length - 1 - i) * 1e6 / rate : 0).Sum();
         return rates.Length < 2 ? 0 : sum / (rates.Length * (rates.Length - 1) / 2.0);
     }
 }

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
@@ -161,8 +162,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
             return;
         }
 
-        _subscribers.TryAdd(fetch.Task, []);
-        _subscribers[fetch.Task][consumer.Index] = fetch;
+        _subscribers.GetOrAdd(fetch.Task, static _ => [])[consumer.Index] = fetch;
     }
 
     public void Deliver(AgentContext context, int task, int attempt, SimTime end)

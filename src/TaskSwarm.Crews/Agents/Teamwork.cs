@@ -177,13 +177,8 @@ internal sealed class Teamwork(
         Tell(context, job, new Disband(job.Task, job.Attempt));
     }
 
-    public void Tell(AgentContext context, Job job, IMessage message)
-    {
-        foreach (int other in job.Terms.Team.Where(m => m != member.Index))
-        {
-            context.Send(AgentOf(other), message);
-        }
-    }
+    public void Tell(AgentContext context, Job job, IMessage message) =>
+        context.Broadcast([.. job.Terms.Team.Where(m => m != member.Index).Select(AgentOf)], message);
 
     /// <summary>A member repeats its promise. A leader asks members without one, or aborts after a timeout.</summary>
     public void AskAgain(AgentContext context, Job job)

@@ -77,11 +77,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost
             context.Schedule(job.End - context.Now, new EndTag(job.Task, job.Version));
         }
 
-        foreach (HeldTask held in _participant.Held.ToArray())
-        {
-            _participant.Fail(context, held.Task.Id, ReasonCode.HolderCrashed);
-        }
-
+        _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
         _participant.Register(context, DispatcherId);
         lost.ForEach(job => _teamwork.Tell(context, job, new Disband(job.Task, job.Attempt)));

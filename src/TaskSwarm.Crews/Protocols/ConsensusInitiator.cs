@@ -161,16 +161,11 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     private int[] Wave(CrewSnapshot snapshot)
     {
         var wave = new SortedSet<int>();
-        foreach (int task in TaskOrder.Of(snapshot.Problem))
+        foreach (int task in TaskOrder.Of(snapshot.Problem)
+            .TakeWhile(t => !snapshot.Problem.Tasks[t].Inputs.Any(i => wave.Contains(i.Task))))
         {
-            IReadOnlyList<TaskInput> inputs = snapshot.Problem.Tasks[task].Inputs;
-            if (inputs.Any(i => wave.Contains(i.Task)))
-            {
-                break;
-            }
-
             // Successors of a postponed task wait with it.
-            if (inputs.Count == 0 && !IsPutOff(snapshot.Tasks[task]))
+            if (snapshot.Problem.Tasks[task].Inputs.Count == 0 && !IsPutOff(snapshot.Tasks[task]))
             {
                 wave.Add(task);
             }
@@ -185,20 +180,10 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
     {
         ConsensusCall call = _call!;
         IReadOnlyCollection<ConsensusClaim> claims = [.. _claims.Answers.Values];
-        var winners = new SortedDictionary<int, (int Agent, ClaimedTask Claim)>();
-        int conflicts = 0;
-        foreach ((AgentId agent, ConsensusClaim claim) in _claims.Answers.Where(a => Crew.IsUp(PlaceOf(a.Key))))
-        {
-            foreach (ClaimedTask claimed in claim.Tasks)
-            {
-                bool taken = winners.TryGetValue(claimed.Task, out (int Agent, ClaimedTask Claim) other);
-                conflicts += taken ? 1 : 0;
-                if (!taken || claimed.Bid > other.Claim.Bid)
-                {
-                    winners[claimed.Task] = (PlaceOf(agent), claimed);
-                }
-            }
-        }
+        (int Agent, ClaimedTask Claim)[] claimed = [.. _claims.Answers.Where(a => Crew.IsUp(PlaceOf(a.Key)))
+            .SelectMany(a => a.Value.Tasks, (a, task) => (PlaceOf(a.Key), task))];
+        var winners = claimed.GroupBy(c => c.Claim.Task).ToDictionary(g => g.Key, g => g.MaxBy(c => c.Claim.Bid));
+        int conflicts = claimed.Length - winners.Count;
 
         int missing = call.Members.Count - claims.Count;
         long bundles = claims.Sum(c => (long)c.Limit);

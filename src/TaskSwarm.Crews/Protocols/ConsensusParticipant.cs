@@ -99,11 +99,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         }
 
         var update = new ConsensusUpdate(call.Epoch, round, _lastChange, _bundle.News(context.Now));
-        foreach (int neighbour in CommunicationGraph.NeighboursOf(Plan, call.Members, Index))
-        {
-            context.Send(AgentOf(neighbour), update);
-        }
-
+        context.Broadcast([.. CommunicationGraph.NeighboursOf(Plan, call.Members, Index).Select(AgentOf)], update);
         GoOn(context);
     }
 

@@ -96,12 +96,9 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
         var owner = new SortedDictionary<int, AgentId>();
         foreach ((AgentId agent, (SimTime at, BundleClaimed claim)) in consensus.Claims)
         {
-            foreach (int task in claim.Items)
+            foreach (int task in claim.Items.Where(task => !owner.TryAdd(task, agent)))
             {
-                if (!owner.TryAdd(task, agent))
-                {
-                    Add(at, agent, claim.Epoch, Invariant($"claims task {task}, which {owner[task]} claims too"));
-                }
+                Add(at, agent, claim.Epoch, Invariant($"claims task {task}, which {owner[task]} claims too"));
             }
         }
     }

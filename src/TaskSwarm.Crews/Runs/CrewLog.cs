@@ -250,17 +250,12 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
     /// <summary>The end of all work, including the return of agents that must end at home.</summary>
     private SimTime Last()
     {
-        SimTime last = _done.Select(d => d.End).Append(Plan.Opening).Max();
-        foreach (IGrouping<int, CrewExecution> own in ByAgent(Plan.Whole.HasTravel ? _done : []))
-        {
-            if (Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null)
-            {
-                CrewExecution end = own.MaxBy(d => d.End)!;
-                last = SimTime.Max(last, end.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, end.Task, -1)));
-            }
-        }
-
-        return last;
+        IEnumerable<SimTime> atHome =
+            from own in ByAgent(Plan.Whole.HasTravel ? _done : [])
+            where Plan.Whole.Agents[own.Key].Home is not null || Plan.Whole.Travel is not null
+            let last = own.MaxBy(d => d.End)!
+            select last.End + new SimDuration(Plan.Whole.TravelMicros(own.Key, last.Task, -1));
+        return _done.Select(d => d.End).Concat(atHome).Append(Plan.Opening).Max();
     }
 
     /// <summary>Jain's index with all members of teams. The ledger's, which this replaces, knows their leaders.
@@ -274,17 +269,11 @@ public sealed class CrewLog : IRunReader, IPlotSource, IActivitySource
 
     private void Utilisation(MetricSet metrics, CrewExecution[] executions, long span)
     {
-        double[] shares = new double[Plan.Whole.Agents.Count];
-        foreach (CrewExecution done in executions)
-        {
-            foreach (int agent in done.Agents)
-            {
-                shares[agent] += Periods.WithoutPauses(done.Task, done.Start, done.End).Sum(
-                    work => (double)(work.Until - work.From).Micros * Plan.Whole.Tasks[done.Task].Slots
-                        / Periods.At(work.From).Whole.Agents[agent].Slots) / Math.Max(1, span);
-            }
-        }
-
+        ILookup<int, CrewExecution> doneBy = ByAgent(executions);
+        double ShareOf(int agent, CrewExecution done) => Periods.WithoutPauses(done.Task, done.Start, done.End).Sum(
+            work => (double)(work.Until - work.From).Micros * Plan.Whole.Tasks[done.Task].Slots
+                / Periods.At(work.From).Whole.Agents[agent].Slots) / Math.Max(1, span);
+        double[] shares = [.. Plan.Whole.Agents.Select((_, agent) => doneBy[agent].Sum(done => ShareOf(agent, done)))];
         metrics.Set("crew.utilisation.mean", shares.Average());
         metrics.Set("crew.utilisation.min", shares.Min());
         metrics.Set("crew.utilisation.max", shares.Max());

@@ -105,12 +105,8 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         foreach (int agent in execution.Agents)
         {
             // Assumes that the input comes from the store, which has the fastest link.
-            SimTime here = end + new SimDuration(Whole.TransferMicros(-1, agent, bytes));
-            foreach (CrewExecution own in makers.Where(m => m.Agents.Contains(agent)))
-            {
-                here = SimTime.Min(here, own.End);
-            }
-
+            SimTime here = makers.Where(m => m.Agents.Contains(agent)).Select(own => own.End)
+                .Append(end + new SimDuration(Whole.TransferMicros(-1, agent, bytes))).Min();
             if (execution.Start < here && end >= _since)
             {
                 Add(Precedence, execution, $"started before the output of {maker} could arrive at {here}", agent);
@@ -193,15 +189,11 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
         int slots = Whole.Agents[agent].Slots;
         var running = new List<CrewExecution>();
         int used = 0;
-        foreach (CrewExecution execution in own)
+        foreach (CrewExecution execution in own.Where(work => work.End != work.Start))
         {
             AllocationTask task = Whole.Tasks[execution.Task];
             used -= running.Where(r => r.End <= execution.Start).Sum(r => Whole.Tasks[r.Task].Slots);
             running.RemoveAll(r => r.End <= execution.Start);
-            if (execution.End == execution.Start)
-            {
-                continue;
-            }
 
             running.Add(execution);
             used += task.Slots;
@@ -216,13 +208,8 @@ public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRun
     {
         double speed = _fastest.GetValueOrDefault(agent, 1);
         (int Task, SimTime Until) last = (-1, log.Plan.Opening);
-        foreach (CrewExecution execution in own)
+        foreach (CrewExecution execution in own.Where(w => Whole.Tasks[w.Task].Place != null || Whole.Travel != null))
         {
-            if (Whole.Tasks[execution.Task].Place is null && Whole.Travel is null)
-            {
-                continue;
-            }
-
             long way = (long)(Whole.TravelMicros(agent, last.Task, execution.Task) / speed);
             SimTime there = last.Until + new SimDuration(way);
             if (way > 0 && execution.Start < there && last.Until >= _since)

@@ -205,15 +205,9 @@ internal static class ExecutedObjective
 
     private static double Imbalance(AllocationProblem problem, IReadOnlyList<CrewExecution> done)
     {
-        double[] load = new double[Math.Max(1, problem.Agents.Count)];
-        foreach (CrewExecution execution in done)
-        {
-            foreach (int agent in execution.Agents)
-            {
-                load[agent] += problem.Tasks[execution.Task].LoadOf(execution.End - execution.Start).Micros;
-            }
-        }
-
+        ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(done);
+        double[] load = [.. Enumerable.Range(0, Math.Max(1, problem.Agents.Count))
+            .Select(agent => doneBy[agent].Sum(d => (double)problem.Tasks[d.Task].LoadOf(d.End - d.Start).Micros))];
         return load.Max() - load.Average();
     }
 }

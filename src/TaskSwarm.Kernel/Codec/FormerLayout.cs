@@ -128,20 +128,11 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     private static FieldInfo? Renamed(Type type, string name) =>
         FieldTypes.FieldsOf(type).FirstOrDefault(f => RecordBinder.HasName(f, name));
 
-    private static Dictionary<string, TypeShape> NamesIn(StoredLayout layout)
-    {
-        var names = new Dictionary<string, TypeShape>(StringComparer.Ordinal);
-        foreach (TypeShape type in layout.Types.Where(static t => t.Type is not null && t.Kind != TypeKind.State))
-        {
-            foreach (string name in type.Type!.GetCustomAttributes<FormerNameAttribute>().Select(static a => a.Name)
-                .Prepend(type.Name))
-            {
-                names.TryAdd(name, type);
-            }
-        }
-
-        return names;
-    }
+    private static Dictionary<string, TypeShape> NamesIn(StoredLayout layout) => layout.Types
+        .Where(static t => t.Type is not null && t.Kind != TypeKind.State)
+        .SelectMany(static t => t.Type!.GetCustomAttributes<FormerNameAttribute>().Select(static a => a.Name)
+            .Prepend(t.Name).Select(name => KeyValuePair.Create(name, t)))
+        .DistinctBy(static named => named.Key).ToDictionary(StringComparer.Ordinal);
 
     /// <summary>Whether this program lays out the type, and each type in it, in the same way.</summary>
     private bool IsCurrentType(TypeShape type)
@@ -151,24 +142,11 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             return known;
         }
 
-        HashSet<TypeShape> met = [type];
-        var open = new Queue<TypeShape>(met);
-        bool isCurrent = true;
-        while (isCurrent && open.TryDequeue(out TypeShape? next))
-        {
-            // An object that may be of any type is read by name, since its type may be gone.
-            isCurrent = current.FindLike(next)?.Text == next.Text
-                && !next.Fields.Any(static f => f.Shape.AllWords.Contains(FieldShape.Any));
-            foreach (string word in next.Fields.SelectMany(static f => f.Shape.AllWords))
-            {
-                if (stored.Find(word) is TypeShape part && met.Add(part))
-                {
-                    open.Enqueue(part);
-                }
-            }
-        }
+        static IEnumerable<string> WordsOf(TypeShape shape) => shape.Fields.SelectMany(static f => f.Shape.AllWords);
 
-        return _isCurrent[type] = isCurrent;
+        // An object that may be of any type is read by name, since its type may be gone.
+        return _isCurrent[type] = Sequences.Reachable([type], t => WordsOf(t).Select(stored.Find).OfType<TypeShape>())
+            .All(part => current.FindLike(part)?.Text == part.Text && !WordsOf(part).Contains(FieldShape.Any));
     }
 
     private object? Bind(TypeShape shape, Type target, object?[] values) => _binders.GetOrAdd(

@@ -109,29 +109,17 @@ public static class RecordTypes
         .SelectMany(static a => a.GetTypes()).Where(static t => !t.IsAbstract && !t.ContainsGenericParameters);
 
     /// <summary>All assemblies that use the kernel, among the given ones and their references, by name.</summary>
-    internal static Assembly[] WithReferences(IEnumerable<Assembly> assemblies)
-    {
-        var found = new SortedDictionary<string, Assembly>(StringComparer.Ordinal);
-        var open = new Queue<Assembly>(assemblies.Where(static a => !a.IsDynamic && UsesKernel(a)));
-        while (open.TryDequeue(out Assembly? assembly))
-        {
-            if (found.TryAdd(assembly.GetName().Name!, assembly) && assembly != Kernel)
-            {
-                foreach (AssemblyName name in assembly.GetCustomAttributes<TypesMovedToAttribute>()
-                    .Select(static moved => new AssemblyName(moved.Assembly))
-                    .Concat(assembly.GetReferencedAssemblies()))
-                {
-                    if (!name.Name!.StartsWith("System", StringComparison.Ordinal)
-                        && Assembly.Load(name) is Assembly used && UsesKernel(used))
-                    {
-                        open.Enqueue(used);
-                    }
-                }
-            }
-        }
+    internal static Assembly[] WithReferences(IEnumerable<Assembly> assemblies) =>
+    [
+        .. Sequences.Reachable(assemblies.Where(static a => !a.IsDynamic && UsesKernel(a)), UsedBy)
+            .DistinctBy(static a => a.GetName().Name).OrderBy(static a => a.GetName().Name, StringComparer.Ordinal),
+    ];
 
-        return [.. found.Values];
-    }
+    private static IEnumerable<Assembly> UsedBy(Assembly assembly) => assembly == Kernel ? [] : assembly
+        .GetCustomAttributes<TypesMovedToAttribute>().Select(static moved => new AssemblyName(moved.Assembly))
+        .Concat(assembly.GetReferencedAssemblies())
+        .Where(static name => !name.Name!.StartsWith("System", StringComparison.Ordinal))
+        .Select(Assembly.Load).Where(UsesKernel);
 
     internal abstract class Codec(Type type, uint number)
     {

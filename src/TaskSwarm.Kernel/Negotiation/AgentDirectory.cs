@@ -198,15 +198,7 @@ internal sealed class AgentDirectory : IStrategyPart
             .Where(agent => skills.All(_entries[agent.Index].Description!.Skills.Contains));
     }
 
-    private Entry Of(AgentId agent)
-    {
-        if (!_entries.TryGetValue(agent.Index, out Entry? entry))
-        {
-            _entries.Add(agent.Index, entry = new Entry());
-        }
-
-        return entry;
-    }
+    private Entry Of(AgentId agent) => _entries.GetOrAdd(agent.Index, static _ => new Entry());
 
     private AgentIndex BuildIndex()
     {

@@ -10,12 +10,11 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// renews their leases by heartbeats, repeats reports until they are acknowledged. The agent forwards every message and
 /// timer and decides through <see cref="IParticipantHost"/>.
 /// </summary>
-public sealed class ContractNetParticipant
+public sealed class ContractNetParticipant(ContractNetOptions options, IParticipantHost host)
 {
     private const int MaxDoublings = 10;
 
-    private readonly ContractNetOptions _options;
-    private readonly IParticipantHost _host;
+    private readonly IParticipantHost _host = host;
     private readonly List<HeldTask> _held = [];
     private readonly List<ContractNetMessage> _reports = [];
     private readonly SortedSet<int> _initiators = [];
@@ -26,13 +25,6 @@ public sealed class ContractNetParticipant
     private TimerId _beat;
     private SimTime _upSince;
 
-    /// <summary>A participant without awards.</summary>
-    public ContractNetParticipant(ContractNetOptions options, IParticipantHost host)
-    {
-        _options = options;
-        _host = host;
-    }
-
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
 
@@ -42,7 +34,7 @@ public sealed class ContractNetParticipant
     /// <summary>Sends heartbeats to an initiator that watches this agent, whether or not an award is held.</summary>
     public void Register(AgentContext context, AgentId initiator)
     {
-        if (_options.Heartbeat.Micros > 0)
+        if (options.Heartbeat.Micros > 0)
         {
             _initiators.Add(initiator.Index);
             Beat(context);
@@ -151,6 +143,15 @@ public sealed class ContractNetParticipant
             : new Refuse(call.Conversation, call.Round, refusal) { UnmetConstraint = decision.UnmetConstraint });
     }
 
+    /// <summary>Reports every held task as failed.</summary>
+    internal void FailAll(AgentContext context, Reason reason)
+    {
+        foreach (HeldTask held in Held.ToArray())
+        {
+            Fail(context, held.Task.Id, reason);
+        }
+    }
+
     /// <summary>An agent that bids too little promises to work that much faster.</summary>
     private static BidTerms? AsPromised(BidTerms? terms, AgentContext context) =>
         terms is { Start: SimTime start, End: SimTime end } && context.BidFactor < 1
@@ -177,7 +178,7 @@ public sealed class ContractNetParticipant
             return;
         }
 
-        if (_options.Heartbeat.Micros > 0)
+        if (options.Heartbeat.Micros > 0)
         {
             _initiators.Add(initiator.Index);
         }
@@ -217,7 +218,7 @@ public sealed class ContractNetParticipant
     private void Report(AgentContext context, ContractNetMessage report)
     {
         context.Send(report.Conversation.Initiator, report);
-        if (_options.Heartbeat.Micros > 0)
+        if (options.Heartbeat.Micros > 0)
         {
             _reports.Add(report);
             Beat(context);
@@ -227,9 +228,9 @@ public sealed class ContractNetParticipant
     /// <summary>Repeats unacknowledged reports and renews leases, as long as there is a receiver.</summary>
     private void Beat(AgentContext context)
     {
-        bool rests = _options.Directory is not null && _held.Count == 0 && _reports.Count == 0;
+        bool rests = options.Directory is not null && _held.Count == 0 && _reports.Count == 0;
         bool isDue = !_beating || (_rests > 0 && !rests);
-        if (!isDue || _options.Heartbeat.Micros == 0 || (_initiators.Count == 0 && _reports.Count == 0))
+        if (!isDue || options.Heartbeat.Micros == 0 || (_initiators.Count == 0 && _reports.Count == 0))
         {
             return;
         }
@@ -240,10 +241,10 @@ public sealed class ContractNetParticipant
         }
 
         // Nothing changes while an agent rests: it registers again only in case it was considered failed.
-        SimDuration pause = rests ? _options.Directory!.Renew * (1L << _rests) : _options.Heartbeat;
+        SimDuration pause = rests ? options.Directory!.Renew * (1L << _rests) : options.Heartbeat;
         (_beating, _rests) = (true, rests ? Math.Min(_rests + 1, MaxDoublings) : 0);
         _beat = context.Schedule(pause, new BeatTag());
-        AgentDescription? description = _options.Directory is null ? null : _host.Describe(context);
+        AgentDescription? description = options.Directory is null ? null : _host.Describe(context);
         foreach (int initiator in _initiators)
         {
             var to = new AgentId(initiator);
@@ -285,7 +286,7 @@ public sealed class ContractNetParticipant
     /// leases anew. So the holder goes on with them.</summary>
     private void SuspendLeases(AgentContext context)
     {
-        for (int i = 0; _options.OutlastsInitiator && i < _held.Count; i++)
+        for (int i = 0; options.OutlastsInitiator && i < _held.Count; i++)
         {
             if (context.World.DownSince(_held[i].Conversation.Initiator) < SimTime.Never)
             {
@@ -304,7 +305,7 @@ public sealed class ContractNetParticipant
         foreach (HeldTask held in _held.ToArray())
         {
             bool unheard = _initiators.Contains(held.Conversation.Initiator.Index)
-                && context.Now + _options.Heartbeat - held.LeasedFrom > _options.HolderLease;
+                && context.Now + options.Heartbeat - held.LeasedFrom > options.HolderLease;
             if (unheard && !held.Started && _host.OnCancelled(context, held, "lease expired"))
             {
                 _held.Remove(held);

@@ -321,12 +321,10 @@ internal class PeerWorld(SwarmPlan plan) : Agent
             _open.Remove(done.Task);
             _closed[done.Task] = done;
             context.Emit(new TaskCompleted(done.Task, done.Attempt, done.By, done.At));
-            foreach (TaskId next in plan.Successors[done.Task].Where(_open.ContainsKey).Where(HasInputs))
+            foreach (TaskId next in plan.Successors[done.Task]
+                .Where(task => _open.ContainsKey(task) && HasInputs(task) && _open[task].Told != AgentId.None))
             {
-                if (_open[next].Told != AgentId.None)
-                {
-                    Tell(context, _open[next].Told, [next]);
-                }
+                Tell(context, _open[next].Told, [next]);
             }
         }
     }

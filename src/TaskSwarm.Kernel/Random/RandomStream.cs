@@ -114,6 +114,14 @@ public sealed class RandomStream
             (items[i], items[j]) = (items[j], items[i]);
         }
     }
+
+    /// <summary>A copy in random order.</summary>
+    internal T[] Shuffled<T>(IEnumerable<T> items)
+    {
+        T[] copy = [.. items];
+        Shuffle<T>(copy);
+        return copy;
+    }
 }
 
 /// <summary>

@@ -107,16 +107,10 @@ internal sealed class FaultRevision(
         ReviseRates(run, started);
     }
 
-    private static int Take(List<int> numbers, Predicate<int> match)
+    private static int Take(List<int> numbers, Func<int, bool> match)
     {
-        int index = numbers.FindIndex(match);
-        if (index < 0)
-        {
-            return -1;
-        }
-
-        int number = numbers[index];
-        numbers.RemoveAt(index);
+        int number = numbers.FirstOrDefault(match, -1);
+        numbers.Remove(number);
         return number;
     }
 

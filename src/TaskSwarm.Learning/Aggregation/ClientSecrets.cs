@@ -25,16 +25,8 @@ internal static class KeyAgreement
     internal const ulong Generator = 37;
 
     /// <summary>Draws a secret key, from 1 to 2^61 - 2.</summary>
-    public static ulong DrawSecret(RandomStream random)
-    {
-        ulong drawn;
-        do
-        {
-            drawn = PrimeField.Draw(random);
-        }
-        while (drawn == 0);
-        return drawn;
-    }
+    public static ulong DrawSecret(RandomStream random) =>
+        PrimeField.Draw(random) is > 0 and ulong drawn ? drawn : DrawSecret(random);
 
     /// <summary>Computes the public key of a secret one.</summary>
     /// <param name="secret">From 1 to 2^61 - 2.</param>

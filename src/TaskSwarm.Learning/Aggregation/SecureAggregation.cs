@@ -27,12 +27,9 @@ public sealed class SecureAggregation
     public SecureAggregation(IReadOnlyList<AdvertisedKey> clients, int threshold)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(threshold);
-        for (int i = 0; i < clients.Count; i++)
+        if (clients.Where((key, i) => key.Client <= (i > 0 ? clients[i - 1].Client : -1)).Any())
         {
-            if (clients[i].Client < 0 || (i > 0 && clients[i].Client <= clients[i - 1].Client))
-            {
-                throw new ArgumentException("Ids are not negative and rise.", nameof(clients));
-            }
+            throw new ArgumentException("Ids are not negative and rise.", nameof(clients));
         }
 
         if (clients.Count < threshold)
@@ -71,13 +68,9 @@ public sealed class SecureAggregation
     {
         CheckOwn(client, secrets);
         MaskStream.Apply(secrets.Self, vector, isAdded: true);
-        foreach (AdvertisedKey other in _clients)
+        foreach (AdvertisedKey other in _clients.Where(other => other.Client != client))
         {
-            if (other.Client != client)
-            {
-                MaskSeed pair = KeyAgreement.PairSeed(secrets.Key, other.Key);
-                MaskStream.Apply(pair, vector, isAdded: client < other.Client);
-            }
+            MaskStream.Apply(KeyAgreement.PairSeed(secrets.Key, other.Key), vector, isAdded: client < other.Client);
         }
     }
 

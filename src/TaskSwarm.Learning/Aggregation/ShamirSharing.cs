@@ -147,14 +147,6 @@ internal static class PrimeField
     public static ulong Inverse(ulong x) => Power(x, Order - 2);
 
     /// <summary>Draws a uniform number by rejection: 61 bits, drawn again if they are the prime itself.</summary>
-    public static ulong Draw(RandomStream random)
-    {
-        ulong drawn;
-        do
-        {
-            drawn = random.NextUInt64() >> 3;
-        }
-        while (drawn == Order);
-        return drawn;
-    }
+    public static ulong Draw(RandomStream random) =>
+        random.NextUInt64() >> 3 is < Order and ulong drawn ? drawn : Draw(random);
 }

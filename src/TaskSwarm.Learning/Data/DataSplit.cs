@@ -11,7 +11,7 @@ public static class DataSplit
     public static IReadOnlyList<int[]> Identical(LabelledImages images, int parts, RandomStream random)
     {
         CheckParts(images, parts);
-        return Cut(Shuffled(Enumerable.Range(0, images.Count), random), parts);
+        return Cut(random.Shuffled(Enumerable.Range(0, images.Count)), parts);
     }
 
     /// <summary>The pathological non-IID split of the paper: sorted by class and cut into shards, which are assigned at
@@ -29,7 +29,7 @@ public static class DataSplit
         byte[] labels = images.Labels.ToArray();
         int[] sorted = [.. Enumerable.Range(0, images.Count).OrderBy(i => labels[i])];
         List<int[]> shards = Cut(sorted, parts * shardsEach);
-        int[] deal = Shuffled(Enumerable.Range(0, shards.Count), random);
+        int[] deal = random.Shuffled(Enumerable.Range(0, shards.Count));
         return [.. deal.Chunk(shardsEach).Select(hand => hand.SelectMany(s => shards[s]).ToArray())];
     }
 
@@ -92,14 +92,7 @@ public static class DataSplit
     }
 
     private static int[] ShuffledOf(LabelledImages images, int ofClass, RandomStream random) =>
-        Shuffled(Enumerable.Range(0, images.Count).Where(i => images.Labels[i] == ofClass), random);
-
-    private static int[] Shuffled(IEnumerable<int> items, RandomStream random)
-    {
-        int[] shuffled = [.. items];
-        random.Shuffle(shuffled.AsSpan());
-        return shuffled;
-    }
+        random.Shuffled(Enumerable.Range(0, images.Count).Where(i => images.Labels[i] == ofClass));
 
     private static void CheckParts(LabelledImages images, int parts)
     {
@@ -109,15 +102,7 @@ public static class DataSplit
 
     private static List<int[]> Cut(int[] order, int parts)
     {
-        var cut = new List<int[]>(parts);
-        int at = 0;
-        for (int part = 0; part < parts; part++)
-        {
-            int size = (order.Length / parts) + (part < order.Length % parts ? 1 : 0);
-            cut.Add(order[at..(at + size)]);
-            at += size;
-        }
-
-        return cut;
+        int StartOf(int part) => (part * (order.Length / parts)) + Math.Min(part, order.Length % parts);
+        return [.. Enumerable.Range(0, parts).Select(part => order[StartOf(part)..StartOf(part + 1)])];
     }
 }

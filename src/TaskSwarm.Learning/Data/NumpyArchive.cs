@@ -94,15 +94,12 @@ public static partial class NumpyArchive
                 + "hold an example for each label");
         }
 
-        byte[] classes = new byte[labels.Count];
-        for (int i = 0; i < classes.Length; i++)
-        {
-            float label = labels.At(i);
-            classes[i] = label is >= 0 and <= 255 && label == (int)label
+        byte[] classes = [.. Enumerable.Range(0, labels.Count).Select(labels.At).Select(label =>
+            label is >= 0 and <= 255 && label == (int)label
                 ? (byte)label
                 : throw new InvalidDataException(string.Create(
-                    CultureInfo.InvariantCulture, $"y_{part} has the label {label}; labels are classes from 0 to 255"));
-        }
+                    CultureInfo.InvariantCulture,
+                    $"y_{part} has the label {label}; labels are classes from 0 to 255")))];
 
         int[] sizes = examples.Sizes[1..];
         return examples.Kind == "u1"
@@ -159,16 +156,7 @@ public static partial class NumpyArchive
         }
 
         /// <summary>All elements as models receive them.</summary>
-        public float[] Numbers()
-        {
-            float[] numbers = new float[Count];
-            for (int i = 0; i < numbers.Length; i++)
-            {
-                numbers[i] = Kind == "i2" ? At(i) / 32768 : At(i);
-            }
-
-            return numbers;
-        }
+        public float[] Numbers() => [.. Enumerable.Range(0, Count).Select(i => Kind == "i2" ? At(i) / 32768 : At(i))];
 
         public float At(int index)
         {

@@ -86,13 +86,11 @@ public sealed class Stacking : IFusionRule
 {
     private readonly PerceptronShape _shape;
     private readonly float[] _parameters;
-    private readonly int _members;
 
-    private Stacking(PerceptronShape shape, float[] parameters, int members, double loss)
+    private Stacking(PerceptronShape shape, float[] parameters, double loss)
     {
         _shape = shape;
         _parameters = parameters;
-        _members = members;
         Loss = loss;
     }
 
@@ -121,14 +119,14 @@ public sealed class Stacking : IFusionRule
             loss = model.Descend(parameters, inputs, labels, 1, -rate, parameters);
         }
 
-        return new Stacking(shape, parameters, members.Count, loss);
+        return new Stacking(shape, parameters, loss);
     }
 
     /// <inheritdoc/>
     public float[] Fuse(IReadOnlyList<float[]> members, int classes)
     {
         int images = MemberOutputs.Check(members, classes);
-        MemberOutputs.CheckCount(_members, members.Count);
+        MemberOutputs.CheckCount(_shape.Inputs / _shape.Classes, members.Count);
         if (classes != _shape.Classes)
         {
             throw new ArgumentException(

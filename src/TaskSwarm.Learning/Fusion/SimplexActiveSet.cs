@@ -15,8 +15,6 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
     private const int StepsOnSet = 3;
 
     private readonly int _members = moments.Length;
-    private readonly double[] _gram = gram;
-    private readonly double[] _moments = moments;
     private readonly double _tolerance = Level * scale;
     private readonly double[] _shares = [.. new double[moments.Length], 1];
     private readonly double[] _gradient = new double[moments.Length + 1];
@@ -64,16 +62,16 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
         }
     }
 
-    private double Gram(int i, int j) => i < _members && j < _members ? _gram[(i * _members) + j] : 0;
+    private double Gram(int i, int j) => i < _members && j < _members ? gram[(i * _members) + j] : 0;
 
     private void UpdateGradient()
     {
         for (int i = 0; i < _members; i++)
         {
-            double sum = -_moments[i];
+            double sum = -moments[i];
             for (int j = 0; j < _members; j++)
             {
-                sum += _gram[(i * _members) + j] * _shares[j];
+                sum += gram[(i * _members) + j] * _shares[j];
             }
 
             _gradient[i] = sum;
@@ -87,16 +85,8 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
     private bool Enter()
     {
         _level = _passive.Sum(i => _shares[i] * _gradient[i]);
-        double lowest = _level - (2 * _tolerance);
-        int best = -1;
-        for (int i = 0; i <= _members; i++)
-        {
-            if (_gradient[i] < lowest && !_passive.Contains(i))
-            {
-                lowest = _gradient[i];
-                best = i;
-            }
-        }
+        int best = Enumerable.Range(0, _members + 1).Except(_passive)
+            .Where(i => _gradient[i] < _level - (2 * _tolerance)).OrderBy(i => _gradient[i]).FirstOrDefault(-1);
 
         if (best >= 0)
         {
@@ -223,17 +213,8 @@ internal sealed class SimplexActiveSet(double[] gram, double[] moments, double s
 
         SolveUpwards(dependent);
         _solution[dependent] = 1;
-        SetDirection(dependent + 1, 1);
-        double fall = 0;
-        for (int row = 0; row <= dependent; row++)
-        {
-            fall += _solution[row] * Fall(_passive[row + 1]);
-        }
-
-        if (fall <= _tolerance)
-        {
-            SetDirection(dependent + 1, -1);
-        }
+        double fall = Enumerable.Range(0, dependent + 1).Sum(row => _solution[row] * Fall(_passive[row + 1]));
+        SetDirection(dependent + 1, fall <= _tolerance ? -1 : 1);
     }
 
     private void SolveUpwards(int rows)

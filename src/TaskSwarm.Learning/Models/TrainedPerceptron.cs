@@ -73,12 +73,11 @@ public sealed class TrainedPerceptron : IClassifier
 
         // Scratch memory is allocated per call, since calls may come from any thread.
         var model = new Perceptron(Shape, Math.Min(rows, RowsAtOnce));
-        float[] part = new float[model.Rows * Inputs];
         for (int at = 0; at < rows; at += model.Rows)
         {
             int count = Math.Min(model.Rows, rows - at);
-            pixels.Slice(at * Inputs, count * Inputs).CopyTo(part);
-            model.Predict(_parameters, part, count).CopyTo(probabilities.AsSpan(at * Classes));
+            model.Predict(_parameters, pixels.Slice(at * Inputs, count * Inputs), count)
+                .CopyTo(probabilities.AsSpan(at * Classes));
         }
 
         return probabilities;

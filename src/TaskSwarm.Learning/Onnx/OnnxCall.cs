@@ -208,11 +208,8 @@ internal sealed class OnnxCall : IDisposable
     private (long[] Sizes, float[] Numbers) Run(float[] examples, int rows, Dictionary<string, float[]> state)
     {
         long[] sizes = [rows, .. _input.Sizes.Select(size => (long)size)];
-        var symbols = new Dictionary<string, long>(StringComparer.Ordinal);
-        foreach ((string symbol, long size) in _input.Tensor.Symbols.Zip(sizes).Where(named => named.First.Length > 0))
-        {
-            symbols.TryAdd(symbol, size);
-        }
+        var symbols = _input.Tensor.Symbols.Zip(sizes).Where(named => named.First.Length > 0)
+            .DistinctBy(named => named.First).ToDictionary(StringComparer.Ordinal);
 
         List<OrtValue> values = [OnnxTensorInfo.Make(_input.Tensor.Type, examples, sizes)];
         try

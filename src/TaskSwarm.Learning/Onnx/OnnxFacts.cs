@@ -134,15 +134,9 @@ internal sealed class OnnxContents
     private static long Product(IEnumerable<long> sizes)
     {
         const long max = 1L << 40;
-        long product = 1;
-        foreach (long size in sizes)
-        {
-            product = size >= 0 && (Int128)product * size <= max
-                ? product * size
-                : throw new InvalidDataException($"its weights have an invalid dimension, {size}");
-        }
-
-        return product;
+        return sizes.Aggregate(1L, (product, size) => size >= 0 && (Int128)product * size <= max
+            ? product * size
+            : throw new InvalidDataException($"its weights have an invalid dimension, {size}"));
     }
 
     private static void RefuseRandom(string name, string[] inputs)

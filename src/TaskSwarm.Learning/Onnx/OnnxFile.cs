@@ -157,13 +157,8 @@ internal sealed record OnnxNode(
     public ProtoWriter Write()
     {
         const int kindIsInt = 2;
-        var node = new ProtoWriter();
-        foreach (string input in Inputs)
-        {
-            node.Add(1, input);
-        }
-
-        return node.Add(2, Output).Add(3, Output).Add(4, Operator)
+        return Inputs.Aggregate(new ProtoWriter(), (node, input) => node.Add(1, input))
+            .Add(2, Output).Add(3, Output).Add(4, Operator)
             .Add(5, Attributes.Select(a => new ProtoWriter().Add(1, a.Name).Add(3, a.Value).Add(20, kindIsInt)));
     }
 }
@@ -174,12 +169,7 @@ internal sealed record OnnxTensor(string Name, IReadOnlyList<int> Sizes, ReadOnl
     /// <summary>Serialises the weights as <c>TensorProto</c>, with raw little-endian values on every machine.</summary>
     public ProtoWriter Write()
     {
-        var tensor = new ProtoWriter();
-        foreach (int size in Sizes)
-        {
-            tensor.Add(1, size);
-        }
-
+        ProtoWriter tensor = Sizes.Aggregate(new ProtoWriter(), (written, size) => written.Add(1, size));
         byte[] bytes = new byte[Values.Length * sizeof(float)];
         for (int i = 0; i < Values.Length; i++)
         {

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using System.Security.Cryptography;
 using Microsoft.ML.OnnxRuntime;
 using TaskSwarm.Learning.Models;
@@ -99,11 +100,7 @@ public sealed class OnnxModel : IClassifier, IDisposable
         }
 
         // A forest's votes can add up to slightly more than 1, which leaves less than 0 for the other class.
-        foreach (ref float number in numbers.AsSpan())
-        {
-            number = Math.Max(0, number);
-        }
-
+        TensorPrimitives.Max(numbers, 0f, numbers);
         return numbers;
     }
 
@@ -135,20 +132,10 @@ public sealed class OnnxModel : IClassifier, IDisposable
         float[] numbers = Describe(pixels, rows);
         for (int row = 0; row < rows; row++)
         {
-            Span<float> one = numbers.AsSpan(row * Outputs, Outputs);
-            double mean = 0;
-            double squares = 0;
-            foreach (float number in one)
-            {
-                mean += (double)number / Outputs;
-            }
-
-            foreach (float number in one)
-            {
-                squares += (number - mean) * (number - mean);
-            }
-
-            foreach (ref float number in one)
+            var one = new ArraySegment<float>(numbers, row * Outputs, Outputs);
+            double mean = one.Sum(number => (double)number / Outputs);
+            double squares = one.Sum(number => (number - mean) * (number - mean));
+            foreach (ref float number in one.AsSpan())
             {
                 number = squares > 0 ? (float)((number - mean) * FeatureLength / Math.Sqrt(squares)) : 0;
             }

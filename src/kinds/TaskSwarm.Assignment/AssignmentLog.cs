@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -63,19 +62,13 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
     /// <summary>Coalitions: the task sequence of each agent, numbered from 1, with seconds from the opening.</summary>
     private string Schedules()
     {
-        var text = new StringBuilder("{\"robot_schedules\": {");
         ILookup<int, CrewExecution> doneBy = CrewLog.ByAgent(log.Done);
-        for (int a = 0; a < _plan.Whole.Agents.Count; a++)
-        {
-            text.Append(a == 0 ? "\n" : ",\n").Append(CultureInfo.InvariantCulture, $"  \"{a}\": [");
-            IOrderedEnumerable<CrewExecution> own = doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task);
-            text.AppendJoin(", ", own.Select(d => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "
-                + $"\"end_time\": {(d.End - _plan.Opening).Seconds}}}")));
-            text.Append(']');
-        }
-
-        return text.Append("\n}}\n").ToString();
+        string Entry(CrewExecution d) => string.Create(
+            CultureInfo.InvariantCulture,
+            $"{{\"task\": {d.Task + 1}, \"start_time\": {(d.Start - _plan.Opening).Seconds}, "
+                + $"\"end_time\": {(d.End - _plan.Opening).Seconds}}}");
+        IEnumerable<string> robots = _plan.Whole.Agents.Select((_, a) =>
+            $"\n  \"{a}\": [{string.Join(", ", doneBy[a].OrderBy(d => d.Start).ThenBy(d => d.Task).Select(Entry))}]");
+        return $"{{\"robot_schedules\": {{{string.Join(',', robots)}\n}}}}\n";
     }
 }

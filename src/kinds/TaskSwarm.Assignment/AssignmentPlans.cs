@@ -152,14 +152,11 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
             CheckLength(cost);
         }
 
-        foreach (Located<string> name in task.Only ?? [])
+        foreach (Located<string> name in task.Only?.Where(only => !names.Contains(only.Value)) ?? [])
         {
-            if (!names.Contains(name.Value))
-            {
-                scenario.Problem(name.Problem(
-                    $"no agent \"{name.Value}\"", "the name of an agent",
-                    Suggestion.DidYouMean(name.Value, _agents.Select(a => a.Name.Value))));
-            }
+            scenario.Problem(name.Problem(
+                $"no agent \"{name.Value}\"", "the name of an agent",
+                Suggestion.DidYouMean(name.Value, _agents.Select(a => a.Name.Value))));
         }
     }
 

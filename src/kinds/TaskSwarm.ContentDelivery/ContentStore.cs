@@ -85,17 +85,8 @@ internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> V
     public static CacheBid? Best(ContentStore store, IEnumerable<int> lots, Func<int, double> valueOf)
     {
         (int Content, double Value)[] wanted = [.. InOrderOfLoss(store, valueOf)];
-        CacheBid? best = null;
-        foreach (int lot in lots.Order())
-        {
-            if (!store.Wants(lot) && store.SizeOf(lot) <= store.Storage)
-            {
-                CacheBid bid = Of(lot, store, wanted, valueOf(lot));
-                best = bid.Saving > (best?.Saving ?? 0) ? bid : best;
-            }
-        }
-
-        return best;
+        return lots.Order().Where(lot => !store.Wants(lot) && store.SizeOf(lot) <= store.Storage)
+            .Select(lot => Of(lot, store, wanted, valueOf(lot))).Where(bid => bid.Saving > 0).MaxBy(bid => bid.Saving);
     }
 
     /// <summary>The contents to evict for a content that is no larger than the storage.</summary>
@@ -112,13 +103,8 @@ internal sealed record CacheBid(int Content, double Saving, IReadOnlyList<int> V
     {
         long free = store.Unclaimed;
         var victims = new List<int>();
-        foreach ((int victim, double loss) in wanted)
+        foreach ((int victim, double loss) in wanted.TakeWhile(_ => free < store.SizeOf(content)))
         {
-            if (free >= store.SizeOf(content))
-            {
-                break;
-            }
-
             victims.Add(victim);
             free += store.SizeOf(victim);
             value -= loss;

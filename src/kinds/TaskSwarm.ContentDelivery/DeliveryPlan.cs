@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -83,14 +84,8 @@ internal sealed class Popularity
     /// <summary>Draws the popularity; <paramref name="local"/> is the share of ranks specific to each cache.</summary>
     public Popularity(ContentSection terms, int caches, double local, DriftSection? drift, SimTime end, ulong seed)
     {
-        _cumulative = new double[terms.Count];
-        double sum = 0;
-        for (int rank = 0; rank < terms.Count; rank++)
-        {
-            sum += Math.Pow(rank + 1, -terms.Popularity);
-            _cumulative[rank] = sum;
-        }
-
+        _cumulative = Enumerable.Range(1, terms.Count)
+            .Select(rank => Math.Pow(rank, -terms.Popularity)).PrefixSums()[1..];
         _everyMicros = drift?.Every.Micros ?? long.MaxValue;
         _contents = new int[Epochs(drift, end)][];
         var drifting = new RandomStream(seed, "collaboration", "drift");
@@ -101,12 +96,9 @@ internal sealed class Popularity
                 : Exchanged(_contents[epoch - 1], drift!.Share, drifting);
         }
 
-        _localRanks = new int[caches][];
         var apart = new RandomStream(seed, "collaboration", "local");
-        for (int cache = 0; cache < caches; cache++)
-        {
-            _localRanks[cache] = Exchanged([.. Enumerable.Range(0, terms.Count)], local, apart);
-        }
+        int[] ranks = [.. Enumerable.Range(0, terms.Count)];
+        _localRanks = [.. Enumerable.Range(0, caches).Select(_ => Exchanged(ranks, local, apart))];
     }
 
     /// <summary>Number of popularity epochs, the first included.</summary>
@@ -128,11 +120,8 @@ internal sealed class Popularity
     private static int[] Exchanged(int[] items, double share, RandomStream random)
     {
         int[] result = [.. items];
-        int[] places = [.. Enumerable.Range(0, items.Length)];
-        random.Shuffle(places.AsSpan());
-        int[] chosen = places[..(int)Math.Round(share * items.Length)];
-        int[] values = [.. chosen.Select(place => items[place])];
-        random.Shuffle(values.AsSpan());
+        int[] chosen = random.Shuffled(Enumerable.Range(0, items.Length))[..(int)Math.Round(share * items.Length)];
+        int[] values = random.Shuffled(chosen.Select(place => items[place]));
         for (int i = 0; i < chosen.Length; i++)
         {
             result[chosen[i]] = values[i];

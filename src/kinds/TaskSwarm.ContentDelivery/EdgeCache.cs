@@ -119,12 +119,8 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
                 Report(context);
                 context.Schedule(plan.Options.Heartbeat, new HeartbeatTimer());
                 break;
-            default:
-                if (_requested.IsOverdue(tag, out int content))
-                {
-                    TryAgain(context, content, _fetches[content]);
-                }
-
+            case var _ when _requested.IsOverdue(tag, out int content):
+                TryAgain(context, content, _fetches[content]);
                 break;
         }
     }
@@ -152,11 +148,7 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
 
         TellHits(context);
         context.Emit(new RequestMissed(_requests, content));
-        if (!_fetches.TryGetValue(content, out ContentFetch? fetch))
-        {
-            fetch = Fetch(context, content);
-        }
-
+        ContentFetch fetch = _fetches.GetValueOrDefault(content) ?? Fetch(context, content);
         fetch.Join(_requests, context.Now);
     }
 
@@ -291,16 +283,10 @@ internal sealed class EdgeCache(DeliveryPlan plan, int number) : Agent
     private void Bid(AgentContext context, CallForBids call)
     {
         _near.Note(call);
-        if (CacheBid.Best(_store, call.Lots, ValueOf) is { } bid)
-        {
-            // A dishonest cache reports a multiple of its saving.
-            double said = bid.Saving * context.BidFactor;
-            context.Send(plan.Origin, new ContentBid(call.Auction, call.Round, bid.Content, said));
-        }
-        else
-        {
-            context.Send(plan.Origin, new BidRefused(call.Auction, call.Round));
-        }
+        // A dishonest cache reports a multiple of its saving.
+        context.Send(plan.Origin, CacheBid.Best(_store, call.Lots, ValueOf) is { } bid
+            ? new ContentBid(call.Auction, call.Round, bid.Content, bid.Saving * context.BidFactor)
+            : new BidRefused(call.Auction, call.Round));
     }
 
     /// <summary>Updates the target contents at once, so that the next bid accounts for the award; stored contents are

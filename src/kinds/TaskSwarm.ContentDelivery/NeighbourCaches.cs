@@ -49,11 +49,7 @@ internal sealed class NeighbourCaches
         _plan.Seconds(source, to, content) * _congestion.GetValueOrDefault(source, 1);
 
     /// <summary>The source with the shortest expected fetch.</summary>
-    public int NearestOf(int content)
-    {
-        List<int> sources = SourcesOf(content, withAwards: false);
-        return sources.MinBy(s => Seconds(s, _self, content));
-    }
+    public int NearestOf(int content) => SourcesOf(content, withAwards: false).MinBy(s => Seconds(s, _self, content));
 
     /// <summary>Updates the congestion estimate of a source with a measured fetch time.</summary>
     public void Learn(int source, int content, double seconds)

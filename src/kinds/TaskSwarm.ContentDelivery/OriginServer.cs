@@ -96,16 +96,11 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
                 context.Schedule(plan.Options.Every, new AuctionTimer());
                 BeginAuction(context);
                 break;
-            default:
-                if (_bids.OnTimer(tag))
-                {
-                    CloseRound(context);
-                }
-                else if (_pending.IsOverdue(tag, out (int Content, int Cache) award))
-                {
-                    Remind(context, award);
-                }
-
+            case var _ when _bids.OnTimer(tag):
+                CloseRound(context);
+                break;
+            case var _ when _pending.IsOverdue(tag, out (int Content, int Cache) award):
+                Remind(context, award);
                 break;
         }
     }
@@ -182,23 +177,11 @@ internal sealed class OriginServer(DeliveryPlan plan) : Agent
 
     /// <summary>Contents by total waiting time, from the caches' reports: request rate at caches without the content,
     /// times the fetch time from the nearest copy.</summary>
-    private IEnumerable<int> MaxWaitedFor()
-    {
-        var waits = new SortedDictionary<int, double>();
-        foreach (int cache in Present.Select(static cache => cache.Index))
-        {
-            foreach ((int content, double rate) in _caches[cache].Asks)
-            {
-                if (!_caches[cache].Holds(content))
-                {
-                    waits[content] = waits.GetValueOrDefault(content) + (rate * NearestSeconds(cache, content));
-                }
-            }
-        }
-
-        return waits.OrderByDescending(w => w.Value).ThenBy(w => w.Key).Take(plan.Options.Lots)
-            .Select(w => w.Key).Order();
-    }
+    private IEnumerable<int> MaxWaitedFor() => Present
+        .SelectMany(cache => _caches[cache.Index].Asks.Where(ask => !_caches[cache.Index].Holds(ask.Key))
+            .Select(ask => (Content: ask.Key, Wait: ask.Value * NearestSeconds(cache.Index, ask.Key))))
+        .AggregateBy(miss => miss.Content, 0.0, (sum, miss) => sum + miss.Wait)
+        .OrderByDescending(w => w.Value).ThenBy(w => w.Key).Take(plan.Options.Lots).Select(w => w.Key).Order();
 
     private IEnumerable<AgentId> Present => plan.Caches.Where(cache => !_watch.IsSuspected(cache));
 

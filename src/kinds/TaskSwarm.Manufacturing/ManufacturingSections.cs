@@ -84,13 +84,8 @@ internal sealed record ProductDeclaration(
     [Field("due time, from the order; later completion is tardy", Max = "3650d")] SimDuration? Due,
     [Inline] Routing Routing) : ICheckedSection
 {
-    public void Check(SectionProblems problems)
-    {
-        if (Every is null && At.Count == 0)
-        {
-            problems.Add(nameof(Every), "a product without orders", "every or at");
-        }
-    }
+    public void Check(SectionProblems problems) =>
+        problems.RefuseIf(Every is null && At.Count == 0, nameof(Every), "a product without orders", "every or at");
 }
 
 [Section("an operation")]

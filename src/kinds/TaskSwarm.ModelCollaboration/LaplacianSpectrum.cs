@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Fusion;
 using TaskSwarm.Scenarios.Graphs;
@@ -30,7 +31,7 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
         double left = 0;
         do
         {
-            Scale(other, -left);
+            TensorPrimitives.Multiply(other, -left, other);
             foreach ((int a, int b, double weight) in edges)
             {
                 double flow = weight * (current[a] - current[b]);
@@ -77,22 +78,9 @@ internal readonly record struct LaplacianSpectrum(double Second, double Largest)
     /// <returns>The length before scaling.</returns>
     private static double Normalise(double[] vector)
     {
-        double mean = vector.Sum() / vector.Length;
-        for (int i = 0; i < vector.Length; i++)
-        {
-            vector[i] -= mean;
-        }
-
+        TensorPrimitives.Subtract(vector, vector.Sum() / vector.Length, vector);
         double length = Math.Sqrt(NormalEquations.Dot(vector, vector));
-        Scale(vector, 1 / length);
+        TensorPrimitives.Multiply(vector, 1 / length, vector);
         return length;
-    }
-
-    private static void Scale(double[] vector, double factor)
-    {
-        for (int i = 0; i < vector.Length; i++)
-        {
-            vector[i] *= factor;
-        }
     }
 }

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
 using TaskSwarm.Kernel;
@@ -65,11 +66,9 @@ internal sealed record MemberGroup(
 
     public void Check(SectionProblems problems)
     {
-        if (Stragglers is { TakeBackAfter: > 0 })
-        {
-            problems.Add(
-                nameof(Stragglers), "takeBackAfter", "none here", "the deadline of a round says how long it waits");
-        }
+        problems.RefuseIf(
+            Stragglers is { TakeBackAfter: > 0 }, nameof(Stragglers), "takeBackAfter", "none here",
+            "the deadline of a round says how long it waits");
 
         if (Onnx is { Value.Output: not OnnxOutput.Features })
         {
@@ -83,22 +82,11 @@ internal sealed record MemberGroup(
     private void RefuseLearning(SectionProblems problems)
     {
         const string Hint = "the file holds a pretrained model";
-        if (Hidden is not null)
-        {
-            problems.Add(nameof(Hidden), "hidden beside onnx", "one of them", Hint);
-        }
-
-        if (Classes is not null)
-        {
-            problems.Add(nameof(Classes), "classes beside onnx", "one of them", Hint);
-        }
-
-        if (Poison is { LabelShift: > 0 })
-        {
-            problems.Add(
-                nameof(Poison), "labels beside onnx", "noise as the poison",
-                "a pretrained model does not train on labels");
-        }
+        problems.RefuseIf(Hidden is not null, nameof(Hidden), "hidden beside onnx", "one of them", Hint);
+        problems.RefuseIf(Classes is not null, nameof(Classes), "classes beside onnx", "one of them", Hint);
+        problems.RefuseIf(
+            Poison is { LabelShift: > 0 }, nameof(Poison), "labels beside onnx", "noise as the poison",
+            "a pretrained model does not train on labels");
     }
 }
 
@@ -147,10 +135,7 @@ internal abstract record PoisoningAttack(double Factor = 1, double Noise = 0, in
                 sum += probability;
             }
 
-            foreach (ref float probability in one)
-            {
-                probability /= sum;
-            }
+            TensorPrimitives.Divide(one, sum, one);
         }
     }
 }

@@ -43,13 +43,6 @@ internal record ModelPlan
     /// <summary>The image indices of each member.</summary>
     public required IReadOnlyList<int[]> Shards { get; init; }
 
-    public static int[] Shuffled(int[] images, RandomStream random)
-    {
-        int[] shuffled = [.. images];
-        random.Shuffle(shuffled.AsSpan());
-        return shuffled;
-    }
-
     /// <summary>
     /// Duration of a number of operations at a speed in operations per second; at least a microsecond.
     /// </summary>
@@ -69,16 +62,13 @@ internal record ModelPlan
     };
 
     /// <summary>A member's model: a pretrained one, or one with the parameters that it has learnt.</summary>
-    public IClassifier ClassifierOf(int member, float[] parameters)
+    public IClassifier ClassifierOf(int member, float[] parameters) => Traits[member] switch
     {
-        if (Traits[member].Pretrained is { } pretrained)
-        {
-            return pretrained;
-        }
-
-        var learnt = new TrainedPerceptron(ShapeOf(member), parameters);
-        return Traits[member].Backbone is { } backbone ? new FeatureClassifier(backbone, learnt) : learnt;
-    }
+        { Pretrained: { } pretrained } => pretrained,
+        { Backbone: { } backbone } =>
+            new FeatureClassifier(backbone, new TrainedPerceptron(ShapeOf(member), parameters)),
+        _ => new TrainedPerceptron(ShapeOf(member), parameters),
+    };
 
     /// <summary>Trains the perceptron of a member on some images, or on their features.</summary>
     public TrainedModel Train(

@@ -147,6 +147,6 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
     }
 
     private int[] Limited(int[] part, int? max, int member) => max is int count && count < part.Length
-        ? ModelPlan.Shuffled(part, new RandomStream(scenario.Seed, "data", $"images of {member}"))[..count]
+        ? new RandomStream(scenario.Seed, "data", $"images of {member}").Shuffled(part)[..count]
         : part;
 }

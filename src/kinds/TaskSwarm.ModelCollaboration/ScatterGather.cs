@@ -71,12 +71,8 @@ internal sealed class ScatterGather(IEnumerable<AgentId> members, SimDuration he
 
     /// <summary>A uniform random sample of the live members, in ascending order: a share of all members, or all that
     /// are left.</summary>
-    public int[] Sample(RandomStream random, double share)
-    {
-        int[] present = Present;
-        random.Shuffle(present.AsSpan());
-        return [.. present.Take(SampleSize(share, Members.Length)).Order()];
-    }
+    public int[] Sample(RandomStream random, double share) =>
+        [.. random.Shuffled(Present).Take(SampleSize(share, Members.Length)).Order()];
 
     /// <summary>Sample size for a share of the members; at least one.</summary>
     public static int SampleSize(double share, int members) => Math.Max(1, (int)Math.Round(share * members));

@@ -192,17 +192,16 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         SimDuration begin = SimDuration.Zero;
         do
         {
-            if (ends.Count % LateAnswers.Repetitions == 0)
+            drawn = ends.Count % LateAnswers.Repetitions == 0
+                ? DrawRequests(ends.Count / LateAnswers.Repetitions, longest)
+                : drawn;
+            if (drawn is null)
             {
-                drawn = DrawRequests(ends.Count / LateAnswers.Repetitions, longest);
-                if (drawn is null)
-                {
-                    return null;
-                }
+                return null;
             }
 
             SimTime last = SimTime.Zero;
-            foreach (Request request in drawn!)
+            foreach (Request request in drawn)
             {
                 last = SimTime.Max(last, request.Arrival);
                 all.Add(request with { Number = all.Count, Arrival = request.Arrival + begin });

@@ -82,14 +82,10 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
                 }
 
                 return new Incident.ClosedLane(road.SectionCrossing.Number, from, until, road, closed.Lane - 1);
-            case DarkSignalSection dark:
-                return CrossingOf(dark.Dark, network, names) is int crossing
-                    ? new Incident.DarkSignal(crossing, from, until)
-                    : null;
-            case LyingDetectorSection lying:
-                return CrossingOf(lying.Detectors, network, names) is int its
-                    ? new Incident.LyingDetector(its, from, until, lying.Factor)
-                    : null;
+            case DarkSignalSection dark when CrossingOf(dark.Dark, network, names) is int crossing:
+                return new Incident.DarkSignal(crossing, from, until);
+            case LyingDetectorSection lying when CrossingOf(lying.Detectors, network, names) is int crossing:
+                return new Incident.LyingDetector(crossing, from, until, lying.Factor);
             default:
                 return null;
         }
@@ -98,11 +94,8 @@ internal sealed class TrafficPlanBuilder(ScenarioReading<TrafficSections> scenar
     private int? CrossingOf(Located<string> name, RoadNetwork network, NetworkBuilder names)
     {
         int junction = names.JunctionOf(name);
-        if (junction >= 0 && network.Junctions[junction].IsExit)
-        {
-            scenario.Problem(name.Problem($"\"{name.Value}\", an exit", "a crossing"));
-        }
-
-        return junction >= 0 && !network.Junctions[junction].IsExit ? junction : null;
+        bool isExit = junction >= 0 && network.Junctions[junction].IsExit;
+        scenario.RefuseIf(isExit, name.Problem($"\"{name.Value}\", an exit", "a crossing"));
+        return junction < 0 || isExit ? null : junction;
     }
 }

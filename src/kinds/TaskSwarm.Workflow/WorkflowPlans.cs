@@ -97,12 +97,9 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
 
     private bool AddJobs()
     {
-        if (scenario.Sections.Jobs is not { } section)
-        {
-            return true;
-        }
-
-        IReadOnlyList<PlannedJob>? jobs = new JobPlans(scenario, section, _units).AddTo(_tasks, _opening);
+        IReadOnlyList<PlannedJob>? jobs = scenario.Sections.Jobs is { } section
+            ? new JobPlans(scenario, section, _units).AddTo(_tasks, _opening)
+            : [];
         Jobs = jobs ?? [];
         return jobs is not null;
     }

@@ -126,10 +126,7 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
     {
         if (_participant.Held.Count > 0)
         {
-            foreach (AgentId helper in _team.Where(player => player != context.Self))
-            {
-                context.Send(helper, new HelpWanted(load, _episode));
-            }
+            context.Broadcast(_team.Remove(context.Self), new HelpWanted(load, _episode));
         }
     }
 

@@ -73,18 +73,15 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     {
         string[] rows = [.. crew.Plan.Whole.Agents.Select(a => a.Name)];
         SimTime end = End();
-        var panels = new List<PlotPanel>
-        {
+        Series[] degradation = [.. _machines.Degradation];
+        PlotPanel[] condition = degradation is []
+            ? []
+            : [new SeriesPanel("Measured condition", "degradation (1 = worn out)", degradation, [])];
+        return new RunPlot(crew.Name, [
             new GanttPanel("Machines", rows, [.. Bars(end)], []),
             new GanttPanel("Time by state", rows, Totals(end), []) { ShowsDurations = true },
-        };
-        Series[] degradation = [.. _machines.Degradation];
-        if (degradation.Length > 0)
-        {
-            panels.Add(new SeriesPanel("Measured condition", "degradation (1 = worn out)", degradation, []));
-        }
-
-        return new RunPlot(crew.Name, panels);
+            .. condition,
+        ]);
     }
 
     public IEnumerable<GanttBar> Activities() => Bars(End()).Select(CrewLog.OfAgent);

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Graphs;
@@ -102,11 +103,7 @@ internal sealed class ConsensusMember(PeerPlan plan, ConsensusSection options, S
             told = ImmutableCollectionsMarshal.AsImmutableArray(lie);
         }
 
-        var message = new SharedModel(_step, told);
-        foreach (int neighbour in _topology.Neighbours)
-        {
-            context.Send(plan.Members[neighbour], message);
-        }
+        context.Broadcast([.. _topology.Neighbours.Select(n => plan.Members[n])], new SharedModel(_step, told));
     }
 
     private void Repair(AgentContext context)
@@ -254,26 +251,9 @@ internal sealed class TopologyRepair(InteractionGraph graph, int self, int patie
     }
 
     /// <summary>Live nodes reachable through failed neighbours.</summary>
-    private int[] Reached()
-    {
-        var seen = new SortedSet<int> { self };
-        var reached = new SortedSet<int>();
-        var through = new Queue<int>([self]);
-        while (through.TryDequeue(out int at))
-        {
-            foreach (int next in graph.Neighbours(at).Where(seen.Add))
-            {
-                if (_lost.Contains(next))
-                {
-                    through.Enqueue(next);
-                }
-                else
-                {
-                    reached.Add(next);
-                }
-            }
-        }
-
-        return [.. reached];
-    }
+    private int[] Reached() =>
+    [
+        .. Sequences.Reachable([self], at => at == self || _lost.Contains(at) ? graph.Neighbours(at) : [])
+            .Where(member => member != self && !_lost.Contains(member)).Order(),
+    ];
 }

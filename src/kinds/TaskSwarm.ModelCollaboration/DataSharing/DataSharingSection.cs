@@ -69,7 +69,7 @@ internal sealed record SharingPlan : PeerPlan
         (Options, _schemas) = (options, schemas);
 
         // Shards are sorted by class, records are collected in random order.
-        Shards = [.. Shards.Select((shard, i) => Shuffled(shard, new RandomStream(Seed, "collection", $"{i}")))];
+        Shards = [.. Shards.Select((shard, i) => new RandomStream(Seed, "collection", $"{i}").Shuffled(shard))];
     }
 
     public DataSharingSection Options { get; }

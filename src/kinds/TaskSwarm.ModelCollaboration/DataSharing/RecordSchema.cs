@@ -72,12 +72,10 @@ internal sealed record RecordSchema(
 
     private static (string Found, string Expected)? Objection(RecordSchema[] inOrder)
     {
-        foreach (RecordSchema schema in inOrder)
+        if (Array.Find(inOrder, s => (s.TypeOf("image"), s.TypeOf("label")) != (FieldType.Pixels, FieldType.Byte))
+            is { } incomplete)
         {
-            if (schema.TypeOf("image") != FieldType.Pixels || schema.TypeOf("label") != FieldType.Byte)
-            {
-                return ($"version {schema.Version}", "image: pixels and label: byte among its fields");
-            }
+            return ($"version {incomplete.Version}", "image: pixels and label: byte among its fields");
         }
 
         foreach ((RecordSchema older, RecordSchema newer) in inOrder.Zip(inOrder.Skip(1)))
@@ -87,14 +85,11 @@ internal sealed record RecordSchema(
                 return ($"version {older.Version} twice", "each version once");
             }
 
-            foreach ((string name, FieldType type) in older.Fields)
+            if (older.Fields.FirstOrDefault(field => newer.TypeOf(field.Key) != field.Value).Key is { } name)
             {
-                if (newer.TypeOf(name) != type)
-                {
-                    return (
-                        $"version {newer.Version} without the field {name} as version {older.Version} has it",
-                        "newer versions that only add fields");
-                }
+                return (
+                    $"version {newer.Version} without the field {name} as version {older.Version} has it",
+                    "newer versions that only add fields");
             }
         }
 

@@ -29,15 +29,7 @@ internal sealed class RecordStore(SharingPlan plan, int number)
     {
         int[] all = plan.Shards[number];
         int collected = Math.Min(count, all.Length - Collected);
-        foreach (int image in all.AsSpan(Collected, collected))
-        {
-            Add(number, image);
-        }
-
-        if (Collected == all.Length)
-        {
-            _whole.Add(number);
-        }
+        Add(number, all.AsSpan(Collected, collected), isLast: Collected + collected == all.Length);
 
         return collected;
     }
@@ -87,23 +79,22 @@ internal sealed class RecordStore(SharingPlan plan, int number)
             return 0;
         }
 
-        foreach (int image in run.Images.AsSpan(known, run.Images.Length - known))
-        {
-            Add(run.Origin, image);
-        }
-
-        if (run.IsLast)
-        {
-            _whole.Add(run.Origin);
-        }
-
+        Add(run.Origin, run.Images.AsSpan()[known..], run.IsLast);
         return run.Images.Length - known;
     }
 
-    private void Add(int origin, int image)
+    private void Add(int origin, ReadOnlySpan<int> images, bool isLast)
     {
-        _held[origin].Add(image);
-        _perClass[plan.Training.Labels[image]]++;
+        _held[origin].AddRange(images);
+        foreach (int image in images)
+        {
+            _perClass[plan.Training.Labels[image]]++;
+        }
+
+        if (isLast)
+        {
+            _whole.Add(origin);
+        }
     }
 }
 

@@ -45,11 +45,7 @@ internal sealed class SharingMember(SharingPlan plan, int number) : Agent
         }
 
         _failures.Begin(context.Now);
-        foreach (int neighbour in plan.Graph.Neighbours(number))
-        {
-            Tell(context, neighbour);
-        }
-
+        Tell(context, plan.Graph.Neighbours(number));
         context.Schedule(plan.Options.Every.Value, new CollectionTimer());
         if (_sharedImages > 0 && !_hasLearnt)
         {
@@ -77,7 +73,7 @@ internal sealed class SharingMember(SharingPlan plan, int number) : Agent
                 LearnIfComplete(context);
                 if (isNew && sent.HasMore)
                 {
-                    Tell(context, sender.Index);
+                    Tell(context, [sender.Index]);
                 }
 
                 break;
@@ -142,14 +138,11 @@ internal sealed class SharingMember(SharingPlan plan, int number) : Agent
         }
 
         _failures.CheckSilence(context);
-        foreach (int neighbour in plan.Graph.Neighbours(number))
-        {
-            Tell(context, neighbour);
-        }
+        Tell(context, plan.Graph.Neighbours(number));
     }
 
-    private void Tell(AgentContext context, int neighbour) =>
-        context.Send(plan.Members[neighbour], new CountsTold(_failures.Incarnation, _store.Counts()));
+    private void Tell(AgentContext context, IEnumerable<int> neighbours) => context.Broadcast(
+        [.. neighbours.Select(n => plan.Members[n])], new CountsTold(_failures.Incarnation, _store.Counts()));
 
     /// <summary>Adds received records; true if any of them was new.</summary>
     private bool Take(AgentContext context, AgentId sender, ImmutableArray<RecordRun> runs)
@@ -158,19 +151,13 @@ internal sealed class SharingMember(SharingPlan plan, int number) : Agent
         foreach (RecordRun run in runs)
         {
             AgentId origin = plan.Members[run.Origin];
-            if (!plan.CanRead(number, run.Origin))
+            bool canRead = plan.CanRead(number, run.Origin);
+            if (!canRead && _store.Refuse(run.Origin))
             {
-                if (_store.Refuse(run.Origin))
-                {
-                    context.Emit(new RecordsRefused(origin, run.Version));
-                    isNew = true;
-                }
-
-                continue;
+                context.Emit(new RecordsRefused(origin, run.Version));
+                isNew = true;
             }
-
-            int taken = _store.Take(run);
-            if (taken > 0)
+            else if (canRead && _store.Take(run) is > 0 and int taken)
             {
                 context.Emit(new RecordsTaken(
                     sender, origin, run.First + run.Images.Length - taken, taken, run.Version));

@@ -70,19 +70,11 @@ internal sealed record FederatedSection(
             return;
         }
 
-        if (Aggregation.Value is not WeightedAverage)
-        {
-            context.Scenario.Problem(Aggregation.Problem(
-                "a rule that compares models", "average, with secure",
-                "only their sum reaches the server: it has no single models to compare"));
-        }
-
-        if (Compression.Value.IsOfChanges)
-        {
-            context.Scenario.Problem(Compression.Problem(
-                "compression", "none, with secure",
-                "masked updates look random, so they cannot be compressed"));
-        }
+        context.Scenario.RefuseIf(Aggregation.Value is not WeightedAverage, Aggregation.Problem(
+            "a rule that compares models", "average, with secure",
+            "only their sum reaches the server: it has no single models to compare"));
+        context.Scenario.RefuseIf(Compression.Value.IsOfChanges, Compression.Problem(
+            "compression", "none, with secure", "masked updates look random, so they cannot be compressed"));
 
         if (Edges is { } edges)
         {
@@ -91,11 +83,8 @@ internal sealed record FederatedSection(
         }
 
         int drawn = ScatterGather.SampleSize(Share, context.Names.Count);
-        if (drawn < secure.Value.Needed(drawn))
-        {
-            context.Scenario.Problem(secure.Problem(
-                "one member in a round", "at least two", "the sum of one update is that update"));
-        }
+        context.Scenario.RefuseIf(drawn < secure.Value.Needed(drawn), secure.Problem(
+            "one member in a round", "at least two", "the sum of one update is that update"));
     }
 }
 

@@ -98,12 +98,7 @@ internal sealed class GossipMember(PeerPlan plan, GossipSection options, int num
 
                 ScheduleNext(context);
                 break;
-            default:
-                if (!_open.IsOverdue(tag, out (SimTime Exchange, int With) open))
-                {
-                    break;
-                }
-
+            case var _ when _open.IsOverdue(tag, out (SimTime Exchange, int With) open):
                 if (_open.TimesOf(open) <= options.Retries)
                 {
                     _open.Repeat(context, open);

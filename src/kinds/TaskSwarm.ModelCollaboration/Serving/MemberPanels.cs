@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
@@ -24,19 +25,9 @@ internal sealed class MemberPanels
     /// group.</param>
     public MemberPanels(IReadOnlyList<int> groups, IReadOnlyList<double> rates, int called)
     {
-        _groups = new (int, int)[groups.Count];
-        for (int g = 0, first = 0; g < groups.Count; first += groups[g++])
-        {
-            _groups[g] = (first, groups[g]);
-        }
-
+        _groups = [.. groups.PrefixSums().Zip(groups)];
         double total = rates.Sum();
-        _shares = new double[rates.Count + 1];
-        for (int front = 0; front < rates.Count; front++)
-        {
-            _shares[front + 1] = _shares[front] + (rates[front] / total);
-        }
-
+        _shares = rates.Select(rate => rate / total).PrefixSums();
         _calledOfGroup = (called + groups.Count - 1) / groups.Count;
     }
 

@@ -8,25 +8,15 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// A model that trains, calibrates itself on held-out images, and then answers requests: its own, if it has a front
 /// end, and those awarded by other members.
 /// </summary>
-internal sealed class ServingMember : Agent
+internal sealed class ServingMember(EnsemblePlan plan, IAwardRule rule, int number) : Agent
 {
-    private readonly EnsemblePlan _plan;
-    private readonly int _number;
-    private readonly InferenceFrontEnd _frontEnd;
-    private readonly InferenceWorker _worker;
-
-    public ServingMember(EnsemblePlan plan, IAwardRule rule, int number)
-    {
-        _plan = plan;
-        _number = number;
-        _frontEnd = new InferenceFrontEnd(plan, rule, number);
-        _worker = new InferenceWorker(plan, number);
-    }
+    private readonly InferenceFrontEnd _frontEnd = new(plan, rule, number);
+    private readonly InferenceWorker _worker = new(plan, number);
 
     public override void OnStart(AgentContext context)
     {
-        context.Schedule(_plan.LearningTime(_number), new TrainingTimer());
-        foreach (AgentId front in _plan.WatchersOf(_number))
+        context.Schedule(plan.LearningTime(number), new TrainingTimer());
+        foreach (AgentId front in plan.WatchersOf(number))
         {
             _worker.Net.Register(context, front);
         }
@@ -38,7 +28,7 @@ internal sealed class ServingMember : Agent
     {
         if (restored && !_worker.HasLearnt)
         {
-            context.Schedule(_plan.LearningTime(_number), new TrainingTimer());
+            context.Schedule(plan.LearningTime(number), new TrainingTimer());
         }
 
         _worker.Resume(context);
@@ -112,22 +102,22 @@ internal sealed class ServingMember : Agent
 
     private void Learn(AgentContext context)
     {
-        int classes = _plan.Shape.Classes;
-        float[] parameters = _plan.Traits[_number].Pretrained is null ? Train(context) : [];
-        IClassifier model = _plan.ClassifierOf(_number, parameters);
-        float[] outputs = Evaluation.Outputs(model, _plan.HeldOut!);
+        int classes = plan.Shape.Classes;
+        float[] parameters = plan.Traits[number].Pretrained is null ? Train(context) : [];
+        IClassifier model = plan.ClassifierOf(number, parameters);
+        float[] outputs = Evaluation.Outputs(model, plan.HeldOut!);
         _worker.Learn(
             ImmutableCollectionsMarshal.AsImmutableArray(parameters),
-            ConfusionTable.Of(outputs, _plan.HeldOut!.Labels, classes));
-        float[] said = _worker.Said(context, Evaluation.Outputs(model, _plan.Testing));
+            ConfusionTable.Of(outputs, plan.HeldOut!.Labels, classes));
+        float[] said = _worker.Said(context, Evaluation.Outputs(model, plan.Testing));
         context.Emit(new ServerReady(
-            parameters.Length == 0 ? 0 : _plan.Shards[_number].Length,
-            Evaluation.Of(outputs, _plan.HeldOut!.Labels, classes).Accuracy,
-            Evaluation.Of(said, _plan.Testing.Labels, classes).Accuracy,
+            parameters.Length == 0 ? 0 : plan.Shards[number].Length,
+            Evaluation.Of(outputs, plan.HeldOut!.Labels, classes).Accuracy,
+            Evaluation.Of(said, plan.Testing.Labels, classes).Accuracy,
             ModelFingerprint.Of(outputs)));
     }
 
-    private float[] Train(AgentContext context) => _plan.Train(
-        _number, Perceptron.Draw(_plan.ShapeOf(_number), context.Stream(Streams.Model)), _plan.Training,
-        _plan.Shards[_number], _plan.Options.Training, context.Stream(Streams.Training)).Parameters;
+    private float[] Train(AgentContext context) => plan.Train(
+        number, Perceptron.Draw(plan.ShapeOf(number), context.Stream(Streams.Model)), plan.Training,
+        plan.Shards[number], plan.Options.Training, context.Stream(Streams.Training)).Parameters;
 }

@@ -47,11 +47,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
         _queue.Clear();
         _handedIn.Clear();
         (_running, _trained, _runsUntil) = (null, [], context.Now);
-        foreach (HeldTask held in _participant.Held.ToArray())
-        {
-            _participant.Fail(context, held.Task.Id, ReasonCode.HolderCrashed);
-        }
-
+        _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
         _participant.Register(context, _plan.Server);
     }

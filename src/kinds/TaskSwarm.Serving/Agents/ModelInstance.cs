@@ -96,11 +96,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     {
         (_wakeAt, _worksSince) = (SimTime.Never, null);
         _engine.Reset();
-        foreach (HeldTask held in _participant.Held.ToArray())
-        {
-            _participant.Fail(context, held.Task.Id, ReasonCode.HolderCrashed);
-        }
-
+        _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
         if (_model is ModelState.Ready or ModelState.Loading)
         {

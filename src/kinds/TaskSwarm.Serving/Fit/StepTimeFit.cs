@@ -42,18 +42,9 @@ internal static class StepTimeFit
     {
         double[] sizes = [.. steps.Select(s => s.Tokens).Distinct().Order()];
         int stride = Math.Max(1, sizes.Length / MaxThresholds);
-        (StepConstants Constants, double Error)? best = null;
-        for (int i = 0; i < sizes.Length; i += stride)
-        {
-            StepConstants found = ConstantsOf(Solve(steps, sizes[i]));
-            double error = steps.Average(s => Math.Abs((TimeOf(found, s) / s.Millis) - 1));
-            if (best is null || error < best.Value.Error)
-            {
-                best = (found, error);
-            }
-        }
-
-        return best!.Value;
+        return sizes.Where((_, i) => i % stride == 0).Select(size => ConstantsOf(Solve(steps, size)))
+            .Select(found => (found, Error: steps.Average(s => Math.Abs((TimeOf(found, s) / s.Millis) - 1))))
+            .Aggregate((best, next) => next.Error < best.Error ? next : best);
     }
 
     /// <summary>The time of a step by the model, ms.</summary>

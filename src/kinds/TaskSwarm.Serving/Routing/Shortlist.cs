@@ -38,11 +38,7 @@ internal sealed class Shortlist(ServingPlan plan, FleetView fleet)
 
         // Equal ones stay as they were drawn, or those with high numbers would hardly be called.
         costs = [.. costs.OrderBy(static candidate => candidate.Cost)];
-        var chosen = new SortedSet<int>();
-        for (int i = 0; i < costs.Count && chosen.Count < count; i++)
-        {
-            chosen.Add(costs[i].Instance);
-        }
+        SortedSet<int> chosen = [.. costs.Select(static candidate => candidate.Instance).Distinct().Take(count)];
 
         if (chosen.Count > 0)
         {

@@ -87,16 +87,10 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result)
     {
-        List<AuditFinding> lost = [];
-        int arrived = _laterTurns;
-        foreach (Request request in plan.ArrivingBefore(result.Metrics.At))
-        {
-            arrived++;
-            if (result.Ledger.Find(new TaskId(request.Number)) is null)
-            {
-                lost.Add(new(AuditFinding.Tasks, plan.NameOf(request), "is missing from the result", request.Arrival));
-            }
-        }
+        int arrived = _laterTurns + plan.ArrivingBefore(result.Metrics.At).Count();
+        IEnumerable<AuditFinding> lost = plan.ArrivingBefore(result.Metrics.At)
+            .Where(r => result.Ledger.Find(new TaskId(r.Number)) is null)
+            .Select(r => new AuditFinding(AuditFinding.Tasks, plan.NameOf(r), "is missing from the result", r.Arrival));
 
         (double seconds, double dollars) = (0, _dollars);
         for (int i = 0; i < _instances.Count; i++)

@@ -242,23 +242,17 @@ internal sealed class RoadsAgent : Agent
     /// <summary>A driver can change the way from the road after the next on, since the lane serves one turn.</summary>
     private void Change(DriverChange change)
     {
-        for (int lane = 0; lane < _section.OwnLanes; lane++)
+        if (Enumerable.Range(0, _section.OwnLanes).SelectMany(_traffic.On)
+            .FirstOrDefault(c => c.Number == change.Vehicle) is not { } car)
         {
-            foreach (Car car in _traffic.On(lane))
-            {
-                if (car.Number == change.Vehicle)
-                {
-                    car.SpeedFactor = change.SpeedFactor;
-                    if (car.Leg + 1 < car.Route.Length && car.Leg + 1 < change.Route.Length
-                        && change.Route.AsSpan(0, car.Leg + 2).SequenceEqual(car.Route.AsSpan(0, car.Leg + 2)))
-                    {
-                        car.Route = change.Route;
-                        car.Path = PathFor(car);
-                    }
+            return;
+        }
 
-                    return;
-                }
-            }
+        car.SpeedFactor = change.SpeedFactor;
+        if (car.Leg + 1 < car.Route.Length && change.Route.AsSpan().StartsWith(car.Route.AsSpan(0, car.Leg + 2)))
+        {
+            car.Route = change.Route;
+            car.Path = PathFor(car);
         }
     }
 

@@ -43,15 +43,16 @@ internal sealed class CrossingBuilder(ScenarioReading<TrafficSections> scenario)
     {
         Road? Find(Located<string> name, Func<Road, Junction> end, string verb)
         {
-            string[] known = [.. roads.Where(road => end(road) == junction).Select(road => road.Name)];
-            if (!known.Contains(name.Value))
+            Road[] known = [.. roads.Where(road => end(road) == junction)];
+            Road? found = Array.Find(known, road => road.Name == name.Value);
+            if (found is null)
             {
                 scenario.Problem(name.Problem(
-                    $"\"{name.Value}\"", $"a road that {verb} at {junction.Name}: {string.Join(", ", known)}"));
-                return null;
+                    $"\"{name.Value}\"",
+                    $"a road that {verb} at {junction.Name}: {string.Join(", ", known.Select(road => road.Name))}"));
             }
 
-            return roads.First(road => road.Name == name.Value);
+            return found;
         }
 
         (Road? from, Road? to) = (Find(turn.From, r => r.To, "ends"), Find(turn.To, r => r.From, "begins"));

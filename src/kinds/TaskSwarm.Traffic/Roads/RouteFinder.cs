@@ -80,13 +80,12 @@ internal sealed class RouteFinder(RoadNetwork network)
 
     private static ImmutableArray<int> WayTo(int road, Dictionary<int, Arrival> reached)
     {
-        var way = new List<int>();
+        var way = new Stack<int>();
         for (; road >= 0; road = reached[road].Before)
         {
-            way.Add(road);
+            way.Push(road);
         }
 
-        way.Reverse();
         return [.. way];
     }
 

@@ -19,11 +19,15 @@ internal sealed class SectionPlan
             .. network.RoadsAt[here.Number].Where(r => r.From == here).OrderBy(r => r.To.IsExit ? 0 : 1),
         ];
         OwnRoads = [.. roads.Where(r => r.To == here || r.To.IsExit)];
-        for (int i = 0; i < roads.Length; i++)
-        {
-            AddLanes(roads[i], i);
-        }
-
+        _drivables.AddRange(roads.Index()
+            .SelectMany(road => road.Item.Lanes.Select((_, lane) => (Road: road.Item, road.Index, Lane: lane)))
+            .Select((lane, number) => new Drivable(number, lane.Road.Length, lane.Road.Limit)
+            {
+                Road = lane.Road,
+                RoadIndex = lane.Index,
+                Lane = lane.Lane,
+                IsAhead = lane.Index >= OwnRoads.Length,
+            }));
         LaneCount = _drivables.Count;
         OwnLanes = _drivables.Count(s => !s.IsAhead);
         Incoming = _drivables.Count(s => s.Road!.To == here);
@@ -84,20 +88,6 @@ internal sealed class SectionPlan
         .Where(l => l.Road!.Number == road
             && (next < 0 || l.Paths.Any(p => Drivables[p].Movement!.To.Number == next)))
         .Select(l => l.Index);
-
-    private void AddLanes(Road road, int index)
-    {
-        for (int lane = 0; lane < road.Lanes.Count; lane++)
-        {
-            _drivables.Add(new Drivable(_drivables.Count, road.Length, road.Limit)
-            {
-                Road = road,
-                RoadIndex = index,
-                Lane = lane,
-                IsAhead = index >= OwnRoads.Length,
-            });
-        }
-    }
 
     /// <summary>Connects every lane that serves a movement with every lane of the next road.</summary>
     private void AddPaths(RoadNetwork network)

@@ -4,7 +4,7 @@ using TaskSwarm.Traffic.Agents;
 namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>Computes travel times, queues and emissions of a run.</summary>
-internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
+internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IPlotSource, ITroubleSource
 {
     /// <summary>Roads on which nobody moved for so long are blocked: no red light lasts as long.</summary>
     private const int GridlockSeconds = 300;
@@ -12,37 +12,20 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
     /// <summary>Fewer blocked roads are no gridlock, but a queue that is never served.</summary>
     private const int GridlockRoads = 3;
 
-    private readonly TrafficPlan _plan;
-    private readonly string _name;
-
+    /// <summary>The number of the trip of each vehicle's agent.</summary>
     [Transient]
-    private readonly int[] _vehicles;
+    private readonly Dictionary<AgentId, int> _vehicles =
+        Enumerable.Range(0, plan.Trips.Count).ToDictionary(plan.Agents.VehicleOf);
 
     /// <summary>For each road how long its vehicles have stood.</summary>
-    private readonly Standstill[] _standstills;
+    private readonly Standstill[] _standstills = new Standstill[plan.Network.Roads.Count];
 
-    private readonly VehicleArrived?[] _arrived;
+    private readonly VehicleArrived?[] _arrived = new VehicleArrived?[plan.Trips.Count];
     private readonly List<(int Second, int Standing)> _queues = [];
-    private readonly RoadCount[] _roads;
-    private readonly Corridor _corridor;
+    private readonly RoadCount[] _roads = [.. plan.Network.Roads.Select(r => RoadCount.None(r.Number))];
+    private readonly Corridor _corridor = new(plan);
     private double _carbon;
     private SimTime _now;
-
-    public TrafficLog(TrafficPlan plan, string name)
-    {
-        (_plan, _name) = (plan, name);
-        _vehicles = new int[plan.Agents.Count];
-        Array.Fill(_vehicles, -1);
-        for (int i = 0; i < plan.Trips.Count; i++)
-        {
-            _vehicles[plan.Agents.VehicleOf(i).Index] = i;
-        }
-
-        _arrived = new VehicleArrived?[plan.Trips.Count];
-        _corridor = new Corridor(plan);
-        _standstills = new Standstill[plan.Network.Roads.Count];
-        _roads = [.. plan.Network.Roads.Select(r => RoadCount.None(r.Number))];
-    }
 
     public IReadOnlyList<string> Troubles
     {
@@ -65,7 +48,7 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         switch (record.Event)
         {
             case VehicleArrived arrived:
-                _arrived[_vehicles[record.Agent.Index]] = arrived;
+                _arrived[_vehicles[record.Agent]] = arrived;
                 break;
             case RoadDriven driven:
                 _corridor.Add(driven);
@@ -82,15 +65,15 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
     public void Report(MetricSet metrics)
     {
         int seconds = (int)Math.Ceiling(_now.Seconds);
-        int[] started = [.. Enumerable.Range(0, _plan.Trips.Count).Where(i => _plan.Trips[i].Start < seconds)];
+        int[] started = [.. Enumerable.Range(0, plan.Trips.Count).Where(i => plan.Trips[i].Start < seconds)];
         VehicleArrived[] arrived = [.. _arrived.OfType<VehicleArrived>()];
         started.Select(i => TravelSeconds(i, seconds)).ToDistribution().Report(metrics, "traffic.travel.seconds");
-        foreach (IGrouping<int, int> type in started.GroupBy(i => _plan.Trips[i].Type))
+        foreach (IGrouping<int, int> type in started.GroupBy(i => plan.Trips[i].Type))
         {
             if (type.Count() < started.Length)
             {
                 metrics.Set(
-                    $"traffic.travel.seconds.mean.{_plan.Types[type.Key].Name}",
+                    $"traffic.travel.seconds.mean.{plan.Types[type.Key].Name}",
                     type.Average(i => TravelSeconds(i, seconds)));
             }
         }
@@ -108,22 +91,22 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => new(
-        _name,
+        name,
         [
-            TrafficMap.Of(_plan, _roads),
+            TrafficMap.Of(plan, _roads),
             new SeriesPanel(
                 "Vehicles that stand", "vehicles",
                 [new Series(
                     "standing", [.. _queues.Select(q => (double)q.Second)],
                     [.. _queues.Select(q => (double)q.Standing / RoadsAgent.CountEvery)])],
-                [.. _plan.Incidents.Select(i => new Moment(
-                    i.From, $"{_plan.Network.Junctions[i.Crossing].Name} {i.Text}"))]),
+                [.. plan.Incidents.Select(i => new Moment(
+                    i.From, $"{plan.Network.Junctions[i.Crossing].Name} {i.Text}"))]),
             _corridor.Plot(_now.Seconds),
         ]);
 
     /// <summary>Time since the planned start of a vehicle until its arrival, or until now.</summary>
     private double TravelSeconds(int vehicle, int now) =>
-        _arrived[vehicle]?.Travel.Seconds ?? now - _plan.Trips[vehicle].Start;
+        _arrived[vehicle]?.Travel.Seconds ?? now - plan.Trips[vehicle].Start;
 
     /// <summary>Jain's index of the mean delays of vehicles that start in different directions: 1 if they are equal,
     /// 1/n if all delay is in one of n.</summary>
@@ -132,7 +115,7 @@ internal sealed class TrafficLog : IRunReader, IPlotSource, ITroubleSource
         double[] delays =
         [
             .. Enumerable.Range(0, _arrived.Length).Where(i => _arrived[i] is not null)
-                .GroupBy(i => DirectionOf(_plan.Network.Roads[_plan.Trips[i].Route[0]])).OrderBy(g => g.Key)
+                .GroupBy(i => DirectionOf(plan.Network.Roads[plan.Trips[i].Route[0]])).OrderBy(g => g.Key)
                 .Select(g => Math.Max(0, g.Average(i => _arrived[i]!.Delay.Seconds))),
         ];
         double squares = delays.Sum(d => d * d);

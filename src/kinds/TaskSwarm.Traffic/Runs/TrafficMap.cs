@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel;
+
 namespace TaskSwarm.Traffic.Runs;
 
 /// <summary>Draws a map on which one sees where traffic was jammed.</summary>
@@ -40,7 +42,7 @@ internal sealed class Corridor
     private const double Longest = 1200;
 
     [Transient]
-    private readonly Dictionary<string, double> _starts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, double> _starts;
 
     [Transient]
     private readonly List<Road> _roads = [];
@@ -52,16 +54,10 @@ internal sealed class Corridor
     public Corridor(TrafficPlan plan)
     {
         _plan = plan;
-        int[] uses = new int[plan.Network.Roads.Count];
-        foreach (int road in plan.Trips.SelectMany(t => t.Route))
-        {
-            uses[road]++;
-        }
-
+        var uses = plan.Trips.SelectMany(t => t.Route).CountBy(road => road).ToDictionary();
         TurnMovement[] straight =
             [.. plan.Network.Crossings.SelectMany(c => c.Movements).Where(m => m.Turn == Turn.Straight)];
-        Road first = plan.Network.Roads.OrderByDescending(r => uses[r.Number]).First();
-        _roads.Add(first);
+        _roads.Add(plan.Network.Roads.MaxBy(r => uses.GetValueOrDefault(r.Number))!);
         while (straight.FirstOrDefault(m => m.To == _roads[0]) is { } before && !_roads.Contains(before.From))
         {
             _roads.Insert(0, before.From);
@@ -72,12 +68,8 @@ internal sealed class Corridor
             _roads.Add(after.To);
         }
 
-        double metres = 0;
-        foreach (Road road in _roads)
-        {
-            _starts.Add(road.Name, metres);
-            metres += road.Length + (2 * road.To.Width);
-        }
+        double[] starts = _roads.Select(road => road.Length + (2 * road.To.Width)).PrefixSums();
+        _starts = _roads.Select(road => road.Name).Zip(starts).ToDictionary(StringComparer.Ordinal);
     }
 
     public void Add(RoadDriven driven)

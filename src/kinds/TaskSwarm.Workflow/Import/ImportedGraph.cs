@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 
 namespace TaskSwarm.Workflow.Import;
@@ -84,43 +83,22 @@ internal static class GraphText
             tasks:
 
             """).ReplaceLineEndings("\n"));
+        string NameOf(int node) => ImportText.Quoted(nodes[node].Name);
         foreach (GraphNode node in nodes)
         {
-            text.Append("  - { name: ").Append(ImportText.Quoted(node.Name));
-            if (node.Id is string id)
-            {
-                text.Append(", id: ").Append(ImportText.Quoted(id));
-            }
-
-            text.Append(", work: ").Append(ImportText.Number(node.Seconds));
-            if (node.Storage > 0)
-            {
-                text.Append(CultureInfo.InvariantCulture, $", storage: {node.Storage:0}B");
-            }
-
-            AppendInputs(text, node, nodes);
-            text.Append(" }\n");
+            text.Append("  - { name: ").Append(ImportText.Quoted(node.Name))
+                .Append(node.Id is string id ? $", id: {ImportText.Quoted(id)}" : "")
+                .Append(", work: ").Append(ImportText.Number(node.Seconds))
+                .Append(node.Storage > 0 ? Invariant($", storage: {node.Storage:0}B") : "")
+                .Append(ListField("inputs", node.Inputs.Where(i => i.Bytes > 0)
+                    .Select(i => Invariant($"{{ from: {NameOf(i.From)}, bytes: {i.Bytes:0}B }}"))))
+                .Append(ListField("after", node.Inputs.Where(i => i.Bytes <= 0).Select(i => NameOf(i.From))))
+                .Append(" }\n");
         }
 
         return text.ToString();
     }
 
-    private static void AppendInputs(StringBuilder text, GraphNode node, IReadOnlyList<GraphNode> nodes)
-    {
-        string[] inputs =
-        [
-            .. node.Inputs.Where(i => i.Bytes > 0).Select(i =>
-                Invariant($"{{ from: {ImportText.Quoted(nodes[i.From].Name)}, bytes: {i.Bytes:0}B }}")),
-        ];
-        string[] after = [.. node.Inputs.Where(i => i.Bytes <= 0).Select(i => ImportText.Quoted(nodes[i.From].Name))];
-        if (inputs.Length > 0)
-        {
-            text.Append(",\n      inputs: ").Append(ImportText.List(inputs));
-        }
-
-        if (after.Length > 0)
-        {
-            text.Append(",\n      after: ").Append(ImportText.List(after));
-        }
-    }
+    private static string ListField(string key, IEnumerable<string> items) =>
+        items.Any() ? $",\n      {key}: {ImportText.List(items)}" : "";
 }

@@ -9,28 +9,16 @@ namespace TaskSwarm.Workflow.Runs;
 /// Reads a run: the crew's work, splits of tasks, lost work, job metrics, the gap to the best known makespan, the Gantt
 /// chart, and the plan in the format of the public checker for task graphs.
 /// </summary>
-internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActivitySource
+internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyList<Fault> faults, double? best)
+    : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
-    private readonly CrewLog _crew;
-    private readonly IReadOnlyList<PlannedTask> _tasks;
-    private readonly double? _best;
-    private readonly SplitMetrics _splits;
+    private readonly CrewLog _crew = crew;
+    private readonly IReadOnlyList<PlannedTask> _tasks = plans.Tasks;
+    private readonly SplitMetrics _splits = new(crew);
     private readonly LostWork _lost = new();
-    private readonly IReadOnlyList<PlannedJob> _jobs;
-    private readonly IReadOnlyList<Moment> _declared;
+    private readonly IReadOnlyList<PlannedJob> _jobs = plans.Jobs;
     private readonly List<Moment> _moments = [];
-
-    public WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyList<Fault> faults, double? best)
-    {
-        (_crew, _tasks, _jobs, _best) = (crew, plans.Tasks, plans.Jobs, best);
-        _splits = new SplitMetrics(crew);
-        _declared =
-        [
-            .. plans.Phases,
-            .. faults.OfType<Fault.SlowDown>().Select(f => new Moment(
-                f.At.Seconds, Invariant($"{NameOf(f.Agent)} x{f.Factor}"))),
-        ];
-    }
+    private readonly IReadOnlyList<Moment> _phases = [.. plans.Phases];
 
     public void OnEvent(in EventRecord record)
     {
@@ -49,17 +37,20 @@ internal sealed class WorkflowLog : IRunReader, IPlanSource, IPlotSource, IActiv
         _splits.Report(metrics, _tasks);
         _lost.Report(metrics);
         JobMetrics.Report(metrics, _jobs, _crew);
-        _crew.ReportGap(metrics, _best);
+        _crew.ReportGap(metrics, best);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => WorkflowPicture.Of(
         _crew.Name, _crew.Plan, _tasks, Executed().Concat(_lost.Of(_crew)),
-        [.. _declared.Concat(_moments).OrderBy(m => m.Seconds)]);
+        [.. _phases.Concat(SlowDowns()).Concat(_moments).OrderBy(m => m.Seconds)]);
 
     public IEnumerable<GanttBar> Activities() => Executed().Concat(_lost.Of(_crew))
         .Select(work => CrewLog.OfAgent(WorkflowPicture.BarOf(work, _tasks, work.Unit)));
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());
+
+    private IEnumerable<Moment> SlowDowns() => faults.OfType<Fault.SlowDown>()
+        .Select(f => new Moment(f.At.Seconds, Invariant($"{NameOf(f.Agent)} x{f.Factor}")));
 
     private IEnumerable<UnitWork> Executed() =>
         _crew.Done.Select(d => new UnitWork(d.Task, d.Part, d.Agents[0], d.Start, d.End, IsLost: false));

@@ -1,0 +1,23 @@
+namespace TaskSwarm.Scenarios.Format;
+
+/// <summary>Reports a problem under a condition. The texts are made either way, so these are not for each row of a
+/// large table.</summary>
+internal static class Refusals
+{
+    public static void RefuseIf(
+        this SectionProblems problems, bool isWrong, string member, string found, string expected, string? hint = null)
+    {
+        if (isWrong)
+        {
+            problems.Add(member, found, expected, hint);
+        }
+    }
+
+    public static void RefuseIf(this ScenarioReading scenario, bool isWrong, Problem problem)
+    {
+        if (isWrong)
+        {
+            scenario.Problem(problem);
+        }
+    }
+}
