@@ -116,11 +116,7 @@ internal static class CommandLine
         Terminal terminal, IReadOnlyList<string> args, int code, IReadOnlyList<string> messages, string? advice = null)
     {
         terminal.Error.WriteLines(advice is null ? messages : [.. messages, advice]);
-        if (WantsJson(args))
-        {
-            terminal.Out.WriteLine(RunJson.Refused(messages, code));
-        }
-
+        terminal.Out.WriteIfAny(WantsJson(args) ? RunJson.Refused(messages, code) : null);
         return code;
     }
 
@@ -210,10 +206,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
     {
         foreach (Option option in parseResult.CommandResult.Command.Options)
         {
-            foreach (string old in option.Aliases.Where(IsOldName).ToArray())
-            {
-                option.Aliases.Remove(old);
-            }
+            option.Aliases.Where(IsOldName).ToList().ForEach(old => option.Aliases.Remove(old));
         }
 
         // The library shows the executable's name, which is not the command that users type.

@@ -87,6 +87,9 @@ internal static class Options
     public static Option<string?> Strategy() =>
         Text("--strategy", "S", "Allocation strategy (default: the scenario's)");
 
+    public static Option<int?> ParallelRuns() =>
+        WholeNumber("--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+
     public static Option<bool> Force() => Flag("--force", "Overwrite existing files");
 
     /// <summary>The option for one JSON object on standard output instead of the usual text.</summary>
@@ -102,13 +105,7 @@ internal static class Options
     public static IEnumerable<string[]> Given(ParseResult parsed, IEnumerable<Option> options) => options.SelectMany(
         option => parsed.GetResult(option)?.Tokens.Select(token => new[] { option.Name, token.Value }) ?? []);
 
-    public static void Add(this Command command, IEnumerable<Option> options)
-    {
-        foreach (Option option in options)
-        {
-            command.Add(option);
-        }
-    }
+    public static void Add(this Command command, IEnumerable<Option> options) => options.ToList().ForEach(command.Add);
 
     private static T Read<T>(ArgumentResult result, string name, Func<string, T> read, string expected)
     {

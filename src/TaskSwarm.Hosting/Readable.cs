@@ -48,20 +48,16 @@ internal static class Readable
         e is UnauthorizedAccessException ? "permission denied" : e.Message.Split(" : '")[0].TrimEnd('.');
 
     /// <summary>A duration: <c>20 ms</c>, <c>4.25 s</c>, <c>3 min 20 s</c>, <c>2 h 05 min</c>.</summary>
-    public static string Time(double seconds)
+    public static string Time(double seconds) => Math.Abs(seconds) switch
     {
-        double size = Math.Abs(seconds);
-        return size switch
-        {
-            0 => "0 s",
-            < 1e-3 => Digits(seconds * 1e6) + " us",
-            < 1 => Digits(seconds * 1e3) + " ms",
-            < 2 * Minute => Digits(seconds) + " s",
-            < 2 * Hour => Pair(seconds, Minute, "min", 1, "s"),
-            < 2 * Day => Pair(seconds, Hour, "h", Minute, "min"),
-            _ => Pair(seconds, Day, "d", Hour, "h"),
-        };
-    }
+        0 => "0 s",
+        < 1e-3 => Digits(seconds * 1e6) + " us",
+        < 1 => Digits(seconds * 1e3) + " ms",
+        < 2 * Minute => Digits(seconds) + " s",
+        < 2 * Hour => Pair(seconds, Minute, "min", 1, "s"),
+        < 2 * Day => Pair(seconds, Hour, "h", Minute, "min"),
+        _ => Pair(seconds, Day, "d", Hour, "h"),
+    };
 
     /// <summary>A duration as the page writes it (<c>format.ts</c>): as by <see cref="Time"/>, but with minutes and
     /// hours from the first on, <c>1 min 16 s</c>. Summaries of stored runs keep the form that they were released with.

@@ -10,22 +10,17 @@ namespace TaskSwarm.Web;
 /// HTTP endpoints of a node: liveness (<c>/live</c>) and readiness (<c>/ready</c>, whether it has joined its cluster),
 /// each 200 or 503 with a word, and the process's metrics for Prometheus (<c>/metrics</c>). Bodies are rejected.
 /// </summary>
-internal sealed class HealthEndpoint : IAsyncDisposable
+internal sealed class HealthEndpoint(HttpEndpoint endpoint, MeterProvider meters) : IAsyncDisposable
 {
     private const string Live = "/live";
     private const string Ready = "/ready";
     private const string Metrics = "/metrics";
 
-    private readonly HttpEndpoint _endpoint;
-    private readonly MeterProvider _meters;
-
-    private HealthEndpoint(HttpEndpoint endpoint, MeterProvider meters) => (_endpoint, _meters) = (endpoint, meters);
-
     /// <summary>The paths that are answered.</summary>
     public static IReadOnlyList<string> Routes => [Live, Ready, Metrics];
 
     /// <summary>The endpoint's address, such as <c>http://127.0.0.1:8080</c>.</summary>
-    public Uri Address => _endpoint.Address;
+    public Uri Address => endpoint.Address;
 
     /// <summary>Starts the endpoint.</summary>
     /// <param name="host">An address or a name of this machine; <c>*</c> for all its addresses.</param>
@@ -52,8 +47,8 @@ internal sealed class HealthEndpoint : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _endpoint.DisposeAsync();
-        _meters.Dispose();
+        await endpoint.DisposeAsync();
+        meters.Dispose();
     }
 
     private static RequestDelegate Answers(Func<bool> isAlive, Func<bool> isReady, MeterProvider meters)

@@ -1,4 +1,5 @@
 using System.Reflection;
+using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Web;
 
@@ -13,13 +14,7 @@ internal static class PageFiles
     public static string Html(string settings) => Replace(Read("index.html"), Settings, settings);
 
     /// <summary>A file as text.</summary>
-    public static string Read(string name)
-    {
-        using var reader = new StreamReader(
-            Assembly.GetExecutingAssembly().GetManifestResourceStream(name)
-                ?? throw new InvalidOperationException($"The page has no file {name}."));
-        return reader.ReadToEnd();
-    }
+    public static string Read(string name) => typeof(PageFiles).Assembly.ReadText(name);
 
     /// <summary>Replaces a part of the page that must be there.</summary>
     public static string Replace(string html, string part, string by)

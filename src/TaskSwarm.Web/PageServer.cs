@@ -9,7 +9,7 @@ namespace TaskSwarm.Web;
 /// Serves the page on which runs are watched. It listens on the loopback interface only, and its address contains a
 /// random token: other users of this machine, and pages of other origins in the user's browser, get no answer.
 /// </summary>
-internal sealed class PageServer : IAsyncDisposable
+internal sealed class PageServer(RunRequests runs) : IAsyncDisposable
 {
     /// <summary>Longest body of a request, in bytes.</summary>
     public const int MaxBody = 64 * 1024;
@@ -17,11 +17,8 @@ internal sealed class PageServer : IAsyncDisposable
     private const int TokenDigits = 32;
 
     private readonly string _token = NewToken();
-    private readonly RunRequests _runs;
     private HttpEndpoint _endpoint = null!;
     private string? _ticket = NewToken();
-
-    private PageServer(RunRequests runs) => _runs = runs;
 
     public Uri Address => new(_endpoint.Address, $"{_token}/");
 
@@ -44,14 +41,14 @@ internal sealed class PageServer : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _endpoint.DisposeAsync();
-        await _runs.DisposeAsync();
+        await runs.DisposeAsync();
     }
 
     private static string NewToken() => RandomNumberGenerator.GetHexString(TokenDigits, lowercase: true);
 
     private async Task AnswerAsync(HttpContext context)
     {
-        PageHeaders.Add(context.Response.Headers);
+        AddHeaders(context.Response.Headers);
         string path = context.Request.Path.Value ?? "";
         int slash = path.IndexOf('/', Math.Min(1, path.Length));
         string token = path[Math.Min(1, path.Length)..(slash < 0 ? path.Length : slash)];
@@ -70,7 +67,7 @@ internal sealed class PageServer : IAsyncDisposable
         }
         else
         {
-            await _runs.AnswerAsync(context, path[(slash + 1)..]);
+            await runs.AnswerAsync(context, path[(slash + 1)..]);
         }
     }
 
@@ -94,28 +91,17 @@ internal sealed class PageServer : IAsyncDisposable
             ? null
             : "Only the page itself may ask this.";
     }
-}
 
-/// <summary>The headers of every answer.</summary>
-internal static class PageHeaders
-{
-    private static readonly KeyValuePair<string, StringValues>[] All =
-    [
-        // Nothing from elsewhere, and no inline scripts or styles.
-        new("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-            + "img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"),
-        new("X-Content-Type-Options", "nosniff"),
-        new("Referrer-Policy", "no-referrer"),
-        new("Cache-Control", "no-store"),
-        new("Cross-Origin-Resource-Policy", "same-origin"),
-        new("Cross-Origin-Opener-Policy", "same-origin"),
-    ];
-
-    public static void Add(IHeaderDictionary headers)
+    /// <summary>The headers of every answer.</summary>
+    private static void AddHeaders(IHeaderDictionary headers)
     {
-        foreach ((string name, StringValues value) in All)
-        {
-            headers[name] = value;
-        }
+        // Nothing from elsewhere, and no inline scripts or styles.
+        headers.ContentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+            + "img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+        headers.XContentTypeOptions = "nosniff";
+        headers["Referrer-Policy"] = "no-referrer";
+        headers.CacheControl = "no-store";
+        headers["Cross-Origin-Resource-Policy"] = "same-origin";
+        headers["Cross-Origin-Opener-Policy"] = "same-origin";
     }
 }

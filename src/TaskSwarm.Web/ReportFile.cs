@@ -75,7 +75,7 @@ internal sealed class ReportFile(RunArchive archive)
             return;
         }
 
-        foreach ((string subject, Story story) in new RunStories(new StoredHistory(archive, run), result.Ledger).All())
+        foreach ((string subject, Story story) in RunStories.Of(new StoredHistory(archive, run), result.Ledger))
         {
             // A colon and a comma separate the entries.
             room -= JsonSerializer.SerializeToUtf8Bytes(subject).Length

@@ -9,35 +9,30 @@ namespace TaskSwarm.Web;
 /// The explanations of the tasks and agents of a run. What went wrong comes first: crashed agents, and tasks that were
 /// not done, late, or announced again.
 /// </summary>
-internal sealed class RunStories
+internal static class RunStories
 {
     // Each of them costs memory for its bids.
     private const int MaxTasks = 5000;
     private const int MaxAgents = 300;
 
-    private readonly RunFacts _facts;
-    private readonly Explainer _explainer;
-    private readonly AgentId[] _agents;
-    private readonly TaskRecord[] _tasks;
-
-    /// <summary>Reads a run.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="ledger">Its tasks, at its end or at its last snapshot.</param>
-    public RunStories(IRunHistory run, TaskLedger ledger)
+    /// <summary>The stories by <c>agent:NAME</c> and <c>task:NAME</c>, the most urgent first. The ledger is that of the
+    /// run's end or of its last snapshot.</summary>
+    public static IEnumerable<(string Subject, Story Story)> Of(IRunHistory run, TaskLedger ledger)
     {
-        _facts = run.Facts;
-        _tasks = [.. ledger.Tasks.OrderBy(Urgency).ThenBy(t => t.Id.Number).Take(MaxTasks)];
-        _agents = [.. Enumerable.Range(0, Math.Min(_facts.AgentNames.Count, MaxAgents)).Select(i => new AgentId(i))];
-        _explainer = new Explainer(run, _tasks.Select(t => t.Id), _agents);
-    }
+        RunFacts facts = run.Facts;
+        TaskRecord[] tasks = [.. ledger.Tasks.OrderBy(Urgency).ThenBy(t => t.Id.Number).Take(MaxTasks)];
+        AgentId[] agents = [.. facts.AgentNames.Take(MaxAgents).Select((_, i) => new AgentId(i))];
+        var explainer = new Explainer(run, tasks.Select(t => t.Id), agents);
 
-    /// <summary>The stories by <c>agent:NAME</c> and <c>task:NAME</c>, the most urgent first.</summary>
-    public IEnumerable<KeyValuePair<string, Story>> All()
-    {
-        ILookup<bool, AgentId> agents = _agents.ToLookup(a => _explainer.Outages.Find(a).Count > 0);
-        ILookup<bool, TaskRecord> tasks = _tasks.ToLookup(t => Urgency(t) < Trouble.None);
-        return agents[true].Select(Of).Concat(tasks[true].Select(Of))
-            .Concat(agents[false].Select(Of)).Concat(tasks[false].Select(Of));
+        IEnumerable<(string, Story)> Stories(bool wentWrong) => Enumerable.Concat(
+            from agent in agents
+            where (explainer.Outages.Find(agent).Count > 0) == wentWrong
+            select ($"agent:{facts.NameOf(agent)}", Story.Of(facts, explainer.Explain(agent))),
+            from task in tasks
+            where (Urgency(task) < Trouble.None) == wentWrong
+            select ($"task:{task.Name}", Story.Of(facts, explainer.Explain(task.Id, task.Name))));
+
+        return Stories(wentWrong: true).Concat(Stories(wentWrong: false));
     }
 
     private static Trouble Urgency(TaskRecord task) =>
@@ -45,12 +40,6 @@ internal sealed class RunStories
         : task.State == TaskState.Done && task.EndedAt > task.Due ? Trouble.Late
         : task.Reannouncements > 0 ? Trouble.AnnouncedAgain
         : Trouble.None;
-
-    private KeyValuePair<string, Story> Of(AgentId agent) => new(
-        $"agent:{_facts.NameOf(agent)}", Story.Of(_facts, _explainer.Explain(agent)));
-
-    private KeyValuePair<string, Story> Of(TaskRecord task) => new(
-        $"task:{task.Name}", Story.Of(_facts, _explainer.Explain(task.Id, task.Name)));
 
     private enum Trouble
     {

@@ -54,14 +54,10 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         string id, PlaybackLimits limits, string? after, CancellationToken cancellation)
     {
         OpenRun run = Known(id) ?? await OpenAsync(id, cancellation);
-        async Task<byte[]?> ReadAsync()
-        {
-            byte[] file = await run.Playback.ReadAsync(limits, cancellation);
-            return IsKnown(file, after) ? null : file;
-        }
 
         // Not at low priority: a playback limits its own time, by the clock.
-        return await Task.Run(ReadAsync);
+        byte[] file = await Task.Run(() => run.Playback.ReadAsync(limits, cancellation));
+        return IsKnown(file, after) ? null : file;
     }
 
     /// <summary>The committed events after a time, or the last ones before it if the count is negative. Events of one
@@ -235,28 +231,17 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
 }
 
 /// <summary>A part of a run's history, which stops being read when nobody waits for it any more.</summary>
-internal sealed class RunSoFar(IRunHistory run, RunFacts facts, CancellationToken cancellation) : IRunHistory
+internal sealed record RunSoFar(IRunHistory Run, RunFacts Facts, CancellationToken Cancellation) : IRunHistory
 {
-    private SimTime _from = SimTime.Zero;
-    private SimTime _until = SimTime.Never;
-
-    public RunFacts Facts => facts;
+    private (SimTime From, SimTime Until) _part = (SimTime.Zero, SimTime.Never);
 
     /// <summary>The windows that end within an interval.</summary>
-    public RunSoFar Between(SimTime from, SimTime until) =>
-        new(run, facts, cancellation) { _from = from, _until = until };
+    public RunSoFar Between(SimTime from, SimTime until) => this with { _part = (from, until) };
 
-    public IEnumerable<WindowRecord> Windows(SimTime from, SimTime to)
-    {
-        foreach (WindowRecord window in run.Windows(SimTime.Max(from, _from), to))
+    public IEnumerable<WindowRecord> Windows(SimTime from, SimTime to) =>
+        Run.Windows(SimTime.Max(from, _part.From), to).TakeWhile(window =>
         {
-            cancellation.ThrowIfCancellationRequested();
-            if (window.Window.End > _until)
-            {
-                yield break;
-            }
-
-            yield return window;
-        }
-    }
+            Cancellation.ThrowIfCancellationRequested();
+            return window.Window.End <= _part.Until;
+        });
 }

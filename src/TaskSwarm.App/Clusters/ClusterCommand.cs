@@ -7,21 +7,16 @@ namespace TaskSwarm.App.Clusters;
 /// <summary><c>cluster status</c>: the members of a cluster and its current run.</summary>
 internal sealed class ClusterCommand(Terminal terminal)
 {
-    private readonly ClusterOptions _cluster = new("Cluster members to contact");
+    private readonly ClusterOptions _cluster = ClusterOptions.ToAsk();
 
-    public Command Build()
+    public Command Build() => new DocumentedCommand(
+        "cluster", "Inspect a cluster", "cluster status --seed-nodes 10.0.0.1:4053")
     {
-        _cluster.SeedNodes.Required = true;
-        return new DocumentedCommand(
-            "cluster", "Inspect a cluster", "cluster status --seed-nodes 10.0.0.1:4053")
+        new DocumentedCommand("status", "Show the members of a cluster, its current run and its throughput")
         {
-            new DocumentedCommand(
-                "status", "Show the members of a cluster, its current run and its throughput")
-            {
-                _cluster.SeedNodes, _cluster.Config,
-            }.Does(parsed => Show(_cluster.AskAsync(parsed).GetAwaiter().GetResult())),
-        };
-    }
+            _cluster.SeedNodes, _cluster.Config,
+        }.Does(parsed => Show(_cluster.AskAsync(parsed).GetAwaiter().GetResult())),
+    };
 
     private int Show(ClusterStatus status)
     {
@@ -33,13 +28,10 @@ internal sealed class ClusterCommand(Terminal terminal)
                 + $"{progress.Events} events, {progress.TasksDone} of {progress.Tasks} tasks done, "
                 + $"divided {progress.Divisions} times");
         NodeStatus[] carriers = [.. status.Nodes.Where(n => status.RunId is not null && n.RunId == status.RunId)];
-        IEnumerable<string> lines =
-        [
-            .. progress.WaitsFor is string missing ? [$"waits for {missing}"] : Array.Empty<string>(),
-            .. carriers.Length > 0
-                ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
-                : progress.Nodes,
-        ];
+        IEnumerable<string> lines = carriers.Length > 0
+            ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
+            : progress.Nodes;
+        terminal.Out.WriteIfAny(progress.WaitsFor is string missing ? $"  waits for {missing}" : null);
         terminal.Out.WriteLines(lines.Select(line => "  " + line));
         return ExitCode.Done;
     }
@@ -48,27 +40,23 @@ internal sealed class ClusterCommand(Terminal terminal)
 /// <summary><c>node status</c>: the status reported by each node.</summary>
 internal sealed class NodeStatusCommand(Terminal terminal)
 {
-    private readonly ClusterOptions _cluster = new("Cluster members to contact");
+    private readonly ClusterOptions _cluster = ClusterOptions.ToAsk();
 
     private readonly Option<string?> _node = Options.Text(
         "--node", "HOST:PORT", "Show only this node (default: all)");
 
     private readonly Option<string?> _format = Options.Format("one line per node");
 
-    public Command Build()
+    public Command Build() => new DocumentedCommand(
+        "status", "Show the state, regions, lag, throughput and traffic of nodes")
     {
-        _cluster.SeedNodes.Required = true;
-        return new DocumentedCommand(
-            "status", "Show the state, regions, lag, throughput and traffic of nodes")
-        {
-            _cluster.SeedNodes, _node, _cluster.Config, _format,
-        }.Does(parsed => Show(
-            _cluster.AskAsync(parsed).GetAwaiter().GetResult(), parsed.GetValue(_node),
-            parsed.GetValue(_format) == "json"));
-    }
+        _cluster.SeedNodes, _node, _cluster.Config, _format,
+    }.Does(Show);
 
-    private int Show(ClusterStatus status, string? only, bool isJson)
+    private int Show(ParseResult parsed)
     {
+        ClusterStatus status = _cluster.AskAsync(parsed).GetAwaiter().GetResult();
+        string? only = parsed.GetValue(_node);
         NodeStatus[] nodes = [.. status.Nodes.Where(n => only is null || n.Member.Address == only)];
         if (only is not null && nodes.Length == 0)
         {
@@ -77,7 +65,7 @@ internal sealed class NodeStatusCommand(Terminal terminal)
             return ExitCode.Failed;
         }
 
-        terminal.Out.WriteLine(isJson
+        terminal.Out.WriteLine(parsed.GetValue(_format) == "json"
             ? NodeStatusText.Json(nodes)
             : string.Join(Environment.NewLine, nodes.Select(NodeStatusText.Line)));
         return nodes.All(n => n.Doing is not null) ? ExitCode.Done : ExitCode.Failed;

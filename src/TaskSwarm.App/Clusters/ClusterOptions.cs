@@ -1,6 +1,7 @@
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -15,8 +16,7 @@ internal sealed class ClusterOptions(string seeds)
     public Option<string?> Config { get; } = Options.Text(
         "--config", "FILE", "Akka settings (HOCON) that override the defaults, such as config/cluster.conf");
 
-    public static Option<TimeSpan?> JoinTimeout(string description) =>
-        Options.Timeout("--join-timeout", description);
+    public static ClusterOptions ToAsk() => new("Cluster members to contact") { SeedNodes = { Required = true } };
 
     /// <summary>The cluster settings given by these options.</summary>
     /// <exception cref="UsageException">No seed node is given, or the file cannot be read.</exception>
@@ -86,8 +86,8 @@ internal sealed class ClusterRunOptions
     private readonly Option<string?> _role = Options.Text(
         "--node-role", "NAME", "With --seed-nodes: use only nodes with this role");
 
-    private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "Time to wait for the cluster and for each further node (default: 1min; local nodes: 5min)");
+    private readonly Option<TimeSpan?> _joinTimeout = Options.Timeout(
+        "--join-timeout", "Time to wait for the cluster and for each further node (default: 1min; local nodes: 5min)");
 
     public IReadOnlyList<Option> All => [_nodes, _cluster.SeedNodes, _cluster.Config, _role, _joinTimeout];
 
@@ -116,8 +116,7 @@ internal sealed class ClusterRunOptions
         }
 
         return host.Read(parsed).Host is not HostKind.Actors and var other
-            ? throw new UsageException(
-                $"--nodes: nodes run agents as actors; expected no --host {other.ToString().ToLowerInvariant()}")
+            ? throw new UsageException($"--nodes: nodes run agents as actors; expected no --host {other.Word()}")
             : new ClusterRunSettings(
                 cluster, nodes ?? 1,
                 parsed.GetValue(_joinTimeout) ?? (joins ? RunOrder.UsualJoinTimeout : LocalJoinTimeout))
@@ -173,4 +172,7 @@ internal sealed class ClusterException(params IReadOnlyList<string> messages)
     /// <summary>The exit code; <see cref="ExitCode.Failed"/> if the command may succeed once the cluster is
     /// available.</summary>
     public int Code { get; init; } = ExitCode.Failed;
+
+    /// <summary>A request that will not succeed as it is.</summary>
+    public static ClusterException Usage(string message) => new(message) { Code = ExitCode.Usage };
 }

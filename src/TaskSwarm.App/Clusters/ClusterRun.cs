@@ -29,7 +29,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         // The other nodes are checked once they are known.
         if (StoreReach.Objection(order, settings.Cluster, settings.Cluster.SeedNodes) is string objection)
         {
-            throw new ClusterException(objection) { Code = ExitCode.Usage };
+            throw ClusterException.Usage(objection);
         }
 
         long begun = Stopwatch.GetTimestamp();
@@ -128,10 +128,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             if (far.WaitsFor != _waitsFor && (settings.JoinsCluster || _divisions > 0))
             {
                 _waitsFor = far.WaitsFor;
-                if (_waitsFor is not null)
-                {
-                    terminal.Error.WriteLine($"{run} is waiting for {_waitsFor}.");
-                }
+                terminal.Error.WriteIfAny(_waitsFor is null ? null : $"{run} is waiting for {_waitsFor}.");
             }
 
             if (far.Divisions > _divisions && far.Nodes.Count > 0)

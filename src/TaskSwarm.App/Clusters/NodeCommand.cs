@@ -24,8 +24,8 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly ClusterOptions _cluster = new(
         "Cluster members to join; use the same list on all nodes (default: start a new cluster)");
 
-    private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "Time to wait for host names to resolve, and then for the seed nodes (default: 1min)");
+    private readonly Option<TimeSpan?> _joinTimeout = Options.Timeout(
+        "--join-timeout", "Time to wait for host names to resolve, and then for the seed nodes (default: 1min)");
 
     private readonly Option<string?> _roles = Options.Text(
         "--roles", "a,b", "Additional roles of this node, for --node-role");
@@ -61,7 +61,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             Port = parsed.GetValue(_port) ?? 0,
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),
-            NameTimeout = JoinTimeout(parsed),
+            NameTimeout = parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout,
         };
         using Logger log = RunLog.Open(_log.Read(parsed), terminal.Error);
         try
@@ -74,8 +74,6 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             throw;
         }
     }
-
-    private TimeSpan JoinTimeout(ParseResult parsed) => parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout;
 
     private async Task<int> ServeAsync(ClusterSettings settings, ParseResult parsed, Logger log)
     {
@@ -110,7 +108,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
         while (true)
         {
             ClusterNode node = serving.Node;
-            await JoinAsync(node, serving.Settings, JoinTimeout(parsed));
+            await JoinAsync(node, serving.Settings, settings.NameTimeout);
             // Not IsUp: Akka publishes the event slightly before it updates its own cluster state.
             if (node.Up.IsCompleted && node.Refusal is null)
             {
@@ -120,10 +118,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             await node.Ended;
             if (node.Refusal is string refusal)
             {
-                throw new ClusterException($"Cannot join the cluster: node {refusal}. {ProgramVersion.Remedy}")
-                {
-                    Code = ExitCode.Usage,
-                };
+                throw ClusterException.Usage($"Cannot join the cluster: node {refusal}. {ProgramVersion.Remedy}");
             }
 
             if (node.IsAskedToLeave || node.OtherCluster.Count == 0)
@@ -142,10 +137,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     /// again.</summary>
     private static ClusterException Unasked(ClusterNode node, ClusterSettings settings) =>
         node.Removal is null && !node.Up.IsCompleted && settings.ConfigurationFile is string file
-            ? new ClusterException($"{file}: cannot be used (Akka's cluster stops with these settings)")
-            {
-                Code = ExitCode.Usage,
-            }
+            ? ClusterException.Usage($"{file}: cannot be used (Akka's cluster stops with these settings)")
             : new ClusterException(
                 $"Node {node.Seed} was removed from its cluster{(node.Removal is string why ? ": " + why : "")}."
                 + (settings.EndsWithClients ? "" : " Restart it to join as a new member."));

@@ -20,11 +20,7 @@ internal static class ComparisonSummary
     /// 2 (columns - 1) / 2^n.</summary>
     public static int FewestPairs(int columns) => (int)Math.Log2(2 * Math.Max(1, columns - 1) / Estimate.Error) + 1;
 
-    public static string NameOf(string metric)
-    {
-        var format = MetricFormat.Of(metric);
-        return format.Label == format.Group ? format.Group : $"{format.Group} {format.Label}";
-    }
+    public static string NameOf(string metric) => MetricFormat.Of(metric).Title(" ");
 
     /// <summary>One cell: the mean and a mark: * best, = no significant difference from it.</summary>
     public static string Cell(MetricComparison metric, int column) => Mean(metric, column) + Mark(metric, column);
@@ -179,13 +175,9 @@ internal static class EffectSummary
         + "change over the setting's whole range. sigma: standard deviation of the change; large if the effect is "
         + "nonlinear or depends on other settings.";
 
-    /// <summary>The metrics that depend on no parameter, in one line; empty if there are none.</summary>
-    public static string Unaffected(ComparisonResult result)
-    {
-        string[] names = [.. result.Effects.GroupBy(e => e.Metric).Where(m => !IsAffected(m))
-            .Select(m => ComparisonSummary.NameOf(m.Key))];
-        return names.Length == 0 ? "" : $"No effect on: {string.Join(", ", names)}";
-    }
+    /// <summary>The names of the metrics that depend on no parameter.</summary>
+    public static string[] Unaffected(ComparisonResult result) => [.. result.Effects.GroupBy(e => e.Metric)
+        .Where(m => !IsAffected(m)).Select(m => ComparisonSummary.NameOf(m.Key))];
 
     private static string Write(ParameterEffect effect, double value) =>
         double.IsNaN(value) ? "-" : MetricFormat.Of(effect.Metric).Write(value);

@@ -29,14 +29,13 @@ internal sealed class ComparisonOptions
     private readonly ClusterOptions _cluster = new(
         $"Distribute the runs over the nodes of this cluster (see '{CommandLine.Program} node')");
 
-    private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "Time to wait for the first node (default: 1min; 5min for local nodes)");
+    private readonly Option<TimeSpan?> _joinTimeout = Options.Timeout(
+        "--join-timeout", "Time to wait for the first node (default: 1min; 5min for local nodes)");
 
     public Option<string?> Duration { get; } = Options.Text(
         "--duration", "T", "Simulated time of each run (default: the scenario's)");
 
-    public Option<int?> Workers { get; } = Options.WholeNumber(
-        "--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+    public Option<int?> Workers { get; } = Options.ParallelRuns();
 
     public Option<string?> Results { get; } = Options.Text(
         "--results", "FILE", "Save each finished run to a file; repeating the command skips the saved runs");
@@ -111,8 +110,7 @@ internal sealed class ComparisonSession(
         ScenarioLoader loader = catalog.Loader;
         ComparisonPlan plan = Plan(loader, file, columnWord, columns);
         using Logger log = RunLog.Open(LogSettings.Quiet, terminal.Error);
-        using var signals = new TerminationSignals(() => terminal.Error.WriteLine(
-            "Stopping the active runs; press Ctrl-C again to quit immediately."));
+        using var signals = TerminationSignals.Announced(terminal, "Stopping the active runs");
         bool isKept = true;
         ComparisonResult result;
         using (ResultsFile? results = OpenResults(plan, reason =>
@@ -163,7 +161,7 @@ internal sealed class ComparisonSession(
                 // Runs that were made before the nodes changed are still reported.
                 terminal.Error.WriteLine(result.All.Any(run => run.Digest is not null)
                     ? objection
-                    : throw new ClusterException(objection) { Code = ExitCode.Usage });
+                    : throw ClusterException.Usage(objection));
             }
 
             return local?.StartFailure is string failure ? throw new ClusterException(failure) : result;
@@ -329,35 +327,17 @@ internal sealed class ComparisonSession(
     private int Report(ComparisonResult result)
     {
         string? file = parsed.GetValue(options.Out);
-        var page = new StringWriter(CultureInfo.InvariantCulture);
-        Terminal screen = file is null
-            ? terminal
-            : new Terminal { Out = page, Error = terminal.Error, Width = terminal.Width };
-        switch (parsed.GetValue(options.Format))
+        string text = parsed.GetValue(options.Format) switch
         {
-            case "json":
-                screen.Out.WriteLine(ComparisonJson.Of(result));
-                break;
-            case "csv":
-                screen.Out.Write(ComparisonReport.Csv(result));
-                break;
-            case "markdown":
-                screen.Out.Write(ComparisonReport.Markdown(result));
-                break;
-            default:
-                screen.DrawOut(console => ComparisonText.Write(console, result));
-                break;
-        }
+            "json" => ComparisonJson.Of(result) + Environment.NewLine,
+            "csv" => ComparisonReport.Csv(result),
+            "markdown" => ComparisonReport.Markdown(result),
+            _ => terminal.Render(page => ComparisonText.Write(page, result), file is null && terminal.OutInColour),
+        };
+        int code = file is null ? ExitCode.Done : OutputFile.Create(terminal, file, text, mayReplace: true);
 
-        int code = file is null
-            ? ExitCode.Done
-            : OutputFile.Create(terminal, file, page.ToString(), mayReplace: true);
-        if (code != ExitCode.Done)
-        {
-            // The disk may be full since, and the runs may have taken days.
-            terminal.Out.Write(page);
-        }
-
+        // The disk may be full since, and the runs may have taken days.
+        terminal.Out.Write(file is null || code != ExitCode.Done ? text : "");
         return code;
     }
 }

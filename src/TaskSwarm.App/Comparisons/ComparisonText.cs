@@ -82,7 +82,7 @@ internal static class ComparisonText
         if (EffectSummary.Unaffected(result) is { Length: > 0 } unaffected)
         {
             console.WriteLine();
-            console.WriteLine(unaffected);
+            console.WriteLine($"No effect on: {string.Join(", ", unaffected)}");
         }
     }
 
@@ -98,14 +98,10 @@ internal static class ComparisonText
 
         string[] numbers = [.. names.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"({i + 1})"))];
         console.WriteLine();
-        Grid grid = new Grid().AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
-            .AddColumn(new GridColumn().PadLeft(0).PadRight(0));
-        foreach ((string number, string name) in numbers.Zip(names))
-        {
-            grid.AddRow(new Text(number), new Text(name));
-        }
-
-        console.Write(grid);
+        console.Write(new Grid()
+            .AddColumn(new GridColumn().NoWrap().PadLeft(0).PadRight(Gap))
+            .AddColumn(new GridColumn().PadLeft(0).PadRight(0))
+            .AddRows(numbers.Zip(names, (number, name) => new[] { new Text(number), new Text(name) })));
         return numbers;
     }
 
@@ -120,37 +116,25 @@ internal static class ComparisonText
         console.WriteLine();
         console.MarkupLine($"[bold]{Markup.Escape(title)}[/]");
         Grid grid = new Grid().AddColumn(new GridColumn().PadLeft(2).PadRight(0));
-        foreach (string line in all)
-        {
-            grid.AddRow(new Text(line));
-        }
-
-        console.Write(grid);
+        console.Write(grid.AddRows(all.Select(line => new[] { new Text(line) })));
     }
 
     /// <summary>Splits the metrics into tables that fit the width.</summary>
-    private static IEnumerable<IReadOnlyList<MetricComparison>> Pages(
+    private static List<List<MetricComparison>> Pages(
         IReadOnlyList<MetricComparison> metrics, ComparisonResult result, int room)
     {
-        var page = new List<MetricComparison>();
-        int used = 0;
+        List<List<MetricComparison>> pages = [];
         foreach (MetricComparison metric in metrics)
         {
-            int wide = WidthOf(result, metric) + Gap;
-            if (page.Count > 0 && used + wide > room + Gap)
+            if (pages is [] || pages[^1].Sum(m => WidthOf(result, m) + Gap) + WidthOf(result, metric) > room)
             {
-                yield return page;
-                (page, used) = ([], 0);
+                pages.Add([]);
             }
 
-            page.Add(metric);
-            used += wide;
+            pages[^1].Add(metric);
         }
 
-        if (page.Count > 0)
-        {
-            yield return page;
-        }
+        return pages;
     }
 
     private static int WidthOf(ComparisonResult result, MetricComparison metric)
@@ -167,8 +151,7 @@ internal static class ComparisonText
         table.AddColumn(new TableColumn($"[grey]{result.Plan.ColumnWord}[/]").NoWrap().PadLeft(0).PadRight(Gap));
         foreach (MetricComparison metric in page)
         {
-            var format = MetricFormat.Of(metric.Metric);
-            string head = format.Label == format.Group ? format.Group : $"{format.Group}\n{format.Label}";
+            string head = MetricFormat.Of(metric.Metric).Title("\n");
             table.AddColumn(new TableColumn($"[grey]{Markup.Escape(head)}[/]")
                 .RightAligned().PadLeft(0).PadRight(Gap).Width(Math.Min(WidthOf(result, metric), room)));
         }

@@ -32,7 +32,7 @@ internal sealed class FreeNodes(Terminal terminal, ClusterClient client, Scenari
         {
             if (client.VersionObjection() is string objection)
             {
-                throw new ClusterException(objection) { Code = ExitCode.Usage };
+                throw ClusterException.Usage(objection);
             }
 
             if (clock.Elapsed > settings.JoinTimeout)

@@ -23,8 +23,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string[]> _set = Options.Set(
         "Override a scenario value in all runs, such as supervision.succession=none (repeatable)");
 
-    private readonly Option<int?> _workers = Options.WholeNumber(
-        "--workers", HostSettings.MaxWorkers, "Number of parallel runs (default: number of processors)");
+    private readonly Option<int?> _workers = Options.ParallelRuns();
 
     private readonly Option<string?> _plot = Options.Text(
         "--plot", "FILE", "Plot the tasks done over the loss of messages, to a .png, .svg or .csv file");
@@ -53,8 +52,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
             Strategy = parsed.GetValue(_strategy),
         };
         Func<IReadOnlyList<string>, Simulation> load = Loader(file, overrides);
-        using var signals = new TerminationSignals(() => terminal.Error.WriteLine(
-            "Stopping the active runs; press Ctrl-C again to quit immediately."));
+        using var signals = TerminationSignals.Announced(terminal, "Stopping the active runs");
         if (Search(parsed, load, signals.Token) is not var (calm, result))
         {
             return ExitCode.Interrupted;
@@ -66,10 +64,7 @@ internal sealed class StressCommand(Terminal terminal, ScenarioCatalog catalog)
             typed, overrides with { Set = [.. overrides.Set, .. trouble.Settings] }, calm.Simulation.Seed));
         terminal.Out.WriteLine(
             parsed.GetValue(_format) == "json" ? report.Json() : string.Join(Environment.NewLine, report.Lines()));
-        int written = plot is null
-            ? ExitCode.Done
-            : OutputFile.Report(
-                terminal, plot, OutputFile.Write(plot, draft => PlotFile.Save(report.Plot(), draft)), written: null);
+        int written = plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot, report.Plot());
         return signals.Token.IsCancellationRequested ? ExitCode.Interrupted
             : parsed.GetValue(_strict) && result.Worst.Any(trial => trial.Harm is { Fails: true } or { Undone: > 0 })
                 ? ExitCode.Failed

@@ -18,8 +18,7 @@ internal sealed record SweepPlot(string File, int Over)
 
     /// <summary>Draws a finished sweep.</summary>
     /// <returns>The exit code.</returns>
-    public int Save(Terminal terminal, ComparisonResult result) => OutputFile.Report(
-        terminal, File, OutputFile.Write(File, draft => PlotFile.Save(Of(result), draft)), written: null);
+    public int Save(Terminal terminal, ComparisonResult result) => OutputFile.SavePlot(terminal, File, Of(result));
 
     /// <summary>The plot: one panel for each metric.</summary>
     internal RunPlot Of(ComparisonResult result)

@@ -15,8 +15,6 @@ internal static class InterfaceCommand
     /// <summary>Begins the lines that demand something of users: new ones break what they wrote.</summary>
     public const string Required = "required ";
 
-    private const string Declared = "declared.txt";
-
     public static Command Build(Terminal terminal, ScenarioCatalog catalog) => new DocumentedCommand(
         "interface", "List the stable interface for scripts: options, fields, metrics",
         "interface", "interface | grep '^metric logistics'").Does(parsed =>
@@ -66,13 +64,8 @@ internal static class InterfaceCommand
     }
 
     /// <summary>What no definition lists. Tests compare it with runs and sources.</summary>
-    private static IEnumerable<string> DeclaredLines()
-    {
-        using var reader = new StreamReader(
-            typeof(InterfaceCommand).Assembly.GetManifestResourceStream(Declared)
-                ?? throw new InvalidOperationException($"The program has no resource {Declared}."));
-        return reader.ReadToEnd().Split('\n').Where(line => line.Length > 0 && line[0] != '#');
-    }
+    private static IEnumerable<string> DeclaredLines() => typeof(InterfaceCommand).Assembly.ReadText("declared.txt")
+        .Split('\n').Where(line => line.Length > 0 && line[0] != '#');
 }
 
 /// <summary>Commands with their arguments and options as lines. Old names are aliases, and hidden options are for the

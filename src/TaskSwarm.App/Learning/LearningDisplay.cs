@@ -9,12 +9,10 @@ internal sealed class LearningDisplay
     private const int Columns = 30;
     private const string Heights = "▁▂▃▄▅▆▇█";
 
-    private readonly string _name;
     private volatile LearningLog? _log;
 
     public LearningDisplay(Simulation simulation)
     {
-        _name = simulation.Name;
         Simulation = simulation with
         {
             CreateReaders = () =>
@@ -36,14 +34,14 @@ internal sealed class LearningDisplay
     {
         if (_log?.Curve() is not { Count: > 0 } curve)
         {
-            return StatusLine.Fit(width, "  ", _name, "waiting for the first episode");
+            return StatusLine.Fit(width, "  ", Simulation.Name, "waiting for the first episode");
         }
 
         double progress = _log.Progress;
         double left = progress > 0 ? elapsed.TotalSeconds * (1 - progress) / progress : 0;
         return StatusLine.Fit(
-            width, "  ", _name, string.Create(CultureInfo.InvariantCulture, $"return {curve[^1].Return:0.###}"),
-            string.Create(CultureInfo.InvariantCulture, $"{progress:P0}"), Draw(curve.Select(point => point.Return)),
+            width, "  ", Simulation.Name, FormattableString.Invariant($"return {curve[^1].Return:0.###}"),
+            FormattableString.Invariant($"{progress:P0}"), Draw(curve.Select(point => point.Return)),
             $"about {Readable.Time(Math.Round(left))} left");
     }
 
@@ -51,13 +49,9 @@ internal sealed class LearningDisplay
     internal static string Draw(IEnumerable<double> numbers)
     {
         double[] all = [.. numbers];
-        double[] shown = all.Length <= Columns
-            ? all
-            :
-            [
-                .. Enumerable.Range(0, Columns).Select(column => all[
-                    (column * all.Length / Columns)..((column + 1) * all.Length / Columns)].Average()),
-            ];
+        int bars = Math.Min(all.Length, Columns);
+        double[] shown = [.. Enumerable.Range(0, bars)
+            .Select(i => all[(i * all.Length / bars)..((i + 1) * all.Length / bars)].Average())];
         double low = shown.Min();
         double range = Math.Max(shown.Max() - low, 1e-9);
         return string.Concat(shown.Select(

@@ -44,6 +44,9 @@ internal sealed record MetricFormat(string Group, string Label, Func<double, str
         });
     }
 
+    /// <summary>The group, and the label if that says more.</summary>
+    public string Title(string separator) => Label == Group ? Group : Group + separator + Label;
+
     private static string PerSecond(double rate) => Math.Abs(rate) is > 0 and < 0.01
         ? Readable.Digits(rate * 3600) + "/h"
         : Readable.Digits(rate) + "/s";
@@ -69,21 +72,15 @@ internal sealed record MetricRow(MetricFormat Format, IReadOnlyList<double> Figu
     public static IReadOnlyList<MetricRow> Of(
         IReadOnlyDictionary<string, double> metrics, IReadOnlyCollection<string> without)
     {
-        var rows = new List<MetricRow>();
-        foreach ((string name, double value) in metrics.Where(m => !without.Contains(m.Key)))
-        {
-            string? part = Array.Find(Parts, p => name.EndsWith(p, StringComparison.Ordinal));
-            string stem = part is null ? name : name[..^part.Length];
-            bool whole = part is not null && Parts.All(p => metrics.ContainsKey(stem + p));
-            if (!whole)
-            {
-                rows.Add(new MetricRow(MetricFormat.Of(name), [value]));
-            }
-            else if (part == Parts[0])
-            {
-                rows.Add(new MetricRow(MetricFormat.Of(stem), [.. Parts.Select(p => metrics[stem + p])]));
-            }
-        }
+        IEnumerable<MetricRow> rows =
+            from name in metrics.Keys.Except(without)
+            let part = Array.Find(Parts, p => name.EndsWith(p, StringComparison.Ordinal))
+            let stem = part is null ? name : name[..^part.Length]
+            let isWhole = part is not null && Parts.All(p => metrics.ContainsKey(stem + p))
+            where !isWhole || part == Parts[0]
+            select isWhole
+                ? new MetricRow(MetricFormat.Of(stem), [.. Parts.Select(p => metrics[stem + p])])
+                : new MetricRow(MetricFormat.Of(name), [metrics[name]]);
 
         return [.. rows.OrderBy(r => Array.IndexOf(LastGroups, r.Format.Group))
             .ThenBy(r => r.Format.Group, StringComparer.Ordinal)

@@ -105,10 +105,8 @@ internal static class MetricTables
 
         Table table = new Table().Border(TableBorder.None);
         table.AddColumn(new TableColumn("").Width(nameWidth));
-        foreach ((string header, int width) in headers.Zip(widths))
-        {
-            table.AddColumn(new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap());
-        }
+        table.AddColumns([.. headers.Zip(widths, (header, width) =>
+            new TableColumn($"[grey]{Markup.Escape(header)}[/]").RightAligned().Width(width).NoWrap())]);
 
         foreach (TableLine line in lines)
         {

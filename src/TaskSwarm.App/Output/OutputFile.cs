@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Output;
@@ -67,13 +68,11 @@ internal static class OutputFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            Discard(draft);
             return Readable.FileError(e);
         }
-        catch
+        finally
         {
             Discard(draft);
-            throw;
         }
     }
 
@@ -88,6 +87,10 @@ internal static class OutputFile
         using var writer = new StreamWriter(draft);
         writer.Write(text);
     });
+
+    /// <summary>Writes a plot, and returns the exit code; only a failure is reported.</summary>
+    public static int SavePlot(Terminal terminal, string file, RunPlot plot) =>
+        Report(terminal, file, Write(file, draft => PlotFile.Save(plot, draft)), written: null);
 
     /// <summary>Writes a command's only output file, and reports it.</summary>
     /// <returns>The exit code.</returns>

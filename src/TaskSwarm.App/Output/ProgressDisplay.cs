@@ -32,8 +32,7 @@ internal sealed class ProgressDisplay : IDisposable
         Terminal terminal, Simulation simulation, Func<CancellationToken, Action<RunProgress>, T> make,
         Func<TimeSpan, int, string>? line = null)
     {
-        using var signals = new TerminationSignals(() => terminal.Error.WriteLine(
-            "Stopping; press Ctrl-C again to quit immediately."));
+        using var signals = TerminationSignals.Announced(terminal, "Stopping");
         ProgressDisplay? display = null;
         try
         {
@@ -194,6 +193,9 @@ internal sealed class TerminationSignals : IDisposable
 
     /// <summary>Cancelled at the first signal.</summary>
     public CancellationToken Token => _source.Token;
+
+    public static TerminationSignals Announced(Terminal terminal, string stopping) =>
+        new(() => terminal.Error.WriteLine($"{stopping}; press Ctrl-C again to quit immediately."));
 
     public void Dispose()
     {

@@ -86,30 +86,25 @@ internal sealed class Terminal
     public static Grid NamedValues() => new Grid()
         .AddColumn(new GridColumn().NoWrap().PadLeft(2).PadRight(2)).AddColumn(new GridColumn().PadLeft(0));
 
-    public void DrawOut(Action<IAnsiConsole> draw) => Draw(Out, OutInColour, draw);
+    public void DrawOut(Action<IAnsiConsole> draw) => Out.Write(Render(draw, OutInColour));
 
-    public void DrawError(Action<IAnsiConsole> draw) => Draw(Error, ErrorInColour, draw);
+    public void DrawError(Action<IAnsiConsole> draw) => Error.Write(Render(draw, ErrorInColour));
 
-    private void Draw(TextWriter writer, bool inColour, Action<IAnsiConsole> draw)
+    public string Render(Action<IAnsiConsole> draw, bool inColour)
     {
         var drawn = new StringWriter();
-        draw(ConsoleOn(drawn, inColour));
-
-        // Remove the blanks with which tables pad their lines: they disturb copying and comparing.
-        writer.WriteLines(drawn.ToString().TrimEnd().Split('\n').Select(line => line.TrimEnd()));
-    }
-
-    private IAnsiConsole ConsoleOn(StringWriter writer, bool inColour)
-    {
         IAnsiConsole console = AnsiConsole.Create(new AnsiConsoleSettings
         {
             Ansi = inColour ? AnsiSupport.Yes : AnsiSupport.No,
             ColorSystem = inColour ? ColorSystemSupport.Standard : ColorSystemSupport.NoColors,
             Interactive = InteractionSupport.No,
-            Out = new AnsiConsoleOutput(writer),
+            Out = new AnsiConsoleOutput(drawn),
         });
         console.Profile.Width = LayoutWidth;
-        return console;
+        draw(console);
+
+        // Remove the blanks with which tables pad their lines: they disturb copying and comparing.
+        return string.Concat(drawn.ToString().TrimEnd().Split('\n').Select(line => line.TrimEnd() + Out.NewLine));
     }
 
     private static int WidthOfScreen()
@@ -183,6 +178,12 @@ internal static class TextWriters
             writer.WriteLine(line);
         }
     }
+
+    public static void WriteIfAny(this TextWriter writer, string? line) =>
+        writer.WriteLines(line is null ? [] : [line]);
+
+    public static Grid AddRows(this Grid grid, IEnumerable<Spectre.Console.Rendering.IRenderable[]> rows) =>
+        rows.Aggregate(grid, (all, row) => all.AddRow(row));
 }
 
 /// <summary>The screen behind standard error. .NET reports only the width of standard output, which may be a
@@ -204,11 +205,5 @@ internal static class ErrorScreen
     private static extern int Control(int file, nuint request, out WindowSize size);
 
     [StructLayout(LayoutKind.Sequential)]
-    private struct WindowSize
-    {
-        public ushort Rows;
-        public ushort Columns;
-        public ushort PixelsAcross;
-        public ushort PixelsDown;
-    }
+    private readonly record struct WindowSize(ushort Rows, ushort Columns, ushort PixelsAcross, ushort PixelsDown);
 }

@@ -31,12 +31,7 @@ internal sealed class HostOptions
 
     public HostSettings Read(ParseResult parsed)
     {
-        HostKind host = parsed.GetValue(_host) switch
-        {
-            "threads" => HostKind.Threads,
-            "sequential" => HostKind.Sequential,
-            _ => HostKind.Actors,
-        };
+        HostKind host = Enum.Parse<HostKind>(parsed.GetValue(_host) ?? "actors", ignoreCase: true);
         if (host == HostKind.Sequential && IsPaced(parsed))
         {
             throw new UsageException("--pace: the sequential host cannot be paced; expected no --host sequential");

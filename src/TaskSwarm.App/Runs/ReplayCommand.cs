@@ -70,14 +70,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
     }
 
     /// <summary>Reports which data of a run were not stored, and how to obtain them.</summary>
-    public static void WriteGap(Terminal terminal, PersistedRun run) => terminal.Error.WriteLines(
-        run.Ending is StoredEnding ending
-            ?
-            [
-                run.Gap!, "To repeat the run with all events:",
-                "  " + ShellCommand.AsStarted(terminal, ending.Reproduce),
-            ]
-            : [run.Gap!]);
+    public static void WriteGap(Terminal terminal, PersistedRun run) => terminal.Error.WriteLines(run.Ending is { } end
+        ? [run.Gap!, "To repeat the run with all events:", "  " + ShellCommand.AsStarted(terminal, end.Reproduce)]
+        : [run.Gap!]);
 
     /// <summary>Writes one line per event, buffered: a console needs one system call per write.</summary>
     private void ShowEvents(

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Store;
@@ -45,9 +46,7 @@ internal static class RunJson
             ["kind"] = simulation.Kind,
             ["strategy"] = simulation.Strategy,
             ["seed"] = simulation.Seed,
-            ["host"] = report.Settings.Host == HostKind.FormerActors
-                ? "actors"
-                : report.Settings.Host.ToString().ToLowerInvariant(),
+            ["host"] = report.Settings.Host == HostKind.FormerActors ? "actors" : report.Settings.Host.Word(),
             ["workers"] = report.Settings.Workers,
             ["regions"] = report.Settings.Regions,
             ["reason"] = result.EndReason,
@@ -112,15 +111,8 @@ internal static class RunJson
         message = $"{finding.Subject} {finding.Text}",
     };
 
-    private static Dictionary<string, int> Tasks(TaskLedger ledger)
-    {
-        var tasks = new Dictionary<string, int> { ["total"] = ledger.Count };
-        foreach (TaskState state in FinalStates)
-        {
-            tasks[state.ToString().ToLowerInvariant()] = ledger.CountOf(state);
-        }
-
-        tasks["open"] = ledger.Tasks.Count(t => !t.IsFinal);
-        return tasks;
-    }
+    private static Dictionary<string, int> Tasks(TaskLedger ledger) => FinalStates
+        .Select(state => (state.Word(), ledger.CountOf(state)))
+        .Prepend(("total", ledger.Count))
+        .Append(("open", ledger.Tasks.Count(t => !t.IsFinal))).ToDictionary();
 }

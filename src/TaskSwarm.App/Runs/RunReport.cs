@@ -166,11 +166,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
                 ["To reproduce:", "  " + ShellCommand.AsStarted(terminal, report.Ending.Reproduce)]);
         }
 
-        if (report.Trouble is StoreException trouble)
-        {
-            terminal.Error.WriteLine(trouble.Message);
-        }
-
+        terminal.Error.WriteIfAny(report.Trouble?.Message);
         if (report.IsStored && report.ExitCode == ExitCode.Interrupted)
         {
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));

@@ -70,10 +70,7 @@ internal static class RunSummary
         MetricTables.WriteFigures(console, rows);
         MetricTables.WriteAgents(console, byAgent);
         MetricTables.WriteDistributions(console, rows);
-        foreach (string hint in Hints(result, isSlow: true))
-        {
-            console.MarkupLine(hint);
-        }
+        Hints(result, isSlow: true).ToList().ForEach(console.MarkupLine);
     }
 
     /// <summary>How the run ended. If something is undone, that comes first: few readers look further.</summary>
@@ -95,7 +92,7 @@ internal static class RunSummary
                 + $"[bold {colour}]{Markup.Escape(RecordedText.Times(shortfall.Text))}[/]"
             : $"[bold]{name}[/] [bold {colour}]{report.Outcome}[/]"
                 + (reason == report.Outcome ? "" : Markup.Escape($": {reason}")));
-        WriteLines(console, shortfall.Findings, shortfall.FindingCount, "other findings");
+        WriteLines(console, "yellow", shortfall.Findings, shortfall.FindingCount, "other findings");
         foreach (UndoneTasks undone in shortfall.Undone.Take(MaxListed))
         {
             console.Write(new Padder(new Markup(Line(undone)), new Padding(2, 0, 0, 0)));
@@ -104,18 +101,18 @@ internal static class RunSummary
         MetricTables.WriteRest(console, shortfall.Undone.Count - MaxListed, "other reasons");
 
         string[] late = [.. report.Lateness];
-        WriteLines(console, late, late.Length, "other delays");
+        WriteLines(console, "yellow", late, late.Length, "other delays");
         if (isShort)
         {
             console.MarkupLine($"  [grey]The run ended: {Markup.Escape(reason)}[/]");
         }
     }
 
-    private static void WriteLines(IAnsiConsole console, IReadOnlyList<string> lines, int count, string rest)
+    private static void WriteLines(IAnsiConsole console, string hue, IEnumerable<string> lines, int count, string rest)
     {
         foreach (string line in lines.Take(MaxListed))
         {
-            console.MarkupLine($"  [yellow]{Markup.Escape(line)}[/]");
+            console.MarkupLine($"  [{hue}]{Markup.Escape(line)}[/]");
         }
 
         MetricTables.WriteRest(console, count - MaxListed, rest);
@@ -153,12 +150,7 @@ internal static class RunSummary
     {
         Grid grid = Terminal.NamedValues();
         grid.Columns[0].Width = NameWidth;
-        foreach ((string name, string value) in facts)
-        {
-            grid.AddRow(new Markup($"[grey]{name}[/]"), new Markup(value));
-        }
-
-        console.Write(grid);
+        console.Write(grid.AddRows(facts.Select(f => new[] { new Markup($"[grey]{f.Name}[/]"), new Markup(f.Value) })));
     }
 
     private static Fact[] AllFacts(RunReport report)
@@ -215,17 +207,10 @@ internal static class RunSummary
     /// <summary>Whom calls for proposals went to, if not to all who could do the task.</summary>
     private static Fact[] Asked(RunResult result)
     {
-        if (result.Metrics.Find("negotiation.directory.first") is null)
-        {
-            return [];
-        }
-
         double each = (double)Whole(result.Metrics, "negotiation.called") / Whole(result.Metrics, "negotiation.rounds");
-        return
-        [
-            ("asked", $"{Readable.Digits(each)} agents per call, chosen by a directory "
-                + "[grey](all: --set allocation.directory=none)[/]"),
-        ];
+        string whom = $"{Readable.Digits(each)} agents per call, chosen by a directory "
+            + "[grey](all: --set allocation.directory=none)[/]";
+        return result.Metrics.Find("negotiation.directory.first") is null ? [] : [("asked", whom)];
     }
 
     private static Fact Time(RunReport report, bool withSpeed)
@@ -276,19 +261,12 @@ internal static class RunSummary
 
     private static string Tasks(TaskLedger ledger)
     {
-        if (ledger.Count == 0)
-        {
-            return None;
-        }
-
-        string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done";
-        foreach (TaskState state in Enum.GetValues<TaskState>().Where(s => s != TaskState.Done))
-        {
-            int count = ledger.CountOf(state);
-            text += count == 0 ? "" : $", {Readable.Count(count)} {Word(state)}";
-        }
-
-        return ledger.Done == ledger.Count ? $"[green]{text}[/]" : $"[yellow]{text}[/]";
+        string text = $"{Readable.Count(ledger.Done)} of {Readable.Count(ledger.Count)} done" + string.Concat(
+            from state in Enum.GetValues<TaskState>()
+            let count = ledger.CountOf(state)
+            where state != TaskState.Done && count > 0
+            select $", {Readable.Count(count)} {Word(state)}");
+        return ledger.Count == 0 ? None : ledger.Done == ledger.Count ? $"[green]{text}[/]" : $"[yellow]{text}[/]";
     }
 
     private static string Word(TaskState state) => state switch
@@ -332,19 +310,12 @@ internal static class RunSummary
 
     private static void WriteViolations(IAnsiConsole console, RunResult result)
     {
-        if (result.Violations.Count == 0)
+        if (result.Violations is { Count: > 0 } found)
         {
-            return;
+            console.WriteLine();
+            console.MarkupLine($"[bold red]{Readable.Of(found.Count, "violation")} found[/]");
+            WriteLines(console, "red", found.Select(v => v.ToText(result.AgentNames)), found.Count, "more");
         }
-
-        console.WriteLine();
-        console.MarkupLine($"[bold red]{Readable.Of(result.Violations.Count, "violation")} found[/]");
-        foreach (string violation in result.Violations.Take(MaxListed).Select(v => v.ToText(result.AgentNames)))
-        {
-            console.MarkupLine($"  [red]{Markup.Escape(violation)}[/]");
-        }
-
-        MetricTables.WriteRest(console, result.Violations.Count - MaxListed);
     }
 
     /// <summary>What limited the result or the speed, one paragraph of markup each.</summary>

@@ -101,13 +101,8 @@ internal sealed class StoredExport(
         }
     }
 
-    private void WarnIfUnfinished(string what)
-    {
-        if (!run.HasEnded)
-        {
-            terminal.Error.WriteLine($"Run {run.Record.Id} has not finished; exporting its {what} so far.");
-        }
-    }
+    private void WarnIfUnfinished(string what) => terminal.Error.WriteIfAny(
+        run.HasEnded ? null : $"Run {run.Record.Id} has not finished; exporting its {what} so far.");
 
     private void Refuse(string? objection)
     {

@@ -106,11 +106,8 @@ internal sealed class ModelCommand(Terminal terminal)
     private int Show(string file, string name, string? fields)
     {
         var problems = new Problems();
-        if (PretrainedModel.ReadSettings("--with", fields ?? "", problems) is not { } settings)
-        {
-            throw new UsageException(problems.InOrder());
-        }
-
+        OnnxSettings settings = PretrainedModel.ReadSettings("--with", fields ?? "", problems)
+            ?? throw new UsageException(problems.InOrder());
         DataSet data = Open(name);
         try
         {

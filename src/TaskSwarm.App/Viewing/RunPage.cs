@@ -9,16 +9,12 @@ using TaskSwarm.Web.Start;
 namespace TaskSwarm.App.Viewing;
 
 /// <summary>The page on which runs are watched, served by this process and opened in the user's browser.</summary>
-internal sealed class RunPage : IDisposable
+internal sealed class RunPage(Terminal terminal, PageServer server) : IDisposable
 {
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(50);
 
     private readonly CancellationTokenSource _over = new();
-    private readonly Terminal _terminal;
-    private readonly PageServer _server;
     private Task _opening = Task.CompletedTask;
-
-    private RunPage(Terminal terminal, PageServer server) => (_terminal, _server) = (terminal, server);
 
     /// <summary>Starts to serve the page.</summary>
     /// <param name="terminal">Receives the address.</param>
@@ -46,14 +42,9 @@ internal sealed class RunPage : IDisposable
         }
     }
 
-    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C.</summary>
-    /// <param name="terminal">Receives the address.</param>
-    /// <param name="catalog">The kinds of scenarios and strategies.</param>
-    /// <param name="archive">The runs.</param>
-    /// <param name="store">The store option; null for the user's default store.</param>
-    /// <param name="run">The run's id, which may not be in the store yet.</param>
-    /// <param name="make">Makes the run and reports it; returns the exit code.</param>
-    /// <returns>The exit code.</returns>
+    /// <summary>Makes a run while the user watches it, and then serves the page until Ctrl-C. The run may not be in the
+    /// store yet; for the other arguments see <see cref="Start"/>.</summary>
+    /// <returns>The exit code of <paramref name="make"/>, which makes the run and reports it.</returns>
     public static int During(
         Terminal terminal, ScenarioCatalog catalog, RunArchive archive, string? store, string run, Func<int> make)
     {
@@ -70,8 +61,8 @@ internal sealed class RunPage : IDisposable
 
     public void Open(bool inBrowser = true)
     {
-        bool isOpen = inBrowser && Browser.Open(_server.AddressForOnce);
-        _terminal.Error.WriteLine($"{(isOpen || !inBrowser ? "Watch it at" : "Open in a browser:")} {_server.Address}");
+        bool isOpen = inBrowser && Browser.Open(server.AddressForOnce);
+        terminal.Error.WriteLine($"{(isOpen || !inBrowser ? "Watch it at" : "Open in a browser:")} {server.Address}");
     }
 
     private void OpenOnceStored(RunStore store, string run) => _opening = Task.Run(async () =>
@@ -95,7 +86,7 @@ internal sealed class RunPage : IDisposable
     public void Stay()
     {
         using var signals = new TerminationSignals(static () => { });
-        _terminal.Error.WriteLine("Press Ctrl-C to stop the server.");
+        terminal.Error.WriteLine("Press Ctrl-C to stop the server.");
         signals.Token.WaitHandle.WaitOne();
     }
 
@@ -103,7 +94,7 @@ internal sealed class RunPage : IDisposable
     {
         _over.Cancel();
         _opening.GetAwaiter().GetResult();
-        _server.DisposeAsync().AsTask().GetAwaiter().GetResult();
+        server.DisposeAsync().AsTask().GetAwaiter().GetResult();
         _over.Dispose();
     }
 }

@@ -274,11 +274,6 @@ internal sealed class VerifyRecorder : BackgroundRecorder
         }
 
         Windows++;
-        Compare(run, commit, sampled);
-    }
-
-    private void Compare(RunCore run, in WindowCommit commit, bool sampled)
-    {
         bool last;
         if (_run.HasEvents)
         {

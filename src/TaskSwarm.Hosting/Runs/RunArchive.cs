@@ -20,12 +20,7 @@ internal sealed partial class RunArchive(
     public RunStore Store => store;
 
     /// <summary>The command line's word for how much of a run is stored.</summary>
-    public static string Word(RunKeep keep) => keep switch
-    {
-        RunKeep.Snapshots => "snapshots",
-        RunKeep.Summary => "summary",
-        _ => "events",
-    };
+    public static string Word(RunKeep keep) => keep.Word();
 
     /// <summary>Executes and stores a run of a scenario.</summary>
     /// <param name="loaded">The scenario, loaded without errors.</param>

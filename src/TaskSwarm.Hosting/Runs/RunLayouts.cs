@@ -10,7 +10,9 @@ internal static class RunLayouts
 {
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Windows = new();
     private static readonly ConcurrentDictionary<Assembly, StoredLayout> Snapshots = new();
-    private static readonly Lazy<StoredLayout> Earliest = new(() => StoredLayout.Parse(Resource("FirstLayout.txt")));
+    private static readonly Assembly Own = typeof(RunLayouts).Assembly;
+    private static readonly Lazy<StoredLayout> Earliest =
+        new(() => StoredLayout.Parse(Own.ReadText("FirstLayout.txt")));
 
     /// <summary>The layout of the first released version, commit <c>edeebfbd</c>, whose runs do not name
     /// theirs.</summary>
@@ -22,7 +24,7 @@ internal static class RunLayouts
     /// <param name="hash">The hash of its event and message types that the run names instead. It is known for the kinds
     /// of that version only.</param>
     public static bool MayBeFirst(string kind, string hash) =>
-        Resource("FirstHashes.txt").Split('\n', StringSplitOptions.TrimEntries)
+        Own.ReadText("FirstHashes.txt").Split('\n', StringSplitOptions.TrimEntries)
             .Select(line => line.Split(' ')).All(known => known[0] != kind || known[1] == hash);
 
     /// <summary>This program's layout of windows and endings.</summary>
@@ -53,10 +55,14 @@ internal static class RunLayouts
         using var brotli = new BrotliStream(new MemoryStream(packed.ToArray()), CompressionMode.Decompress);
         return StoredLayout.Parse(new StreamReader(brotli).ReadToEnd());
     }
+}
 
-    private static string Resource(string name)
+internal static class EmbeddedFiles
+{
+    public static string ReadText(this Assembly assembly, string name)
     {
-        using var text = new StreamReader(typeof(RunLayouts).Assembly.GetManifestResourceStream(name)!);
+        using var text = new StreamReader(assembly.GetManifestResourceStream(name)
+            ?? throw new InvalidOperationException($"The program has no resource {name}."));
         return text.ReadToEnd();
     }
 }

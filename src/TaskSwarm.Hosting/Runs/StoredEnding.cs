@@ -136,7 +136,7 @@ internal sealed record EndingData(
 
         IRunReader[] readers =
         [
-            TaskLedger.Of(Tasks), new FoundViolations(Violations), new KnownTroubles(Troubles ?? [], HasFailed),
+            TaskLedger.Of(Tasks), new KnownTroubles(Violations, Troubles ?? [], HasFailed),
             .. Files is null ? [] : (IRunReader[])[new KeptFiles(Files)],
         ];
         var result = new RunResult
@@ -158,22 +158,11 @@ internal sealed record EndingData(
         return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
     }
 
-    private sealed class FoundViolations(IReadOnlyList<Violation> violations) : IRunMonitor
-    {
-        public IReadOnlyList<Violation> Violations => violations;
-
-        public void OnEvent(in EventRecord record)
-        {
-        }
-    }
-
     /// <summary>What a run's readers had found wrong with it.</summary>
-    private sealed class KnownTroubles(IReadOnlyList<string> troubles, bool hasFailed) : IRunReader, ITroubleSource
+    private sealed record KnownTroubles(
+        IReadOnlyList<Violation> Violations, IReadOnlyList<string> Troubles, bool HasFailed)
+        : IRunMonitor, ITroubleSource
     {
-        public IReadOnlyList<string> Troubles => troubles;
-
-        public bool HasFailed => hasFailed;
-
         public void OnEvent(in EventRecord record)
         {
         }

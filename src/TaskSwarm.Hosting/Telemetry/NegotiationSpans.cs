@@ -52,11 +52,11 @@ internal sealed class NegotiationSpans
         switch (record.Event)
         {
             case TaskAnnounced announced:
-                _open[announced.Task.Number] = new Negotiation(record, now) { TaskName = announced.TaskName };
+                _open[announced.Task.Number] = new Negotiation(record, now, announced.TaskName);
                 break;
             case TaskReannounced again:
-                Close(record, again.Task, "unanswered", again.Reason.Text, now, onlyIfOpen: true);
-                _open[again.Task.Number] = new Negotiation(record, now) { Reason = again.Reason.Text };
+                Close(record, again.Task, "unanswered", again.Reason.Text, now);
+                _open[again.Task.Number] = new Negotiation(record, now, Reason: again.Reason.Text);
                 break;
             case RoundDecided round when _open.TryGetValue(round.Task.Number, out Negotiation? negotiation):
                 negotiation.Rounds++;
@@ -65,27 +65,26 @@ internal sealed class NegotiationSpans
                 negotiation.Refusals += round.Refusals;
                 break;
             case TaskAwarded awarded:
-                Close(record, awarded.Task, "awarded", null, now, onlyIfOpen: false, awarded);
+                Close(record, awarded.Task, "awarded", null, now);
                 break;
             case TaskFailed failed:
-                Close(record, failed.Task, "failed", failed.Reason.Text, now, onlyIfOpen: true);
+                Close(record, failed.Task, "failed", failed.Reason.Text, now);
                 break;
             case TaskExpired expired:
-                Close(record, expired.Task, "expired", "deadline passed", now, onlyIfOpen: true);
+                Close(record, expired.Task, "expired", "deadline passed", now);
                 break;
             case TaskCancelled cancelled:
-                Close(record, cancelled.Task, "cancelled", cancelled.Reason.Text, now, onlyIfOpen: true);
+                Close(record, cancelled.Task, "cancelled", cancelled.Reason.Text, now);
                 break;
         }
     }
 
     /// <summary>Records a negotiation. It may consist of an award only, if the task was passed on or its call was not
     /// observed here.</summary>
-    private void Close(
-        in EventRecord record, TaskId task, string outcome, string? reason, DateTimeOffset now, bool onlyIfOpen,
-        TaskAwarded? award = null)
+    private void Close(in EventRecord record, TaskId task, string outcome, string? reason, DateTimeOffset now)
     {
-        if (_open.Remove(task.Number, out Negotiation? negotiation) || !onlyIfOpen)
+        var award = record.Event as TaskAwarded;
+        if (_open.Remove(task.Number, out Negotiation? negotiation) || award is not null)
         {
             Record(task, negotiation ?? new Negotiation(record, now), outcome, reason, record.Time, now, award);
         }
@@ -129,16 +128,9 @@ internal sealed class NegotiationSpans
         span.SetEndTime(now.UtcDateTime);
     }
 
-    private sealed class Negotiation(EventRecord call, DateTimeOffset begun)
+    private sealed record Negotiation(
+        EventRecord Call, DateTimeOffset Begun, string? TaskName = null, string? Reason = null)
     {
-        public EventRecord Call { get; } = call;
-
-        public DateTimeOffset Begun { get; } = begun;
-
-        public string? TaskName { get; init; }
-
-        public string? Reason { get; init; }
-
         public int Rounds { get; set; }
 
         public int Called { get; set; }

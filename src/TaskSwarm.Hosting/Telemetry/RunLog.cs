@@ -31,7 +31,8 @@ internal static class RunLog
 
             if (settings.File is string file)
             {
-                EnsureWritable(file);
+                // The file sink does not report a file that it cannot open, so check it first.
+                File.Open(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite).Dispose();
                 configuration.WriteTo.File(new CompactJsonFormatter(), file);
             }
 
@@ -70,12 +71,6 @@ internal static class RunLog
         return settings.GetSection("Serilog").GetChildren().All(static part => part.Key == "MinimumLevel")
             ? configuration.ReadFrom.Configuration(settings, new ConfigurationReaderOptions(typeof(Log).Assembly))
             : configuration.ReadFrom.Configuration(settings);
-    }
-
-    // The file sink does not report a file that it cannot open, so check it first.
-    private static void EnsureWritable(string file)
-    {
-        using FileStream probe = new(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
     }
 }
 

@@ -23,7 +23,7 @@ internal sealed class RunTelemetry(
     ActivityContext parent, NegotiationSpans negotiations, Func<TimeSpan>? waited) : IRunObserver
 {
     private long _opened = Stopwatch.GetTimestamp();
-    private TimeSpan _waitedBefore = waited?.Invoke() ?? TimeSpan.Zero;
+    private TimeSpan? _waitedBefore = waited?.Invoke();
 
     /// <summary>Whether any metric or span has a listener.</summary>
     public static bool IsWanted => RunInstruments.AreRead || SwarmTelemetry.Source.HasListeners();
@@ -33,7 +33,8 @@ internal sealed class RunTelemetry(
     public void OnCommit(RunCore run, in WindowTally tally)
     {
         TimeSpan took = Stopwatch.GetElapsedTime(_opened);
-        TimeSpan? wait = Waited();
+        TimeSpan? wait = waited?.Invoke() - _waitedBefore;
+        _waitedBefore += wait;
         RunInstruments.Record(run, tally, took, wait);
         if (!SwarmTelemetry.Source.HasListeners())
         {
@@ -53,18 +54,6 @@ internal sealed class RunTelemetry(
 
     /// <summary>Records the negotiations that are still open at the end of the run.</summary>
     public void End() => negotiations.End();
-
-    private TimeSpan? Waited()
-    {
-        if (waited is null)
-        {
-            return null;
-        }
-
-        TimeSpan before = _waitedBefore;
-        _waitedBefore = waited();
-        return _waitedBefore - before;
-    }
 }
 
 /// <summary>
@@ -147,16 +136,12 @@ internal static class RunSpan
 {
     /// <summary>Starts the span of a run.</summary>
     /// <returns>The span, to be disposed at the run's end; null without listeners.</returns>
-    public static Activity? Begin(Simulation simulation)
-    {
-        Activity? span = SwarmTelemetry.Source.StartActivity("run");
-        span?.SetTag("taskswarm.run.scenario", simulation.Name);
-        span?.SetTag("taskswarm.run.kind", simulation.Kind);
-        span?.SetTag("taskswarm.run.strategy", simulation.Strategy);
-        span?.SetTag("taskswarm.run.seed", simulation.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture));
-        span?.SetTag("taskswarm.run.agents", simulation.Agents.Count);
-        return span;
-    }
+    public static Activity? Begin(Simulation simulation) => SwarmTelemetry.Source.StartActivity("run")
+        ?.SetTag("taskswarm.run.scenario", simulation.Name)
+        .SetTag("taskswarm.run.kind", simulation.Kind)
+        .SetTag("taskswarm.run.strategy", simulation.Strategy)
+        .SetTag("taskswarm.run.seed", simulation.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture))
+        .SetTag("taskswarm.run.agents", simulation.Agents.Count);
 
     public static void Finish(Activity? span, RunResult result)
     {
@@ -200,11 +185,7 @@ internal static class WindowSpans
         span.SetTag("taskswarm.window.end", tally.Window.End.Seconds);
         span.SetTag("taskswarm.window.events", tally.Handled);
         span.SetTag("taskswarm.window.messages", tally.Delivered);
-        if (waited is TimeSpan wait)
-        {
-            span.SetTag("taskswarm.window.barrier_wait", wait.TotalSeconds);
-        }
-
+        span.SetTag("taskswarm.window.barrier_wait", waited?.TotalSeconds);
         span.SetEndTime(now.UtcDateTime);
     }
 }

@@ -12,17 +12,12 @@ namespace TaskSwarm.Hosting.Telemetry;
 /// Exports metrics and spans to an OTLP collector until disposed. The <c>OTEL_...</c> environment variables of the
 /// OpenTelemetry standard apply.
 /// </summary>
-internal sealed class TelemetryExport : IDisposable
+internal sealed class TelemetryExport(MeterProvider? meters, TracerProvider? tracers) : IDisposable
 {
     private const string QueueSize = "OTEL_BSP_MAX_QUEUE_SIZE";
 
     // Queue size for bursts of spans; further ones are dropped.
     private const int MaxWaiting = 32_768;
-
-    private readonly MeterProvider? _meters;
-    private readonly TracerProvider? _tracers;
-
-    private TelemetryExport(MeterProvider? meters, TracerProvider? tracers) => (_meters, _tracers) = (meters, tracers);
 
     /// <summary>Sets the collector of all signals, for this process and its child processes.</summary>
     /// <param name="url">Its address, such as <c>http://localhost:4318</c>; the paths of the signals are
@@ -60,8 +55,8 @@ internal sealed class TelemetryExport : IDisposable
 
     public void Dispose()
     {
-        _tracers?.Dispose();
-        _meters?.Dispose();
+        tracers?.Dispose();
+        meters?.Dispose();
     }
 
     private static TracerProvider Tracers(

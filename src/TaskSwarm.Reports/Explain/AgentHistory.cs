@@ -109,11 +109,7 @@ internal sealed class AgentTaskTimeline(
         }
 
         AwardRecord[] won = [.. history.Awards.Where(a => a.Winner == agent)];
-        foreach (AwardRecord award in won)
-        {
-            AddAward(award);
-        }
-
+        Array.ForEach(won, AddAward);
         return new AgentPart(
             isAsked, hasBid, won.Length > 0, isAsked && won.Length == 0 ? lost ?? Cause.Other : Cause.None);
     }

@@ -122,8 +122,6 @@ internal sealed class Explainer
                 _account.Of(task).OnNote(told);
                 _agents.GetValueOrDefault(record.Agent)?.Add(record.Time, told, _times.NameOf(task));
                 break;
-            default:
-                break;
         }
     }
 

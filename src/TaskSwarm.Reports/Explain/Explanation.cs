@@ -11,15 +11,10 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
     public string ToText(RunClock? clock = null)
     {
         string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? line.At.ToString();
-        StringBuilder text = new StringBuilder(Subject).Append('\n');
         int width = Lines.Select(l => TimeOf(l).Length).DefaultIfEmpty(0).Max();
-        foreach (HistoryEntry line in Lines)
-        {
-            string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
-            text.Append("  ").Append(time).Append("  ").Append(line.Sentence.ToText(clock)).Append('\n');
-        }
-
-        return text.Append(Conclusion.Sentence.ToText(clock)).Append('\n').ToString();
+        string Padded(string time) => clock is null ? time.PadLeft(width) : time.PadRight(width);
+        string lines = string.Concat(Lines.Select(l => $"  {Padded(TimeOf(l))}  {l.Sentence.ToText(clock)}\n"));
+        return $"{Subject}\n{lines}{Conclusion.Sentence.ToText(clock)}\n";
     }
 }
 

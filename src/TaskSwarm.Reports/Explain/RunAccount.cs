@@ -10,7 +10,7 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
 {
     private readonly SortedDictionary<int, TaskLife> _lives = [];
 
-    /// <summary>The lives by the tasks' numbers.</summary>
+    /// <summary>The lives by the tasks' numbers, ascending.</summary>
     public IReadOnlyDictionary<int, TaskLife> Lives => _lives;
 
     public Outages Outages { get; } = new();

@@ -12,26 +12,23 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     /// <summary>From when on the events of an agent say when it works.</summary>
     private readonly Dictionary<AgentId, SimTime> _stated = [];
-    private ILookup<string, SimTime>? _done;
-    private ILookup<AgentId, TimeSpent>? _work;
-    private ILookup<AgentId, TimeSpent>? _begun;
 
     public Outages Outages => account.Outages;
 
     /// <summary>Work on tasks from their start to their end, where the events of the agent do not say when it
     /// works.</summary>
-    private ILookup<AgentId, TimeSpent> Work => _work ??= Begun
+    private ILookup<AgentId, TimeSpent> Work => field ??= Begun
         .SelectMany(own => own, (own, time) => (Agent: own.Key, Time: time))
         .Where(w => w.Time.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
         .ToLookup(w => w.Agent, w => w.Time);
 
     /// <summary>The tasks of each agent from their start to their end.</summary>
-    private ILookup<AgentId, TimeSpent> Begun => _begun ??= account.Lives.Values
+    private ILookup<AgentId, TimeSpent> Begun => field ??= account.Lives.Values
         .SelectMany(task => task.Work(Outages).Select(w => (w.Agent, w.From, w.Until, task.Id)))
         .ToLookup(w => w.Agent, w => new TimeSpent(TimeUse.Work, w.From, w.Until, w.Id));
 
     /// <summary>When tasks were done, by name. A split task is also done with its parts: NAME/1, NAME/2 ...</summary>
-    private ILookup<string, SimTime> Done => _done ??= account.Lives.Values.Where(t => t.End is TaskCompleted)
+    private ILookup<string, SimTime> Done => field ??= account.Lives.Values.Where(t => t.End is TaskCompleted)
         .SelectMany(t => new[] { t.Name!, t.Name![..Math.Max(0, t.Name!.LastIndexOf('/'))] }, (t, name) => (name, t))
         .ToLookup(d => d.name, d => d.t.EndedAt);
 

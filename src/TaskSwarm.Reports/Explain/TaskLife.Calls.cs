@@ -72,8 +72,6 @@ internal sealed partial class TaskLife
             case InformFailure failure when Find(failure.Attempt) is AwardRecord award:
                 award.GivenUp = failure.Reason;
                 break;
-            default:
-                break;
         }
     }
 

@@ -108,13 +108,9 @@ internal static class ExportTables
 internal readonly record struct ExportRow<T>(ExportedRun Run, Kernel.Runs.Window Window, T Value);
 
 /// <summary>An exported table: its name is that of its file, and its description says what a row contains.</summary>
-internal abstract class TableSchema(string name, string description)
+internal abstract record TableSchema(string Name, string Description)
 {
-    public string Name { get; } = name;
-
-    public string Description { get; } = description;
-
-    public abstract IReadOnlyList<ExportColumn> Columns { get; }
+    public List<ExportColumn> Columns { get; } = [];
 }
 
 /// <summary>A column of an exported table.</summary>
@@ -127,12 +123,9 @@ internal sealed record ExportColumn(string Name, Type Type, bool IsOptional, str
 
 /// <summary>A table with the functions that compute its columns from a row's source.</summary>
 /// <typeparam name="TRow">The source of a row.</typeparam>
-internal sealed class ExportTable<TRow>(string name, string description) : TableSchema(name, description)
+internal sealed record ExportTable<TRow>(string Name, string Description) : TableSchema(Name, Description)
 {
-    private readonly List<ExportColumn> _columns = [];
     private readonly List<Func<TRow, object?>> _values = [];
-
-    public override IReadOnlyList<ExportColumn> Columns => _columns;
 
     public object?[] ValuesOf(TRow row) => [.. _values.Select(value => value(row))];
 
@@ -146,7 +139,7 @@ internal sealed class ExportTable<TRow>(string name, string description) : Table
 
     private ExportTable<TRow> Add(ExportColumn column, Func<TRow, object?> value)
     {
-        _columns.Add(column);
+        Columns.Add(column);
         _values.Add(value);
         return this;
     }

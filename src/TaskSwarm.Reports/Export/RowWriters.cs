@@ -99,7 +99,7 @@ internal static class RealText
 
 /// <summary>Apache Parquet. A row group is written when it reaches its maximum number of rows or characters, so memory
 /// does not grow with the table.</summary>
-internal sealed class ParquetRowWriter : IRowWriter
+internal sealed class ParquetRowWriter(DataField[] fields, ParquetWriter writer) : IRowWriter
 {
     /// <summary>Maximum number of rows in a row group.</summary>
     public const int MaxRows = 50_000;
@@ -107,12 +107,8 @@ internal sealed class ParquetRowWriter : IRowWriter
     /// <summary>Maximum number of characters in a row group, not counting its last row.</summary>
     public const int MaxCharacters = 16_000_000;
 
-    private readonly DataField[] _fields;
-    private readonly ParquetWriter _writer;
     private readonly List<object?[]> _rows = [];
     private long _characters;
-
-    private ParquetRowWriter(DataField[] fields, ParquetWriter writer) => (_fields, _writer) = (fields, writer);
 
     /// <summary>Starts a file in a stream, which must support <c>Position</c>.</summary>
     public static async Task<ParquetRowWriter> OpenAsync(
@@ -143,19 +139,19 @@ internal sealed class ParquetRowWriter : IRowWriter
             await FlushAsync(cancellation);
         }
 
-        await _writer.DisposeAsync();
+        await writer.DisposeAsync();
     }
 
     private async ValueTask FlushAsync(CancellationToken cancellation)
     {
-        using ParquetRowGroupWriter group = _writer.CreateRowGroup();
-        for (int column = 0; column < _fields.Length; column++)
+        using ParquetRowGroupWriter group = writer.CreateRowGroup();
+        for (int column = 0; column < fields.Length; column++)
         {
-            Type type = _fields[column].ClrType;
+            Type type = fields[column].ClrType;
             await (type == typeof(double) ? WriteNumbersAsync<double>(group, column, cancellation)
                 : type == typeof(int) ? WriteNumbersAsync<int>(group, column, cancellation)
                 : type == typeof(long) ? WriteNumbersAsync<long>(group, column, cancellation)
-                : group.WriteAsync(_fields[column], _rows.Select(row => (string?)row[column]).ToArray()!));
+                : group.WriteAsync(fields[column], _rows.Select(row => (string?)row[column]).ToArray()!));
         }
 
         group.CompleteValidate();
@@ -164,11 +160,11 @@ internal sealed class ParquetRowWriter : IRowWriter
     }
 
     private Task WriteNumbersAsync<T>(ParquetRowGroupWriter group, int column, CancellationToken cancellation)
-        where T : struct => _fields[column].IsNullable
+        where T : struct => fields[column].IsNullable
             ? group.WriteAsync<T>(
-                _fields[column], _rows.Select(row => (T?)row[column]).ToArray().AsMemory(),
+                fields[column], _rows.Select(row => (T?)row[column]).ToArray().AsMemory(),
                 cancellationToken: cancellation)
             : group.WriteAsync<T>(
-                _fields[column], _rows.Select(row => (T)row[column]!).ToArray().AsMemory(),
+                fields[column], _rows.Select(row => (T)row[column]!).ToArray().AsMemory(),
                 cancellationToken: cancellation);
 }

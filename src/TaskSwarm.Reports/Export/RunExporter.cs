@@ -78,7 +78,12 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
 
         cancellation.ThrowIfCancellationRequested();
         folder.Commit();
-        return new ExportResult(folder.Files, [.. Notes(hasEnded: result is not null)]);
+        string?[] notes =
+        [
+            run.Gap is string gap ? $"{gap} Events, messages and trajectories are not exported." : null,
+            result is null ? $"Run {run.Record.Id} has not finished; metrics and tasks are not exported." : null,
+        ];
+        return new ExportResult(folder.Files, [.. notes.OfType<string>()]);
     }
 
     private async Task WriteHistoryAsync(
@@ -110,19 +115,6 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
         await events.CompleteAsync();
         await messages.CompleteAsync();
         await positions.CompleteAsync();
-    }
-
-    private IEnumerable<string> Notes(bool hasEnded)
-    {
-        if (run.Gap is string gap)
-        {
-            yield return $"{gap} Events, messages and trajectories are not exported.";
-        }
-
-        if (!hasEnded)
-        {
-            yield return $"Run {run.Record.Id} has not finished; metrics and tasks are not exported.";
-        }
     }
 }
 
@@ -240,16 +232,8 @@ internal sealed class ExportFolder : IDisposable
     /// contain.</summary>
     public void Commit()
     {
-        foreach (string file in Earlier().Where(f => _drafts.All(d => d.Place != f)))
-        {
-            File.Delete(file);
-        }
-
-        foreach ((string draft, string place) in _drafts)
-        {
-            File.Move(draft, place, overwrite: true);
-        }
-
+        Array.ForEach([.. Earlier().Except(_drafts.Select(file => file.Place))], File.Delete);
+        _drafts.ForEach(file => File.Move(file.Draft, file.Place, overwrite: true));
         _drafts.Clear();
     }
 
@@ -258,11 +242,7 @@ internal sealed class ExportFolder : IDisposable
     {
         try
         {
-            foreach ((string draft, _) in _drafts)
-            {
-                File.Delete(draft);
-            }
-
+            _drafts.ForEach(file => File.Delete(file.Draft));
             if (_made is not null && !Directory.EnumerateFileSystemEntries(_made).Any())
             {
                 Directory.Delete(_made);

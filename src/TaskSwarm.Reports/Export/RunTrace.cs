@@ -134,21 +134,16 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
             run.Add(announced);
         }
 
-        if (account.Find(step.Task) is not TaskLife task)
-        {
-            WriteInstant(record);
-            return;
-        }
-
+        TaskLife? task = account.Find(step.Task);
         switch (step)
         {
-            case TaskStarted started:
+            case TaskStarted started when task is not null:
                 _begun.Add(new Attempt(step.Task, started.Attempt, record.Agent, record.Time));
                 break;
-            case TaskCompleted completed:
+            case TaskCompleted completed when task is not null:
                 OnCompleted(task, completed);
                 break;
-            case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced:
+            case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced when task is not null:
                 End(a => a.Task == task.Id, record.Time, Words(step));
                 Mark(record, $"{run.NameOf(step.Task)} {Words(step)}");
                 break;
@@ -157,7 +152,7 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
                 break;
         }
 
-        if (task.End is not null)
+        if (task?.End is not null)
         {
             account.Forget(task.Id);
         }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Hosting;
 using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Reports.Export;
@@ -212,12 +213,7 @@ internal sealed class TraceTracks(ExportedRun run, TraceWriter writer)
     {
         bool isOfRun = agent == AgentId.None;
         string name = isOfRun ? "faults and losses" : run.NameOf(agent);
-        string what = content switch
-        {
-            TrackContent.Tasks => " tasks",
-            TrackContent.Messages => " messages",
-            _ => "",
-        };
+        string what = content == TrackContent.Work ? "" : " " + content.Word();
         var track = new TraceTrack(isOfRun ? WholeRun : ProcessOf(agent), ++_threads);
         int order = (3 * (isOfRun ? 0 : agent.Index + 1)) + (int)content;
         writer.NameTrack(

@@ -1,38 +1,33 @@
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Grids that show how many agents are where, if they are too many to show singly.</summary>
-internal sealed class DensityColumns
+internal static class DensityColumns
 {
     private const int MaxFrames = 60;
-
-    private readonly SimTime[] _frames;
-    private readonly PlaybackGrid _grid;
-    private readonly int[] _counts;
-    private readonly int _width;
-    private readonly int _height;
-
-    private DensityColumns(SimTime[] frames, PlaybackGrid grid, int cells)
-    {
-        (_frames, _grid) = (frames, grid);
-        double aspect = Math.Clamp(grid.Size.X / grid.Size.Y, 1.0 / cells, cells);
-        _width = Math.Clamp((int)Math.Sqrt(cells * aspect), 1, cells);
-        _height = Math.Max(1, cells / _width);
-        _counts = new int[frames.Length * _width * _height];
-    }
 
     /// <summary>Writes grids of at most a number of cells.</summary>
     public static PlaybackDensity Write(PlaybackFile file, PlaybackBuilder run, PlaybackStage stage, int cells)
     {
-        var density = new DensityColumns(FramesOf(run), stage.Grid, cells);
-        for (int agent = 0; agent < run.AgentCount; agent++)
+        (SimTime[] frames, PlaybackGrid grid) = (FramesOf(run), stage.Grid);
+        double aspect = Math.Clamp(grid.Size.X / grid.Size.Y, 1.0 / cells, cells);
+        int width = Math.Clamp((int)Math.Sqrt(cells * aspect), 1, cells);
+        int height = Math.Max(1, cells / width);
+        int[] counts = new int[frames.Length * width * height];
+        foreach (IReadOnlyList<Keyframe> path in Enumerable.Range(0, run.AgentCount).Select(stage.PathOf))
         {
-            density.Count(stage.PathOf(agent));
+            for (int frame = 0, next = 0; path.Count > 0 && frame < frames.Length; frame++)
+            {
+                Vec3 part = PlaceAt(path, frames[frame], ref next) - grid.Min;
+                int x = Math.Clamp((int)(part.X / grid.Size.X * width), 0, width - 1);
+                int y = Math.Clamp((int)(part.Y / grid.Size.Y * height), 0, height - 1);
+                counts[(((frame * height) + y) * width) + x]++;
+            }
         }
 
-        int max = Math.Max(1, density._counts.Max());
-        file.Add("density.time", density._frames.Select(at => run.Clock.Of(at)));
-        file.Add("density.cells", density._counts.Select(n => (byte)Math.Ceiling(n * (double)byte.MaxValue / max)));
-        return new PlaybackDensity(density._width, density._height, max);
+        int max = Math.Max(1, counts.Max());
+        file.Add("density.time", frames.Select(at => run.Clock.Of(at)));
+        file.Add("density.cells", counts.Select(n => (byte)Math.Ceiling(n * (double)byte.MaxValue / max)));
+        return new PlaybackDensity(width, height, max);
     }
 
     /// <summary>The instants at which bodies were sampled, or some at equal distances.</summary>
@@ -45,25 +40,16 @@ internal sealed class DensityColumns
             : [.. Enumerable.Range(0, MaxFrames).Select(i => new SimTime(run.Now.Micros / MaxFrames * i))];
     }
 
-    private void Count(IReadOnlyList<Keyframe> path)
+    private static Vec3 PlaceAt(IReadOnlyList<Keyframe> path, SimTime at, ref int next)
     {
-        int next = 0;
-        for (int frame = 0; path.Count > 0 && frame < _frames.Length; frame++)
+        while (next < path.Count && path[next].At <= at)
         {
-            SimTime at = _frames[frame];
-            while (next < path.Count && path[next].At <= at)
-            {
-                next++;
-            }
-
-            Vec3 place = next == 0 ? path[0].Position
-                : next == path.Count ? path[^1].Position
-                : Between(path[next - 1], path[next], at);
-            Vec3 part = place - _grid.Min;
-            int x = Math.Clamp((int)(part.X / _grid.Size.X * _width), 0, _width - 1);
-            int y = Math.Clamp((int)(part.Y / _grid.Size.Y * _height), 0, _height - 1);
-            _counts[(((frame * _height) + y) * _width) + x]++;
+            next++;
         }
+
+        return next == 0 ? path[0].Position
+            : next == path.Count ? path[^1].Position
+            : Between(path[next - 1], path[next], at);
     }
 
     private static Vec3 Between(in Keyframe from, in Keyframe to, SimTime at) =>

@@ -20,7 +20,7 @@ internal sealed class MetricCurves(Simulation simulation)
 
     private readonly MetricReplay _replay = new(simulation);
     private readonly MetricCatalog _catalog = new(simulation.MetricGoals);
-    private readonly List<(SimTime At, IReadOnlyDictionary<string, double> Metrics)> _points = [];
+    private List<(SimTime At, IReadOnlyDictionary<string, double> Metrics)> _points = [];
     private long _period = Math.Max(simulation.Network.Lookahead.Micros, simulation.End.Micros / FirstPeriods);
     private long _events;
     private long _cost;
@@ -38,12 +38,9 @@ internal sealed class MetricCurves(Simulation simulation)
             _replay.OnEvent(record);
         }
 
-        if (NeedMessages)
+        foreach (MessageRecord message in NeedMessages ? window.Messages : [])
         {
-            foreach (MessageRecord message in window.Messages)
-            {
-                _replay.OnMessage(message);
-            }
+            _replay.OnMessage(message);
         }
 
         foreach (BodySample body in window.Bodies)
@@ -65,7 +62,9 @@ internal sealed class MetricCurves(Simulation simulation)
 
             if (_points.Count > (isAffordable ? MaxPoints : FewPoints))
             {
-                DoublePeriod();
+                // Keeps the first point of each of the longer periods.
+                _period *= 2;
+                _points = [.. _points.DistinctBy(point => point.At.Micros / _period)];
             }
         }
 
@@ -102,18 +101,5 @@ internal sealed class MetricCurves(Simulation simulation)
                 return new PlaybackMetric(name, MetricUnit.Of(name) ?? "", column);
             }),
         ];
-    }
-
-    /// <summary>Keeps the first point of each of the longer periods.</summary>
-    private void DoublePeriod()
-    {
-        _period *= 2;
-        long last = -1;
-        _points.RemoveAll(point =>
-        {
-            long before = last;
-            last = point.At.Micros / _period;
-            return last == before;
-        });
     }
 }

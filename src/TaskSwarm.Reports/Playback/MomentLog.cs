@@ -27,46 +27,29 @@ internal sealed class MomentLog(RunAccount account)
     public void OnEvent(in EventRecord record)
     {
         (SimTime at, int agent) = (record.Time, record.Agent.Index);
-        switch (record.Event)
+        TimelineMark? mark = record.Event switch
         {
-            case TaskAwarded awarded:
-                _awards.Add(new TimelineMark(at, "award", awarded.Winner.Index, awarded.Task, ""));
-                break;
-            case AgentCrashed crashed:
-                _faults.Add(new TimelineMark(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)));
-                break;
-            case AgentRestarted:
-                _faults.Add(new TimelineMark(at, "recovery", agent, null, ""));
-                break;
-            case RoleTakenOver taken:
-                _notes.Add(new TimelineMark(at, "note", taken.Holder.Index, null, "takes over the lead"));
-                break;
-            case AgentStopped stopped:
-                _faults.Add(new TimelineMark(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)));
-                break;
-            case FailureDetected detected:
-                _faults.Add(new TimelineMark(at, "detection", detected.Failed.Index, null, ""));
-                break;
-            case TaskReannounced again:
-                AgentId? holder = account.Find(again.Task)?.LostBy(at, again.Reason);
-                AddSetback(at, holder is null ? "wait" : "return", again.Task, again.Reason, holder);
-                break;
-            case TaskFailed failed:
-                AddSetback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null));
-                break;
-            case TaskExpired expired:
-                AddSetback(at, "loss", expired.Task, Reason.DeadlinePassed, null);
-                break;
-            case TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late:
-                _faults.Add(new TimelineMark(
-                    late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)));
-                break;
-            case INotableEvent notable when notable.Note is EventNote note:
-                (note.IsFault ? _faults : _notes).Add(new TimelineMark(
-                    at, note.IsFault ? "fault" : "note", agent, note.Task, RecordedText.Spans(note.Text)));
-                break;
-            default:
-                break;
+            TaskAwarded awarded => new(at, "award", awarded.Winner.Index, awarded.Task, ""),
+            AgentCrashed crashed => new(at, "crash", agent, null, PlainWords.Cause(crashed.Cause)),
+            AgentRestarted => new(at, "recovery", agent, null, ""),
+            RoleTakenOver taken => new(at, "note", taken.Holder.Index, null, "takes over the lead"),
+            AgentStopped stopped => new(at, "stop", agent, null, PlainWords.Cause(stopped.Reason)),
+            FailureDetected detected => new(at, "detection", detected.Failed.Index, null, ""),
+            TaskReannounced again when account.Find(again.Task)?.LostBy(at, again.Reason) is AgentId holder =>
+                Setback(at, "return", again.Task, again.Reason, holder),
+            TaskReannounced again => Setback(at, "wait", again.Task, again.Reason, null),
+            TaskFailed failed =>
+                Setback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null)),
+            TaskExpired expired => Setback(at, "loss", expired.Task, Reason.DeadlinePassed, null),
+            TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late =>
+                new(late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)),
+            INotableEvent { Note: EventNote note } =>
+                new(at, note.IsFault ? "fault" : "note", agent, note.Task, RecordedText.Spans(note.Text)),
+            _ => null,
+        };
+        if (mark is not null)
+        {
+            (mark.Kind switch { "award" => _awards, "note" => _notes, _ => _faults }).Add(mark);
         }
     }
 
@@ -76,7 +59,6 @@ internal sealed class MomentLog(RunAccount account)
 
     /// <summary>The text marks the place of the agent's name, which the page fills in: agents that are spawned get
     /// their names while the run goes on.</summary>
-    private void AddSetback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
-        _faults.Add(new TimelineMark(
-            at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}")));
+    private static TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
+        new(at, kind, holder?.Index ?? -1, task, PlainWords.Of(reason, holder is null ? null : "{agent}"));
 }

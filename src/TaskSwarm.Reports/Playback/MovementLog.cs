@@ -117,13 +117,7 @@ internal sealed class MovementLog
     private static bool IsUnexplained(in Keyframe from, in Keyframe to) =>
         !from.IsDeparture && from.Position != to.Position;
 
-    private void ReadSamples(int agent, List<Keyframe> path)
-    {
-        foreach (SampledGroup group in _groups)
-        {
-            group.Read(agent, path);
-        }
-    }
+    private void ReadSamples(int agent, List<Keyframe> path) => _groups.ForEach(group => group.Read(agent, path));
 
     /// <summary>Keeps the memory of a long run within bounds, at the cost of details that cannot be seen.</summary>
     private void Simplify()

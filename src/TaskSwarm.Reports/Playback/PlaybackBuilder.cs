@@ -12,7 +12,6 @@ internal sealed class PlaybackBuilder
     private const int MaxInstants = 200_000;
 
     private readonly HashSet<AgentId> _coordinators;
-    private long _lastInstant = -1;
 
     public PlaybackBuilder(Simulation simulation)
     {
@@ -115,12 +114,11 @@ internal sealed class PlaybackBuilder
     private void AddInstant(SimTime at)
     {
         uint tick = Clock.Of(at);
-        if (tick == _lastInstant || Instants is null)
+        if (Instants is null || (Instants is [.., uint last] && last == tick))
         {
             return;
         }
 
-        _lastInstant = tick;
         Instants.Add(tick);
         if (Instants.Count > MaxInstants)
         {

@@ -16,8 +16,6 @@ internal sealed class PlaybackFile
     private const int Start = 12;
     private const int Alignment = 8;
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
-
     private readonly List<(string Name, string Type, int Length, byte[] Bytes)> _columns = [];
 
     /// <summary>Adds a column of whole numbers or floats.</summary>
@@ -26,6 +24,20 @@ internal sealed class PlaybackFile
     {
         T[] column = values as T[] ?? [.. values];
         _columns.Add((name, TypeOf<T>(), column.Length, MemoryMarshal.AsBytes<T>(column).ToArray()));
+    }
+
+    /// <summary>Adds the column <c>NAME.first</c>: where each group begins among the rows, which it returns.</summary>
+    public List<T> AddGroups<T>(string name, IEnumerable<IEnumerable<T>> groups)
+    {
+        (List<uint> first, List<T> rows) = ([0], []);
+        foreach (IEnumerable<T> group in groups)
+        {
+            rows.AddRange(group);
+            first.Add((uint)rows.Count);
+        }
+
+        Add($"{name}.first", first);
+        return rows;
     }
 
     public byte[] ToBytes(PlaybackHeader header)
@@ -77,7 +89,7 @@ internal sealed class PlaybackFile
             offset = checked(offset + Aligned(bytes.Length));
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(header with { Columns = columns }, Json);
+        return JsonSerializer.SerializeToUtf8Bytes(header with { Columns = columns }, JsonSerializerOptions.Web);
     }
 
     private static int Aligned(int length) => (length + Alignment - 1) / Alignment * Alignment;

@@ -33,7 +33,7 @@ internal sealed class PlaybackStage
             .. Enumerable.Range(0, run.AgentCount).Where(
                 a => !_places.ContainsKey(a) && !run.Movement.Has(a) && !run.Changes.ComesAndGoes(a)),
         ];
-        _layout = SceneLayout.Of(homeless, run.Scene, taken);
+        _layout = new SceneLayout(homeless, run.Scene, taken);
         Areas = [.. run.Scene.Areas, .. _layout.Areas];
         Grid = new PlaybackGrid(
             taken.With(_layout.Places.Values).With(_layout.Areas.SelectMany(a => new[] { a.Low, a.High })));

@@ -5,30 +5,15 @@ using TaskSwarm.Reports.Explain;
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Writes what a builder has collected, as far as a receiver can show it.</summary>
-internal sealed class PlaybackWriter
+internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, PlaybackLimits limits, SimTime now)
 {
     private const int MaxFindings = 10;
 
-    private readonly PlaybackBuilder _run;
-    private readonly RunFacts _facts;
-    private readonly PlaybackLimits _limits;
     private readonly PlaybackFile _file = new();
-    private readonly SimTime _now;
-    private readonly int[] _tasks;
-    private readonly Dictionary<int, int> _taskNumbers;
-    private readonly WorkBar[] _bars;
-    private readonly bool _isCrowd;
+    private readonly int[] _tasks = [.. run.Account.Lives.Keys.Take(limits.Tasks)];
+    private readonly WorkBar[] _bars = BarMerger.Merge(run.Work.Bars(now), now, limits.Bars);
+    private readonly bool _isCrowd = run.AgentCount > limits.Agents;
     private SimTime _firstMove = SimTime.Never;
-
-    private PlaybackWriter(PlaybackBuilder run, RunFacts facts, PlaybackLimits limits)
-    {
-        (_run, _facts, _limits) = (run, facts, limits);
-        _isCrowd = run.AgentCount > limits.Agents;
-        _now = SimTime.Max(run.Now, facts.SimulatedTime);
-        _tasks = [.. run.Account.Lives.Keys.Take(limits.Tasks)];
-        _taskNumbers = _tasks.Select((task, i) => (task, i)).ToDictionary(t => t.task, t => t.i);
-        _bars = BarMerger.Merge(run.Work.Bars(_now), _now, limits.Bars);
-    }
 
     /// <summary>The run as a file.</summary>
     /// <exception cref="ArgumentException">The limit of the file's size is below the least one.</exception>
@@ -41,7 +26,8 @@ internal sealed class PlaybackWriter
                 nameof(limits));
         }
 
-        byte[] file = new PlaybackWriter(run, facts, limits).Write(state);
+        var now = SimTime.Max(run.Now, facts.SimulatedTime);
+        byte[] file = new PlaybackWriter(run, facts, limits, now).Write(state);
         while (limits.PackedBytes is int max && PlaybackFile.Pack(file).Length is var length && length > max)
         {
             for (; length > max; length /= 2)
@@ -49,7 +35,7 @@ internal sealed class PlaybackWriter
                 limits = limits.Halved();
             }
 
-            file = new PlaybackWriter(run, facts, limits).Write(state);
+            file = new PlaybackWriter(run, facts, limits, now).Write(state);
         }
 
         return file;
@@ -57,31 +43,27 @@ internal sealed class PlaybackWriter
 
     private byte[] Write(PlaybackState state)
     {
-        var stage = new PlaybackStage(_run, _bars);
-        PlaybackDensity? density = null;
-        if (_isCrowd)
-        {
-            density = DensityColumns.Write(_file, _run, stage, _limits.Cells);
-        }
-        else
+        var stage = new PlaybackStage(run, _bars);
+        PlaybackDensity? density = _isCrowd ? DensityColumns.Write(_file, run, stage, limits.Cells) : null;
+        if (!_isCrowd)
         {
             WriteAgents(stage);
-            ActivityColumns.Write(_file, _run, _bars, _now, NumberOf, _limits.Bars);
+            ActivityColumns.Write(_file, run, _bars, now, NumberOf, limits.Bars);
         }
 
         WriteTasks(stage);
         string[] texts = WriteMoments(out string[] momentKinds);
         WriteMessages();
-        if (_run.Instants is { } instants && instants.Count <= _limits.Instants)
+        if (run.Instants is { } instants && instants.Count <= limits.Instants)
         {
             _file.Add("event.time", instants);
         }
 
-        PlaybackMetric[] metrics = _run.Curves.Write(_file, _run.Clock, (_now, _facts.Metrics), _limits.Metrics);
-        PlaybackFigure[] figures = FigureColumns.Write(_file, _run, metrics, LateBy);
+        PlaybackMetric[] metrics = run.Curves.Write(_file, run.Clock, (now, facts.Metrics), limits.Metrics);
+        PlaybackFigure[] figures = FigureColumns.Write(_file, run, metrics, LateBy);
         return _file.ToBytes(HeaderOf(stage, state) with
         {
-            Scenery = SceneColumns.Write(_file, _run, stage.Grid, _limits),
+            Scenery = SceneColumns.Write(_file, run, stage.Grid, limits),
             Figures = figures,
             MomentKinds = momentKinds,
             Texts = texts,
@@ -92,14 +74,14 @@ internal sealed class PlaybackWriter
 
     private PlaybackHeader HeaderOf(PlaybackStage stage, PlaybackState state)
     {
-        Simulation simulation = _run.Simulation;
-        LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, _now);
+        Simulation simulation = run.Simulation;
+        LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, now);
         return new PlaybackHeader
         {
             Run = new PlaybackRun(
-                _facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
+                facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
                 FormattableString.Invariant($"{simulation.Seed}"), state.Word, state.EndReason, state.Reproduce,
-                _facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
+                facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null)
             {
                 Description = simulation.Description,
                 Shortfall = RecordedText.Spans(state.Shortfall?.Text ?? ""),
@@ -110,16 +92,16 @@ internal sealed class PlaybackWriter
                         undone => new PlaybackUndone(PlainWords.Undone(undone.Why), undone.Tasks.Count)),
                 ],
             },
-            Tick = _run.Clock.Tick,
+            Tick = run.Clock.Tick,
             Begin = clock is null ? 0 : Begin(),
-            End = _now.Seconds,
+            End = now.Seconds,
             Planned = simulation.End.Seconds,
             Clock = clock?.Periods,
             Space = stage.Space,
             Box = stage.Grid.Box,
             Marks =
             [
-                .. _run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius)),
+                .. run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius)),
             ],
             Areas =
             [
@@ -131,17 +113,17 @@ internal sealed class PlaybackWriter
                     IsWalled = a.IsWalled,
                 }),
             ],
-            AgentCount = _run.AgentCount,
+            AgentCount = run.AgentCount,
             Agents =
             [
-                .. Enumerable.Range(0, _isCrowd ? 0 : _run.AgentCount).Select(a => _facts.NameOf(new AgentId(a))),
+                .. Enumerable.Range(0, _isCrowd ? 0 : run.AgentCount).Select(a => facts.NameOf(new AgentId(a))),
             ],
             Squads = [.. simulation.Squads.Select(s => s.Name)],
             Tasks = [.. _tasks.Select(t => NameOf(new TaskId(t)))],
             ChangeKinds = [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
-            BarKinds = _run.Work.Kinds,
-            MessageKinds = _run.Messages.Kinds,
-            MessageTotal = _run.Messages.Total,
+            BarKinds = run.Work.Kinds,
+            MessageKinds = run.Messages.Kinds,
+            MessageTotal = run.Messages.Total,
         };
     }
 
@@ -150,22 +132,17 @@ internal sealed class PlaybackWriter
     private double Begin()
     {
         const double LongWait = 0.05, Lead = 0.02;
-        (double first, double end) = (_bars.Select(bar => bar.From).Append(_firstMove).Min().Seconds, _now.Seconds);
+        (double first, double end) = (_bars.Select(bar => bar.From).Append(_firstMove).Min().Seconds, now.Seconds);
         return first < end && first > LongWait * end ? Math.Floor(first - (Lead * (end - first))) : 0;
     }
 
     private void WriteAgents(PlaybackStage stage)
     {
-        var squads = _run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
-        ushort[] squad = new ushort[_run.AgentCount];
-        for (int i = 0; i < _run.Simulation.Agents.Count; i++)
-        {
-            squad[i] = (ushort)Math.Min(ushort.MaxValue, squads[_run.Simulation.Agents[i].Squad]);
-        }
-
-        _file.Add("squad", squad);
-        var paths = new PathColumns(stage.Grid.UnitsIn(_limits.PathError, _limits.Width, _limits.Height));
-        for (int agent = 0; agent < _run.AgentCount; agent++)
+        var squads = run.Simulation.Squads.Select((s, i) => (s.Name, i)).ToDictionary(s => s.Name, s => s.i);
+        _file.Add("squad", Enumerable.Range(0, run.AgentCount).Select(run.Simulation.Agents.ElementAtOrDefault)
+            .Select(agent => (ushort)(agent is null ? 0 : Math.Min(ushort.MaxValue, squads[agent.Squad]))));
+        var paths = new PathColumns(stage.Grid.UnitsIn(limits.PathError, limits.Width, limits.Height));
+        for (int agent = 0; agent < run.AgentCount; agent++)
         {
             Keyframe? last = null;
             foreach (Keyframe point in stage.PathOf(agent))
@@ -176,61 +153,48 @@ internal sealed class PlaybackWriter
                 }
 
                 last = point;
-                paths.Add(_run.Clock.Of(point.At), stage.Grid.Of(point.Position));
+                paths.Add(run.Clock.Of(point.At), stage.Grid.Of(point.Position));
             }
 
             paths.End();
         }
 
         paths.Write(_file, isVolume: stage.Space == "volume");
-        StatusColumns.Write(_file, _run, _bars, 4 * _limits.Bars);
-        _run.Changes.WriteAgents(_file, _run.AgentCount, 4 * _limits.Bars);
+        StatusColumns.Write(_file, run, _bars, 4 * limits.Bars);
+        run.Changes.WriteAgents(_file, run.AgentCount, 4 * limits.Bars);
     }
 
     private void WriteTasks(PlaybackStage stage)
     {
-        int count = _tasks.Length;
-        byte[] placed = new byte[count];
-        var at = new (ushort X, ushort Y, ushort Z)[count];
-        var to = new (ushort X, ushort Y, ushort Z)[count];
-        uint[] release = new uint[count], due = new uint[count], first = new uint[count + 1];
-        var changes = new List<TaskChange>();
-        for (int i = 0; i < count; i++)
-        {
-            TaskLife task = _run.Account.Lives[_tasks[i]];
-            (release[i], due[i]) = (_run.Clock.Of(task.Release), _run.Clock.Of(task.Due));
-            if (_run.Tasks.Places.TryGetValue(_tasks[i], out TaskPlace place))
-            {
-                placed[i] = (byte)(place.To is null ? 1 : 2);
-                at[i] = stage.Grid.Of(place.At);
-                to[i] = stage.Grid.Of(place.To ?? place.At);
-            }
-
-            changes.AddRange(task.Changes);
-            first[i + 1] = (uint)changes.Count;
-        }
-
-        _file.Add("task.placed", placed);
+        TaskLife[] tasks = [.. _tasks.Select(task => run.Account.Lives[task])];
+        TaskPlace?[] places =
+            [.. _tasks.Select(task => run.Tasks.Places.TryGetValue(task, out TaskPlace p) ? p : (TaskPlace?)null)];
+        (ushort X, ushort Y, ushort Z)[] at =
+            [.. places.Select(place => place is { } p ? stage.Grid.Of(p.At) : default)];
+        (ushort X, ushort Y, ushort Z)[] to =
+            [.. places.Select(place => place is { } p ? stage.Grid.Of(p.To ?? p.At) : default)];
+        _file.Add("task.placed", places.Select(place => (byte)(place switch { null => 0, { To: null } => 1, _ => 2 })));
         _file.Add("task.x", at.Select(p => p.X));
         _file.Add("task.y", at.Select(p => p.Y));
         _file.Add("task.z", at.Select(p => p.Z));
         _file.Add("task.toX", to.Select(p => p.X));
         _file.Add("task.toY", to.Select(p => p.Y));
         _file.Add("task.toZ", to.Select(p => p.Z));
-        _file.Add("task.release", release);
-        _file.Add("task.due", due);
-        _file.Add("task.late", _tasks.Select(task => (float)LateBy(_run.Account.Lives[task]).Seconds));
-        _file.Add("change.first", first);
-        _file.Add("change.time", changes.Select(c => _run.Clock.Of(c.At)));
+        _file.Add("task.release", tasks.Select(task => run.Clock.Of(task.Release)));
+        _file.Add("task.due", tasks.Select(task => run.Clock.Of(task.Due)));
+        _file.Add("task.late", tasks.Select(task => (float)LateBy(task).Seconds));
+
+        List<TaskChange> changes = _file.AddGroups("change", tasks.Select(task => task.Changes));
+        _file.Add("change.time", changes.Select(c => run.Clock.Of(c.At)));
         _file.Add("change.kind", changes.Select(c => (byte)c.Kind));
         _file.Add("change.agent", changes.Select(c => Math.Max(-1, c.Agent.Index)));
         TaskPrecedence[] edges =
         [
-            .. _run.Scene.Precedences.Where(p => NumberOf(p.Before.Number) >= 0 && NumberOf(p.After.Number) >= 0),
+            .. run.Scene.Precedences.Where(p => NumberOf(p.Before.Number) >= 0 && NumberOf(p.After.Number) >= 0),
         ];
         _file.Add("edge.from", edges.Select(e => NumberOf(e.Before.Number)));
         _file.Add("edge.to", edges.Select(e => NumberOf(e.After.Number)));
-        AgentLink[] links = _isCrowd ? [] : [.. _run.Scene.Links];
+        AgentLink[] links = _isCrowd ? [] : [.. run.Scene.Links];
         _file.Add("link.from", links.Select(l => l.First.Index));
         _file.Add("link.to", links.Select(l => l.Second.Index));
     }
@@ -239,13 +203,12 @@ internal sealed class PlaybackWriter
     {
         TimelineMark[] moments =
         [
-            .. _run.Moments.Take(_limits).Concat(_run.Messages.Lost(_now, _limits.Faults / 4).Select(Loss))
+            .. run.Moments.Take(limits).Concat(run.Messages.Lost(now, limits.Faults / 4).Select(Loss))
                 .OrderBy(m => m.At),
         ];
         var words = new WordTable(byte.MaxValue);
-        var texts = new WordTable(int.MaxValue);
-        texts.Of("");
-        _file.Add("moment.time", moments.Select(m => _run.Clock.Of(m.At)));
+        var texts = new WordTable(int.MaxValue, "");
+        _file.Add("moment.time", moments.Select(m => run.Clock.Of(m.At)));
         _file.Add("moment.kind", moments.Select(m => (byte)words.Of(m.Kind)));
         _file.Add("moment.agent", moments.Select(m => Math.Max(-1, m.Agent)));
         _file.Add("moment.task", moments.Select(m => m.Task is TaskId task ? NumberOf(task.Number) : -1));
@@ -256,17 +219,17 @@ internal sealed class PlaybackWriter
 
     private TimelineMark Loss(MatchedMessage message) => new(
         message.Sent, "message-lost", message.From.Index, message.Task < 0 ? null : new TaskId(message.Task),
-        _run.Messages.Kinds[message.Kind]);
+        run.Messages.Kinds[message.Kind]);
 
-    private SimDuration LateBy(TaskLife task) => LateTasks.DelayOf(task, _facts.Metrics);
+    private SimDuration LateBy(TaskLife task) => LateTasks.DelayOf(task, facts.Metrics);
 
-    private string NameOf(TaskId task) => _run.Account.Find(task)?.Name ?? _facts.NameOf(task);
+    private string NameOf(TaskId task) => run.Account.Find(task)?.Name ?? facts.NameOf(task);
 
     private void WriteMessages()
     {
-        MatchedMessage[] messages = _run.Messages.Take(_now, _limits.Messages);
-        _file.Add("message.sent", messages.Select(m => _run.Clock.Of(m.Sent)));
-        _file.Add("message.received", messages.Select(m => _run.Clock.Of(m.Received)));
+        MatchedMessage[] messages = run.Messages.Take(now, limits.Messages);
+        _file.Add("message.sent", messages.Select(m => run.Clock.Of(m.Sent)));
+        _file.Add("message.received", messages.Select(m => run.Clock.Of(m.Received)));
         _file.Add("message.from", messages.Select(m => Math.Max(-1, m.From.Index)));
         _file.Add("message.to", messages.Select(m => Math.Max(-1, m.To.Index)));
         _file.Add("message.kind", messages.Select(m => m.Kind));
@@ -274,7 +237,7 @@ internal sealed class PlaybackWriter
     }
 
     /// <summary>The number of a task in the file; -1 if it is not there.</summary>
-    private int NumberOf(int task) => _taskNumbers.GetValueOrDefault(task, -1);
+    private int NumberOf(int task) => Math.Max(-1, Array.BinarySearch(_tasks, task));
 
     private static double[] Numbers(Vec3 at) => [at.X, at.Y, at.Z];
 }

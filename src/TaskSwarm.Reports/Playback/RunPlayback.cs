@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Playback;
@@ -36,7 +37,7 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         try
         {
             await UpdateAsync(cancellation);
-            return Write(limits);
+            return _files.GetOrAdd(limits, Write);
         }
         finally
         {
@@ -75,13 +76,9 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
 
     private byte[] Write(PlaybackLimits limits)
     {
-        if (!_files.TryGetValue(limits, out byte[]? file))
-        {
-            long begun = Stopwatch.GetTimestamp();
-            _files[limits] = file = PlaybackWriter.Write(_builder!, _facts!, _state!, limits);
-            _spent += Stopwatch.GetElapsedTime(begun);
-        }
-
+        long begun = Stopwatch.GetTimestamp();
+        byte[] file = PlaybackWriter.Write(_builder!, _facts!, _state!, limits);
+        _spent += Stopwatch.GetElapsedTime(begun);
         return file;
     }
 

@@ -60,10 +60,9 @@ internal static class SceneColumns
     private static void WriteLines(
         PlaybackFile file, string name, IReadOnlyList<IReadOnlyList<Vec3>> lines, PlaybackGrid grid)
     {
-        uint points = 0;
-        file.Add($"{name}.first", lines.Select(line => points += (uint)line.Count).Prepend(0u));
-        file.Add($"{name}.x", lines.SelectMany(line => line).Select(at => (float)(at.X - grid.Min.X)));
-        file.Add($"{name}.y", lines.SelectMany(line => line).Select(at => (float)(at.Y - grid.Min.Y)));
+        List<Vec3> points = file.AddGroups(name, lines);
+        file.Add($"{name}.x", points.Select(at => (float)(at.X - grid.Min.X)));
+        file.Add($"{name}.y", points.Select(at => (float)(at.Y - grid.Min.Y)));
     }
 
     /// <summary>The lines near the world, the largest first, as far as a number of points allows.</summary>

@@ -14,36 +14,29 @@ internal sealed class SceneLayout
     /// <summary>The free border of a group, and the distance between two, by the distance between agents.</summary>
     private const double Border = 0.4;
 
-    private SceneLayout()
+    /// <summary>Places some agents; <paramref name="taken"/> is the extent of all that has a place.</summary>
+    public SceneLayout(IReadOnlyList<int> agents, Scene scene, Extent taken)
     {
-    }
-
-    /// <summary>The places of the agents, by number.</summary>
-    public Dictionary<int, Vec3> Places { get; } = [];
-
-    public List<SceneArea> Areas { get; } = [];
-
-    /// <summary>Places for some agents; <paramref name="taken"/> is the extent of all that has a place.</summary>
-    public static SceneLayout Of(IReadOnlyList<int> agents, Scene scene, Extent taken)
-    {
-        var layout = new SceneLayout();
         if (!taken.IsEmpty)
         {
-            layout.StandBelow(agents, taken);
+            StandBelow(agents, taken);
         }
         else if (scene.Groups.Count > 0)
         {
-            layout.FillShelves(agents.ToHashSet(), scene.Groups);
-            int[] others = [.. agents.Where(a => !layout.Places.ContainsKey(a))];
-            layout.StandBelow(others, Extent.Empty.With(layout.Areas.SelectMany(a => new[] { a.Low, a.High })));
+            FillShelves(agents.ToHashSet(), scene.Groups);
+            int[] others = [.. agents.Where(a => !Places.ContainsKey(a))];
+            StandBelow(others, Extent.Empty.With(Areas.SelectMany(a => new[] { a.Low, a.High })));
         }
         else
         {
-            layout.FollowLinks(agents, scene.Links);
+            FollowLinks(agents, scene.Links);
         }
-
-        return layout;
     }
+
+    /// <summary>The places of the agents, by number.</summary>
+    public Dictionary<int, Vec3> Places { get; private set; } = [];
+
+    public List<SceneArea> Areas { get; } = [];
 
     private void FollowLinks(IReadOnlyList<int> agents, IReadOnlyList<AgentLink> links)
     {
@@ -60,10 +53,7 @@ internal sealed class SceneLayout
         }
         else if (TreeLayout.Place(agents.Count, neighbours) is { } tree)
         {
-            foreach ((int agent, Vec3 at) in tree)
-            {
-                Places.Add(agent, at);
-            }
+            Places = tree;
         }
         else if (neighbours.Count > 0 || agents.Count <= MaxOnCircle)
         {
@@ -89,20 +79,13 @@ internal sealed class SceneLayout
     {
         var order = new List<int>(agents.Count);
         var seen = new HashSet<int>();
-        var open = new Stack<int>();
-        foreach (int start in agents)
+        var open = new Stack<int>(agents.Reverse());
+        while (open.TryPop(out int agent))
         {
-            open.Push(start);
-            while (open.TryPop(out int agent))
+            if (seen.Add(agent))
             {
-                if (seen.Add(agent))
-                {
-                    order.Add(agent);
-                    foreach (int next in neighbours[agent].Reverse())
-                    {
-                        open.Push(next);
-                    }
-                }
+                order.Add(agent);
+                neighbours[agent].Reverse().ToList().ForEach(open.Push);
             }
         }
 

@@ -54,14 +54,8 @@ internal sealed class StepLog(PlaybackClock clock)
         }
 
         uint step = StepFor(limit);
-        (List<uint> first, List<(uint Tick, int Value)> all) = ([0], []);
-        for (int owner = 0; owner < owners; owner++)
-        {
-            all.AddRange(Thinned(_changes.GetValueOrDefault(owner) ?? [], step));
-            first.Add((uint)all.Count);
-        }
-
-        file.Add($"{names.Rows}.first", first);
+        List<(uint Tick, int Value)> all = file.AddGroups(
+            names.Rows, Enumerable.Range(0, owners).Select(o => Thinned(_changes.GetValueOrDefault(o) ?? [], step)));
         file.Add($"{names.Rows}.time", all.Select(change => change.Tick));
         file.Add($"{names.Rows}.{names.Values}", all.Select(change => change.Value));
     }

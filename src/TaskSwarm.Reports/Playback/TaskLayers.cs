@@ -7,32 +7,18 @@ namespace TaskSwarm.Reports.Playback;
 /// understanding of hierarchical system structures", 1981): layers by the longest path, few crossings by barycentres.
 /// Edges that span several layers are drawn straight. Takes O((V + E) log V).
 /// </summary>
-internal sealed class TaskLayers
+internal sealed class TaskLayers(int count, (int Before, int After)[] edges)
 {
     private const int Sweeps = 8;
 
     /// <summary>Width of the picture by its height.</summary>
     private const double Aspect = 1.8;
 
-    private readonly List<int>[] _before;
-    private readonly List<int>[] _after;
-    private readonly int[] _layer;
-    private readonly double[] _y;
+    private readonly ILookup<int, int> _before = edges.ToLookup(edge => edge.After, edge => edge.Before);
+    private readonly ILookup<int, int> _after = edges.ToLookup(edge => edge.Before, edge => edge.After);
+    private readonly int[] _layer = new int[count];
+    private readonly double[] _y = new double[count];
     private readonly List<int[]> _columns = [];
-
-    private TaskLayers(int count, IEnumerable<(int Before, int After)> edges)
-    {
-        _before = [.. Enumerable.Range(0, count).Select(_ => new List<int>())];
-        _after = [.. Enumerable.Range(0, count).Select(_ => new List<int>())];
-        foreach ((int before, int after) in edges)
-        {
-            _before[after].Add(before);
-            _after[before].Add(after);
-        }
-
-        _layer = new int[count];
-        _y = new double[count];
-    }
 
     /// <summary>Places for all tasks of a graph, within a height of 1 and a width that suits a screen.</summary>
     public static IEnumerable<TaskPlace> Place(IReadOnlyList<TaskPrecedence> precedences)
@@ -41,8 +27,8 @@ internal sealed class TaskLayers
         [
             .. precedences.SelectMany(p => new[] { p.Before.Number, p.After.Number }).Distinct().Order(),
         ];
-        var layers = new TaskLayers(tasks.Length, precedences.Select(p => (
-            Array.BinarySearch(tasks, p.Before.Number), Array.BinarySearch(tasks, p.After.Number))));
+        var layers = new TaskLayers(tasks.Length, [.. precedences.Select(p => (
+            Array.BinarySearch(tasks, p.Before.Number), Array.BinarySearch(tasks, p.After.Number)))]);
         layers.FindLayers();
         layers.FillColumns();
         for (int sweep = 0; sweep < Sweeps; sweep++)
@@ -56,9 +42,9 @@ internal sealed class TaskLayers
     /// <summary>Vertices on a cycle do not push their successors into later layers.</summary>
     private void FindLayers()
     {
-        foreach (int vertex in TopologicalOrder.Of(_after.Length, v => _after[v]))
+        foreach (int vertex in TopologicalOrder.Of(_layer.Length, v => [.. _after[v]]))
         {
-            _after[vertex].ForEach(after => _layer[after] = Math.Max(_layer[after], _layer[vertex] + 1));
+            _after[vertex].ToList().ForEach(after => _layer[after] = Math.Max(_layer[after], _layer[vertex] + 1));
         }
     }
 
@@ -95,8 +81,8 @@ internal sealed class TaskLayers
         }
     }
 
-    private double Barycentre(int vertex, List<int> neighbours) =>
-        neighbours.Count == 0 ? _y[vertex] : neighbours.Average(n => _y[n]);
+    private double Barycentre(int vertex, IEnumerable<int> neighbours) =>
+        neighbours.DefaultIfEmpty(vertex).Average(n => _y[n]);
 
     private void Spread(int[] column)
     {

@@ -18,16 +18,9 @@ internal sealed class TaskLog
     /// <summary>Tells the account of the tasks of a scene, which is a map if anything else has a place.</summary>
     public TaskLog(Scene scene, RunAccount account, bool isMap)
     {
-        foreach (TaskPlace place in scene.Tasks)
-        {
-            Places.TryAdd(place.Task.Number, place);
-        }
-
-        AreLaidOut = !isMap && Places.Count + scene.Groups.Count == 0 && scene.Precedences.Count > 0;
-        if (AreLaidOut)
-        {
-            Places = TaskLayers.Place(scene.Precedences).ToDictionary(p => p.Task.Number);
-        }
+        AreLaidOut = !isMap && scene.Tasks.Count + scene.Groups.Count == 0 && scene.Precedences.Count > 0;
+        Places = (AreLaidOut ? TaskLayers.Place(scene.Precedences) : scene.Tasks.DistinctBy(p => p.Task))
+            .ToDictionary(p => p.Task.Number);
 
         Extent = Extent.Empty.With(Places.Values.SelectMany(p => new[] { p.At, p.To ?? p.At }));
         foreach (TaskPart part in scene.Parts)
@@ -47,7 +40,7 @@ internal sealed class TaskLog
     }
 
     /// <summary>The places of tasks, by number.</summary>
-    public Dictionary<int, TaskPlace> Places { get; } = [];
+    public Dictionary<int, TaskPlace> Places { get; }
 
     public Extent Extent { get; private set; }
 
@@ -57,12 +50,7 @@ internal sealed class TaskLog
     /// <summary>Learns the place of a task that is not in the scene from its announcement or award.</summary>
     public void OnMessage(INegotiationMessage message)
     {
-        TaskSpec? task = message switch
-        {
-            CallForProposals call => call.Task,
-            AcceptProposal accept => accept.Task,
-            _ => null,
-        };
+        TaskSpec? task = (message as CallForProposals)?.Task ?? (message as AcceptProposal)?.Task;
         if (task is { Locations.Count: > 0 } && !AreLaidOut && !Places.ContainsKey(task.Id.Number))
         {
             var place = new TaskPlace(task.Id, task.Locations[0], task.Locations.Count > 1 ? task.Locations[^1] : null);

@@ -28,12 +28,9 @@ internal static class TreeLayout
         var places = new Dictionary<int, Vec3>(agents);
         foreach ((int agent, int parent) in Enumerable.Reverse(order))
         {
-            if (!turns.TryGetValue(agent, out (double Sum, int Count) behind))
-            {
-                behind = ((double)--leaf / leaves, 1);
-            }
-
-            double turn = behind.Sum / behind.Count;
+            double turn = turns.TryGetValue(agent, out (double Sum, int Count) behind)
+                ? behind.Sum / behind.Count
+                : (double)--leaf / leaves;
             (double sum, int count) = turns.GetValueOrDefault(parent);
             turns[parent] = (sum + turn, count + 1);
             (double sine, double cosine) = Math.SinCos(2 * Math.PI * turn);

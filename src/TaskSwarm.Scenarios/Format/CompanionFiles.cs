@@ -131,8 +131,8 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     }
 }
 
-/// <summary>Ends the loading of a scenario at a file that must not be opened, or is a missing data set. An exception,
-/// because a kind may do anything with a path, and would word the problem as that of a wrong file.</summary>
+/// <summary>Ends the loading of a scenario: at a problem after which others would mislead, or at a file that must not
+/// be opened or is a missing data set, since a kind would word that problem as that of a wrong file.</summary>
 internal sealed class FileRefusedException(Problem problem) : Exception(problem.ToString())
 {
     public Problem Problem => problem;

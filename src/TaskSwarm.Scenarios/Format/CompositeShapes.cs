@@ -112,12 +112,8 @@ internal sealed class FormShape<T>(Shape<T>? scalar, Shape<T>? list, Shape<T>? m
     {
         Shape<T>? form =
             node switch { ScalarNode { Period: null } => scalar, ScalarNode or ListNode => list, _ => map };
-        if (form is null)
-        {
-            value = default;
-            return Refuse(node, path, problems);
-        }
-        return form.TryRead(node, path, problems, out value);
+        value = default;
+        return form is null ? Refuse(node, path, problems) : form.TryRead(node, path, problems, out value);
     }
 }
 
@@ -136,12 +132,8 @@ internal sealed class SelectShape<TIn, TOut>(Shape<TIn> inner, Func<TIn, SourceP
     internal override bool TryRead(
         SourceNode node, NodePath path, Problems problems, [MaybeNullWhen(false)] out TOut value)
     {
-        if (!inner.TryRead(node, path, problems, out TIn? read))
-        {
-            value = default;
-            return false;
-        }
-        value = convert(read, node.Place, path);
-        return true;
+        bool isGood = inner.TryRead(node, path, problems, out TIn? read);
+        value = isGood ? convert(read!, node.Place, path) : default;
+        return isGood;
     }
 }

@@ -55,14 +55,14 @@ internal static class ForkEdits
             else if (removed == Retired && items[i] is MapNode group && CountOf(group) is int wanted
                 && group.Find("count")!.Value.Place is { Line: 0 } place)
             {
-                items[i] = With(group, "count", new ScalarNode(place, TextOf(old, "count") ?? "1", isQuoted: false));
+                items[i] = group.With("count", new ScalarNode(place, TextOf(old, "count") ?? "1", isQuoted: false));
                 Resize(group, [.. NumberedNames.Of(name, count)], wanted, items, gone);
                 isEdited = true;
             }
         }
 
         return isEdited
-            ? With(With(after, list, new ListNode(after.Place, items)), removed, new ListNode(after.Place, gone))
+            ? after.With(list, new ListNode(after.Place, items)).With(removed, new ListNode(after.Place, gone))
             : after;
     }
 
@@ -78,7 +78,7 @@ internal static class ForkEdits
         {
             if (!present.Contains(Next()))
             {
-                items.Add(With(single, "name", new ScalarNode(place, Next(), isQuoted: true)));
+                items.Add(single.With("name", new ScalarNode(place, Next(), isQuoted: true)));
             }
         }
 
@@ -92,8 +92,4 @@ internal static class ForkEdits
     private static int? CountOf(SourceNode group) =>
         int.TryParse(TextOf(group, "count"), NumberStyles.None, CultureInfo.InvariantCulture, out int count)
         && count <= MaxInGroup ? count : null;
-
-    private static MapNode With(MapNode map, string key, SourceNode value) => new(map.Place, map.Find(key) is null
-        ? [.. map.Entries, new MapEntry(key, value.Place, value)]
-        : [.. map.Entries.Select(entry => entry.Key == key ? entry with { Value = value } : entry)]);
 }

@@ -223,13 +223,10 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
     internal override JsonObject Schema()
     {
         var withUnit = new JsonObject { ["type"] = "string", ["pattern"] = ForSchema(_pattern) };
-        if (!_quantity.AllowsBare)
-        {
-            return _range.Contains(T.Zero)
-                ? AnyOf(withUnit, new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0 })
-                : withUnit;
-        }
-        return AnyOf(withUnit, _range.Schema("number"));
+        JsonObject? bare = _quantity.AllowsBare ? _range.Schema("number")
+            : _range.Contains(T.Zero) ? new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0 }
+            : null;
+        return bare is null ? withUnit : new JsonObject { ["anyOf"] = new JsonArray(withUnit, bare) };
     }
 
     protected override bool TryParse(ScalarNode scalar, out T value)
@@ -247,28 +244,19 @@ internal sealed class QuantityShape<T> : ScalarShape<T> where T : struct, INumbe
         return parsed is not null && _range.Contains(value);
     }
 
-    protected override string? Hint(ScalarNode scalar)
+    protected override string? Hint(ScalarNode scalar) => scalar.Text switch
     {
-        if (scalar.Kind == ScalarKind.Number)
-        {
-            return _quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit";
-        }
-        if (Written.IsMatch(scalar.Text) && Split(scalar.Text) is null)
-        {
-            return typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null;
-        }
-        if (_quantity == Quantity.Time && ClockTimes.StartOf(scalar.Text.Split(' ', 'T')[0]) is { } day)
-        {
-            return FormattableString.Invariant($"a date needs a start that is not later: start: {day:yyyy-MM-dd}");
-        }
-        bool hasKnownUnit = _quantity.Split(scalar.Text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" });
-        return hasKnownUnit ? null : $"units are {string.Join(", ", Symbols)}";
-    }
+        _ when scalar.Kind == ScalarKind.Number => _quantity.AllowsBare || scalar.Number == 0 ? null : "write the unit",
+        var text when Written.IsMatch(text) && Split(text) is null =>
+            typeof(T) == typeof(long) ? $"it is counted in whole {_quantity.Units[0].Symbol}" : null,
+        var text when _quantity == Quantity.Time && ClockTimes.StartOf(text.Split(' ', 'T')[0]) is { } day =>
+            FormattableString.Invariant($"a date needs a start that is not later: start: {day:yyyy-MM-dd}"),
+        var text when _quantity.Split(text) is ([] or [.., >= '0' and <= '9' or '.'], { Symbol: not "" }) => null,
+        _ => $"units are {string.Join(", ", Symbols)}",
+    };
 
     private static SimDuration? SumOf(ScalarNode scalar) =>
         scalar.Kind == ScalarKind.Text ? TimeText.ParseSum(scalar.Text) : null;
-
-    private static JsonObject AnyOf(params JsonNode[] options) => new() { ["anyOf"] = new JsonArray(options) };
 
     private Bound<T>? BoundOf(string? written) =>
         written is null ? null : new Bound<T>(

@@ -70,29 +70,17 @@ internal sealed class Field(
 }
 
 /// <summary>A map that only has the <see cref="FieldAttribute">fields</see> of a record as keys.</summary>
-internal sealed class SectionFields
+internal sealed class SectionFields(ConstructorInfo constructor, string what, SectionFields.Member[] members)
 {
     private static readonly ConcurrentDictionary<Type, SectionFields> Known = [];
 
     [ThreadStatic]
     private static HashSet<Type>? inProgress;
 
-    private readonly ConstructorInfo _constructor;
-    private readonly string _what;
-    private readonly IReadOnlyList<Member> _members;
-
-    private SectionFields(ConstructorInfo constructor, string what, IReadOnlyList<Member> members)
-    {
-        _constructor = constructor;
-        _what = what;
-        _members = members;
-        Fields = [.. All.Select(member => member.Field!)];
-    }
-
     /// <summary>The fields in declaration order.</summary>
-    public IReadOnlyList<Field> Fields { get; }
+    public IReadOnlyList<Field> Fields { get; } = [.. members.SelectMany(one => one.Group?.Fields ?? [one.Field!])];
 
-    public string Expected => _what + (Fields.Count == 0
+    public string Expected => what + (Fields.Count == 0
         ? "a map without fields"
         : $"a map with {string.Join(", ", Fields.Select(known => known.Name))}");
 
@@ -107,8 +95,8 @@ internal sealed class SectionFields
         }
         try
         {
-            return record.GetConstructors() is [var constructor]
-                ? Known.GetOrAdd(record, Of, constructor)
+            return record.GetConstructors() is [var only]
+                ? Known.GetOrAdd(record, Of, only)
                 : throw new InvalidOperationException($"[{record}] needs one public constructor.");
         }
         finally
@@ -140,12 +128,12 @@ internal sealed class SectionFields
             .OfType<Member>();
     }
 
-    private IEnumerable<Member> All => _members.SelectMany(member => member.Group?.All ?? [member]);
+    private IEnumerable<Member> All => members.SelectMany(member => member.Group?.All ?? [member]);
 
     /// <summary>The same section, with another shape, default and description for a field that depends on more than its
     /// type.</summary>
     public SectionFields With(string key, Shape shape, string? or, string? description = null) =>
-        new(_constructor, _what, [.. _members.Select(member =>
+        new(constructor, what, [.. members.Select(member =>
             member.Group is { } group ? member with { Group = group.With(key, shape, or, description) }
             : member.Field!.Name == key ? member with { Field = member.Field.With(shape, or, description) }
             : member)]);
@@ -189,9 +177,9 @@ internal sealed class SectionFields
         object? ValueOf(Member member) =>
             member.Group is { } group ? group.Make(map, path, problems, values) : values[member.Field!];
 
-        object?[] arguments = [.. _members.Where(member => member.Property is null).Select(ValueOf)];
-        object made = _constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
-        foreach (Member member in _members.Where(member => member.Property is not null))
+        object?[] arguments = [.. members.Where(member => member.Property is null).Select(ValueOf)];
+        object made = constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
+        foreach (Member member in members.Where(member => member.Property is not null))
         {
             member.Property!.SetValue(made, ValueOf(member));
         }
@@ -237,7 +225,7 @@ internal sealed class SectionFields
     }
 
     /// <summary>A parameter or property: a field, or a record whose fields are included in the same map.</summary>
-    private sealed record Member(string Name, Field? Field, SectionFields? Group)
+    internal sealed record Member(string Name, Field? Field, SectionFields? Group)
     {
         /// <summary>The property to set after construction; null for a parameter.</summary>
         public PropertyInfo? Property { get; init; }
@@ -334,12 +322,8 @@ internal sealed class VariantShape<T> : Shape<T>
             return false;
         }
         section = _variants.FirstOrDefault(variant => map.Find(variant.Word) is not null).Fields;
-        if (section is not null)
-        {
-            return true;
-        }
-        var keys = _variants.Select(variant => variant.Word).ToList();
-        return Refuse(map, path, problems, map.Entries
+        IEnumerable<string> keys = _variants.Select(variant => variant.Word);
+        return section is not null || Refuse(map, path, problems, map.Entries
             .Take(KeysCompared)
             .Select(entry => Suggestion.DidYouMean(entry.Key, keys))
             .FirstOrDefault(suggestion => suggestion is not null));

@@ -205,12 +205,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             CheckFork(before, built, at, named, problems);
         }
 
-        Simulation? simulation = built?.Simulation;
-        if (simulation is not null)
-        {
-            simulation = simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
-        }
-
+        Simulation? simulation =
+            built is null ? null : built.Simulation with { Calendar = calendar, Map = projection, Midnight = midnight };
         Simulation? readable = problems.Count == 0 ? simulation : null;
         setting.Lacks.ForEach(problems.Add);
         return simulation is not null && problems.Count == 0

@@ -125,8 +125,7 @@ internal static partial class OverrideApplier
             return root;
         }
         var place = new SourcePlace("fork", 0, 0);
-        int items = (map.Find(name)?.Value as ListNode)?.Items.Count ?? 0;
-        string count = items.ToString(CultureInfo.InvariantCulture);
+        string count = Invariant($"{map.ItemsOf(name).Count}");
         MapNode known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
         return known.Find(name) is not null ? root : new MapNode(map.Place,
         [
@@ -164,48 +163,32 @@ internal static partial class OverrideApplier
 
     // Null if the path is invalid. The pattern limits the number of steps, and so the recursion depth.
     private static SourceNode? Replace(
-        SourceNode? node, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems)
-    {
-        if (steps.Length == 0)
+        SourceNode? node, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems) =>
+        (steps.IsEmpty ? null : steps[0], node) switch
         {
-            return value;
-        }
-        string step = steps[0];
-        if (step == Append)
-        {
-            return AppendItem(node, path, value, problems);
-        }
-        if (step[0] == '[')
-        {
-            return ReplaceItem(node, steps, path, value, problems);
-        }
-        if (node is not (MapNode or null or ScalarNode { Kind: ScalarKind.Null }))
-        {
-            return Refuse(node, path, value, $"a map with {step}", problems);
-        }
-        MapNode map = node as MapNode ?? new MapNode(node?.Place ?? value.Place, []);
-        MapEntry? old = map.Find(step);
-        if (Replace(old?.Value, steps[1..], path.Field(step), value, problems) is not { } inner)
-        {
-            return null;
-        }
-        if (steps.Length == 1 && inner is ScalarNode { Kind: ScalarKind.Null, Text: "null" })
-        {
-            return new MapNode(map.Place, [.. map.Entries.Where(other => other.Key != step)]);
-        }
-        var entry = new MapEntry(step, old?.Place ?? value.Place, inner);
-        return new MapNode(map.Place, old is null
-            ? [.. map.Entries, entry]
-            : [.. map.Entries.Select(other => other.Key == step ? entry : other)]);
-    }
-
-    private static ListNode? AppendItem(SourceNode? node, NodePath path, SourceNode value, Problems problems) =>
-        node switch
-        {
-            ListNode list => new ListNode(list.Place, [.. list.Items, value]),
-            null or ScalarNode { Kind: ScalarKind.Null } => new ListNode(value.Place, [value]),
-            _ => Refuse(node, path, value, "a list to add to", problems),
+            (null, _) => value,
+            (Append, ListNode list) => new ListNode(list.Place, [.. list.Items, value]),
+            (Append, null or ScalarNode { Kind: ScalarKind.Null }) => new ListNode(value.Place, [value]),
+            (Append, _) => Refuse(node, path, value, "a list to add to", problems),
+            (['[', ..], _) => ReplaceItem(node, steps, path, value, problems),
+            (_, MapNode map) => ReplaceField(map, steps, path, value, problems),
+            (_, null or ScalarNode { Kind: ScalarKind.Null }) =>
+                ReplaceField(new MapNode(node?.Place ?? value.Place, []), steps, path, value, problems),
+            _ => Refuse(node, path, value, $"a map with {steps[0]}", problems),
         };
+
+    private static MapNode? ReplaceField(
+        MapNode map, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems)
+    {
+        string key = steps[0];
+        return Replace(map.Find(key)?.Value, steps[1..], path.Field(key), value, problems) switch
+        {
+            null => null,
+            ScalarNode { Kind: ScalarKind.Null, Text: "null" } =>
+                new MapNode(map.Place, [.. map.Entries.Where(other => other.Key != key)]),
+            var inner => map.With(key, inner),
+        };
+    }
 
     private static ListNode? ReplaceItem(
         SourceNode? node, ReadOnlySpan<string> steps, NodePath path, SourceNode value, Problems problems)
@@ -215,13 +198,10 @@ internal static partial class OverrideApplier
         {
             return Refuse(node, path, value, Invariant($"a list with an item [{index}]; the first is [0]"), problems);
         }
-        if (Replace(list.Items[index], steps[1..], path.Item(index), value, problems) is not { } inner)
-        {
-            return null;
-        }
-        SourceNode[] items = list.Items.ToArray();
-        items[index] = inner;
-        return new ListNode(list.Place, items);
+
+        return Replace(list.Items[index], steps[1..], path.Item(index), value, problems) is { } inner
+            ? new ListNode(list.Place, [.. list.Items.Select((item, i) => i == index ? inner : item)])
+            : null;
     }
 
     private static ListNode? Refuse(

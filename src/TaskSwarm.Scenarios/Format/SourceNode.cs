@@ -23,29 +23,16 @@ internal abstract class SourceNode(SourcePlace place, long weight, int height)
 
     /// <summary>The same tree with some values replaced. Parts without a change are not copied.</summary>
     /// <param name="change">Returns the replacement of a value, or null to descend into it.</param>
-    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change)
+    public SourceNode Rewrite(Func<SourceNode, SourceNode?> change) => change(this) ?? this switch
     {
-        if (change(this) is { } changed)
-        {
-            return changed;
-        }
+        ListNode list when Changed(list.Items, change) is { } items => new ListNode(Place, items),
+        MapNode map when Changed(map.Entries.Select(entry => entry.Value), change) is { } values =>
+            new MapNode(Place, [.. map.Entries.Zip(values, (entry, value) => entry with { Value = value })]),
+        _ => this,
+    };
 
-        switch (this)
-        {
-            case ListNode list:
-                SourceNode[] items = [.. list.Items.Select(item => item.Rewrite(change))];
-                return items.SequenceEqual(list.Items, ReferenceEqualityComparer.Instance)
-                    ? list
-                    : new ListNode(Place, items);
-            case MapNode map:
-                SourceNode[] values = [.. map.Entries.Select(entry => entry.Value.Rewrite(change))];
-                return values.SequenceEqual(map.Entries.Select(e => e.Value), ReferenceEqualityComparer.Instance)
-                    ? map
-                    : new MapNode(Place, [.. map.Entries.Zip(values, (entry, value) => entry with { Value = value })]);
-            default:
-                return this;
-        }
-    }
+    private static SourceNode[]? Changed(IEnumerable<SourceNode> nodes, Func<SourceNode, SourceNode?> change) =>
+        nodes.Select(node => node.Rewrite(change)).ToArray() is var after && !after.SequenceEqual(nodes) ? after : null;
 }
 
 /// <summary>A string, number, boolean or null.</summary>
@@ -75,16 +62,13 @@ internal sealed partial class ScalarNode(SourcePlace place, string text, bool is
 
     public ScalarNode WithPeriod(ListNode period) => new(Place, Text, IsQuoted) { Period = period };
 
-    public override string Describe()
+    public override string Describe() => Kind switch
     {
-        if (Kind == ScalarKind.Null)
-        {
-            return "nothing";
-        }
-        string shown = Shorten(Text);
-        bool looksOtherwise = IsQuoted && Text.Length > 0 && Resolve(Text) != ScalarKind.Text;
-        return Kind == ScalarKind.Text ? $"\"{shown}\"" + (looksOtherwise ? " in quotes" : "") : shown;
-    }
+        ScalarKind.Null => "nothing",
+        ScalarKind.Text when Text.Length > 0 && Resolve(Text) != ScalarKind.Text => $"\"{Shorten(Text)}\" in quotes",
+        ScalarKind.Text => $"\"{Shorten(Text)}\"",
+        _ => Shorten(Text),
+    };
 
     public override JsonNode? ToJson() => Kind switch
     {
@@ -169,14 +153,15 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
     public MapEntry? Find(string key) =>
         _byKey is null ? Entries.FirstOrDefault(entry => entry.Key == key) : _byKey.GetValueOrDefault(key);
 
+    /// <summary>The same map with a value for a key, which keeps its place or else comes last.</summary>
+    public MapNode With(string key, SourceNode value) => new(Place, Find(key) is null
+        ? [.. Entries, new MapEntry(key, value.Place, value)]
+        : [.. Entries.Select(entry => entry.Key == key ? entry with { Value = value } : entry)]);
+
     public override string Describe()
     {
-        if (Entries.Count == 0)
-        {
-            return "an empty map";
-        }
         string keys = string.Join(", ", Entries.Take(KeysShown).Select(entry => ScalarNode.Shorten(entry.Key)));
-        return $"a map with {keys}{(Entries.Count > KeysShown ? ", ..." : "")}";
+        return Entries.Count == 0 ? "an empty map" : $"a map with {keys}{(Entries.Count > KeysShown ? ", ..." : "")}";
     }
 
     public override JsonNode ToJson() => new JsonObject(
@@ -227,11 +212,7 @@ internal sealed record SourceText(string File, string Text, bool HasLines = true
     }
 
     /// <summary>The index of the first control character that YAML does not permit.</summary>
-    public int? FindForbidden()
-    {
-        int index = Text.AsSpan().IndexOfAny(ForbiddenCharacters);
-        return index < 0 ? null : index;
-    }
+    public int? FindForbidden() => Text.AsSpan().IndexOfAny(ForbiddenCharacters) is >= 0 and int index ? index : null;
 
     /// <summary>The same text with spaces for its no-break and thin spaces; null if it has none.</summary>
     public SourceText? WithPlainSpaces() => Text.AsSpan().ContainsAny(OtherSpaces)

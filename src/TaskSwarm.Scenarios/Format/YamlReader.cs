@@ -15,7 +15,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private static readonly SearchValues<char> Indicators = SearchValues.Create(",:-?[{");
 
-    private readonly SafeYamlParser _parser = new(source.Text);
+    private readonly SafeYamlParser _parser = new(new Scanner(new StringReader(source.Text), skipComments: true));
     private readonly Dictionary<string, SourceNode?> _anchors = new(StringComparer.Ordinal);
     private string? _kind;
     private int _nodes;
@@ -50,7 +50,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             problems.Add(YamlMistakes.Explain(source, e));
             return null;
         }
-        catch (RefusedException e)
+        catch (FileRefusedException e)
         {
             problems.Add(e.Problem);
             return null;
@@ -157,7 +157,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             }
             if (items.Count > most)
             {
-                throw new RefusedException(new Problem(
+                throw new FileRefusedException(new Problem(
                     place, path.ToString(), Invariant($"a list of more than {items.Count} items"),
                     Invariant($"a list of at most {most} items")));
             }
@@ -193,7 +193,7 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
             }
             else if (YamlMistakes.InKey(scalar, value, own.LastOrDefault()?.Value, path) is { } mistake)
             {
-                throw new RefusedException(mistake);
+                throw new FileRefusedException(mistake);
             }
             else if (seen.TryGetValue(name, out MapEntry? first))
             {
@@ -263,36 +263,23 @@ internal sealed class YamlReader(SourceText source, Problems problems, Func<stri
 
     private SourcePlace PlaceOf(Mark mark) => source.PlaceAt(mark.Line, mark.Column);
 
-    private static RefusedException TooDeep(SourcePlace place) =>
+    private static FileRefusedException TooDeep(SourcePlace place) =>
         Refuse(place, "lists or maps nested deeper than the limit",
             Invariant($"at most {ScenarioLimits.Depth} levels"));
 
-    private static RefusedException TooManyNodes(SourcePlace place) =>
+    private static FileRefusedException TooManyNodes(SourcePlace place) =>
         Refuse(place, "more values than the limit, counting what aliases repeat",
             Invariant($"at most {ScenarioLimits.Nodes}"));
 
-    private static RefusedException Refuse(SourcePlace place, string found, string expected) =>
+    private static FileRefusedException Refuse(SourcePlace place, string found, string expected) =>
         new(new Problem(place, "", found, expected));
-
-    /// <summary>Aborts reading at a problem after which others would mislead.</summary>
-    private sealed class RefusedException(Problem problem) : Exception
-    {
-        public Problem Problem { get; } = problem;
-    }
 }
 
 /// <summary>The library's parser, with all exceptions converted to the documented one: for some invalid texts its
 /// scanner throws others.</summary>
-internal sealed class SafeYamlParser : IParser
+internal sealed class SafeYamlParser(Scanner scanner) : IParser
 {
-    private readonly Scanner _scanner;
-    private readonly Parser _parser;
-
-    public SafeYamlParser(string text)
-    {
-        _scanner = new Scanner(new StringReader(text), skipComments: true);
-        _parser = new Parser(_scanner);
-    }
+    private readonly Parser _parser = new(scanner);
 
     public ParsingEvent? Current => _parser.Current;
 
@@ -304,7 +291,7 @@ internal sealed class SafeYamlParser : IParser
         }
         catch (Exception e) when (e is not YamlException)
         {
-            Mark mark = _scanner.CurrentPosition;
+            Mark mark = scanner.CurrentPosition;
             throw new YamlException(mark, mark, "a character that makes no sense at its place", e);
         }
     }

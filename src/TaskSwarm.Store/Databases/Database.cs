@@ -94,18 +94,12 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public abstract ValueTask DisposeAsync();
 
     /// <summary>The exception for an error that is not retried.</summary>
-    public StoreException Translate(Exception exception, string during)
+    public StoreException Translate(Exception e, string during) => e as StoreException ?? Explain(e) switch
     {
-        if (exception is StoreException known)
-        {
-            return known;
-        }
-
-        DatabaseError error = Explain(exception);
-        return error.Kind == DatabaseErrorKind.Corrupt
-            ? new StoreCorruptException($"The store {Address} is damaged ({during}): {error.Words}.", exception)
-            : new StoreUnavailableException($"The store {Address} failed ({during}): {error.Words}.", exception);
-    }
+        (DatabaseErrorKind.Corrupt, var words) =>
+            (StoreException)new StoreCorruptException($"The store {Address} is damaged ({during}): {words}.", e),
+        var (_, words) => new StoreUnavailableException($"The store {Address} failed ({during}): {words}.", e),
+    };
 
     /// <summary>The exception for a run whose row was deleted while a writer owns it.</summary>
     public RunNotFoundException Lost(string run) =>

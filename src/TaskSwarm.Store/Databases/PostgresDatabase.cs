@@ -98,8 +98,6 @@ internal sealed class PostgresDatabase : Database
         return await UseAsync(read, cancellation);
     }
 
-    public override DatabaseError Explain(Exception exception) => PostgresErrors.Explain(exception);
-
     public override Task ReclaimAsync(CancellationToken cancellation) => UseAsync(async session =>
     {
         Statement vacuum = session.Sql($"VACUUM {string.Join(", ", TablesOf(await VersionAsync(session)))}");
@@ -132,11 +130,8 @@ internal sealed class PostgresDatabase : Database
 
     /// <summary>Of several hosts, Npgsql leaves out one that failed for ten seconds, even if no other is up.</summary>
     private void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
-}
 
-internal static class PostgresErrors
-{
-    public static DatabaseError Explain(Exception exception)
+    public override DatabaseError Explain(Exception exception)
     {
         if (DatabaseError.Find<PostgresException>(exception) is PostgresException answer)
         {

@@ -136,7 +136,7 @@ internal sealed class SqliteDatabase : Database
         : _obstacle is not null
             && DatabaseError.Find<SqliteException>(exception) is { SqliteErrorCode: raw.SQLITE_READONLY }
             ? new(DatabaseErrorKind.Permanent, _obstacle)
-        : SqliteErrors.Explain(exception);
+        : Classify(exception);
 
     public override Task ReclaimAsync(CancellationToken cancellation) => UseAsync(async session =>
     {
@@ -217,7 +217,7 @@ internal sealed class SqliteDatabase : Database
                 && !Options.CreateIfMissing)
             {
                 // The disk is full or failing: open read-only, so that the user can still list the runs.
-                _obstacle = SqliteErrors.Explain(e).Words;
+                _obstacle = Classify(e).Words;
             }
         }
 
@@ -251,11 +251,8 @@ internal sealed class SqliteDatabase : Database
         return builder.ToString();
     }
 
-    private (long Length, DateTime Written) Stamp()
-    {
-        var file = new FileInfo(_path);
-        return file.Exists ? (file.Length, file.LastWriteTimeUtc) : default;
-    }
+    private (long Length, DateTime Written) Stamp() =>
+        new FileInfo(_path) is { Exists: true } file ? (file.Length, file.LastWriteTimeUtc) : default;
 
     /// <summary>
     /// Inspects a file that may belong to another program without writing to it. Exception: the unfinished transaction
@@ -311,14 +308,11 @@ internal sealed class SqliteDatabase : Database
         await CreateAsync(session, SqliteSchema.Create);
         SqliteConnection.ClearPool(connection);
     }
-}
 
-internal static class SqliteErrors
-{
-    public static DatabaseError Explain(Exception exception) =>
-        DatabaseError.Find<SqliteException>(exception) is { } cause ? Explain(cause) : DatabaseError.General(exception);
+    private static DatabaseError Classify(Exception e) =>
+        DatabaseError.Find<SqliteException>(e) is { } cause ? Classify(cause) : DatabaseError.General(e);
 
-    private static DatabaseError Explain(SqliteException cause) => cause.SqliteErrorCode switch
+    private static DatabaseError Classify(SqliteException cause) => cause.SqliteErrorCode switch
     {
         raw.SQLITE_CONSTRAINT when cause.Message.Contains(Database.Refusal, StringComparison.Ordinal) =>
             new(DatabaseErrorKind.Refused, "another writer owns the run"),

@@ -27,7 +27,7 @@ internal enum SqliteFile
 /// </remarks>
 internal static class SqliteFiles
 {
-    private static readonly Dictionary<string, int> Open = [];
+    private static readonly ConcurrentDictionary<string, int> Open = [];
     private static readonly ConcurrentDictionary<string, SemaphoreSlim> Openings = [];
 
     private const int HeadSize = 100;
@@ -39,25 +39,10 @@ internal static class SqliteFiles
     public static SemaphoreSlim OpeningOf(string path) => Openings.GetOrAdd(path, static _ => new SemaphoreSlim(1, 1));
 
     /// <summary>Registers a store of this process that uses a file.</summary>
-    public static void Enter(string path)
-    {
-        lock (Open)
-        {
-            Open[path] = Open.GetValueOrDefault(path) + 1;
-        }
-    }
+    public static void Enter(string path) => Open.AddOrUpdate(path, 1, static (_, stores) => stores + 1);
 
     /// <summary>Unregisters a store of this process that has closed a file.</summary>
-    public static void Leave(string path)
-    {
-        lock (Open)
-        {
-            if (--Open[path] == 0)
-            {
-                Open.Remove(path);
-            }
-        }
-    }
+    public static void Leave(string path) => Open.AddOrUpdate(path, 0, static (_, stores) => stores - 1);
 
     public static SqliteFile Look(string path)
     {
@@ -66,10 +51,10 @@ internal static class SqliteFiles
             return SqliteFile.Ours;
         }
 
-        FileStream opened;
+        byte[] head;
         try
         {
-            opened = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            head = HeadOf(path, HeadSize);
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -77,28 +62,16 @@ internal static class SqliteFiles
             return SqliteFile.Absent;
         }
 
-        using FileStream file = opened;
-        byte[] head = new byte[HeadSize];
-        int read = file.ReadAtLeast(head, HeadSize, throwOnEndOfStream: false);
-        if (BeganToWrite(path))
+        return head.Length switch
         {
             // The header may change when the unfinished transaction is rolled back.
-            return SqliteFile.Unmarked;
-        }
-
-        if (read == 0)
-        {
-            return SqliteFile.Absent;
-        }
-
-        if (read < HeadSize || !head.AsSpan().StartsWith("SQLite format 3\0"u8))
-        {
-            return SqliteFile.Foreign;
-        }
-
-        return BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(ApplicationIdOffset)) == SqliteSchema.ApplicationId
-            ? SqliteFile.Ours
-            : SqliteFile.Unmarked;
+            _ when BeganToWrite(path) => SqliteFile.Unmarked,
+            0 => SqliteFile.Absent,
+            _ when head.Length < HeadSize || !head.AsSpan().StartsWith("SQLite format 3\0"u8) => SqliteFile.Foreign,
+            _ => BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(ApplicationIdOffset)) == SqliteSchema.ApplicationId
+                ? SqliteFile.Ours
+                : SqliteFile.Unmarked,
+        };
     }
 
     /// <summary>Whether the file itself is writable; its folder may still be read-only and prevent the log.</summary>
@@ -121,30 +94,18 @@ internal static class SqliteFiles
         }
     }
 
-    private static bool IsOpen(string path)
-    {
-        lock (Open)
-        {
-            return Open.ContainsKey(path) && File.Exists(path);
-        }
-    }
+    private static bool IsOpen(string path) => Open.GetValueOrDefault(path) > 0 && File.Exists(path);
 
     /// <summary>Whether the write-ahead log may contain commits.</summary>
     public static bool HasLog(string path) => new FileInfo(path + "-wal") is { Exists: true, Length: > 0 };
 
     /// <summary>Whether there is a rollback journal, left by an active or a killed writer.</summary>
-    private static bool BeganToWrite(string path)
-    {
-        string journal = path + "-journal";
-        if (!File.Exists(journal))
-        {
-            return false;
-        }
+    private static bool BeganToWrite(string path) =>
+        File.Exists(path + "-journal") && JournalMagic.SequenceEqual(HeadOf(path + "-journal", JournalMagic.Length));
 
-        byte[] head = new byte[JournalMagic.Length];
-        using var file = new FileStream(
-            journal, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        return file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == head.Length
-            && head.AsSpan().SequenceEqual(JournalMagic);
+    private static byte[] HeadOf(string path, int bytes)
+    {
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        return new BinaryReader(file).ReadBytes(bytes);
     }
 }

@@ -102,11 +102,8 @@ internal static class PieceTable
         public Segment(byte[] bytes, Segment? previous)
         {
             Memory = bytes;
-            if (previous is not null)
-            {
-                RunningIndex = previous.RunningIndex + previous.Memory.Length;
-                previous.Next = this;
-            }
+            RunningIndex = previous?.RunningIndex + previous?.Memory.Length ?? 0;
+            previous?.Next = this;
         }
     }
 }

@@ -156,10 +156,8 @@ internal static partial class RunTable
     private static RunRow Take(DbDataReader reader, string id, DateTimeOffset now)
     {
         var stored = (RunState)reader.GetInt32(13);
-        bool owned = !reader.IsDBNull(16);
-        string machine = owned ? reader.GetString(17) : "";
-        string process = owned ? reader.GetString(18) : "";
-        bool alive = owned && Owner.IsAlive(reader.Bytes(16), machine, process, Time(reader.GetInt64(19)) - now);
+        Owner? owner = reader.IsDBNull(16) ? null : new(reader.Bytes(16), reader.GetString(17), reader.GetString(18));
+        bool alive = owner is not null && owner.IsAlive(Time(reader.GetInt64(19)) - now);
         long bytes = reader.GetInt64(15);
         var record = new RunRecord
         {
@@ -185,7 +183,7 @@ internal static partial class RunTable
         return new RunRow(
             record, reader.BytesOrNull(10) ?? [], reader.BytesOrNull(12) ?? [], reader.BytesOrNull(24) ?? [],
             reader.BytesOrNull(25), bytes, stored,
-            alive ? $"process {process.Split(':')[0]} on {machine.Split(' ')[0]}" : null);
+            alive ? $"process {owner!.Process.Split(':')[0]} on {owner.Machine.Split(' ')[0]}" : null);
     }
 
     private static void Check(Session session, RunRow row, byte[]? descriptionSum, byte[]? endingSum)

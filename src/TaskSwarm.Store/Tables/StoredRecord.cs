@@ -15,7 +15,8 @@ namespace TaskSwarm.Store.Tables;
 /// (2), the digest, the compressed payload. The owner has a fixed offset because the database compares it with the
 /// run's row on every insert.
 /// </remarks>
-internal abstract class StoredRecord
+/// <exception cref="InvalidDataException">The bytes have another header; their checksum is not verified.</exception>
+internal abstract class StoredRecord(RecordFormat format, byte[] bytes)
 {
     public const int OwnerSize = 16;
     public const int LongestDigest = 256;
@@ -23,20 +24,10 @@ internal abstract class StoredRecord
     private const int SumOffset = 20;
     private const int NumbersOffset = 36;
 
-    /// <summary>Wraps stored bytes, at least a record's header, without verifying the checksum.</summary>
-    /// <exception cref="InvalidDataException">The bytes have another format.</exception>
-    protected StoredRecord(RecordFormat format, byte[] bytes)
-    {
-        (Format, Bytes) = (format, bytes);
-        if (!format.Begins(bytes))
-        {
-            throw new InvalidDataException($"it is not {format.Name}");
-        }
-    }
+    public RecordFormat Format { get; } = format;
 
-    public RecordFormat Format { get; }
-
-    public byte[] Bytes { get; }
+    public byte[] Bytes { get; } =
+        format.Begins(bytes) ? bytes : throw new InvalidDataException($"it is not {format.Name}");
 
     public byte[] Sum => Bytes.AsSpan(SumOffset, Checksum.Size).ToArray();
 

@@ -19,34 +19,15 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
     public static Owner Create() =>
         new(RandomNumberGenerator.GetBytes(Tables.StoredRecord.OwnerSize), ThisMachine, ThisProcess);
 
-    /// <summary>Whether the owner of a run may still be writing.</summary>
-    /// <param name="token">As in <see cref="Token"/>.</param>
-    /// <param name="machine">As in <see cref="Machine"/>.</param>
-    /// <param name="process">As in <see cref="Process"/>.</param>
-    /// <param name="leaseLeft">Remaining time of its lease; zero or less if it has expired.</param>
-    public static bool IsAlive(byte[] token, string machine, string process, TimeSpan leaseLeft)
-    {
-        if (leaseLeft <= TimeSpan.Zero)
-        {
-            return false;
-        }
+    /// <summary>Whether it may still be writing, given the remaining time of its lease. For another machine, only the
+    /// lease shows that.</summary>
+    public bool IsAlive(TimeSpan leaseLeft) => leaseLeft > TimeSpan.Zero && (Machine != ThisMachine || IsRunningHere());
 
-        // For another machine, only the lease shows whether the writer is alive.
-        if (machine != ThisMachine)
-        {
-            return true;
-        }
-
-        if (process == ThisProcess)
-        {
-            return LiveOwners.Contains(token);
-        }
-
-        string[] parts = process.Split(':', 2);
-        return parts.Length == 2
-            && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out int id)
-            && StartOf(id) == parts[1];
-    }
+    private bool IsRunningHere() => Process == ThisProcess
+        ? LiveOwners.Contains(Token)
+        : Process.Split(':', 2) is [var number, var start]
+            && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out int id)
+            && StartOf(id) == start;
 
     /// <summary>The start time of a process, which distinguishes processes with a reused id; "" if unknown.</summary>
     private static string StartOf(int id)

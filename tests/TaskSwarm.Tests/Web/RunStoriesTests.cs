@@ -19,7 +19,7 @@ public sealed class RunStoriesTests
     public void One_pass_over_a_run_tells_the_same_stories_as_one_pass_for_each(string kind, string strategy)
     {
         var run = LiveHistory.Of(Shipped.LoadTemplate(kind, strategy).Simulation!);
-        KeyValuePair<string, Story>[] stories = [.. new RunStories(run, run.Result.Ledger).All()];
+        (string Key, Story Value)[] stories = [.. RunStories.Of(run, run.Result.Ledger)];
 
         stories.Length.ShouldBe(run.Facts.AgentNames.Count + run.Result.Ledger.Count);
         foreach ((string subject, Story story) in stories)

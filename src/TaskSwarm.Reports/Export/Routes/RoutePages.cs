@@ -44,15 +44,9 @@ internal static class RoutePages
 
         if (sheet.Undone.Count > 0)
         {
-            WriteHeading(text, "Not done", Readable.Of(sheet.Undone.Count, "order"));
-            WriteRow(text, "th", [("Order", false), ("Reason", false)]);
-            text.Append("</thead>\n<tbody>\n");
-            foreach (UndoneOrder undone in sheet.Undone)
-            {
-                WriteRow(text, "td", [(undone.Order.Name, false), (undone.Reason, false)]);
-            }
-
-            text.Append("</tbody>\n</table>\n</section>\n");
+            WriteTable(
+                text, "Not done", Readable.Of(sheet.Undone.Count, "order"), [("Order", false), ("Reason", false)],
+                sheet.Undone.Select(undone => new[] { (undone.Order.Name, false), (undone.Reason, false) }));
         }
 
         stream.Write(Encoding.UTF8.GetBytes(text.Append("</body>\n</html>\n").ToString()));
@@ -64,17 +58,15 @@ internal static class RoutePages
         string date = day?.ToString(", yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
         int served = rows.Count(r => r.IsServed);
         string way = Kilometres(rows[^1].Metres!.Value);
-        WriteHeading(text, vehicle, $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km");
-        WriteRow(text, "th",
+        (string, bool)[] heads =
         [
             ("", true), ("Arrival", false), ("Departure", false), ("What", false), ("Order", false), ("Window", false),
             .. sheet.Routes.Dimensions.Select(d => ("Load " + d, true)), ("km", true), ("Place", false),
-        ]);
-        text.Append("</thead>\n<tbody>\n");
+        ];
 
         // Only a time on another day than that of the heading has its date.
         string Time(SimTime? time) => time is SimTime at ? sheet.Clock.TextOf(at, day) : "";
-        foreach (RouteRow row in rows)
+        (string, bool)[] CellsOf(RouteRow row)
         {
             RouteStop stop = row.Stop!;
             string window = stop.Opens is null && stop.Closes is null
@@ -82,45 +74,33 @@ internal static class RoutePages
                 : $"{Time(stop.Opens)} – {Time(stop.Closes)}";
             string? address = stop.TakenFrom is null ? row.Address : $"{row.Address}: {PlaceOf(sheet, stop)}";
             string late = row.LateMinutes > 0 ? $", {Readable.Time(stop.Late.Seconds)} late" : "";
-            WriteRow(text, "td",
+            return
             [
                 ($"{row.Number}", true), (Time(row.Arrival), false),
                 (Time(stop.Left), false), (row.What, false), (row.Order?.Name ?? "", false), (window + late, false),
                 .. stop.Aboard.Select(amount => (Readable.Digits(amount), true)),
                 (Kilometres(stop.Metres), true), (address ?? PlaceOf(sheet, stop), false),
-            ]);
+            ];
         }
 
-        text.Append("</tbody>\n</table>\n</section>\n");
+        string line = $"{sheet.Name}{date}: {Readable.Of(served, "stop")}, {way} km";
+        WriteTable(text, vehicle, line, heads, rows.Select(CellsOf));
     }
 
-    private static void WriteHeading(StringBuilder text, string title, string line) => text.Append(
-        CultureInfo.InvariantCulture,
-        $"<section>\n<h1>{Escape(title)}</h1>\n<p>{Escape(line)}</p>\n<table>\n<thead>\n");
+    private static void WriteTable(
+        StringBuilder text, string title, string line, (string, bool)[] heads, IEnumerable<(string, bool)[]> rows) =>
+        text.Append(CultureInfo.InvariantCulture, $"<section>\n<h1>{Escape(title)}</h1>\n<p>{Escape(line)}</p>\n")
+            .Append(CultureInfo.InvariantCulture, $"<table>\n<thead>\n{Row("th", heads)}</thead>\n<tbody>\n")
+            .AppendJoin("", rows.Select(cells => Row("td", cells))).Append("</tbody>\n</table>\n</section>\n");
 
-    private static void WriteRow(
-        StringBuilder text, string element, IEnumerable<(string Text, bool IsNumber)> cells)
-    {
-        text.Append("<tr>");
-        foreach ((string cell, bool isNumber) in cells)
-        {
-            string style = isNumber ? " class=\"number\"" : "";
-            text.Append(CultureInfo.InvariantCulture, $"<{element}{style}>{Escape(cell)}</{element}>");
-        }
+    private static string Row(string element, (string Text, bool IsNumber)[] cells) => "<tr>" + string.Concat(
+        cells.Select(c => $"<{element}{(c.IsNumber ? " class=\"number\"" : "")}>{Escape(c.Text)}</{element}>"))
+        + "</tr>\n";
 
-        text.Append("</tr>\n");
-    }
-
-    private static string PlaceOf(RouteSheet sheet, RouteStop stop)
-    {
-        if (sheet.Map is null)
-        {
-            return FormattableString.Invariant($"{stop.Place.X:0}, {stop.Place.Y:0} m");
-        }
-
-        GeoPoint point = RouteTable.OnEarth(sheet.Map, stop.Place);
-        return FormattableString.Invariant($"{point.Latitude:0.00000}, {point.Longitude:0.00000}");
-    }
+    private static string PlaceOf(RouteSheet sheet, RouteStop stop) =>
+        sheet.Map is { } map && RouteTable.OnEarth(map, stop.Place) is var point
+            ? FormattableString.Invariant($"{point.Latitude:0.00000}, {point.Longitude:0.00000}")
+            : FormattableString.Invariant($"{stop.Place.X:0}, {stop.Place.Y:0} m");
 
     private static string Kilometres(double metres) =>
         (metres / 1000).ToString("0.0", CultureInfo.InvariantCulture);

@@ -45,10 +45,7 @@ internal sealed record CutFault(
     {
         IReadOnlyList<AgentId> sideA = plan.Find(Cut.Between);
         IReadOnlyList<AgentId>? sideB = Cut.And is null ? null : plan.Find(Cut.And);
-        if (sideB is not null)
-        {
-            plan.RequireApart(sideA, sideB, Cut.And!);
-        }
+        plan.RequireApart(sideA, sideB ?? [], Cut.And ?? []);
         (SimTime from, SimTime until) = plan.Span(At, For);
         plan.Cuts.Add(new LinkCut(from, until, sideA.ToHashSet(), sideB?.ToHashSet()));
     }
@@ -121,13 +118,10 @@ internal sealed record RandomFault(
 {
     public override void AddTo(FaultPlan plan)
     {
-        foreach (Located<string> name in Agents)
+        foreach ((Located<string> name, AgentId id) in Agents.SelectMany(n => plan.Find([n]), (n, id) => (n, id)))
         {
-            foreach (AgentId id in plan.Find([name]))
-            {
-                plan.RequireFirstRate(id, name);
-                plan.Faults.Add(new Fault.RandomCrashes(id, Mtbf, Mttr));
-            }
+            plan.RequireFirstRate(id, name);
+            plan.Faults.Add(new Fault.RandomCrashes(id, Mtbf, Mttr));
         }
     }
 }

@@ -40,11 +40,9 @@ internal sealed class SquadPlan
             Parent = squad.Parent?.Value,
             OnEscalation = squad.OnEscalation?.ToPolicy() ?? SupervisionPolicy.Default,
         }).ToList();
-        if (!specs.Exists(squad => squad.Name == SquadSpec.DefaultName))
-        {
-            specs.Insert(0, new SquadSpec(SquadSpec.DefaultName, common));
-        }
-        Specs = specs;
+        Specs = specs.Exists(squad => squad.Name == SquadSpec.DefaultName)
+            ? specs
+            : [new SquadSpec(SquadSpec.DefaultName, common), .. specs];
     }
 
     /// <summary>The squads, including the default one.</summary>
@@ -87,12 +85,9 @@ internal sealed class SquadPlan
         {
             parents[squad.Name.Value] = squad.Parent?.Value;
         }
-        foreach (Located<string> parent in _declared.Select(squad => squad.Parent).OfType<Located<string>>())
+        foreach (Located<string> parent in
+            _declared.Select(squad => squad.Parent).OfType<Located<string>>().TakeWhile(_ => !_problems.IsFull))
         {
-            if (_problems.IsFull)
-            {
-                return;
-            }
             if (!parents.ContainsKey(parent.Value))
             {
                 _problems.Add(parent.Problem(
@@ -110,15 +105,12 @@ internal sealed class SquadPlan
     private static bool IsOnCycle(string squad, Dictionary<string, string?> parents)
     {
         string? current = parents[squad];
-        for (int steps = 0; current is not null && steps <= parents.Count; steps++)
+        for (int steps = 0; current is not null && current != squad && steps < parents.Count; steps++)
         {
-            if (current == squad)
-            {
-                return true;
-            }
             current = parents.GetValueOrDefault(current);
         }
-        return false;
+
+        return current == squad;
     }
 }
 

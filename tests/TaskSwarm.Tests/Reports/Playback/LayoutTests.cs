@@ -83,7 +83,7 @@ public sealed class LayoutTests
     public void Agents_without_a_place_stand_below_everything_else()
     {
         var taken = new Extent(new Vec3(-10, 5, 0), new Vec3(90, 50, 0));
-        Dictionary<int, Vec3> places = SceneLayout.Of([.. Enumerable.Range(0, 70)], new Scene(), taken).Places;
+        Dictionary<int, Vec3> places = new SceneLayout([.. Enumerable.Range(0, 70)], new Scene(), taken).Places;
         places.Values.ShouldAllBe(at => at.Y < 5 && at.X > -10 && at.X < 90);
         places.Values.Distinct().Count().ShouldBe(70);
     }
@@ -98,7 +98,7 @@ public sealed class LayoutTests
                 .. sizes.Select(size => new AgentGroup(
                     "machines", [.. Enumerable.Range(next, size).Select(_ => new AgentId(next++))])),
             ];
-            var layout = SceneLayout.Of(
+            var layout = new SceneLayout(
                 [.. Enumerable.Range(0, next + 1)], new Scene { Groups = groups }, Extent.Empty);
             layout.Places.Count.ShouldBe(next + 1);
             for (int i = 0; i < groups.Length; i++)
@@ -112,5 +112,5 @@ public sealed class LayoutTests
         at.X > area.Low.X && at.X < area.High.X && at.Y > area.Low.Y && at.Y < area.High.Y;
 
     private static Dictionary<int, Vec3> Linked(IEnumerable<AgentLink> links) =>
-        SceneLayout.Of([.. Enumerable.Range(0, 9)], new Scene { Links = [.. links] }, Extent.Empty).Places;
+        new SceneLayout([.. Enumerable.Range(0, 9)], new Scene { Links = [.. links] }, Extent.Empty).Places;
 }
