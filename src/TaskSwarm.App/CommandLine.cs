@@ -1,6 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
@@ -268,4 +269,12 @@ internal sealed class UsageException(params IReadOnlyList<string> messages)
     }
 
     public IReadOnlyList<string> Messages => messages;
+
+    public static void ThrowIf([DoesNotReturnIf(true)] bool isWrong, string message)
+    {
+        if (isWrong)
+        {
+            throw new UsageException(message);
+        }
+    }
 }

@@ -1,4 +1,3 @@
-using System.Reflection;
 using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Web;

@@ -23,12 +23,9 @@ internal sealed class ClusterOptions(string seeds)
     public ClusterSettings Read(ParseResult parsed)
     {
         string? members = parsed.GetValue(SeedNodes), file = parsed.GetValue(Config);
-        if (members is not null && Words(members).Length == 0)
-        {
-            throw new UsageException(
-                $"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
-        }
-
+        UsageException.ThrowIf(
+            members is not null && Words(members).Length == 0,
+            $"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
         try
         {
             return new ClusterSettings
@@ -110,11 +107,8 @@ internal sealed class ClusterRunOptions
             return null;
         }
 
-        if (host.IsPaced(parsed))
-        {
-            throw new UsageException("--nodes: a run on several nodes cannot be paced; expected no --pace");
-        }
-
+        UsageException.ThrowIf(
+            host.IsPaced(parsed), "--nodes: a run on several nodes cannot be paced; expected no --pace");
         return host.Read(parsed).Host is not HostKind.Actors and var other
             ? throw new UsageException($"--nodes: nodes run agents as actors; expected no --host {other.Word()}")
             : new ClusterRunSettings(

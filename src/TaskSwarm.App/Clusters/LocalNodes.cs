@@ -30,11 +30,9 @@ internal sealed class LocalNodes : IDisposable
     public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
     {
         // Each node would start nodes of its own, without end.
-        if (Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..])
-        {
-            throw new UsageException(
-                $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
-        }
+        UsageException.ThrowIf(
+            Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..],
+            $"{CommandLine.Program} was started as a node, but ignores its arguments: pass them to TaskSwarmApp.");
 
         long timeout = (long)joinTimeout.TotalMicroseconds;
         string? config = cluster.ConfigurationFile;

@@ -36,10 +36,8 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = parsed.GetRequiredValue(_subjects);
-        if (Array.Find(subjects, static word => word.StartsWith("--", StringComparison.Ordinal)) is string option)
-        {
-            throw new UsageException($"compare: unknown option \"{option}\"");
-        }
+        string? option = Array.Find(subjects, static word => word.StartsWith("--", StringComparison.Ordinal));
+        UsageException.ThrowIf(option is not null, $"compare: unknown option \"{option}\"");
 
         (string[] strategies, string[] initiators) = (Names(parsed, _strategies), Names(parsed, _initiators));
         if (parsed.GetValue(_strategies) is null && initiators.Length == 0)

@@ -99,10 +99,7 @@ internal sealed class ComparisonSession(
     {
         OutputFile.Require(parsed.GetValue(options.Out), mayReplace: true, "--out");
         ClusterRunSettings? nodes = options.Nodes(parsed);
-        if (columns.Count == 0)
-        {
-            throw new UsageException("--strategies: found none; expected names, such as contract-net,static");
-        }
+        UsageException.ThrowIf(columns is [], "--strategies: found none; expected names, such as contract-net,static");
 
         string? duration = parsed.GetValue(options.Duration), resultsFile = parsed.GetValue(options.Results);
         columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];

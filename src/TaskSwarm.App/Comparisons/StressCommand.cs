@@ -2,7 +2,6 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
-using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -116,10 +116,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException($"--set {range.Path}={range.Values[0]}: expected --vary for a range");
         }
 
-        if (parameters.Length == 0)
-        {
-            throw new UsageException("sweep: expected --set path=a,b,c or --vary path=LOW..HIGH");
-        }
+        UsageException.ThrowIf(parameters is [], "sweep: expected --set path=a,b,c or --vary path=LOW..HIGH");
 
         // Each path[]=value adds another item, so only other paths can contradict themselves.
         if (parameters.Where(p => !p.Path.EndsWith("[]", StringComparison.Ordinal)).CountBy(p => p.Path)

@@ -1,5 +1,4 @@
 using TaskSwarm.Hosting;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Output;
@@ -33,11 +32,9 @@ internal static class OutputFile
     /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
     public static void RequirePlot(string? path)
     {
-        if (path is not null && !PlotFile.IsSupported(path))
-        {
-            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
-        }
-
+        UsageException.ThrowIf(
+            path is not null && !PlotFile.IsSupported(path),
+            $"--plot {path}: expected a file that ends in .png, .svg or .csv");
         Require(path, mayReplace: true, "--plot");
     }
 

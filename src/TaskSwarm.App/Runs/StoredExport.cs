@@ -104,11 +104,5 @@ internal sealed class StoredExport(
     private void WarnIfUnfinished(string what) => terminal.Error.WriteIfAny(
         run.HasEnded ? null : $"Run {run.Record.Id} has not finished; exporting its {what} so far.");
 
-    private void Refuse(string? objection)
-    {
-        if (objection is not null)
-        {
-            throw new UsageException($"{path}: {objection}");
-        }
-    }
+    private void Refuse(string? objection) => UsageException.ThrowIf(objection is not null, $"{path}: {objection}");
 }

@@ -51,10 +51,7 @@ internal sealed class DataCommand(Terminal terminal)
 
     private int Get(string name, string? from)
     {
-        if (from is not null && !Path.Exists(from))
-        {
-            throw new UsageException($"--from {from}: no such folder");
-        }
+        UsageException.ThrowIf(from is not null && !Path.Exists(from), $"--from {from}: no such folder");
 
         int code = ExitCode.Done;
         foreach (string each in name == All ? Names[1..] : [name])

@@ -43,10 +43,8 @@ internal sealed class FleetOptions(StoreOption store)
     private (string Run, string Sheet) SheetOf(ParseResult parsed, string id)
     {
         string noFile = $"{FromPlan} {ShellCommand.Quote(id)}: no such file";
-        if (id == "" || parsed.GetValue(store) == StoreOption.None)
-        {
-            throw new UsageException($"{noFile}; a run needs its id, and its --store");
-        }
+        UsageException.ThrowIf(
+            id == "" || parsed.GetValue(store) == StoreOption.None, $"{noFile}; a run needs its id, and its --store");
 
         using var sheet = new MemoryStream();
         try

@@ -1,4 +1,3 @@
-using System.Text;
 using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Reports.Explain;
