@@ -1,6 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
@@ -116,11 +117,7 @@ internal static class CommandLine
         Terminal terminal, IReadOnlyList<string> args, int code, IReadOnlyList<string> messages, string? advice = null)
     {
         terminal.Error.WriteLines(advice is null ? messages : [.. messages, advice]);
-        if (WantsJson(args))
-        {
-            terminal.Out.WriteLine(RunJson.Refused(messages, code));
-        }
-
+        terminal.Out.WriteIfAny(WantsJson(args) ? RunJson.Refused(messages, code) : null);
         return code;
     }
 
@@ -210,10 +207,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
     {
         foreach (Option option in parseResult.CommandResult.Command.Options)
         {
-            foreach (string old in option.Aliases.Where(IsOldName).ToArray())
-            {
-                option.Aliases.Remove(old);
-            }
+            option.Aliases.Where(IsOldName).ToList().ForEach(old => option.Aliases.Remove(old));
         }
 
         // The library shows the executable's name, which is not the command that users type.
@@ -275,4 +269,12 @@ internal sealed class UsageException(params IReadOnlyList<string> messages)
     }
 
     public IReadOnlyList<string> Messages => messages;
+
+    public static void ThrowIf([DoesNotReturnIf(true)] bool isWrong, string message)
+    {
+        if (isWrong)
+        {
+            throw new UsageException(message);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -15,20 +16,16 @@ internal sealed class ClusterOptions(string seeds)
     public Option<string?> Config { get; } = Options.Text(
         "--config", "FILE", "Akka settings (HOCON) that override the defaults, such as config/cluster.conf");
 
-    public static Option<TimeSpan?> JoinTimeout(string description) =>
-        Options.Timeout("--join-timeout", description);
+    public static ClusterOptions ToAsk() => new("Cluster members to contact") { SeedNodes = { Required = true } };
 
     /// <summary>The cluster settings given by these options.</summary>
     /// <exception cref="UsageException">No seed node is given, or the file cannot be read.</exception>
     public ClusterSettings Read(ParseResult parsed)
     {
         string? members = parsed.GetValue(SeedNodes), file = parsed.GetValue(Config);
-        if (members is not null && Words(members).Length == 0)
-        {
-            throw new UsageException(
-                $"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
-        }
-
+        UsageException.ThrowIf(
+            members is not null && Words(members).Length == 0,
+            $"--seed-nodes: found \"{members}\"; expected HOST:PORT, such as 10.0.0.1:4053");
         try
         {
             return new ClusterSettings
@@ -86,8 +83,8 @@ internal sealed class ClusterRunOptions
     private readonly Option<string?> _role = Options.Text(
         "--node-role", "NAME", "With --seed-nodes: use only nodes with this role");
 
-    private readonly Option<TimeSpan?> _joinTimeout = ClusterOptions.JoinTimeout(
-        "Time to wait for the cluster and for each further node (default: 1min; local nodes: 5min)");
+    private readonly Option<TimeSpan?> _joinTimeout = Options.Timeout(
+        "--join-timeout", "Time to wait for the cluster and for each further node (default: 1min; local nodes: 5min)");
 
     public IReadOnlyList<Option> All => [_nodes, _cluster.SeedNodes, _cluster.Config, _role, _joinTimeout];
 
@@ -110,14 +107,10 @@ internal sealed class ClusterRunOptions
             return null;
         }
 
-        if (host.IsPaced(parsed))
-        {
-            throw new UsageException("--nodes: a run on several nodes cannot be paced; expected no --pace");
-        }
-
+        UsageException.ThrowIf(
+            host.IsPaced(parsed), "--nodes: a run on several nodes cannot be paced; expected no --pace");
         return host.Read(parsed).Host is not HostKind.Actors and var other
-            ? throw new UsageException(
-                $"--nodes: nodes run agents as actors; expected no --host {other.ToString().ToLowerInvariant()}")
+            ? throw new UsageException($"--nodes: nodes run agents as actors; expected no --host {other.Word()}")
             : new ClusterRunSettings(
                 cluster, nodes ?? 1,
                 parsed.GetValue(_joinTimeout) ?? (joins ? RunOrder.UsualJoinTimeout : LocalJoinTimeout))
@@ -173,4 +166,7 @@ internal sealed class ClusterException(params IReadOnlyList<string> messages)
     /// <summary>The exit code; <see cref="ExitCode.Failed"/> if the command may succeed once the cluster is
     /// available.</summary>
     public int Code { get; init; } = ExitCode.Failed;
+
+    /// <summary>A request that will not succeed as it is.</summary>
+    public static ClusterException Usage(string message) => new(message) { Code = ExitCode.Usage };
 }

@@ -32,11 +32,9 @@ internal static class OutputFile
     /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
     public static void RequirePlot(string? path)
     {
-        if (path is not null && !PlotFile.IsSupported(path))
-        {
-            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
-        }
-
+        UsageException.ThrowIf(
+            path is not null && !PlotFile.IsSupported(path),
+            $"--plot {path}: expected a file that ends in .png, .svg or .csv");
         Require(path, mayReplace: true, "--plot");
     }
 
@@ -67,13 +65,11 @@ internal static class OutputFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            Discard(draft);
             return Readable.FileError(e);
         }
-        catch
+        finally
         {
             Discard(draft);
-            throw;
         }
     }
 
@@ -88,6 +84,10 @@ internal static class OutputFile
         using var writer = new StreamWriter(draft);
         writer.Write(text);
     });
+
+    /// <summary>Writes a plot, and returns the exit code; only a failure is reported.</summary>
+    public static int SavePlot(Terminal terminal, string file, RunPlot plot) =>
+        Report(terminal, file, Write(file, draft => PlotFile.Save(plot, draft)), written: null);
 
     /// <summary>Writes a command's only output file, and reports it.</summary>
     /// <returns>The exit code.</returns>
