@@ -80,7 +80,7 @@ internal sealed class Annealing
                 Step(AnyRequest(), temperature, retries: step % 8 == 0, swaps: _isMixed && step % 16 == 1);
             }
 
-            if (share < cooling.Fleet && (_isMixed || fixedCost > 0))
+            if (share < cooling.Fleet && Work < until && (_isMixed || fixedCost > 0))
             {
                 ChangeFleet(temperature);
             }

@@ -16,7 +16,7 @@ public sealed class BenchmarkPageTests
     [
         ("regret", Regret),
         ("survival", Survival),
-        ("routing", Without()),
+        ("routing", Without("goal")),
         ("li-lim", Without()),
         ("bidding", Without()),
         ("quality", Quality),
