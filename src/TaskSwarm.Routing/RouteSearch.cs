@@ -19,7 +19,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// <summary>Whether the user is shown the best plan so far.</summary>
     public bool ShowsProgress { get; init; }
 
-    /// <summary>The passes of the search, each three times as long as all before it.</summary>
+    /// <summary>The passes of the search, each from the best plan so far. The last has most of the work.</summary>
     public required Cooling[] Passes { get; init; }
 
     /// <summary>Searches with an effort, or with the problem's limit if that is lower.</summary>
@@ -114,9 +114,9 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             }
         }
 
-        for (int left = Passes.Length - 1; left >= 0; left--)
+        for (int pass = 1; pass <= Passes.Length; pass++)
         {
-            annealing.Run(work >> (2 * left), Passes[^(left + 1)], Show);
+            annealing.Run(pass == Passes.Length ? work : work / 16 * pass, Passes[pass - 1], Show);
         }
 
         if (ShowsProgress)

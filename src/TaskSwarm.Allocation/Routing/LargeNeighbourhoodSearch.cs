@@ -11,10 +11,11 @@ internal sealed class LargeNeighbourhoodSearch : ITermsRouter
     private const int MaxPairs = 4_000_000;
 
     /// <summary>The search at effort 1 grows with the requests up to this, about two minutes.</summary>
-    private const double MaxSearch = 120e6;
+    private const double MaxSearch = 115e6;
 
-    /// <summary>Windows and mixed fleets want more heat than tight packings.</summary>
-    private static readonly Cooling[] Passes = [new(2, 0.05), new(1, 0.03), new(0.4, 0.005)];
+    /// <summary>Windows and mixed fleets want more heat than tight packings. A long pass can get stuck, too.</summary>
+    private static readonly Cooling[] Passes =
+        [new(2, 0.05), new(1, 0.01), new(1, 0.03), new(0.4, 0.01), new(0.4, 0.005)];
 
     private readonly double _effort;
 

@@ -65,6 +65,44 @@ internal sealed class DutySchedule
     /// <returns>Whether all windows, the breaks, the shift and the longest duty are respected.</returns>
     public bool Compute(VehicleSpec vehicle, in RouteStart start, bool isTrial = false)
     {
+        long time = start.Time;
+        while (time < long.MaxValue && !ComputeFrom(vehicle, start with { Time = time }, isTrial))
+        {
+            time = start is { InDepot: true, Duty: null } ? NextChance(vehicle, time) : long.MaxValue;
+        }
+
+        return time < long.MaxValue || (!isTrial && ComputeFrom(vehicle, start, isTrial));
+    }
+
+    /// <summary>The next departure with which a day that is too long may be shorter: on faster roads, after a break, or
+    /// too late for one of a stop's windows. Never, if there is none.</summary>
+    private long NextChance(VehicleSpec vehicle, long time)
+    {
+        if (vehicle.Duty is not { } rules || !(Duty > rules.MaxDutyMicros || Driving > rules.MaxDrivingMicros))
+        {
+            return long.MaxValue;
+        }
+
+        (long next, long busy) = (vehicle.Roads?.NextChange(time) ?? long.MaxValue, 0);
+        void Consider(long departure) => next = departure > time ? Math.Min(next, departure) : next;
+        for (int b = 0; b < rules.Breaks?.Count; b++)
+        {
+            Consider(rules.Breaks[b].EndFrom(0));
+        }
+
+        for (int k = 0; k < _count; busy += _visits[k].Travel + _visits[k++].Stay)
+        {
+            for (int w = 1; w < _visits[k].Site.Windows?.Count; w++)
+            {
+                Consider(_visits[k].Site.Windows![w - 1].Due + 1 - busy - _visits[k].Travel);
+            }
+        }
+
+        return next < vehicle.Shift.Due && (_byHour is not null || busy <= rules.MaxDutyMicros) ? next : long.MaxValue;
+    }
+
+    private bool ComputeFrom(VehicleSpec vehicle, in RouteStart start, bool isTrial)
+    {
         bool fits = Schedule(vehicle, start, null, isTrial);
         if (vehicle.Duty?.BreakAfter is not { } rule || (isTrial && !fits) || (_count == 1 && start.InDepot))
         {

@@ -81,15 +81,8 @@ internal sealed class Itinerary
             used = halt.IsReload ? 0 : used - (halt.Charge ?? 0);
         }
 
-        return (isDrivable || !isTrial) && IsInTime(start, isTrial) && isDrivable;
+        return (isDrivable || !isTrial) && Schedule.Compute(_vehicle, start, isTrial) && isDrivable;
     }
-
-    /// <summary>Computes the times. A vehicle waits in its depot for faster roads if its day is too long without.
-    /// </summary>
-    private bool IsInTime(in RouteStart start, bool isTrial) => Schedule.Compute(_vehicle, start, isTrial)
-        || (start is { InDepot: true, Duty: null } && Schedule.Duty > _vehicle.Duty?.MaxDutyMicros
-            && _vehicle.Roads!.NextChange(Schedule.LeaveTime) is var later && later < _vehicle.Shift.Due
-            && (IsInTime(start with { Time = later }, isTrial) || (!isTrial && Schedule.Compute(_vehicle, start))));
 
     /// <summary>Travel time to a halt from the one before, microseconds.</summary>
     public long TravelTo(int index, long departure) =>

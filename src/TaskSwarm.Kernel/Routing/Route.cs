@@ -234,18 +234,8 @@ public sealed partial class Route : IRestorable
     }
 
     /// <summary>Index of the first late stop, Count if only the return is late or the duty too long, or -1.</summary>
-    public int FirstLate()
-    {
-        for (int k = 0; k < _stops.Count; k++)
-        {
-            if (BeginOf(k) > _stops[k].Window.Due)
-            {
-                return k;
-            }
-        }
-
-        return ReturnTime > Vehicle.Shift.Due || IsOverDuty ? _stops.Count : -1;
-    }
+    public int FirstLate() => Enumerable.Range(0, Count).FirstOrDefault(
+        k => BeginOf(k) > _stops[k].Window.Due, ReturnTime > Vehicle.Shift.Due || IsOverDuty ? Count : -1);
 
     /// <summary>Inserts a request at a position that <see cref="BestInsertion"/> returned for this unchanged
     /// route.</summary>
@@ -275,29 +265,15 @@ public sealed partial class Route : IRestorable
     /// <summary>Removes a request. Returns false if it has no stop here.</summary>
     public bool Remove(int request)
     {
-        if (IndexOf(request) < 0)
-        {
-            return false;
-        }
-
+        int before = Count;
         RemoveAll(id => id == request);
-        return true;
+        return Count < before;
     }
 
     /// <summary>Removes all stops of the chosen requests.</summary>
     public void RemoveAll(Func<int, bool> isChosen)
     {
-        Span<Stop> stops = CollectionsMarshal.AsSpan(_stops);
-        int kept = 0;
-        foreach (ref readonly Stop stop in stops)
-        {
-            if (!isChosen(stop.Request.Id))
-            {
-                stops[kept++] = stop;
-            }
-        }
-
-        _stops.RemoveRange(kept, stops.Length - kept);
+        _stops.RemoveAll(stop => isChosen(stop.Request.Id));
         Reschedule();
     }
 

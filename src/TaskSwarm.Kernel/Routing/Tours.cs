@@ -43,26 +43,15 @@ internal static class Tours
     /// <returns>The number of tours.</returns>
     public static int DropEmpty(List<Stop> stops, bool startsInDepot)
     {
-        int tours = 1;
         for (int k = stops.Count - 1; k >= 0; k--)
         {
-            if (stops[k].Kind != StopKind.Reload)
-            {
-                continue;
-            }
-
-            bool isNeeded = k < stops.Count - 1
-                && (k == 0 ? !startsInDepot : stops[k - 1].Kind != StopKind.Reload);
-            if (isNeeded)
-            {
-                tours++;
-            }
-            else
+            bool isNeeded = k < stops.Count - 1 && (k == 0 ? !startsInDepot : stops[k - 1].Kind != StopKind.Reload);
+            if (stops[k].Kind == StopKind.Reload && !isNeeded)
             {
                 stops.RemoveAt(k);
             }
         }
 
-        return tours;
+        return 1 + stops.Count(static stop => stop.Kind == StopKind.Reload);
     }
 }

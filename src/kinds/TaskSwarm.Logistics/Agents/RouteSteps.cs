@@ -24,7 +24,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     /// </summary>
     public long DepartureAt(long now)
     {
-        long earliest = Math.Max(now, Start.Time);
+        long earliest = Math.Max(now, Start.InDepot ? route.LeaveTime : Start.Time);
         if ((Start.InDepot && spec.Duty is { LeavesLate: true }) || spec.Duty?.BreakAfter is not null)
         {
             return Math.Max(earliest, route.LeaveTime);

@@ -20,6 +20,9 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
     private readonly Dictionary<int, int> _carriers = [];
     private readonly HashSet<int> _fetched = [];
     private readonly HashSet<int> _served = [];
+
+    /// <summary>The greatest excess of each tour, by its vehicle and departure.</summary>
+    private readonly SortedDictionary<(int Van, long Left), LoadVector> _overloads = [];
     private SimTime _changed;
     private int _late;
 
@@ -54,6 +57,9 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
     [
+        .. _overloads.Select(tour => new AuditFinding(
+            Capacities, plan.Fleet[tour.Key.Van].Name, $"carries {units.Of(tour.Value)} too much on a tour",
+            new SimTime(tour.Key.Left))),
         .. result.Ledger.Tasks.Where(task => task.State == TaskState.Done && !_served.Contains(task.Id.Number))
             .Select(task => new AuditFinding(
                 AuditFinding.Tasks, task.Name, "counts as done, but was not served at its place", task.EndedAt)),
@@ -160,10 +166,9 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
                 [.. Enumerable.Range(0, LoadVector.MaxDimensions).Select(d => Math.Max(now[d], hold.Most[d]))]);
         }
 
-        if (before.FitsIn(van.Capacity) && !hold.Most.FitsIn(van.Capacity))
+        if (before != hold.Most && !hold.Most.FitsIn(van.Capacity))
         {
-            string excess = units.Of(hold.Most - van.Capacity);
-            Find(Capacities, van.Name, $"carries {excess} too much with {order.Name}", stop.Began);
+            _overloads[(index, hold.Left.Micros)] = hold.Most - van.Capacity;
         }
     }
 

@@ -16,10 +16,12 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
     /// <summary>A longer route would need too large a table of trips; the vehicles then hold auctions.</summary>
     private const int MaxRequestsOfRoute = 3000;
 
-    /// <summary>The requests in a group, the search for each, and its cooling. Large and hot deals choose the vehicles;
-    /// small and cool ones keep what has been gained.</summary>
+    /// <summary>The requests in a group, the search for each, and its cooling. The first is quick, for whoever
+    /// interrupts the planning. Large and hot deals then choose the vehicles; small and cool ones keep what has been
+    /// gained.</summary>
     private static readonly (int Size, double Effort, Cooling Cooling)[] Stages =
     [
+        (120, 150, new(1, 0.05, 0)),
         (400, 6500, new(3, 0.25, 0.8)),
         (400, 5000, new(2.5, 0.15, 0.3)),
         (300, 2000, new(0.7, 0.04, 0.3)),

@@ -64,12 +64,22 @@ public sealed class TradeTests : DispatcherTest
     /// <summary>The tour has 4 h of service and 26 min of driving; in the rush hour its first 10 km take 40 min.
     /// </summary>
     [Theory]
-    [InlineData(Trades)]
-    [InlineData(Central)]
-    public void A_van_waits_out_a_rush_hour_that_would_make_its_day_too_long(string planner) =>
+    [InlineData(Trades, "maxDuty=270min")]
+    [InlineData(Central, "maxDuty=270min")]
+    [InlineData(Trades, "maxDriving=30min")]
+    public void A_van_waits_out_a_rush_hour_that_would_make_its_day_too_long(string planner, string limit) =>
         Plan(
-            planner, "retired=[van]", "vehicles[1].maxDuty=270min",
+            planner, "retired=[van]", "vehicles[1]." + limit,
             "travel={ hours: [{ during: 08:00-10:00, factor: 0.25 }] }")("requests.served").ShouldBe(4);
+
+    /// <summary>The tour takes 266 min if it begins after the break, or serves both in the afternoon.</summary>
+    [Theory]
+    [InlineData("vehicles[1].breaks=[{ window: 10:00-11:00, duration: 30min }]")]
+    [InlineData(
+        "requests[0].delivery.windows=[08:00-08:15, 14:30-17:00]",
+        "requests[1].delivery.windows=[12:00-12:10, 14:30-17:00]")]
+    public void A_day_begins_later_if_only_that_makes_it_short_enough(params string[] changes) =>
+        Plan([Trades, "retired=[van]", "vehicles[1].maxDuty=270min", .. changes])("requests.served").ShouldBe(4);
 
     private Func<string, double> Plan(params string[] changes)
     {
