@@ -19,8 +19,9 @@ internal static class FlightPlanner
         (DronesSection drones, ControlSection control, FlockingParameters flock) =
             (sections.Drones, sections.Control, sections.Flock);
         IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowOf(scenario, file) : null;
-        IReadOnlyList<Vec3>? pads =
-            drones.Paths is null ? PadsOf(scenario) : show?.Select(path => path.Points[0].Position).ToArray();
+        IReadOnlyList<Vec3>? pads = drones.Paths is null
+            ? FleetPlanner.Starts(scenario)
+            : show?.Select(path => path.Points[0].Position).ToArray();
         if (pads is null)
         {
             return null;
@@ -28,10 +29,13 @@ internal static class FlightPlanner
 
         CheckTick(scenario, control);
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
-        GpsSection gps = isIdeal ? GpsSection.Off : drones.Gps;
+        IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
+        GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
         var plan = new FlightPlan
         {
-            Model = drones.Model,
+            Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]),
+            Types = types,
+            Sensing = sections.Sensing,
             Ideal = isIdeal,
             Gps = gps,
             Wind = sections.Wind.Make(scenario.Seed),
@@ -52,6 +56,7 @@ internal static class FlightPlanner
                 ? SlotCall.All
                 : SlotCall.Matched),
         };
+        plan = plan with { BatteryPads = [.. sections.Pads.Select(pad => new BatteryPad(pad, plan.Pads))] };
         IReadOnlyList<MissionLeg> legs = new MissionPlanner(scenario, plan).Legs(show);
         plan = plan with
         {
@@ -83,20 +88,6 @@ internal static class FlightPlanner
         }
 
         return paths;
-    }
-
-    private static IReadOnlyList<Vec3>? PadsOf(ScenarioReading<FormationFlightSections> scenario)
-    {
-        DronesSection drones = scenario.Sections.Drones;
-        IReadOnlyList<Vec3>? pads = drones.Start.Places(drones.Count ?? drones.Start.Pads!.Count, scenario.Seed);
-        if (pads is null)
-        {
-            scenario.Problem(
-                nameof(scenario.Sections.Drones), "a square too small for so many drones at that spacing",
-                "a larger start.scatter");
-        }
-
-        return pads;
     }
 
     /// <summary>The distances of the guard: those asked for with a margin for gusts, as far as the slots leave room.

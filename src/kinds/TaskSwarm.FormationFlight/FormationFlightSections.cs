@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm.FormationFlight;
 
 internal sealed record FormationFlightSections(
-    [Field("the drones")] DronesSection Drones,
+    [Field("the drones, or a list with an entry for each type")] DronesSection Drones,
     [Field("the wind", Default = "{}")] WindSection Wind,
     [Field("obstacles to avoid", MaxItems = 10_000, Default = "[]")] IReadOnlyList<SolidObstacle> Obstacles,
     [Field("formations by name", MaxItems = 1000, Default = "{}")]
@@ -13,7 +13,17 @@ internal sealed record FormationFlightSections(
     [Field("mission to fly; required unless there is a search, a show or a flock")] MissionSection? Mission,
     [Field("area to search before the mission's landing")] SearchSection? Search,
     [Field("geofence: where drones may fly")] FenceSection? Fence,
-    [Field("the ground station", Default = "{}")] GroundSection Ground);
+    [Field("the ground station", Default = "{}")] GroundSection Ground,
+    [Field("pads on which batteries are swapped or charged", MaxItems = 100, Default = "[]")]
+    IReadOnlyList<PadSection> Pads,
+    [Field("what drones know of each other: positions with their noise and delay, or true ones", Default = "noisy")]
+    Sensing Sensing);
+
+internal enum Sensing
+{
+    Noisy,
+    Exact,
+}
 
 [Section("the ground station")]
 internal sealed record GroundSection(
@@ -37,8 +47,24 @@ internal sealed record DronesSection(
     [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
     [Field("start positions", Default = "{}")] StartSection Start,
     [Field("show file with a timed path for each drone, instead of a mission")] Located<string>? Paths)
-    : ICheckedSection
+    : ICheckedSection, IShaped<DronesSection>
 {
+    public static Shape<DronesSection> Shaped { get; } = Shape.Form(
+        list: Shape.List(Shape.Fields<DronesSection>(), 1, 100).Select(types => types[0] with
+        {
+            Slots = types.Any(type => type.Slots is not null) ? types.Sum(type => type.Slots ?? type.Size) : null,
+            Listed = types,
+        }),
+        map: Shape.Fields<DronesSection>());
+
+    /// <summary>The entries of a list, of which this is the first with the slots of all; or else this alone.</summary>
+    public IReadOnlyList<DronesSection> Types() => Listed ?? [this];
+
+    /// <summary>Number of drones of this type; 0 if a show decides it.</summary>
+    public int Size => Count ?? Start.Pads?.Count ?? 0;
+
+    private IReadOnlyList<DronesSection>? Listed { get; init; }
+
     public void Check(SectionProblems problems)
     {
         int? count = Count ?? Start.Pads?.Count;

@@ -28,9 +28,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
     {
-        (_plan, _number) = (plan, number);
-        _body = new DroneBody(plan);
-        _pilot = new DronePilot(plan, number);
+        (_plan, _number) = (plan.For(number), number);
+        _body = new DroneBody(_plan);
+        _pilot = new DronePilot(_plan, number);
         _contracts = new ContractNetParticipant(options, this);
     }
 

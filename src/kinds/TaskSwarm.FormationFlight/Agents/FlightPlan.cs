@@ -3,12 +3,29 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <summary>The static configuration of drones and ground station. Immutable and shared.</summary>
 internal sealed record FlightPlan
 {
+    /// <summary>In a plan <see cref="For"/> a drone its own model; else the limits that every type can keep.</summary>
     public required DroneModel Model { get; init; }
+
+    /// <summary>The types of the fleet, in the order of their drones.</summary>
+    public IReadOnlyList<DroneType> Types
+    {
+        get;
+        init => (field, TopSpeed, LongestBraking) =
+            (value, value.Max(t => t.Model.MaxSpeed), value.Max(t => t.Model.MaxSpeed / t.Model.Braking));
+    } = [];
+
+    /// <summary>Maximum speed of the fastest type, m/s.</summary>
+    public double TopSpeed { get; private init; }
+
+    public Sensing Sensing { get; init; }
+
+    public IReadOnlyList<BatteryPad> BatteryPads { get; init; } = [];
 
     /// <summary>Whether drones track the commanded velocity exactly, without mass, drag, limits or wind, as linear
     /// theory assumes.</summary>
     public bool Ideal { get; init; }
 
+    /// <summary>In a plan <see cref="For"/> a drone its own receiver; else the noisiest.</summary>
     public required GpsSection Gps { get; init; }
 
     public required WindField Wind { get; init; }
@@ -65,14 +82,22 @@ internal sealed record FlightPlan
 
     public ShowLeg? Show => Legs is [ShowLeg show] ? show : null;
 
-    /// <summary>Time constant of braking, s: see <see cref="SeparationGuard"/>.</summary>
-    public double BrakingSeconds => Math.Max(Tick.Seconds, Model.MaxSpeed / Model.Braking);
+    /// <summary>Time constant of braking, s, the same for all types: see <see cref="SeparationGuard"/>.</summary>
+    public double BrakingSeconds => Math.Max(Tick.Seconds, LongestBraking);
 
     /// <summary>Speed of a drone on its own way, m/s; the rest is for avoiding others.</summary>
     public double CruiseSpeed => 0.8 * Model.MaxSpeed;
 
     /// <summary>Whether drones plan their ways round hazards.</summary>
     public bool PlansWays => !Ideal && Airspace.Hazards.Count > 0 && (Guard is not null || Airspace.Fence is not null);
+
+    private double LongestBraking { get; init; }
+
+    public DroneType TypeOf(int drone) => Types[Sorted.LastUpTo(Types, drone, static type => type.First)];
+
+    /// <summary>The plan as a drone sees it, with its own model and receiver.</summary>
+    public FlightPlan For(int drone) =>
+        Types.Count > 1 ? this with { Model = TypeOf(drone).Model, Gps = TypeOf(drone).Gps } : this;
 
     public static string NameOf(int drone, int drones) =>
         "drone-" + Invariant($"{drone + 1}").PadLeft(Math.Max(2, Invariant($"{drones}").Length), '0');
@@ -97,6 +122,9 @@ internal sealed record FlightPlan
 
     public MissionLeg LegOf(TaskId task) => Legs[Sorted.LastUpTo(Legs, task.Number, static leg => leg.FirstTask)];
 }
+
+/// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>
+internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps);
 
 internal enum BidMeasure
 {

@@ -1,0 +1,64 @@
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>Makes one fleet of the entries of <c>drones</c>.</summary>
+internal static class FleetPlanner
+{
+    private const string Field = nameof(FormationFlightSections.Drones);
+    private const int MaxDrones = 100_000;
+
+    public static IReadOnlyList<DroneType> Types(ScenarioReading<FormationFlightSections> scenario)
+    {
+        IReadOnlyList<DronesSection> types = scenario.Sections.Drones.Types();
+        if (types.Count > 1 && types.Any(type => type.Paths is not null || type.Dynamics != types[0].Dynamics))
+        {
+            scenario.Problem(
+                Field, "several types with paths, or with different dynamics",
+                "one type for a show, and the same dynamics for all types");
+        }
+
+        return
+        [
+            .. types.Select((type, i) => new DroneType(
+                types.Take(i).Sum(earlier => earlier.Size), type.Model,
+                type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps)),
+        ];
+    }
+
+    /// <summary>A model whose motions all the models can follow, also against the wind.</summary>
+    public static DroneModel Weakest(DroneModel[] models) => models is [var only] ? only
+        : models.MinBy(model => model.TopAirspeed)! with
+        {
+            MaxSpeed = models.Min(model => model.MaxSpeed),
+            MaxAcceleration = models.Min(model => model.Braking),
+            MaxClimb = models.Min(model => model.MaxClimb),
+            MaxDescent = models.Min(model => model.MaxDescent),
+        };
+
+    /// <summary>Where the drones start; types with the same <c>start</c> share its grid. Null after a problem.
+    /// </summary>
+    public static IReadOnlyList<Vec3>? Starts(ScenarioReading<FormationFlightSections> scenario)
+    {
+        StartSection[] starts =
+            [.. scenario.Sections.Drones.Types().SelectMany(type => Enumerable.Repeat(type.Start, type.Size))];
+        if (starts.Length > MaxDrones)
+        {
+            scenario.Problem(Field, Invariant($"{starts.Length} drones"), Invariant($"at most {MaxDrones} in all"));
+            return null;
+        }
+
+        Dictionary<StartSection, Queue<Vec3>> places = [];
+        foreach ((StartSection start, int count) in starts.CountBy(start => start))
+        {
+            if (start.Places(count, scenario.Seed) is not { } found)
+            {
+                scenario.Problem(
+                    Field, "a square too small for so many drones at that spacing", "a larger start.scatter");
+                return null;
+            }
+
+            places[start] = new Queue<Vec3>(found);
+        }
+
+        return [.. starts.Select(start => places[start].Dequeue())];
+    }
+}
