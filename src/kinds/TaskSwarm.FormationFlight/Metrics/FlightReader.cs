@@ -11,6 +11,7 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
     private readonly List<FlightInstant> _instants = [];
     private readonly SortedDictionary<int, ThinnedPath> _tracks = [];
+    private readonly SortedDictionary<int, ThinnedPath> _heights = [];
     private readonly SortedDictionary<int, DroneSampled> _last = [];
     private readonly List<Moment> _moments = [];
     private readonly List<Mark> _failures = [];
@@ -37,6 +38,9 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
     /// <summary>The tracks of drones, m, by ascending drone number; thinned out in long runs.</summary>
     public IEnumerable<(int Drone, IReadOnlyList<Vec3> Points)> Tracks =>
         _tracks.Select(static t => (t.Key, t.Value.Points));
+
+    /// <summary>The heights of the drones of <see cref="Tracks"/>: seconds as X, metres as Z.</summary>
+    public IEnumerable<IReadOnlyList<Vec3>> Heights => _heights.Values.Select(static path => path.Points);
 
     public IReadOnlyList<string> Troubles => _verdict.Troubles;
 
@@ -180,9 +184,11 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
         else
         {
             _tracks.Add(drone, new ThinnedPath(ThinnedPath.PointsFor(plan.Drones.Count)));
+            _heights.Add(drone, new ThinnedPath(ThinnedPath.PointsFor(plan.Drones.Count)));
         }
 
         _tracks[drone].Add(sample.Position);
+        _heights.GetValueOrDefault(drone)?.Add(new Vec3(_openAt.Seconds, 0, sample.Position.Z));
         _last[drone] = sample;
     }
 
