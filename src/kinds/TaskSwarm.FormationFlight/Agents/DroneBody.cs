@@ -31,6 +31,7 @@ internal sealed class DroneBody(FlightPlan plan)
     private readonly List<int> _hit = [];
     private Vec3 _wind = plan.Wind.Mean;
     private Vec3 _gpsError;
+    private double _charged;
     private bool _isOutside;
     private int _light;
 
@@ -57,6 +58,13 @@ internal sealed class DroneBody(FlightPlan plan)
         _gps.Reset();
         Around.Reset();
         context.Publish(body);
+    }
+
+    /// <summary>Fills the battery.</summary>
+    public void Recharge()
+    {
+        _charged += plan.Model.Battery - State.EnergyJoules;
+        State = State with { EnergyJoules = plan.Model.Battery };
     }
 
     /// <summary>Takes a fix, senses the surroundings, and finds what the drone runs into in this tick.</summary>
@@ -99,7 +107,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         context.Emit(new DroneSampled(
             Round(State.Position), Round(State.Velocity), Round(target), slot, leg,
-            Math.Round(plan.Model.Battery - State.EnergyJoules, 1), Math.Round(Around.TakeClosest(), 3)));
+            Math.Round(plan.Model.Battery + _charged - State.EnergyJoules, 1), Math.Round(Around.TakeClosest(), 3)));
         if (light != _light)
         {
             _light = light;
