@@ -1,0 +1,52 @@
+using TaskSwarm.Kernel.Random;
+
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>
+/// The error of each drone's last fix that has arrived: a first-order Gauss-Markov process. It is a function of seed,
+/// drone and time, so those who hear a drone get the error that it has itself, on any node and without a message.
+/// </summary>
+/// <remarks>The processes are only a cache: one that is asked for an earlier time starts again.</remarks>
+[Kernel.Codec.Immutable]
+internal sealed class GpsErrors(ulong seed, int drones)
+{
+    private const double CorrelationSeconds = 30;
+
+    private readonly Fix?[] _latest = new Fix?[drones];
+    private readonly Lock _advancing = new();
+
+    /// <summary>The error at an instant, m.</summary>
+    public Vec3 Of(FlightPlan plan, int drone, SimTime now) =>
+        _latest[drone] is { } fix && fix.From <= now && now < fix.Until ? fix.Error : Advance(plan, drone, now);
+
+    private Vec3 Advance(FlightPlan plan, int drone, SimTime now)
+    {
+        GpsSection gps = plan.TypeOf(drone).Gps;
+        if (gps.Noise <= 0)
+        {
+            return Vec3.Zero;
+        }
+
+        SimTime After(SimTime taken) =>
+            Ticks.After(Ticks.After(taken, SimDuration.FromSeconds(1 / gps.Rate)) - new SimDuration(1), plan.Tick);
+        lock (_advancing)
+        {
+            Fix? fix = _latest[drone]?.From <= now ? _latest[drone] : null;
+            RandomStream random = fix?.Random ?? new RandomStream(seed, FlightPlan.NameOf(drone, drones), "gps");
+            while (fix is null || now >= fix.Until)
+            {
+                SimTime taken = fix is null ? SimTime.Zero + plan.Tick : After(fix.Taken);
+                double kept = fix is null ? 0 : Math.Max(0, 1 - ((taken - fix.Taken).Seconds / CorrelationSeconds));
+                var draw = new Vec3(random.NextNormal(), random.NextNormal(), random.NextNormal());
+                Vec3 error = ((fix?.Error ?? Vec3.Zero) * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
+                fix = new Fix(taken, fix?.Until ?? SimTime.Zero, After(taken) + gps.Delay, error, random);
+            }
+
+            _latest[drone] = fix;
+            return fix.Error;
+        }
+    }
+
+    /// <summary>A fix, and the time in which it is the last that has arrived.</summary>
+    private sealed record Fix(SimTime Taken, SimTime From, SimTime Until, Vec3 Error, RandomStream Random);
+}
