@@ -38,10 +38,11 @@ internal static class FlightPlanner
             Sensing = sections.Sensing,
             Ideal = isIdeal,
             Gps = gps,
+            GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
             Wind = sections.Wind.Make(scenario.Seed),
             Obstacles = sections.Obstacles,
-            Airspace =
-                new Airspace(sections.Obstacles, control.Clearance, sections.Fence, FenceMargin + (4 * gps.Noise)),
+            Airspace = new Airspace(
+                sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise)),
             Control = control,
             Flock = flock,
             Arena = control.Law == ControlLaw.Flocking && flock.Arena.Value.Radius > 0
@@ -63,7 +64,9 @@ internal static class FlightPlanner
             Legs = legs,
             Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
             Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
-            Guard = isIdeal || show is not null || control.Separation <= 0 ? null : GuardOf(scenario, plan, legs),
+            Guard = isIdeal || show is not null || control.Separation <= 0
+                ? null
+                : Margins.GuardOf(scenario, plan, legs),
             Findings = show is null ? [] : new ShowCheck(plan, show).Findings(),
         };
         plan.Findings.ToList().ForEach(scenario.Note);
@@ -88,39 +91,6 @@ internal static class FlightPlanner
         }
 
         return paths;
-    }
-
-    /// <summary>The distances of the guard: those asked for with a margin for gusts, as far as the slots leave room.
-    /// </summary>
-    private static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
-    {
-        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6;
-        double asked = plan.Control.Separation;
-        Formation[] shapes = [.. legs.OfType<FormationLeg>().Select(leg => leg.Shape.With(leg.Slots)).Distinct()];
-        double Spacing(double downwash) => shapes
-            .Select(shape => shape.Offsets.Select(new GuardParameters(asked, downwash, 0, 0).Flatten).ToArray())
-            .Select(ProximityPairs.SmallestDistance).Append(double.MaxValue).Min();
-
-        double downwash = Math.Max(asked, plan.Control.Downwash ?? (UsualDownwash * asked));
-        double needed = Math.Min(Comfort * asked, Spacing(asked));
-        while (plan.Control.Downwash is null && downwash > asked && Spacing(downwash) < needed)
-        {
-            downwash = Math.Max(asked, downwash - (0.1 * asked));
-        }
-
-        double spacing = Spacing(downwash);
-        if (spacing < Math.Min(asked, Spacing(asked)))
-        {
-            scenario.Problem(
-                nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),
-                "at most the distance between slots that lie above each other");
-        }
-
-        double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
-        double fromParked = Math.Max(2 * plan.Control.Collision, PadShare * ProximityPairs.SmallestDistance(plan.Pads));
-        return new GuardParameters(
-            kept, downwash * kept / asked, Math.Clamp(Room * spacing, kept, Comfort * asked),
-            Math.Min(kept, fromParked));
     }
 
     private static void CheckTick(ScenarioReading scenario, ControlSection control)

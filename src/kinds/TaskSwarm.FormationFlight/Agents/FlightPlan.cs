@@ -28,6 +28,8 @@ internal sealed record FlightPlan
     /// <summary>In a plan <see cref="For"/> a drone its own receiver; else the noisiest.</summary>
     public required GpsSection Gps { get; init; }
 
+    public GpsErrors GpsErrors { get; init; } = new(0, 0);
+
     public required WindField Wind { get; init; }
 
     public IReadOnlyList<SolidObstacle> Obstacles { get; init; } = [];
