@@ -29,6 +29,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// </summary>
     public int Light { get; private set; }
 
+    /// <summary>How the frame waits for a relief.</summary>
+    public Halt Halt { get; set; }
+
     private FormationLeg? Leg => plan.LegAt(_mission.Leg) as FormationLeg;
 
     private Formation Shape => Leg!.Shape.With(_mission.Slots);
@@ -166,7 +169,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             context, body, this, byLaw: HasSlot && transit >= 1 ? ByLaw(context, position, _offset.Value) : null);
     }
 
-    private Reference FrameAt(double seconds) => Leg!.Course.At(SinceDeparture(seconds));
+    private Reference FrameAt(double seconds) => Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));
 
     /// <summary>The desired velocity by a law that depends on other drones, m/s; null for the virtual structure.
     /// </summary>
