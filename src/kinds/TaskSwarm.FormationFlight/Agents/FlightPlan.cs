@@ -77,6 +77,8 @@ internal sealed record FlightPlan
 
     public SimDuration Tick => Control.Tick.Value;
 
+    public bool HasPads => BatteryPads.Count > 0;
+
     public bool IsFlock => Control.Law == ControlLaw.Flocking;
 
     /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
@@ -142,6 +144,21 @@ internal enum BidMeasure
 
 internal static class BidCost
 {
+    /// <summary>The cost of the way to a task. Types differ on a strip too, so in a mixed fleet that counts as well,
+    /// and all of it by the chance of a find.</summary>
+    public static double Of(FlightPlan plan, int drone, Vec3 position, TaskSpec task)
+    {
+        (Vec3 start, Vec3 end) = Searcher.EndsOf(task, position);
+        double way = Of(plan.Control.Bid, plan.Model, position, start);
+        if (plan.Types.Count == 1 || plan.LegOf(task.Id) is not SearchLeg leg || !leg.IsStrip(task.Id))
+        {
+            return way;
+        }
+
+        DroneModel sweeping = plan.Model with { MaxSpeed = Math.Min(plan.Model.MaxSpeed, leg.Search.Speed) };
+        return (way + Of(plan.Control.Bid, sweeping, start, end)) / leg.Detection[drone];
+    }
+
     /// <summary>Cost in the unit of the measure: metres, seconds or joules.</summary>
     public static double Of(BidMeasure measure, DroneModel model, Vec3 from, Vec3 to)
     {

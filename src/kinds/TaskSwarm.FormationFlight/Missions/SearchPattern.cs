@@ -33,6 +33,23 @@ internal static class SearchPattern
         return rows > MaxStrips || strips.Count > MaxStrips ? null : strips;
     }
 
+    /// <summary>Cuts strips into equal parts where each drone would get only a few: the last would take a flight of
+    /// their own while most drones stand by.</summary>
+    public static List<(Vec3 From, Vec3 To)> Divide(List<(Vec3 From, Vec3 To)> strips, int drones, double speed)
+    {
+        const double PartsEach = 6, ShortestSeconds = 60;
+        double longest = Math.Max(
+            ShortestSeconds * speed, strips.Sum(strip => strip.From.DistanceTo(strip.To)) / (drones * PartsEach));
+        return
+        [
+            .. from strip in strips
+               let parts = (int)Math.Max(1, Math.Round(strip.From.DistanceTo(strip.To) / longest))
+               let step = (strip.To - strip.From) / parts
+               from part in Enumerable.Range(0, parts)
+               select (strip.From + (step * part), strip.From + (step * (part + 1))),
+        ];
+    }
+
     /// <summary>The ranges of x in which the polygon reaches into the band around <paramref name="y"/>: where its
     /// middle line is inside, and where a side runs through it.</summary>
     private static List<(double From, double To)> Spans(Vec3[] corners, double y, double half)
