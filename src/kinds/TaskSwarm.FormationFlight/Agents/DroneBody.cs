@@ -24,9 +24,10 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>Drones of a flock touch at this distance, m; its collision distance is a measure of risk.</summary>
     private const double Span = 0.6;
 
-    private readonly GpsReceiver _gps = new(plan.Gps);
+    private readonly GpsReceiver _gps = new(plan);
     [Transient]
-    private readonly SeparationGuard _guard = new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration);
+    private readonly SeparationGuard _guard =
+        new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration, plan.TopSpeed);
     private readonly List<AgentId> _touching = [];
     private readonly List<int> _hit = [];
     private Vec3 _wind = plan.Wind.Mean;
@@ -40,6 +41,9 @@ internal sealed class DroneBody(FlightPlan plan)
 
     /// <summary>The position that the drone takes itself to be at, and its velocity.</summary>
     public Body Estimate => new(State.Position + _gpsError, State.Velocity);
+
+    /// <summary>What it compares with the drones <see cref="Around"/>.</summary>
+    public Body Reported => Around.IsExact ? State.Body : Estimate;
 
     public Surroundings Around { get; } = new(plan);
 
@@ -81,10 +85,11 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         double seconds = plan.Tick.Seconds;
         bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
-            || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, State.Body)));
+            || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
         {
-            Spend(plan.Model.Avionics * seconds, Body.At(State.Position));
+            // Where batteries are changed, a drone may wait for hours, and is switched off.
+            Spend(plan.BatteryPads.Count > 0 ? 0 : plan.Model.Avionics * seconds, Body.At(State.Position));
         }
         else if (plan.Ideal)
         {
@@ -151,7 +156,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         GuardParameters? distances = plan.Guard;
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
-            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, State.Position));
+            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(
             plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds);
         if (plan.Show is not null)
@@ -159,11 +164,11 @@ internal sealed class DroneBody(FlightPlan plan)
             return wanted;
         }
 
-        _guard.Begin(State.Body);
+        _guard.Begin(Reported);
         _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
         {
-            _guard.Avoid(distances, Around.Drones[i].Body, takesShare: !Around.Drones[i].IsDown);
+            _guard.Avoid(distances, Around.Drones[i]);
         }
 
         foreach (int index in Around.Hazards)
@@ -192,7 +197,7 @@ internal sealed class DroneBody(FlightPlan plan)
     private void WatchDrones(AgentContext context)
     {
         Body self = State.Body;
-        foreach (Contact other in Around.Drones)
+        foreach (Contact other in Around.Truth)
         {
             double distance = Around.Passes(self, other);
             if (distance >= plan.Control.Collision)

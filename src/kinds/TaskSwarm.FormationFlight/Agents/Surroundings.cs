@@ -4,10 +4,7 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>A drone nearby. One that is down has a crashed computer, and only brakes.</summary>
-internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown)
-{
-    public bool IsAirborne => Body.Position.Z > 0;
-}
+internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne);
 
 /// <summary>
 /// The drones and hazards that matter to one drone in this tick. A few times a second it looks as far as braking
@@ -24,14 +21,25 @@ internal sealed class Surroundings(FlightPlan plan)
     private readonly List<Neighbour> _sensed = [];
     [Transient]
     private readonly List<Contact> _contacts = [];
+    [Transient]
+    private readonly List<Contact> _heard = [];
+    private readonly Hearing _nearby = new(plan);
+    private readonly Hearing _inRange = new(plan);
+    private readonly double _noise = Margins.ForNoise(plan);
     private readonly List<AgentId> _near = [];
     private readonly List<int> _hazards = [];
     private readonly double _tickSeconds = plan.Tick.Seconds;
     private SimTime _nextScan;
     private double _closest = double.PositiveInfinity;
 
-    /// <summary>By ascending number.</summary>
-    public List<Contact> Drones => _contacts;
+    /// <summary>Whether drones know each other's true positions.</summary>
+    public bool IsExact => _noise <= 0;
+
+    /// <summary>The drones as they are heard, by ascending number.</summary>
+    public List<Contact> Drones => IsExact ? _contacts : _heard;
+
+    /// <summary>The same as they are: for collisions, never for decisions.</summary>
+    public List<Contact> Truth => _contacts;
 
     /// <summary>Indices into the hazards of the airspace.</summary>
     public List<int> Hazards => _hazards;
@@ -61,18 +69,24 @@ internal sealed class Surroundings(FlightPlan plan)
         }
 
         _contacts.Clear();
+        _heard.Clear();
         foreach (AgentId drone in _near)
         {
             if (context.World.HasBody(drone))
             {
                 SimTime down = context.World.DownSince(drone);
-                _contacts.Add(new Contact(
-                    drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down < SimTime.Never));
+                Contact other = ContactOf(drone, Locate(plan, context.World.BodyOf(drone), down, context.Now), down);
+                _contacts.Add(other);
+                if (!IsExact && plan.Guard is not null)
+                {
+                    _heard.Add(other with { Body = _nearby.Of(drone, other.Body, context.Now) });
+                }
             }
         }
     }
 
-    /// <summary>All drones within a range, by ascending number.</summary>
+    /// <summary>All drones within a range as they are heard, by ascending number. A parked one reports no height.
+    /// </summary>
     public void Within(AgentContext context, Vec3 position, double range, List<Body> found)
     {
         context.World.Neighbours(position, range, context.Self, _sensed);
@@ -82,7 +96,9 @@ internal sealed class Surroundings(FlightPlan plan)
             if (other.Id != plan.Ground)
             {
                 var body = new Body(position + other.Offset, other.Velocity);
-                found.Add(Locate(plan, body, context.World.DownSince(other.Id), context.Now));
+                body = Locate(plan, body, context.World.DownSince(other.Id), context.Now);
+                Body heard = IsExact ? body : _inRange.Of(other.Id, body, context.Now);
+                found.Add(IsAirborne(body) ? heard : Body.At(heard.Position with { Z = body.Position.Z }));
             }
         }
     }
@@ -91,7 +107,7 @@ internal sealed class Surroundings(FlightPlan plan)
     /// the ground.</summary>
     public double Passes(Body self, Contact other)
     {
-        if (self.Position.Z <= 0 || !other.IsAirborne)
+        if (!IsAirborne(self) || !other.IsAirborne)
         {
             return double.PositiveInfinity;
         }
@@ -116,7 +132,7 @@ internal sealed class Surroundings(FlightPlan plan)
     {
         Vec3 sum = Vec3.Zero;
         double depth = guard.Comfort - guard.Separation;
-        foreach (Contact other in _contacts)
+        foreach (Contact other in Drones)
         {
             Vec3 apart = guard.Flatten(position - other.Body.Position);
             if (other.IsAirborne && apart.LengthSquared < guard.Comfort * guard.Comfort && depth > 0)
@@ -133,10 +149,15 @@ internal sealed class Surroundings(FlightPlan plan)
     public bool AllowsTakeOff(AgentContext context, GuardParameters guard, Body self)
     {
         ulong Lot(AgentId drone) => StableHash.Mix(StableHash.Combine((ulong)context.Now.Micros, (ulong)drone.Index));
-        return _contacts.TrueForAll(other =>
+        return Drones.TrueForAll(other =>
             SeparationGuard.ClosestApproach(guard, self, other.Body, plan.BrakingSeconds).Length >= guard.Separation
             || (!other.IsAirborne && Lot(other.Id) < Lot(context.Self)));
     }
+
+    private bool IsAirborne(Body body) => body.Position.Z > 0;
+
+    private Contact ContactOf(AgentId drone, Body body, SimTime downSince) =>
+        new(drone, body, downSince < SimTime.Never, IsAirborne(body));
 
     private void Scan(AgentContext context, Body self)
     {
@@ -145,11 +166,11 @@ internal sealed class Surroundings(FlightPlan plan)
         _nextScan = Ticks.After(context.Now, period);
 
         // Each of two stopping points moves at up to twice the top speed.
-        double skin = plan.Ideal ? plan.Control.Collision : 4 * plan.Model.MaxSpeed * period.Seconds;
+        double skin = plan.Ideal ? plan.Control.Collision : 4 * plan.TopSpeed * period.Seconds;
         double braking = plan.BrakingSeconds;
         GuardParameters? guard = plan.Guard;
-        double near = skin + (guard?.Downwash ?? Math.Max(plan.Control.Separation, plan.Control.Collision));
-        double range = guard is null ? near : near + (braking * (self.Velocity.Length + plan.Model.MaxSpeed));
+        double near = skin + ((guard?.Downwash + _noise) ?? Math.Max(plan.Control.Separation, plan.Control.Collision));
+        double range = guard is null ? near : near + (braking * (self.Velocity.Length + plan.TopSpeed));
         double sensing = plan.Ideal ? near : plan.Control.Sensing;
         context.World.Neighbours(self.Position, Math.Max(range, sensing), context.Self, _sensed);
         _near.Clear();
@@ -165,7 +186,7 @@ internal sealed class Surroundings(FlightPlan plan)
             else if (other.Offset.LengthSquared <= Math.Min(sensing * sensing, _closest * _closest)
                 && other.Id != plan.Ground)
             {
-                Passes(self, new Contact(other.Id, new Body(self.Position + other.Offset, other.Velocity), false));
+                Passes(self, ContactOf(other.Id, new Body(self.Position + other.Offset, other.Velocity), SimTime.Never));
             }
         }
 
@@ -174,7 +195,7 @@ internal sealed class Surroundings(FlightPlan plan)
         _hazards.Clear();
         for (int i = 0; i < plan.Airspace.Hazards.Count; i++)
         {
-            if (plan.Airspace.Hazards[i].IsNear(low, high, skin))
+            if (plan.Airspace.Hazards[i].IsNear(low, high, skin + _noise))
             {
                 _hazards.Add(i);
             }

@@ -9,6 +9,9 @@ namespace TaskSwarm.FormationFlight.Control;
 internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 {
     private readonly Lazy<double> _smallestSpacing = new(() => ProximityPairs.SmallestDistance(Offsets));
+    private readonly Lazy<PointTree> _tree = new(() => new PointTree(Offsets));
+    private readonly Vec3 _centre = Offsets.Aggregate((a, b) => a + b) / Offsets.Count;
+    private readonly double _lowest = Offsets.Min(offset => offset.Z);
 
     public int Count => Offsets.Count;
 
@@ -20,6 +23,19 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
 
     /// <summary>How far from the origin the farthest slot is, m.</summary>
     public double Radius { get; } = Offsets.Max(offset => offset.Length);
+
+    /// <summary>Whether the slot nearest to the centre is enclosed by others, unlike in a line or a ring.</summary>
+    public bool HasInside => Neighbours(Offsets[_tree.Value.Nearest(_centre).First().Point]).Count() > 4;
+
+    /// <summary>An offset moved away from the centre by a share of its distance, but not downwards.</summary>
+    public Vec3 Widened(Vec3 offset, double share) => offset + ((offset - _centre with { Z = _lowest }) * share);
+
+    /// <summary>The offsets next to one that are nearer to the centre.</summary>
+    public IEnumerable<Vec3> InnerNeighbours(Vec3 offset) =>
+        Neighbours(offset).Where(other => other.DistanceTo(_centre) < offset.DistanceTo(_centre));
+
+    private IEnumerable<Vec3> Neighbours(Vec3 offset) => _tree.Value.Nearest(offset).Skip(1)
+        .TakeWhile(other => other.Distance < 1.5 * SmallestSpacing()).Select(other => Offsets[other.Point]);
 }
 
 /// <summary>An entry of the section <c>formations</c>: a shape for any number of slots.</summary>

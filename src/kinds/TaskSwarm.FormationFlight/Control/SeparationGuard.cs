@@ -27,10 +27,11 @@ internal sealed record GuardParameters(double Separation, double Downwash, doubl
 /// limits at once: a safe command always exists. Obstacles are neighbours that take no share. Gusts move the stopping
 /// point unasked; the next tick takes that back.
 /// </remarks>
-/// <param name="brakingSeconds">T; at least half a tick.</param>
+/// <param name="brakingSeconds">T; at least half a tick, and the same for all drones.</param>
 /// <param name="tickSeconds">The control period.</param>
 /// <param name="most">Largest acceleration, m/s^2.</param>
-internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds, double most)
+/// <param name="topSpeed">That of the fastest drone of the fleet, m/s.</param>
+internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds, double most, double topSpeed)
 {
     private const int MaxPasses = 40;
 
@@ -71,18 +72,19 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     /// <summary>Begins a tick without limits.</summary>
     public void Begin(Body self)
     {
-        (_self, _reach) = (self, self.Velocity.Length + (Lever * most));
+        (_self, _reach) = (self, self.Velocity.Length + Math.Max(topSpeed, Lever * most));
         _limits.Clear();
     }
 
-    /// <summary>Keeps the separation from a drone. Unless that <paramref name="takesShare"/> by running its own guard,
-    /// its stopping point must be at rest.</summary>
-    public void Avoid(GuardParameters p, Body other, bool takesShare)
+    /// <summary>Keeps the separation from a drone. One that is down takes no share, and its stopping point is at rest.
+    /// </summary>
+    public void Avoid(GuardParameters p, Contact contact)
     {
+        Body other = contact.Body;
         Vec3 apart = p.Flatten(_self.Position - other.Position);
         Vec3 stops = apart + (p.Flatten(_self.Velocity - other.Velocity) * brakingSeconds);
         Vec3 closest = VectorMath.NearestOnSegment(apart, stops);
-        double distance = other.Position.Z <= 0 ? p.FromParked : p.Separation;
+        double distance = contact.IsAirborne ? p.Separation : p.FromParked;
 
         // Most neighbours leave more room than a stopping point can cover in one tick.
         double ample = distance + (4 * _reach * tickSeconds);
@@ -97,7 +99,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
 
         // Of two that fly the same way, the one behind gets more of the gap; the shares still add up to it.
         double common = 0.5 * (_self.Velocity + other.Velocity).Dot(normal) * tickSeconds;
-        Add(normal, !takesShare ? gap : gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap));
+        Add(normal, contact.IsDown ? gap : gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap));
     }
 
     /// <summary>Keeps the clearance from a hazard, for a drone that takes itself to be at a position.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Random;
-
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The field <c>drones.gps</c>: how well drones know where they are.</summary>
@@ -22,16 +20,12 @@ internal sealed record GpsSection(
 
 /// <summary>
 /// A drone's estimate of its position: the last fix that has arrived, carried forward by the mean of the velocity then
-/// and now. The error of fixes is a first-order Gauss-Markov process.
+/// and now.
 /// </summary>
-internal sealed class GpsReceiver(GpsSection gps)
+internal sealed class GpsReceiver(FlightPlan plan)
 {
-    private const string Stream = "gps";
-    private const double CorrelationSeconds = 30;
-
-    /// <summary>Fixes in order of time; the first has arrived.</summary>
+    /// <summary>Fixes without their errors, in order of time; the first has arrived.</summary>
     private readonly List<(SimTime At, Body Fix)> _fixes = [];
-    private Vec3 _error;
     private SimTime _next;
 
     /// <summary>Forgets all fixes, after a restart.</summary>
@@ -40,6 +34,7 @@ internal sealed class GpsReceiver(GpsSection gps)
     /// <summary>The estimated position now, m.</summary>
     public Vec3 Estimate(AgentContext context, Body truth)
     {
+        GpsSection gps = plan.Gps;
         if (gps.Rate <= 0)
         {
             return truth.Position;
@@ -47,7 +42,8 @@ internal sealed class GpsReceiver(GpsSection gps)
 
         if (_fixes.Count == 0 || context.Now >= _next)
         {
-            Measure(context, truth);
+            _fixes.Add((context.Now, truth));
+            _next = Ticks.After(context.Now, SimDuration.FromSeconds(1 / gps.Rate));
         }
 
         while (_fixes.Count > 1 && _fixes[1].At + gps.Delay <= context.Now)
@@ -56,18 +52,8 @@ internal sealed class GpsReceiver(GpsSection gps)
         }
 
         (SimTime at, Body fix) = _fixes[0];
-        return fix.Position + ((fix.Velocity + truth.Velocity) * (0.5 * (context.Now - at).Seconds));
-    }
-
-    private void Measure(AgentContext context, Body truth)
-    {
-        double since = _fixes.Count == 0 ? CorrelationSeconds : (context.Now - _fixes[^1].At).Seconds;
-        double kept = Math.Max(0, 1 - (since / CorrelationSeconds));
-        RandomStream random = context.Stream(Stream);
-        var draw = new Vec3(random.NextNormal(), random.NextNormal(), random.NextNormal());
-        _error = (_error * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
-        _fixes.Add((context.Now, truth with { Position = truth.Position + _error }));
-        _next = Ticks.After(context.Now, SimDuration.FromSeconds(1 / gps.Rate));
+        return fix.Position + plan.GpsErrors.Of(plan, context.Self.Index, context.Now)
+            + ((fix.Velocity + truth.Velocity) * (0.5 * (context.Now - at).Seconds));
     }
 }
 

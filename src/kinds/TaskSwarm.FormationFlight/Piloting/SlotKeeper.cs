@@ -10,6 +10,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     private const double LiftHeight = 4, LiftSpeed = 2;
 
     private readonly Leadership _lead = new();
+    private readonly SlotEntry _entry = new(plan);
     private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
     [Transient]
     private readonly List<Vec3> _agreement = [];
@@ -156,17 +157,24 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             : 1;
         if (HasSlot)
         {
-            (_offset, Light) = (Shape.Offsets[Slot], leg.Route.Rgb ?? 0);
+            Reference frame = FrameAt(now);
+            if (_gap is null)
+            {
+                _entry.Begin(Shape, Slot, frame, position);
+            }
+
+            (_offset, Light) = (_entry.Offset(Shape, Slot, frame, body, now), leg.Route.Rgb ?? 0);
             Vec3 start = body.IsAirborne ? position : VectorMath.Horizontal(position);
-            _gap ??= transit < 0.5 ? start - SlotPlace(now) : Vec3.Zero;
+            _gap ??= transit < 0.5 ? start - frame.Place(_offset.Value) : Vec3.Zero;
         }
         else if (_mission.Reserve >= 0 && Slot < 0)
         {
             _offset = leg.ReservePlace(plan, _mission.Slots, _mission.Reserve);
         }
 
+        bool isByLaw = HasSlot && transit >= 1 && _offset == Shape.Offsets[Slot];
         return _offset is null ? null : navigator.Follow(
-            context, body, this, byLaw: HasSlot && transit >= 1 ? ByLaw(context, position, _offset.Value) : null);
+            context, body, this, byLaw: isByLaw ? ByLaw(context, position, _offset.Value) : null);
     }
 
     private Reference FrameAt(double seconds) => Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Random;
@@ -18,9 +19,9 @@ public sealed class SeparationGuardTests
     [Fact]
     public void A_distant_drone_does_not_change_the_command()
     {
-        var guard = new SeparationGuard(BrakingSeconds, 0.05, Acceleration);
+        var guard = new SeparationGuard(BrakingSeconds, 0.05, Acceleration, TopSpeed);
         guard.Begin(new Body(new Vec3(0, 0, 20), new Vec3(5, 0, 0)));
-        guard.Avoid(Distances, Body.At(new Vec3(-50, 0, 20)), takesShare: true);
+        guard.Avoid(Distances, Flying(Body.At(new Vec3(-50, 0, 20))));
 
         guard.Filter(new Vec3(3, 1, 0)).ShouldBe(new Vec3(3, 1, 0));
     }
@@ -43,7 +44,7 @@ public sealed class SeparationGuardTests
         {
             Body[] before = drones;
             drones = [.. before.Select((self, i) => Next(self, before[prey[i]].Position, tick, guard =>
-                before.Where((_, j) => j != i).ToList().ForEach(other => guard.Avoid(Distances, other, true))))];
+                before.Where((_, j) => j != i).ToList().ForEach(other => guard.Avoid(Distances, Flying(other)))))];
             least = Math.Min(least, drones.SelectMany((a, i) => drones[..i].Select(b => a.Position - b.Position))
                 .Min(apart =>
                     Math.Sqrt((apart.X * apart.X / 9) + (apart.Y * apart.Y / 9) + (apart.Z * apart.Z / 20.25))));
@@ -78,10 +79,12 @@ public sealed class SeparationGuardTests
         SeparationGuard.Braked(flying, 2.4, 100).Position.X.ShouldBe(24, 1e-9);
     }
 
+    private static Contact Flying(Body body) => new(default, body, IsDown: false, IsAirborne: true);
+
     /// <summary>One tick at full acceleration towards top speed in the direction of a goal.</summary>
     private static Body Next(Body self, Vec3 goal, double tick, Action<SeparationGuard> limit)
     {
-        var guard = new SeparationGuard(BrakingSeconds, tick, Acceleration);
+        var guard = new SeparationGuard(BrakingSeconds, tick, Acceleration, TopSpeed);
         guard.Begin(self);
         limit(guard);
         Vec3 change = ((goal - self.Position).Normalized() * TopSpeed) - self.Velocity;
