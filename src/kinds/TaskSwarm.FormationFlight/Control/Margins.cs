@@ -28,7 +28,7 @@ internal static class Margins
     /// room.</summary>
     public static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
     {
-        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6;
+        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6, LeastShare = 0.75;
         double asked = plan.Control.Separation;
         Formation[] shapes = [.. legs.OfType<FormationLeg>().Select(leg => leg.Shape.With(leg.Slots)).Distinct()];
         double Spacing(double downwash) => shapes
@@ -52,6 +52,9 @@ internal static class Margins
 
         double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
         double noise = Math.Clamp((spacing / RoomToPass) - kept, 0, ForNoise(plan));
+
+        // Slots that are so near that drones would collide in them are missed instead.
+        noise = Math.Max(noise, plan.Control.Collision + (LeastShare * ForNoise(plan)) - kept);
         kept += noise;
         double fromParked = Math.Max(2 * plan.Control.Collision, PadShare * ProximityPairs.SmallestDistance(plan.Pads));
         return new GuardParameters(

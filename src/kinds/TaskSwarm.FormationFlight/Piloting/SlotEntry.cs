@@ -12,40 +12,65 @@ internal sealed class SlotEntry(FlightPlan plan)
     /// <summary>Speed of moving in, at the radius of the formation, m/s.</summary>
     private const double Speed = 1.5;
 
-    /// <summary>An inner slot may have lost its drone, so nobody waits longer, s.</summary>
+    /// <summary>An inner slot may have lost its drone, so nobody waits much longer, s.</summary>
     private const double Patience = 15;
 
-    private double _waitsSince;
-    private double _entersAt = double.NegativeInfinity;
+    private bool _isTight;
+    private double _entersAt;
+
+    /// <summary>How far above its slot it aims while it is shut out, m; negative from below.</summary>
+    private double _above;
 
     /// <summary>A drone that is in its slot already, or has no room to wait, goes there directly.</summary>
     public void Begin(Formation shape, int slot, Reference frame, Vec3 position)
     {
-        Vec3 wide = frame.Place(shape.Widened(shape.Offsets[slot], Widening));
-        bool waits = plan.Guard is not null && !plan.IsAdrift
-            && shape.SmallestSpacing() < Margins.RoomToPass * plan.Control.Separation && shape.HasInside
-            && position.DistanceTo(frame.Place(shape.Offsets[slot])) > plan.Control.Tolerance
-            && plan.Airspace.IsFree(wide);
-        (_waitsSince, _entersAt) = (double.PositiveInfinity, waits ? double.PositiveInfinity : double.NegativeInfinity);
+        _isTight = plan.Guard is not null && !plan.IsAdrift
+            && shape.SmallestSpacing() < Margins.RoomToPass * plan.Control.Separation && shape.HasInside;
+        bool waits = _isTight && position.DistanceTo(frame.Place(shape.Offsets[slot])) > plan.Control.Tolerance
+            && plan.Airspace.IsFree(frame.Place(shape.Widened(shape.Offsets[slot], Widening)));
+        (_entersAt, _above) = (waits ? double.PositiveInfinity : double.NegativeInfinity, 0);
     }
 
     /// <summary>The offset to fly to at a time, s.</summary>
     public Vec3 Offset(Formation shape, int slot, Reference frame, DroneBody body, double now)
     {
-        Vec3 own = shape.Offsets[slot];
-        if (now < _entersAt
-            && body.Estimate.Position.DistanceTo(frame.Place(shape.Widened(own, Widening))) < plan.Control.Separation)
+        const double Centred = 0.3, Clear = 1.3;
+        (Vec3 own, Vec3 position) = (shape.Offsets[slot], body.Estimate.Position);
+        if (!_isTight || plan.Guard is not { } guard)
         {
-            _waitsSince = Math.Min(_waitsSince, now);
-            _entersAt = IsNext(shape, own, frame, body.Around.Drones) ? now : _waitsSince + Patience;
+            return own;
+        }
+
+        Vec3 wide = shape.Widened(own, Widening);
+        double away = position.DistanceTo(frame.Place(wide)) / guard.Separation;
+        if (now < _entersAt && away < 3)
+        {
+            _entersAt = away < 1 && IsNext(shape, own, frame, body.Around.Drones)
+                ? now
+                : Math.Min(_entersAt, now + Patience + (wide.DistanceTo(own) / Speed));
         }
 
         double share = Widening - (Math.Max(0, now - _entersAt) * Speed / shape.Radius);
-        return share > 0 ? shape.Widened(own, share) : own;
+        if (share > 0)
+        {
+            return shape.Widened(own, share);
+        }
+
+        // A slot whose neighbours are taken is open only from straight above or below.
+        Vec3 off = position - frame.Place(own);
+        _above = VectorMath.Horizontal(off).Length < Centred ? 0
+            : _above != 0 || off.Length < guard.Separation || !body.IsHeldBack ? _above
+            : Clear * guard.Downwash * (off.Z < -guard.Separation / 2 ? -1 : 1);
+        return own + (VectorMath.Up * _above);
     }
 
     private bool IsNext(Formation shape, Vec3 own, Reference frame, List<Contact> heard) =>
-        shape.InnerNeighbours(own).All(inner => heard.Exists(other => VectorMath.NearestOnSegment(
-            frame.Place(inner) - other.Body.Position,
-            frame.Place(shape.Widened(inner, Widening)) - other.Body.Position).Length < plan.Control.Separation / 3));
+        shape.InnerNeighbours(own).All(inner =>
+        {
+            double near = plan.Control.Separation / 4;
+            (Vec3 place, Vec3 wide) = (frame.Place(inner), frame.Place(shape.Widened(inner, Widening)));
+            Vec3 begun = wide + (place - wide).ClampLength(1.5 * near);
+            return heard.Exists(other =>
+                VectorMath.NearestOnSegment(place - other.Body.Position, begun - other.Body.Position).Length < near);
+        });
 }
