@@ -82,6 +82,9 @@ public sealed record Simulation
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
     public IScenarioFacts? Facts { get; init; }
 
+    /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
+    internal Func<IEnumerable<string>>? Briefing { get; init; }
+
     /// <summary>How many agents could do tasks: by the facts, else those of a leader, else as stated, or 0.</summary>
     internal int Workers
     {
