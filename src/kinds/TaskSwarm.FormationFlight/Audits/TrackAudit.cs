@@ -37,7 +37,8 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
 
         track.Metres += track.Last?.Position.DistanceTo(sample.Position) ?? 0;
         track.Last = sample;
-        if (track.Metres >= track.NextCheck && sample.Position.Z > 0 && plan.Airspace.Fence is { } fence)
+        if (track.Metres >= track.NextCheck && plan.Airspace.Fence is { } fence
+            && plan.Airspace.Terrain.HeightOf(sample.Position) > 0)
         {
             (double room, string where) = RoomAt(fence, sample.Position);
             track.NextCheck = track.Metres + room;

@@ -48,7 +48,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 _isEndAdmitted = true;
                 break;
             case LegEnded when _places.Count > 0 && RouteOf(_leg) is { } route:
-                Check(route.Waypoints, record.Time);
+                Check(route, record.Time);
                 break;
         }
     }
@@ -77,13 +77,16 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
             return;
         }
 
-        double unseen = Math.Max(sample.Velocity.Length, RouteOf(_leg)?.Speed.Value ?? 0) * plan.Control.Sample.Seconds;
+        double unseen =
+            Math.Max(sample.Velocity.Length, RouteOf(_leg)?.Fastest.Value ?? 0) * plan.Control.Sample.Seconds;
         (_instant, _rank, _places[^1]) = (now, rank, sample.Position);
         _reaches[^1] = _offsets[sample.Slot] + (3 * (plan.Control.Tolerance + plan.Gps.Noise)) + unseen;
     }
 
-    private void Check(IReadOnlyList<Vec3> waypoints, SimTime now)
+    private void Check(LegSection route, SimTime now)
     {
+        IReadOnlyList<Vec3> waypoints = route.Waypoints;
+
         // The search goes on from the last visit, so a leg that was flown well takes one pass.
         int at = 0;
         for (int i = 0; i < waypoints.Count - (_isEndAdmitted ? 1 : 0); i++)
@@ -98,7 +101,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
             {
                 string? why = PreflightCheck.Obstruction(plan, waypoints[i]);
                 Find(
-                    Waypoints, Invariant($"waypoint {i + 1} of leg {_leg + 1}"),
+                    Waypoints, route.NameOf(i, _leg),
                     Invariant($"is missed by {_places.Min(waypoints[i].DistanceTo):0.#} m")
                         + (why is null ? "" : $": it lies {why}"),
                     now);

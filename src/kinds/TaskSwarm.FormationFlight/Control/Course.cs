@@ -85,16 +85,13 @@ internal sealed class Course
 
     /// <summary>Plans a course.</summary>
     /// <param name="start">The frame at rest before the departure.</param>
-    /// <param name="waypoints">Points that the origin passes, m.</param>
-    /// <param name="speedAlong">Cruise speed along a unit vector, m/s (> 0).</param>
-    /// <param name="acceleration">Of the origin, m/s^2 (> 0).</param>
+    /// <param name="steps">Points that the origin passes.</param>
+    /// <param name="acceleration">That turning may add at the outermost slot, m/s^2 (> 0).</param>
     /// <param name="reach">Distance of the outermost slot from the origin, m; null for a fixed heading.</param>
-    public Course(
-        Reference start, IReadOnlyList<Vec3> waypoints, Func<Vec3, double> speedAlong, double acceleration,
-        double? reach)
+    public Course(Reference start, IReadOnlyList<Step> steps, double acceleration, double? reach)
     {
         _start = start;
-        PlanLines(waypoints, speedAlong, acceleration);
+        PlanLines(steps);
         if (reach is double metres)
         {
             PlanTurns(Math.Max(1, metres), acceleration);
@@ -133,32 +130,32 @@ internal sealed class Course
     private Vec3 HeadingAt(double angle) =>
         angle == 0 ? _start.Heading : VectorMath.Turn(new Vec3(Math.Cos(angle), Math.Sin(angle), 0), _start.Heading);
 
-    private void PlanLines(IReadOnlyList<Vec3> waypoints, Func<Vec3, double> speedAlong, double acceleration)
+    private void PlanLines(IReadOnlyList<Step> steps)
     {
         const double Shortest = 1e-3;
-        var ways = new List<(Vec3 From, Vec3 Direction, double Length, double Cruise)>();
+        var ways = new List<(Vec3 From, Vec3 Direction, double Length, double Cruise, double Acceleration)>();
         Vec3 at = _start.Origin;
-        foreach (Vec3 waypoint in waypoints.Where(waypoint => waypoint.DistanceTo(at) >= Shortest))
+        foreach ((Vec3 to, double speed, double acceleration) in steps.Where(s => s.To.DistanceTo(at) >= Shortest))
         {
-            Vec3 direction = (waypoint - at).Normalized();
-            ways.Add((at, direction, waypoint.DistanceTo(at), speedAlong(direction)));
-            at = waypoint;
+            ways.Add((at, (to - at).Normalized(), to.DistanceTo(at), speed, acceleration));
+            at = to;
         }
 
-        double Reachable(double speed, double length) => Math.Sqrt((speed * speed) + (2 * acceleration * length));
+        double Reachable(double speed, int i) =>
+            Math.Sqrt((speed * speed) + (2 * ways[i].Acceleration * ways[i].Length));
         double[] entries = new double[ways.Count + 1];
         for (int i = ways.Count - 1; i > 0; i--)
         {
             double corner = CornerJump / (ways[i].Direction - ways[i - 1].Direction).Length;
             entries[i] = Math.Min(
-                Math.Min(corner, Reachable(entries[i + 1], ways[i].Length)),
+                Math.Min(corner, Reachable(entries[i + 1], i)),
                 Math.Min(ways[i].Cruise, ways[i - 1].Cruise));
         }
 
         for (int i = 0; i < ways.Count; i++)
         {
-            (Vec3 from, Vec3 direction, double length, double cruise) = ways[i];
-            entries[i + 1] = Math.Min(entries[i + 1], Reachable(entries[i], length));
+            (Vec3 from, Vec3 direction, double length, double cruise, double acceleration) = ways[i];
+            entries[i + 1] = Math.Min(entries[i + 1], Reachable(entries[i], i));
             var profile = SpeedProfile.Of(length, cruise, acceleration, entries[i], entries[i + 1]);
             _lines.Add(new Line(Seconds, from, direction, profile));
             Seconds += profile.Seconds;
@@ -194,6 +191,9 @@ internal sealed class Course
         Vec3 seen = VectorMath.Horizontal(VectorMath.TurnBack(direction, HeadingAt(angle)));
         return seen.Length < 0.1 ? 0 : Math.Atan2(seen.Y + 0.0, seen.X);
     }
+
+    /// <summary>A point, m, with the cruise speed, m/s, and the acceleration, m/s^2, on the way to it.</summary>
+    internal readonly record struct Step(Vec3 To, double Speed, double Acceleration);
 
     internal readonly record struct Line(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile);
 

@@ -5,65 +5,111 @@ namespace TaskSwarm.FormationFlight.Control;
 /// CACM 22(10), 1979) whose nodes lie at the corners of the enlarged hazards. The graph holds only hazards that a
 /// way has run into, so its size does not depend on how many there are elsewhere.
 /// </summary>
-internal static class PathPlanner
+/// <remarks>Among fences and obstacles that stand on the ground, it finds a way whenever one keeps 2 % more than the
+/// clearances: a shortest way bends only at corners, and there is no less room higher up.</remarks>
+internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool isTight)
 {
-    private const int MaxHazards = 48;
+    /// <summary>So many adjoining hazards are taken in at once, at first.</summary>
+    private const int Adjoining = 48;
 
-    /// <summary>Distance of nodes beyond the clearance, m.</summary>
+    /// <summary>With more nodes, A* is weighted, and the way may be longer by the weight.</summary>
+    private const int ManyNodes = 500;
+    private const double Weight = 1.25;
+
+    /// <summary>Under how many overhangs a tight way is sought.</summary>
+    private const int MaxLevels = 8;
+
+    /// <summary>Distance of nodes beyond the clearance, unless the way is tight, m.</summary>
     private const double Margin = 0.5;
 
     /// <summary>Height that a way keeps from the ground, m.</summary>
     private const double Lowest = 2;
 
-    /// <summary>The corners of a way, without its start and with its goal; null if none is found.</summary>
-    public static List<Vec3>? Find(Airspace airspace, Vec3 from, Vec3 to)
+    private readonly List<Vec3> _nodes = [from, to];
+    private readonly List<Hazard> _met = [];
+    private readonly HashSet<Hazard> _known = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>Hazards that cover a corner of one that was met: the way round that leads round them.</summary>
+    private readonly Queue<Hazard> _adjoining = [];
+    private int _lastBlocker;
+
+    /// <summary>The heights of a tight way: those of its ends, above everything, and just under overhangs.</summary>
+    private double[] Levels => field ??=
+    [
+        .. airspace.Hazards.OrderBy(hazard => hazard.Solid.DistanceTo(from, to))
+            .Select(hazard => hazard.Solid.Bounds.Low.Z - Room(hazard))
+            .Where(z => z > 0 && z < airspace.Ceiling).Distinct().Take(MaxLevels)
+            .Concat([Flown(from.Z), Flown(to.Z), Flown(airspace.Hazards
+                .Max(hazard => hazard.Solid is FenceWall ? to.Z : hazard.Solid.Bounds.High.Z + Room(hazard)))])
+            .Distinct(),
+    ];
+
+    /// <summary>The corners of a way, without its start and with its goal; null if there is none.</summary>
+    public static List<Vec3>? Find(Airspace airspace, Vec3 from, Vec3 to) =>
+        airspace.IsClear(from, to) ? [to]
+        : (airspace.Covering(from) ?? airspace.Covering(to)) is not null ? null
+        : new PathPlanner(airspace, from, to, isTight: false).Search()
+            ?? new PathPlanner(airspace, from, to, isTight: true).Search();
+
+    /// <summary>Length of the way between two places, m; infinite if there is none.</summary>
+    public static double Length(Airspace airspace, Vec3 from, Vec3 to) => Length(from, Find(airspace, from, to));
+
+    public static double Length(Vec3 from, List<Vec3>? way) =>
+        way?.Prepend(from).Zip(way, (a, b) => a.DistanceTo(b)).Sum() ?? double.PositiveInfinity;
+
+    private List<Vec3>? Search()
     {
-        List<Hazard> met = [];
-        List<Vec3> nodes = [from, to];
-        List<Vec3>? way = [to];
-        while (way is not null && met.Count < MaxHazards)
+        _nodes.AddRange(isTight ? Levels.SelectMany(z => new[] { from, to }.Select(at => at with { Z = z })) : []);
+        for (List<Vec3>? way = [to]; way is not null || _adjoining.Count > 0; way = Shortest())
         {
-            List<Vec3> corners = [from, .. way];
-            Hazard[] more = [.. airspace.Hazards.Where(b => way.Where((at, i) => b.Blocks(corners[i], at)).Any())];
-            if (more.Length == 0)
+            Hazard[] hit = [.. way?.Prepend(from).Zip(way, airspace.Blocking).SelectMany(some => some) ?? []];
+            if (way is not null && hit.Length == 0)
             {
-                break;
+                return way;
             }
 
-            foreach (Hazard hazard in more.SelectMany(b => WithAdjoining(airspace, b)).Distinct().Except(met).ToArray())
+            Array.ForEach(hit, Meet);
+            for (int most = Adjoining + (way is null ? 2 * _met.Count : 0); _met.Count < most && _adjoining.Count > 0;)
             {
-                met.Add(hazard);
-                nodes.AddRange(NodesOf(hazard, from, to, airspace.Ceiling).Where(airspace.IsFree));
+                Meet(_adjoining.Dequeue());
             }
-
-            way = Shortest(nodes, met);
         }
 
-        return way;
+        return null;
     }
 
-    /// <summary>A hazard and those that cover its corners: the way round it leads round them.</summary>
-    private static List<Hazard> WithAdjoining(Airspace airspace, Hazard first)
+    /// <summary>Adds a hazard to the graph; with a side of a polygon, all its sides.</summary>
+    private void Meet(Hazard first)
     {
-        List<Hazard> found = [first];
-        for (int i = 0; i < found.Count && found.Count < MaxHazards; i++)
+        foreach (Hazard hazard in _known.Contains(first) ? [] : (first.Sides ?? [first]).Where(_known.Add).ToArray())
         {
-            (Vec3 low, Vec3 high) = found[i].Solid.Bounds;
-            double height = Math.Max(Lowest, low.Z);
-            found.AddRange(found[i].Solid.Outline(found[i].Clearance + Margin)
-                .Select(corner => airspace.Nearby(corner with { Z = Math.Min(height, high.Z) }, 0)).OfType<Hazard>()
-                .Except(found).ToArray());
+            _met.Add(hazard);
+            foreach (Vec3 node in isTight
+                ? Levels.SelectMany(z => hazard.Solid.Contour(Room(hazard), z))
+                : NodesOf(hazard))
+            {
+                if (airspace.Covering(node, slack: 0) is not { } other)
+                {
+                    _nodes.Add(node);
+                }
+                else if (!_known.Contains(other))
+                {
+                    _adjoining.Enqueue(other);
+                }
+            }
         }
-
-        return found;
     }
 
-    private static IEnumerable<Vec3> NodesOf(Hazard hazard, Vec3 from, Vec3 to, double ceiling)
+    private double Room(Hazard hazard) => hazard.Clearance + (isTight ? 2 * Airspace.Touching : Margin);
+
+    private double Flown(double height) => Math.Min(
+        airspace.Ceiling, Math.Max(height, Lowest + (height < -Lowest ? airspace.Terrain.Floor : 0)));
+
+    private IEnumerable<Vec3> NodesOf(Hazard hazard)
     {
-        double margin = hazard.Clearance + Margin;
+        (double margin, double ceiling) = (Room(hazard), airspace.Ceiling);
         (Vec3 low, Vec3 high) = hazard.Solid.Bounds;
         IReadOnlyList<Vec3> outline = hazard.Solid.Outline(margin);
-        double Flown(double height) => Math.Min(ceiling, Math.Max(Lowest, height));
         double[] beside = Math.Abs(from.Z - to.Z) < 2 * margin ? [Flown(to.Z)] : [Flown(from.Z), Flown(to.Z)];
         IEnumerable<Vec3> round = beside.SelectMany(height => outline.Select(corner => corner with { Z = height }));
 
@@ -77,9 +123,28 @@ internal static class PathPlanner
             .SelectMany(height => new[] { Rim(from), Rim(to), from, to }.Select(at => at with { Z = height })));
     }
 
-    /// <summary>A* from the first node to the second; ties go to the lower node.</summary>
-    private static List<Vec3>? Shortest(List<Vec3> nodes, List<Hazard> hazards)
+    /// <summary>Begins with the hazard that blocked the last line, since neighbouring nodes lie behind the same.
+    /// </summary>
+    private bool IsBlocked(Vec3 here, Vec3 there)
     {
+        (Vec3 low, Vec3 high) = (VectorMath.Min(here, there), VectorMath.Max(here, there));
+        for (int k = 1; k <= _met.Count; k++)
+        {
+            int i = (_lastBlocker + (k % 2 == 0 ? k / 2 : _met.Count - (k / 2))) % _met.Count;
+            if (_met[i].IsNear(low, high) && _met[i].Blocks(here, there))
+            {
+                _lastBlocker = i;
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>A* from the first node to the second; ties go to the lower node.</summary>
+    private List<Vec3>? Shortest()
+    {
+        (List<Vec3> nodes, double weight) = (_nodes, _nodes.Count > ManyNodes ? Weight : 1);
         double[] length = [0, .. Enumerable.Repeat(double.PositiveInfinity, nodes.Count - 1)];
         int[] before = new int[nodes.Count];
         bool[] isDone = new bool[nodes.Count];
@@ -90,10 +155,10 @@ internal static class PathPlanner
             {
                 (Vec3 here, Vec3 there) = (nodes[at], nodes[next]);
                 double through = length[at] + here.DistanceTo(there);
-                if (through < length[next] && !hazards.Exists(hazard => hazard.Blocks(here, there)))
+                if (through < length[next] && !isDone[next] && !IsBlocked(here, there))
                 {
                     (length[next], before[next]) = (through, at);
-                    open.Enqueue(next, (through + there.DistanceTo(nodes[1]), next));
+                    open.Enqueue(next, (through + (weight * there.DistanceTo(to)), next));
                 }
             }
 

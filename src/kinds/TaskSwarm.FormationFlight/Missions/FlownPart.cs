@@ -30,7 +30,9 @@ internal sealed record FlownPart(int Begun, int Ended, IReadOnlyList<int> Found,
     private static bool IsSame(LegSection old, LegSection now) =>
         (old.Formation?.Value, old.Speed.Value) == (now.Formation?.Value, now.Speed.Value)
         && old.Waypoints.SequenceEqual(now.Waypoints)
-        && old with { Formation = now.Formation, Speed = now.Speed, Waypoints = now.Waypoints } == now;
+        && old.Speeds.Select(speed => speed.Value).SequenceEqual(now.Speeds.Select(speed => speed.Value))
+        && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light)
+            == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light);
 
     private string? ChangeOf(FormationLeg old, FormationLeg now, bool isOver) =>
         old.Tasks != now.Tasks || (!isOver && old.Slots != now.Slots) ? "changes the number of slots in"

@@ -27,6 +27,11 @@ internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Cour
     private const double ReserveSpacing = 6;
     private const int LongestColumn = 4;
 
+    /// <summary>The course with the detours that drones take on their own.</summary>
+    public required Course Detoured { get; init; }
+
+    public required IReadOnlyList<Detour> Detours { get; init; }
+
     /// <summary>Where the slots come to rest, m.</summary>
     public IEnumerable<Vec3> EndPlaces => Shape.With(Slots).Offsets.Select(Course.End.Place);
 
@@ -36,7 +41,7 @@ internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Cour
     {
         int spares = plan.Drones.Count - Slots;
         int width = spares <= LongestColumn ? 1 : (int)Math.Ceiling(Math.Sqrt(spares));
-        double spacing = Math.Max(ReserveSpacing, 2 * plan.Control.Separation);
+        double spacing = Math.Max(ReserveSpacing, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
         return new Vec3(
             Shape.With(slots).Rear - ReserveGap - (spacing * (rank / width)),
             spacing * ((rank % width) - ((width - 1) / 2.0)), spacing);
@@ -69,7 +74,7 @@ internal sealed record SearchLeg(
     /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>
     public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
     {
-        double apart = Math.Max(1, 2 * plan.Control.Separation);
+        double apart = Math.Max(1, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
         double height = Math.Min(plan.Airspace.Ceiling, Search.Height + apart);
         Vec3 above = Search.Targets[target] + new Vec3(0, 0, height);
         return Polygon.Regular(above, apart, Search.Call).Select((place, k) => MakeTask(

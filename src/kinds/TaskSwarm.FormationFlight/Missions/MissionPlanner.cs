@@ -3,9 +3,6 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>Makes the legs of a mission from its sections, and reports what keeps one from being flown.</summary>
 internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
 {
-    /// <summary>Acceleration of the frame, m/s^2: low enough for drones to hold their slots.</summary>
-    private const double Acceleration = 1;
-
     private FormationFlightSections Sections => scenario.Sections;
 
     private int Drones => plan.Drones.Count;
@@ -106,23 +103,19 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private FormationLeg FormationOf(LegSection leg, FormationCache shape, Reference start)
     {
-        if (leg.Speed.Value >= plan.Model.MaxSpeed && (leg.Waypoints.Count > 0 || !leg.Speed.Place.IsDefault))
+        Located<double> speed = leg.Fastest;
+        if (speed.Value >= plan.Model.MaxSpeed && (leg.Waypoints.Count > 0 || !speed.Place.IsDefault))
         {
-            scenario.Problem(leg.Speed.Problem(
-                Invariant($"{leg.Speed.Value:0.##} m/s"),
+            scenario.Problem(speed.Problem(
+                Invariant($"{speed.Value:0.##} m/s"),
                 Invariant($"less than drones.maxSpeed, which is {plan.Model.MaxSpeed:0.##} m/s"),
                 "drones need speed to spare to keep their slots"));
         }
 
-        int slots = SlotsOf(shape);
-        var course = new Course(
-            start with { Heading = leg.Heading?.Normalized() ?? start.Heading }, leg.Waypoints,
-            direction => EnergyBudget.SpeedAlong(plan, direction, leg.Speed.Value),
-            Math.Min(Acceleration, 0.4 * plan.Model.Braking),
-            leg.Heading is null ? shape.With(slots).Radius : null);
+        start = start with { Heading = leg.Heading?.Normalized() ?? start.Heading };
 
         // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
-        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, course))
+        return new CoursePlanner(plan, leg, SlotsOf(shape)).Plan(shape, start) with
         {
             Tasks = Sections.Drones.Slots ?? Drones,
         };

@@ -31,6 +31,14 @@ internal sealed record LegSection(
     IReadOnlyList<Vec3> Waypoints,
     [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
     [Field(
+        "instead of speed: that on the way to each waypoint", Above = "0m/s", Max = "100m/s",
+        MaxItems = LegSection.MaxWaypoints, Default = "[]")]
+    IReadOnlyList<Located<double>> Speeds,
+    [Field(
+        "number of each waypoint in the imported file, for messages", Min = 0, MaxItems = LegSection.MaxWaypoints,
+        Default = "[]")]
+    IReadOnlyList<int> Items,
+    [Field(
         "fixed heading for the whole leg (default: the direction of flight)", Min = -1e6,
         Max = 1e6, Dimensions = 2)]
     Vec3? Heading,
@@ -59,8 +67,24 @@ internal sealed record LegSection(
             ? rgb
             : Colours.Where(colour => colour.Name == Light).Select(colour => (int?)colour.Rgb).FirstOrDefault();
 
+    public Located<double> Fastest { get; } = Speeds.DefaultIfEmpty(Speed).MaxBy(speed => speed.Value);
+
+    public double SpeedTo(int waypoint) => (Speeds.Count > 0 ? Speeds[waypoint] : Speed).Value;
+
+    /// <summary>What the user calls a waypoint; both numbers count from 0.</summary>
+    public string NameOf(int waypoint, int leg) =>
+        Items.Count > 0 ? Invariant($"item {Items[waypoint]}") : Invariant($"waypoint {waypoint + 1} of leg {leg + 1}");
+
     public void Check(SectionProblems problems)
     {
+        foreach ((string list, int count) in new[] { (nameof(Speeds), Speeds.Count), (nameof(Items), Items.Count) })
+        {
+            if (count > 0 && count != Waypoints.Count)
+            {
+                problems.Add(list, $"a list of {count}", $"{Waypoints.Count}, one for each waypoint, or []");
+            }
+        }
+
         if (Formation is null && Land is null)
         {
             problems.Add(nameof(Formation), "nothing", "the name of a formation, or instead land: home or land: here");

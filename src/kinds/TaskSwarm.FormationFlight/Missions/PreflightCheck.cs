@@ -57,7 +57,8 @@ internal static class PreflightCheck
 
     /// <summary>Why no drone can be at a place, as a clause; null if one can.</summary>
     public static string? Obstruction(FlightPlan plan, Vec3 place) =>
-        place.Z < -Airspace.Touching ? Invariant($"{-place.Z:0.#} m under the ground")
+        plan.Airspace.Terrain.HeightOf(place) is < -Airspace.Touching and var height
+            ? Invariant($"{-height:0.#} m under the ground")
         : plan.Airspace.Fence?.Allows(place) == false ? "beyond the fence"
         : plan.Airspace.Nearby(place, double.PositiveInfinity) is { } hazard ? $"inside {hazard.Solid.Name}"
         : null;

@@ -67,6 +67,9 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance)
 {
     private readonly (Vec3 Low, Vec3 High) _bounds = Solid.Bounds;
 
+    /// <summary>All sides of its polygon; null for an obstacle.</summary>
+    public IReadOnlyList<Hazard>? Sides { get; init; }
+
     /// <summary>Whether it may lie within its clearance and <paramref name="margin"/> metres of a box.</summary>
     public bool IsNear(Vec3 low, Vec3 high, double margin = 0)
     {
@@ -78,15 +81,16 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance)
     /// <summary>Whether a segment comes nearer than the clearance, and nearer than its ends are.</summary>
     public bool Blocks(Vec3 from, Vec3 to)
     {
-        const double Slack = 0.9;
+        // No more, or lines would lead into gaps through which the guard lets no drone.
+        const double Slack = 0.999;
         if (!IsNear(VectorMath.Min(from, to), VectorMath.Max(from, to)))
         {
             return false;
         }
 
-        double least = Solid.Distance(Solid.NearestOn(from, to));
-        double ends = Math.Min(Solid.Distance(from), Solid.Distance(to));
-        return least < Math.Max(Airspace.Touching, Slack * Math.Min(Clearance, ends));
+        double least = Solid.DistanceTo(from, to);
+        return least < Airspace.Touching
+            || (least < Slack * Clearance && least < Slack * Math.Min(Solid.Distance(from), Solid.Distance(to)));
     }
 }
 
@@ -101,6 +105,8 @@ internal sealed class Airspace(
 
     public FenceSection? Fence { get; } = fence;
 
+    public Terrain Terrain { get; init; } = new(0, []);
+
     /// <summary>The greatest height at which drones fly, m.</summary>
     public double Ceiling { get; } =
         fence?.Ceiling is double top ? Math.Max(top / 2, top - fenceMargin) : double.PositiveInfinity;
@@ -108,13 +114,29 @@ internal sealed class Airspace(
     public IReadOnlyList<Hazard> Hazards { get; } =
     [
         .. obstacles.Select(obstacle => new Hazard(obstacle, clearance)),
-        .. (fence?.Polygons ?? []).SelectMany(Polygon.Sides).Select(
-            side => new Hazard(new FenceWall(side.From, side.To) { Name = "the fence" }, fenceMargin)),
+        .. SidesOf(fence?.Area ?? [], "the fence", fenceMargin),
+        .. (fence?.KeepOut ?? []).SelectMany((p, i) => SidesOf(p, Invariant($"no-fly zone {i + 1}"), fenceMargin)),
     ];
 
     /// <summary>Whether a drone can stay at a place and keep all its distances.</summary>
-    public bool IsFree(Vec3 place) => place.Z >= 0 && place.Z <= Ceiling && Nearby(place, 0) is null
-        && Fence?.Allows(place) != false;
+    public bool IsFree(Vec3 place) => Terrain.HeightOf(place) >= 0 && place.Z <= Ceiling && Covering(place, 0) is null;
+
+    /// <summary>A side of the polygon that forbids a place, or else the hazard <see cref="Nearby"/>.</summary>
+    public Hazard? Covering(Vec3 place, double slack = double.PositiveInfinity)
+    {
+        int first = obstacles.Count;
+        foreach (IReadOnlyList<Vec3> polygon in Fence?.Polygons ?? [])
+        {
+            if (Polygon.Contains(polygon, place) != ReferenceEquals(polygon, Fence!.Area))
+            {
+                return Hazards[first];
+            }
+
+            first += polygon.Count;
+        }
+
+        return Nearby(place, slack);
+    }
 
     /// <summary>The first hazard whose clearance a place lacks by more than <paramref name="slack"/> metres, or that
     /// it touches; null if there is none.</summary>
@@ -133,7 +155,9 @@ internal sealed class Airspace(
     }
 
     /// <summary>Whether no hazard blocks the straight way between two places.</summary>
-    public bool IsClear(Vec3 from, Vec3 to) => !Hazards.Any(hazard => hazard.Blocks(from, to));
+    public bool IsClear(Vec3 from, Vec3 to) => !Blocking(from, to).Any();
+
+    public IEnumerable<Hazard> Blocking(Vec3 from, Vec3 to) => Hazards.Where(hazard => hazard.Blocks(from, to));
 
     /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
     /// </summary>
@@ -144,13 +168,13 @@ internal sealed class Airspace(
     {
         const int Directions = 16;
         const double Farthest = 1000;
-        Vec3 below = VectorMath.Horizontal(above);
+        Vec3 below = Terrain.Below(above);
         for (double radius = 0; radius < Farthest; radius = Math.Max(1, radius * 1.3))
         {
             for (int k = 0; k < (radius > 0 ? Directions : 1); k++)
             {
                 double angle = firstAngle + (2 * Math.PI * k / Directions);
-                Vec3 spot = below + (new Vec3(Math.Cos(angle), Math.Sin(angle), 0) * radius);
+                Vec3 spot = Terrain.Below(below + (new Vec3(Math.Cos(angle), Math.Sin(angle), 0) * radius));
                 if (isTaken?.Invoke(spot) != true && IsFree(spot))
                 {
                     return spot;
@@ -159,5 +183,13 @@ internal sealed class Airspace(
         }
 
         return below;
+    }
+
+    private static List<Hazard> SidesOf(IReadOnlyList<Vec3> polygon, string name, double margin)
+    {
+        List<Hazard> sides = [];
+        sides.AddRange(Polygon.Sides(polygon).Select(
+            side => new Hazard(new FenceWall(side.From, side.To) { Name = name }, margin) { Sides = sides }));
+        return sides;
     }
 }

@@ -21,6 +21,13 @@ internal abstract record SolidObstacle
     /// first point not repeated.</summary>
     public abstract IReadOnlyList<Vec3> Outline(double margin = 0);
 
+    /// <summary>The corners of an outline at a height that keeps a margin, m, and at most 2 % more.</summary>
+    public virtual IEnumerable<Vec3> Contour(double margin, double height) =>
+        Outline().Distinct().SelectMany(corner => Around(corner with { Z = height }, margin, margin));
+
+    /// <summary>Least distance of a segment from the surface, m.</summary>
+    public virtual double DistanceTo(Vec3 from, Vec3 to) => Distance(NearestOn(from, to));
+
     /// <summary>The point of a segment that is nearest to the solid, by bisection: the distance to a convex set is a
     /// convex function along a line.</summary>
     public Vec3 NearestOn(Vec3 from, Vec3 to)
@@ -41,6 +48,10 @@ internal abstract record SolidObstacle
         return to;
     }
 
+    /// <summary>A polygon whose corners stand out from a circle by 2 % of a margin.</summary>
+    protected static IEnumerable<Vec3> Around(Vec3 centre, double radius, double margin) =>
+        Polygon.Circumscribed(centre, radius, (int)Math.Min(512, Math.Ceiling(16 * Math.Sqrt(radius / margin))));
+
     protected static IReadOnlyList<Vec3> CircleOutline(Vec3 centre, double radius) =>
         [.. Polygon.Circumscribed(centre, radius, corners: 8)];
 }
@@ -56,6 +67,10 @@ internal sealed record SphereObstacle(
         (Centre - new Vec3(Radius, Radius, Radius), Centre + new Vec3(Radius, Radius, Radius));
 
     public override IReadOnlyList<Vec3> Outline(double margin = 0) => CircleOutline(Centre, Radius + margin);
+
+    public override IEnumerable<Vec3> Contour(double margin, double height) => Around(
+        Centre with { Z = height },
+        Math.Sqrt(Math.Max(margin * margin, Math.Pow(Radius + margin, 2) - Math.Pow(height - Centre.Z, 2))), margin);
 }
 
 /// <summary>A vertical cylinder: a mast, a tree, a chimney.</summary>
@@ -75,6 +90,9 @@ internal sealed record CylinderObstacle(
         (Base - new Vec3(Radius, Radius, 0), Base + new Vec3(Radius, Radius, Height));
 
     public override IReadOnlyList<Vec3> Outline(double margin = 0) => CircleOutline(Base, Radius + margin);
+
+    public override IEnumerable<Vec3> Contour(double margin, double height) =>
+        Around(Base with { Z = height }, Radius + margin, margin);
 }
 
 /// <summary>An axis-aligned box: a house, a wall.</summary>
@@ -114,6 +132,21 @@ internal sealed record FenceWall(Vec3 From, Vec3 To) : SolidObstacle
 
     public override Vec3 Nearest(Vec3 position) => position + VectorMath.NearestOnSegment(
         VectorMath.Horizontal(From - position), VectorMath.Horizontal(To - position));
+
+    /// <summary>Its other end is the start of the next side.</summary>
+    public override IEnumerable<Vec3> Contour(double margin, double height) =>
+        Around(From with { Z = height }, margin, margin);
+
+    public override double DistanceTo(Vec3 from, Vec3 to)
+    {
+        static bool Parts(Vec3 a, Vec3 b, Vec3 p, Vec3 q) =>
+            VectorMath.RightOf(b - a).Dot(p - a) * VectorMath.RightOf(b - a).Dot(q - a) < -1e-9;
+        double Off(Vec3 end) =>
+            VectorMath.NearestOnSegment(VectorMath.Horizontal(from - end), VectorMath.Horizontal(to - end)).Length;
+        return Parts(From, To, from, to) && Parts(from, to, From, To)
+            ? 0
+            : Math.Min(Math.Min(Off(From), Off(To)), Math.Min(Distance(from), Distance(to)));
+    }
 
     public override IReadOnlyList<Vec3> Outline(double margin = 0)
     {

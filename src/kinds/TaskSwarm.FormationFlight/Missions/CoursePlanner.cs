@@ -1,0 +1,92 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>Plans how a formation gets from waypoint to waypoint, and how briskly.</summary>
+/// <remarks>The frame keeps to the straight line, and drones dodge what is in their way, so that a fork can add a
+/// hazard without moving the frame. It takes the detour itself only if they would miss a waypoint.</remarks>
+internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
+{
+    /// <summary>How long before a hazard a drone leaves the line, and what it loses by that, s.</summary>
+    private const double DodgeSeconds = 3;
+
+    /// <summary>Acceleration at which drones hold their slots by any law and beside any hazard, m/s^2.</summary>
+    private double Gentle => Math.Min(1, 0.4 * plan.Model.Braking);
+
+    /// <summary>The rest is for corrections; in a formation also for turns and for keeping apart.</summary>
+    private double Brisk =>
+        plan.Control.Law == ControlLaw.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * plan.Model.Braking : Gentle;
+
+    public FormationLeg Plan(FormationCache shape, Reference start)
+    {
+        bool avoids = !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
+        (List<Course.Step> frame, List<Course.Step> flown, List<Detour> detours) = ([], [], []);
+        for (int i = 0; i < leg.Waypoints.Count; i++)
+        {
+            (Vec3 from, Vec3 to) = (i == 0 ? start.Origin : leg.Waypoints[i - 1], leg.Waypoints[i]);
+            List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
+            bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
+                && (PathPlanner.Length(turn, way) / plan.CruiseSpeed) + DodgeSeconds
+                    > turn.DistanceTo(to) / leg.SpeedTo(i);
+            way = isLate ? PathPlanner.Find(plan.Airspace, from, to) ?? way : way;
+            frame.AddRange(Steps(from, isLate ? way! : [to], leg.SpeedTo(i)));
+            flown.AddRange(Steps(from, way ?? [to], leg.SpeedTo(i)));
+            if (way is not [_])
+            {
+                detours.Add(new Detour(i, from, to, PathPlanner.Length(from, way)));
+            }
+        }
+
+        var course = new Course(start, frame, Gentle, leg.Heading is null ? shape.With(slots).Radius : null);
+        Course detoured = detours.Count == 0 ? course : new Course(start, flown, Gentle, null);
+        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured))
+        {
+            Detoured = detoured,
+            Detours = detours,
+        };
+    }
+
+    /// <summary>The way of a drone that follows the line until a hazard is near; null if there is none.</summary>
+    private List<Vec3>? Dodge(Vec3 from, Vec3 to, double speed)
+    {
+        if (plan.Airspace.IsClear(from, to))
+        {
+            return [to];
+        }
+
+        (Vec3 clear, Vec3 blocked) = (from, to);
+        while (clear.DistanceTo(blocked) > 1)
+        {
+            Vec3 middle = (clear + blocked) * 0.5;
+            (clear, blocked) = plan.Airspace.IsClear(from, middle) ? (middle, blocked) : (clear, middle);
+        }
+
+        Vec3 turn = clear + (from - clear).ClampLength(DodgeSeconds * speed);
+        return PathPlanner.Find(plan.Airspace, turn, to) is { } round ? [turn, .. round] : null;
+    }
+
+    private IEnumerable<Course.Step> Steps(Vec3 from, List<Vec3> way, double wanted)
+    {
+        DroneModel model = plan.Model;
+        foreach (Vec3 to in way)
+        {
+            Vec3 direction = (to - from).Normalized();
+            double speed = EnergyBudget.SpeedAlong(plan, direction, wanted);
+            double airspeed = Math.Max(plan.Wind.Mean.Length, (direction * speed).DistanceTo(plan.Wind.Mean));
+            double spare = model.LevelAcceleration * (1 - Math.Pow(airspeed / model.TopAirspeed, 2));
+            double acceleration = Math.Clamp(0.7 * spare, Gentle, Brisk);
+
+            // The guard brakes for a hazard behind the waypoint earlier than the frame would, by up to this distance.
+            double critical = Math.Min(speed, acceleration * plan.BrakingSeconds);
+            Vec3 beyond = to + (direction * (critical * (plan.BrakingSeconds - (critical / (2 * acceleration)))));
+            if (!plan.Airspace.IsFree(beyond) || !plan.Airspace.IsClear(to, beyond))
+            {
+                yield return new(to + (from - to).ClampLength(speed * speed / (2 * Gentle)), speed, acceleration);
+                acceleration = Gentle;
+            }
+
+            yield return new(from = to, speed, acceleration);
+        }
+    }
+}
+
+/// <summary>A blocked line to the waypoint with an index, and the way round; infinite if there is none.</summary>
+internal sealed record Detour(int Waypoint, Vec3 From, Vec3 To, double Metres);
