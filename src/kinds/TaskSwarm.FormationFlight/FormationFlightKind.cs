@@ -39,12 +39,16 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("targets found", "search.targets.found"), new("area searched", "search.coverage") { IsShare = true },
         new("mean formation error", "formation.rmse.m.mean"), new("collisions", "collisions"),
         new("alignment", "order.phi.corr.final") { IsShare = true }, new("least separation", "separation.smallest.m"),
-        KeyFigure.Faults, new("flown", "distance.km"),
+        KeyFigure.Faults, new("battery swaps", "battery.swaps"), new("waited on pads", "pads.waiting.seconds"),
+        new("flown", "distance.km"),
     ];
 
     /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
+        new("battery.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
+        new("pads.waiting.seconds", MetricDirection.Lower),
+        new("formation.halted.seconds", MetricDirection.Lower),
         new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true },
         new("formation.rmse.final.m", MetricDirection.Lower),
         new("formation.rmse.m.mean", MetricDirection.Lower),

@@ -149,6 +149,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             }
         }
 
+        strips = plan.HasPads ? SearchPattern.Divide(strips, Drones, search.Speed) : strips;
         return new SearchLeg(search, strips, [.. missed.Select(probability => 1 - probability)]);
     }
 }
