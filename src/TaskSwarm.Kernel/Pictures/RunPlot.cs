@@ -9,16 +9,18 @@ namespace TaskSwarm.Kernel.Runs;
 /// <param name="Panels">From top to bottom.</param>
 public sealed record RunPlot(string Title, IReadOnlyList<PlotPanel> Panels);
 
-/// <summary>One panel of a plot.</summary>
-/// <param name="Title">Above the panel.</param>
+/// <summary>One panel of a plot, below its title.</summary>
 public abstract record PlotPanel(string Title);
 
 /// <summary>A map seen from above, in metres or the scenario's unit of length, both axes at the same scale.</summary>
 /// <param name="Title">Above the panel.</param>
 /// <param name="Tracks">Lines, such as routes and flights.</param>
 /// <param name="Marks">Points, such as depots, slots and failures.</param>
-public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOnlyList<Mark> Marks)
-    : PlotPanel(Title);
+public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOnlyList<Mark> Marks) : PlotPanel(Title)
+{
+    /// <summary>What X and Y measure; a view from the side has others.</summary>
+    internal (string X, string Y) Axes { get; init; } = ("east", "north");
+}
 
 /// <summary>A line chart over time.</summary>
 /// <param name="Title">Above the panel.</param>
@@ -108,10 +110,7 @@ public enum MarkKind
     Exit,
 }
 
-/// <summary>One line of a chart.</summary>
-/// <param name="Name">For the legend.</param>
-/// <param name="Seconds">Times, ascending.</param>
-/// <param name="Values">One value for each time.</param>
+/// <summary>One line of a chart: its name in the legend, ascending times, and a value for each.</summary>
 public sealed record Series(string Name, IReadOnlyList<double> Seconds, IReadOnlyList<double> Values);
 
 /// <summary>An event marked by a vertical line.</summary>

@@ -3,11 +3,7 @@ using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;
 
-/// <summary>A metric over a setting: means with their confidence bands.</summary>
-/// <param name="Title">Above the panel.</param>
-/// <param name="XLabel">The setting, with its unit.</param>
-/// <param name="YLabel">The quantity shown, with its unit.</param>
-/// <param name="Bands">The curves.</param>
+/// <summary>A metric over a setting: means with their confidence bands. Both labels have their units.</summary>
 internal sealed record BandPanel(string Title, string XLabel, string YLabel, IReadOnlyList<Band> Bands)
     : PlotPanel(Title)
 {
@@ -18,9 +14,7 @@ internal sealed record BandPanel(string Title, string XLabel, string YLabel, IRe
     public IReadOnlyList<string> Categories { get; init; } = [];
 }
 
-/// <summary>A curve with its confidence band.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Points">From left to right.</param>
+/// <summary>A curve with its confidence band, from left to right.</summary>
 internal sealed record Band(string Name, IReadOnlyList<BandPoint> Points)
 {
     /// <summary>The name in the legend, which has little room.</summary>

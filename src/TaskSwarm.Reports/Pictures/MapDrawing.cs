@@ -45,8 +45,8 @@ internal static class MapDrawing
         DrawLabels(plot, map.Marks, unit);
 
         string name = unit == Kilometre ? "km" : "m";
-        plot.XLabel($"east ({name})");
-        plot.YLabel($"north ({name})");
+        plot.XLabel($"{map.Axes.X} ({name})");
+        plot.YLabel($"{map.Axes.Y} ({name})");
         int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit);
         ShowLegend(plot, Legend(map, height));
         return height;
@@ -98,7 +98,8 @@ internal static class MapDrawing
             items.AddRange(named.Select(t => LineItem(t.Name, t.Colour)));
         }
 
-        items.AddRange(kinds.Select(k => MarkStyle.Of(k).Item));
+        // In a side view the dots are the agents themselves, as its title says.
+        items.AddRange(kinds.Where(k => k != MarkKind.End || map.Axes.Y == "north").Select(k => MarkStyle.Of(k).Item));
         return items;
     }
 
@@ -115,11 +116,7 @@ internal static class MapDrawing
     }
 }
 
-/// <summary>The style of a mark: kinds differ in shape, not only in colour.</summary>
-/// <param name="Name">Its name in the legend.</param>
-/// <param name="Shape">The shape.</param>
-/// <param name="Size">Diameter in pixels.</param>
-/// <param name="Colour">The colour.</param>
+/// <summary>The style of a mark: kinds differ in shape, not only in colour. Its size is in pixels.</summary>
 internal sealed record MarkStyle(string Name, MarkerShape Shape, float Size, Color Colour)
 {
     public LegendItem Item => new()

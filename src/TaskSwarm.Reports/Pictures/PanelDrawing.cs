@@ -22,8 +22,8 @@ internal static class PanelDrawing
     /// <summary>Height of a legend entry in pixels.</summary>
     private const int EntryHeight = 20;
 
-    /// <summary>The plot of a panel and its height in pixels.</summary>
-    public static (Plot Plot, int Height) Of(PlotPanel panel, ActivityColours colours, LocalClock? clock)
+    /// <summary>The plot of a panel and its height in pixels. All series share one axis of time.</summary>
+    public static (Plot Plot, int Height) Of(PlotPanel panel, ActivityColours colours, TimeAxis time, LocalClock? clock)
     {
         var plot = new Plot();
         plot.Title(panel.Title, 15);
@@ -37,7 +37,7 @@ internal static class PanelDrawing
         int dataHeight = panel switch
         {
             MapPanel map => MapDrawing.Draw(plot, map),
-            SeriesPanel series => SeriesDrawing.Draw(plot, series, clock),
+            SeriesPanel series => SeriesDrawing.Draw(plot, series, time, clock),
             GanttPanel gantt => GanttDrawing.Draw(plot, gantt, colours, clock),
             TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road, clock),
             BandPanel bands => BandDrawing.Draw(plot, bands),

@@ -29,7 +29,10 @@ internal static class PlotFile
 
         EmbeddedFont.Use();
         var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, clock))];
+        IEnumerable<double> seconds = picture.Panels.OfType<SeriesPanel>()
+            .SelectMany(p => p.Series.SelectMany(s => s.Seconds).Concat(p.Moments.Select(m => m.Seconds)));
+        var time = TimeAxis.Of(seconds, clock);
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, time, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         if (IsPng(path))
         {

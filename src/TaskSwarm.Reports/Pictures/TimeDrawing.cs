@@ -9,10 +9,8 @@ internal static class SeriesDrawing
     private const int DataHeight = 200;
     private const double LabelHeight = 16;
 
-    public static int Draw(Plot plot, SeriesPanel panel, LocalClock? clock)
+    public static int Draw(Plot plot, SeriesPanel panel, TimeAxis time, LocalClock? clock)
     {
-        var time = TimeAxis.Of(
-            panel.Series.SelectMany(s => s.Seconds).Concat(panel.Moments.Select(m => m.Seconds)), clock);
         for (int i = 0; i < panel.Series.Count; i++)
         {
             AddLine(plot, time.PointsOf(panel.Series[i]), i);

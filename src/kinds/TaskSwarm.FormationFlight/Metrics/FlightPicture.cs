@@ -1,11 +1,15 @@
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>
-/// Draws a flight: the map with tracks, slots and obstacles (boxes as outlines); below it the time series.
+/// Draws a flight: the map with tracks, slots and obstacles (boxes as outlines); upright shapes from the side; and
+/// the time series.
 /// </summary>
 internal static class FlightPicture
 {
     private const int MaxNamedTracks = 40;
+    private const int MaxNamedHeights = 8;
+    private const int MaxSideViews = 4;
+    private const int Steps = 400;
     private const int BlackInThePalette = 5;
 
     public static RunPlot Draw(
@@ -35,10 +39,66 @@ internal static class FlightPicture
             .. slots.Select(s => new Mark("", s, MarkKind.Slot)),
             .. failures,
         ];
-        return new RunPlot(
-            "Formation flight",
-            [new MapPanel("Tracks and last slots", tracks, marks), .. Charts(plan, reader, moments)]);
+        TimedPath[] paths = [.. ways.Zip(reader.Heights, (way, heights) => new TimedPath(
+            agentNames[way.Drone], [.. way.Points.Zip(heights, (at, timed) => new PathPoint(timed.X, at, 0))]))];
+        double end = paths.Select(path => path.End).DefaultIfEmpty().Max();
+        double[] seconds = [.. Enumerable.Range(0, Steps + 1).Select(step => end * step / Steps)];
+        return new RunPlot("Formation flight",
+        [
+            new MapPanel("Tracks and last slots", tracks, marks),
+            .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
+            .. Charts(plan, reader, moments),
+            new SeriesPanel("Height", "m above the start", [.. Heights(paths, seconds)], moments),
+        ]);
     }
+
+    private static IEnumerable<Series> Heights(TimedPath[] paths, double[] seconds)
+    {
+        double[][] sorted = [.. seconds.Select(at => paths.Select(path => path.PositionAt(at).Z).Order().ToArray())];
+        Series Ranked(string name, Index rank) => new(name, seconds, [.. sorted.Select(heights => heights[rank])]);
+        return paths.Length > MaxNamedHeights
+            ? [Ranked("highest drone", ^1), Ranked("median", paths.Length / 2), Ranked("lowest drone", 0)]
+            : paths.Select(path => new Series(
+                path.Name, [.. path.Points.Select(p => p.Seconds)], [.. path.Points.Select(p => p.Position.Z)]));
+    }
+
+    /// <summary>Each formation at the end of its first leg; a show when it is tall and still.</summary>
+    private static IEnumerable<MapPanel?> SideViews(
+        FlightPlan plan, FlightReader reader, TimedPath[] paths, double[] seconds)
+    {
+        Vec3[] At(double time) => [.. paths.Select(path => path.PositionAt(time))];
+        if (plan.Show is not null)
+        {
+            double time = seconds.MaxBy(
+                t => Span(At(t), p => p.Z) / (1 + At(t).Zip(At(t - 1), (a, b) => a.DistanceTo(b)).Average()));
+            return [SideView("Drones", time, At(time), [], new Vec3(1, 0, 0))];
+        }
+
+        return
+            from leg in plan.Legs.OfType<FormationLeg>().DistinctBy(leg => leg.Name)
+            from last in reader.Instants.Where(instant => instant.Leg == leg.Number).TakeLast(1)
+            let time = paths[0].Points.LastOrDefault(point => point.Seconds <= last.At.Seconds).Seconds
+            let right = leg.Course.End.Place(Vec3.Zero) - leg.Course.End.Place(new Vec3(0, 1, 0))
+            select SideView($"Drones in {leg.Name}", time, At(time), [.. leg.EndPlaces], right);
+    }
+
+    /// <summary>Faces the broad side of a shape, from where a text reads to the right; null if it lies flat.</summary>
+    private static MapPanel? SideView(string name, double time, Vec3[] drones, Vec3[] slots, Vec3 right)
+    {
+        Vec3[] shape = slots is [] ? drones : slots;
+        double Depth(Vec3 across) => Span(shape, at => at.Cross(across).Z);
+        Vec3 across = Polygon.Inscribed(Vec3.Zero, 1, 72).Where(way => way.Dot(right) >= 0).Prepend(right).MinBy(Depth);
+        IEnumerable<Mark> Seen(Vec3[] places, MarkKind kind) =>
+            places.Select(at => new Mark("", new Vec3(at.Dot(across), at.Z, 0), kind));
+        return Span(shape, at => at.Z) <= Math.Max(0.5, Depth(across) / 2) ? null : new MapPanel(
+            Invariant($"{name} from the side, at {time:0} s"), [],
+            [.. Seen(slots, MarkKind.Slot), .. Seen(drones, MarkKind.End)])
+        {
+            Axes = (across.X > 0.999 ? "east" : "across", "height"),
+        };
+    }
+
+    private static double Span(Vec3[] places, Func<Vec3, double> along) => places.Max(along) - places.Min(along);
 
     private static IEnumerable<SeriesPanel> Charts(
         FlightPlan plan, FlightReader reader, IReadOnlyList<Moment> moments)
