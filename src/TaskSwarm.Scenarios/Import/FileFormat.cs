@@ -16,12 +16,20 @@ internal sealed partial record FileFormat(
     private const int MaxKeys = 1000;
     private const string Save = "save the table as .xlsx or CSV";
     private const string Layer = "save the layer as GeoJSON in WGS 84, with QGIS or ogr2ogr";
+    private const string Show = "export the show as Skybrush CSV";
+    private const string Track = "export its track as KML";
+    private const string Mavlink = "give its .mavlink file to import qgc";
     private const string Zip = @"PK\x03\x04.*";
     private const string Json = @"\s*[{[].*";
     private const string Xml = @"\s*(?=<).*<";
 
     public static readonly FileFormat Excel =
         new("an Excel workbook", Zip + "xl/work", "save the sheet as CSV, unless a scenario names it as a table");
+
+    public static readonly FileFormat Litchi = new(
+        "a Litchi mission",
+        @"(?i)([^\n]*\n){0,10}(?=[^\n]*latitude)(?=[^\n]*altitude)[^\n]*(curve.?size|heading.?\(deg\))",
+        Importer: "litchi");
 
     private static readonly FileFormat[] Binary =
     [
@@ -39,6 +47,11 @@ internal sealed partial record FileFormat(
         new("a GeoPackage", @"SQLite format 3\0.{52}GP", Layer),
         new("an SQLite database", @"SQLite format 3\0", "export its table as CSV; --store opens stored runs"),
         new("a PX4 log (.ulg)", @"ULog\x01", "convert it with ulog2csv"),
+        new("an ArduPilot log (.bin)", @"\xA3\x95\x80", Track),
+        new("a MAVLink telemetry log (.tlog)", @"\0[\x04-\x07].{6}[\xFD\xFE]", Track),
+        new("a binary Litchi mission", "lchm", "export it as CSV in the Mission Hub"),
+        new("a compiled Skybrush show (.skyc, .skyb)", $@"skyb|{Zip}show\.json", Show),
+        new("a ROS bag", @"#ROSBAG|\x89MCAP", "export its positions as CSV with time_s, x, y and z"),
         new("a picture", @"\x89PNG|\xFF\xD8\xFF"),
         new("a 7z, RAR, xz, bzip2 or zstd archive", @"7z\xBC|Rar!\x1A|\xFD7zXZ|BZh\d1AY|\x28\xB5/\xFD", "unpack it"),
     ];
@@ -54,6 +67,12 @@ internal sealed partial record FileFormat(
         new("an XML file", @"\s*<\?xml"),
         new("a Git LFS pointer", "version https://git-lfs", "fetch the file with git lfs pull"),
         new("a mission for a drone", $@"QGC WPL|{Json}""(geoFence|plannedHomePosition)""", Importer: "qgc"),
+        new("a flight log of Litchi, Airdata or DJI", @"(sep=.\s+)?[^\n]*(flycState|isTakingVideo|OSD\.lat)", Track),
+        Litchi,
+        new("an ArduPilot log (.log)", "FMT, ?128,", Track),
+        new("a Parrot flight plan", Json + @"""takeoff""\s*:.*""wayPoints""", Mavlink),
+        new("a UgCS route", Json + @"""algorithmClassName""", Track),
+        new("a show in VVIZ", Json + @"""agentTraversal""", Show),
         new("a solution of VROOM", Json + @"""unassigned""\s*:", "import its problem instead"),
         new("a problem for VROOM", Json + @"""(start_index|location_index|shipments)""\s*:"
             + @"|(?=\s*\{)(?=.*""(jobs|vehicles)""\s*:).*""(location|start)""\s*:\s*\[", Importer: "vroom"),
@@ -81,6 +100,10 @@ internal sealed partial record FileFormat(
                 bytes.Length > Glance ? [.. bytes[..Glance], .. bytes[^Glance..]] : bytes))
             : null;
 
+    /// <summary>The format of a text with flights that no importer reads; null for any other.</summary>
+    public static FileFormat? OfFlight(string head) =>
+        Array.Find(Textual, format => format.Remedy is Track or Show or Mavlink && format.Matches(head));
+
     /// <summary>The likely format of a text that could not be read; null if it is unknown.</summary>
     public static FileFormat? Of(string text) =>
         Among(Textual, text.Length <= Glance ? text : text[..Glance] + (IsJson(text) ? KeysIn(text) : ""));
@@ -98,9 +121,10 @@ internal sealed partial record FileFormat(
         new SourcePlace(path, 1, 1), "", Name, expected,
         Importer is null ? Remedy : $"convert it first: import {Importer} {path} --out SCENARIO.yaml");
 
-    private static FileFormat? Among(FileFormat[] formats, string head) => Array.Find(
-        formats, format => Regex.IsMatch(
-            head, $@"\A(?:{format.Pattern})", RegexOptions.Singleline | RegexOptions.CultureInvariant));
+    public bool Matches(string text) =>
+        Regex.IsMatch(text, $@"\A(?:{Pattern})", RegexOptions.Singleline | RegexOptions.CultureInvariant);
+
+    private static FileFormat? Among(FileFormat[] formats, string head) => Array.Find(formats, f => f.Matches(head));
 
     private static bool IsJson(string text) => text.AsSpan().TrimStart() is ['{' or '[', ..];
 

@@ -50,6 +50,9 @@ internal static class TableFile
         {
             string start = TextBytes.Decode(bytes.AsSpan(0, Math.Min(bytes.Length, 4096))).TrimStart();
             FileFormat? format = start is ['<', ..] ? FileFormat.Of(start) : FileFormat.OfBinary(bytes);
+
+            // As a table of places, which may lack a header, a log is the track that was flown.
+            format ??= unnamed is [] ? FileFormat.OfFlight(start) : null;
             if (format is not null && format != FileFormat.Excel)
             {
                 throw new InputException([format.InsteadOf("a table as CSV, .xlsx, JSON or GeoJSON", path)]);

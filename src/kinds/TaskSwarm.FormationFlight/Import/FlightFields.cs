@@ -75,12 +75,9 @@ internal static class FlightFields
             : map.Zones is [var zone, ..]
                 ? [.. zone.Corners.Append(zone.Corners[0]).Select(c => c with { Z = double.NaN })]
             : throw file.Error(0, "waypoints", "no place to fly to", "a mission, a path, points or a polygon");
-        if (places.Any(place => double.IsNaN(place.Z)))
-        {
-            file.Note("places without a height are flown at that of mission.at");
-        }
-
-        if (map.Routes.Any(route => route.Speed is not null || route.Hold > 0 || route.End != RouteEnd.FlyOn))
+        file.NoteIf(
+            places.Any(place => double.IsNaN(place.Z)), "places without a height are flown at that of mission.at");
+        if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
         {
             file.Note("took only its places; import makes legs of its speeds, waits and landings too");
         }
@@ -133,11 +130,9 @@ internal static class FlightFields
             : zones.Any(zone => zone.Role == ZoneRole.Area) ? ZoneRole.Area
             : ZoneRole.Exclusion;
         MapZone[] taken = [.. zones.Where(zone => zone.Role == role)];
-        if (taken.Length < zones.Count)
-        {
-            file.Note($"keeps out of {taken.Length} of its {FlightFile.Count(zones.Count, "polygon")}");
-        }
-
+        file.NoteIf(
+            taken.Length < zones.Count,
+            $"keeps out of {taken.Length} of its {FlightFile.Count(zones.Count, "polygon")}");
         return PlaceJson.Polygons(taken);
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using System.Xml;
 using System.Xml.Linq;
 
@@ -16,6 +17,7 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     private const int DeepestXml = 200;
     private const int MaxXmlNodes = 2_000_000;
 
+    private readonly HashSet<string> _said = [];
     private bool _isDecoded;
     private JsonPart? _json;
 
@@ -49,17 +51,28 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
     public static string Count(int count, string thing) => Invariant($"{count} {thing}{(count == 1 ? "" : "s")}");
 
     /// <summary>Adds a note on what was left out or guessed.</summary>
-    public void Note(string sentence) =>
-        note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
+    public void Note(string sentence) => NoteIf(true, sentence);
 
-    public void AddNote(string complete) => note(complete);
+    public void NoteIf(bool isSo, string sentence)
+    {
+        if (isSo && _said.Add(sentence))
+        {
+            note($"{Path.GetFileName(Path.TrimEndingDirectorySeparator(name))}: {sentence}");
+        }
+    }
 
-    /// <summary>The error to throw.</summary>
-    /// <param name="line">From 1; 0 for the whole file.</param>
-    /// <param name="what">The part of the file.</param>
-    /// <param name="found">What was found, as a noun phrase.</param>
-    /// <param name="expected">What would be right, as a noun phrase.</param>
-    /// <param name="hint">The remedy.</param>
+    /// <summary>The rows of the file as a table.</summary>
+    public (int Line, JsonObject Values)[] Table(TableLayout layout)
+    {
+        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
+        IReadOnlyList<JsonObject> records = TableImport.Read(name, bytes, layout, problems, notes, rows);
+        notes.ForEach(note);
+        return problems.Count > 0
+            ? throw new InputException(problems)
+            : [.. records.Select((record, i) => (rows[Invariant($"{layout.Section}[{i}]")].Line, record))];
+    }
+
+    /// <summary>The <see cref="Problem"/> to throw, at a line from 1, or at 0 for the whole file.</summary>
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
@@ -106,6 +119,9 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
             throw Error(e.LineNumber, "file", "text that is not XML", "a complete XML document", "save it again");
         }
     }
+
+    /// <summary>The files with an ending, if this is an archive.</summary>
+    public IReadOnlyList<FlightFile> Unzip(string ending) => IsZip ? Unzip(path => EndsIn(path, ending), MaxBytes) : [];
 
     /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
     /// <param name="isWanted">Selects by the path in the archive.</param>

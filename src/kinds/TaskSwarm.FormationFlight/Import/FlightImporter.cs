@@ -20,7 +20,9 @@ internal sealed class FlightImporter(string name, string description, Func<strin
             "qgc", "a .plan of QGroundControl or a .waypoints of Mission Planner",
             path => Holds(path, ".plan", ".waypoints", ".mission")
                 || WaypointsFile.Begins(HeadOf(path, ".txt"))),
-        new FlightImporter("kml", "paths and areas for drones", path => Holds(path, ".kml", ".kmz")),
+        new FlightImporter(
+            "kml", "paths and areas for drones, or a DJI mission (WPML)", path => Holds(path, ".kml", ".kmz", ".wpml")),
+        new FlightImporter("litchi", "a mission as CSV", path => FileFormat.Litchi.Matches(HeadOf(path, ".csv"))),
         new FlightImporter(
             "geojson", "paths and areas for drones",
             path => HeadOf(path, ".geojson") is var head && (head.Contains("LineString\"", StringComparison.Ordinal)
@@ -58,19 +60,21 @@ internal sealed class FlightImporter(string name, string description, Func<strin
         {
             var file = new FlightFile(path, load(), notes.Add);
             var site = new MapSite(file, null);
-            if (!IsOfShows && !TimedLines.AreIn(file))
+            if (file.Unzip(".wpml").Count > 0
+                || (!IsOfShows && !TimedLines.AreIn(file) && file.Unzip(".plan").Count < 2))
             {
                 return new ImportResult(MapScenario.Write(file, FlightMap.Read(file, site), site.Map, name), [])
                 {
-                    Notes = [.. notes.Distinct()],
+                    Notes = notes,
+                    Rows = ((string[])["mission", "fence"]).ToDictionary(key => key, _ => new SourcePlace(path, 0, 0)),
                 };
             }
 
             // What the show's files leave open is said whenever the scenario reads them.
             string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-            IReadOnlyList<TimedPath> paths = ShowFiles.Read(file, site);
+            Show show = ShowFiles.Read(file, site);
             notes.Clear();
-            string scenario = ShowScenario.Write(file, full, paths, site.Map);
+            string scenario = ShowScenario.Write(file, full, show, site.Map);
             return new ImportResult(scenario, []) { Notes = notes, Files = [full] };
         }
         catch (InvalidDataException e)
@@ -88,7 +92,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
         try
         {
             return Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*", ShowFiles.Searched)
-                .Take(FilesGlancedAt).Any(file => TableIn(file) is not null);
+                .Take(FilesGlancedAt).Any(file => Holds(file, ".plan") || TableIn(file) is not null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

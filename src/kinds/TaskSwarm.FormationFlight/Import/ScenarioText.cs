@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using TaskSwarm.FormationFlight.Import.Maps;
 
 namespace TaskSwarm.FormationFlight.Import;
 
@@ -42,7 +43,9 @@ internal sealed class ScenarioText
     {
         string indent = new(' ', key.Length - key.TrimStart().Length + 2);
         string line = key + ":";
-        foreach (string item in TableImport.ToYaml(value).Replace("], ", "],\n", StringComparison.Ordinal).Split('\n'))
+        string end = value is JsonArray and [JsonValue, ..] ? "," : "],";
+        foreach (string item in
+            TableImport.ToYaml(value).Replace(end + " ", end + "\n", StringComparison.Ordinal).Split('\n'))
         {
             if (line.Length + item.Length >= Width)
             {
@@ -56,13 +59,32 @@ internal sealed class ScenarioText
         Line($"{line}");
     }
 
+    /// <summary>Adds <c>drones.maxSpeed</c> if the usual drone is too slow for a speed, m/s.</summary>
+    public void Speed(double needed)
+    {
+        if (Math.Min(200, Math.Ceiling(1.3 * needed)) is > 12 and var fastest)
+        {
+            Line($"  maxSpeed: {fastest}m/s\n  drag: {Math.Min(0.03, 4 / (fastest * fastest)):0.#####}");
+        }
+    }
+
+    public void Fence(MapFence? fence)
+    {
+        if (fence?.ToJson() is { Count: > 0 } fields)
+        {
+            Line($"fence:");
+            fields.ToList().ForEach(field => Field("  " + field.Key, field.Value!));
+        }
+    }
+
     /// <summary>Adds <c>drones.battery</c> if the usual one would not last for a flight, s.</summary>
-    public void Battery(double seconds)
+    public void Battery(double seconds, bool canSwap = true)
     {
         double wattHours = Math.Ceiling(UsualWatts * seconds / 3600 / 0.8 / 10) * 10;
         if (wattHours > UsualWattHours)
         {
-            _file.Note(Invariant($"gave the drones {wattHours} Wh so that they last; set drones.battery to yours"));
+            _file.Note(Invariant($"gave the drones {wattHours} Wh so that they last; set drones.battery to yours")
+                + (canSwap ? ", and pads: [{ swap: 60s }] to swap it" : ""));
             Line($"  battery: {wattHours}Wh");
         }
     }

@@ -30,11 +30,9 @@ internal sealed partial class SvgPicture
     {
         var picture = new SvgPicture(file);
         picture.Draw(picture._root, Affine.Identity, 0);
-        if (picture._root.Descendants().Any(element => element.Name.LocalName is "text" or "image"))
-        {
-            file.Note("left out its texts and images; in Inkscape, Path > Object to Path turns a text into outlines");
-        }
-
+        file.NoteIf(
+            picture._root.Descendants().Any(element => element.Name.LocalName is "text" or "image"),
+            "left out its texts and images; in Inkscape, Path > Object to Path turns a text into outlines");
         return picture._strokes;
     }
 

@@ -30,8 +30,9 @@ internal sealed record FlightMap
 
         if (file.IsZip)
         {
-            return file.Unzip(name => FlightFile.EndsIn(name, ".kml"), FlightFile.MaxBytes) is [var first, ..]
-                ? KmlFile.Read(first, site)
+            FlightFile[] maps = [.. file.Unzip(".wpml").Take(1), .. file.Unzip(".kml").Take(1)];
+            return maps is [var first, ..]
+                ? KmlFile.Read(first, site, maps.ElementAtOrDefault(1))
                 : file.Unzip(_ => true, FlightFile.MaxBytes) is [var only]
                     && (!only.IsZip || TableFile.IsWorkbook(only.Name))
                     ? Read(only, site)
@@ -49,6 +50,7 @@ internal sealed record FlightMap
                 ? GeoJsonFile.Read(file, root, site)
                 : PlanFile.Read(file, root, site),
             _ when WaypointsFile.Begins(file.Text) => WaypointsFile.Read(file, site),
+            _ when FileFormat.Litchi.Matches(file.Text) => LitchiFile.Read(file, site),
             _ => PlaceTable.Read(file, site),
         };
     }
@@ -65,17 +67,27 @@ internal sealed record FlightMap
         .Concat(Points.Select(p => p.Name)).Where(name => name.Length > 0).Distinct();
 
     /// <summary>The places that are flown to, in order: those of the paths, or else the points.</summary>
-    public IReadOnlyList<Vec3> Waypoints =>
-        Routes.Count > 0 ? [.. Routes.SelectMany(route => route.Waypoints)] : [.. Points.Select(point => point.At)];
+    public IReadOnlyList<Vec3> Waypoints => [.. Stops.Select(stop => stop.At)];
+
+    public IEnumerable<MapStop> Stops =>
+        Routes.Count > 0 ? Routes.SelectMany(route => route.Stops) : Points.Select(point => new MapStop(point.At));
 }
 
-/// <summary>A part of a flight at one speed.</summary>
-/// <param name="Name">Its name in the file; may be empty.</param>
-/// <param name="Waypoints">Its places, m.</param>
-internal sealed record MapRoute(string Name, IReadOnlyList<Vec3> Waypoints)
+/// <summary>A waypoint, with the speed on the way to it (m/s) and its number, if the file has these.</summary>
+internal readonly record struct MapStop(Vec3 At, double? Speed = null, int? Item = null)
 {
-    /// <summary>Speed, m/s; null if the file has none.</summary>
-    public double? Speed { get; init; }
+    /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
+    public const double UsualSpeed = 5;
+
+    /// <summary>The speed within the limits of a leg, m/s.</summary>
+    public double Flown => Math.Clamp(Speed ?? UsualSpeed, 0.01, 100);
+}
+
+/// <summary>A part of a flight up to a wait or a landing. Its name may be empty.</summary>
+internal sealed record MapRoute(string Name, IReadOnlyList<MapStop> Stops)
+{
+    /// <summary>Time on the ground before it, s.</summary>
+    public double Delay { get; init; }
 
     /// <summary>Time at the last waypoint, s.</summary>
     public double Hold { get; init; }
@@ -111,11 +123,8 @@ internal enum ZoneRole
     Exclusion,
 }
 
-/// <summary>A polygon on the ground.</summary>
-/// <param name="Name">Its name in the file; may be empty.</param>
-/// <param name="Role">What it is for.</param>
-/// <param name="Corners">At least three, m; the first is not repeated.</param>
-/// <param name="Ceiling">Its height, m; null if it has none.</param>
+/// <summary>A polygon on the ground, in metres: at least three corners, of which the first is not repeated. It may
+/// have no name and no ceiling.</summary>
 internal sealed record MapZone(string Name, ZoneRole Role, IReadOnlyList<Vec3> Corners, double? Ceiling = null)
 {
     private const int CircleCorners = 32;

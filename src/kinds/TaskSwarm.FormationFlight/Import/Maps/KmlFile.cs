@@ -6,13 +6,23 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <summary>Reads the points, lines, tracks and polygons of KML, in any of its namespaces.</summary>
 internal static partial class KmlFile
 {
-    public static FlightMap Read(FlightFile file, MapSite site)
+    public static FlightMap Read(FlightFile file, MapSite site, FlightFile? template = null)
     {
         XElement root = file.Xml();
-        if (Inside(root, "NetworkLink").Any())
+        if (WpmlFile.IsIn(root))
         {
-            file.Note("left out its network links");
+            return new WpmlFile(file, root, template?.Xml() ?? root).Read(site);
         }
+
+        if (template is not null)
+        {
+            return Read(template, site);
+        }
+
+        file.NoteIf(
+            Inside(root, "autoFlightSpeed").Any(),
+            "is a DJI mission without waylines: took only its shapes; save it as KMZ in DJI Pilot 2 for the rest");
+        file.NoteIf(Inside(root, "NetworkLink").Any(), "left out its network links");
 
         // Looking for the name of a folder that has none passes all its placemarks.
         var folders = Inside(root, "Folder").ToDictionary(folder => folder, folder => Child(folder, "name") ?? "");
@@ -25,7 +35,9 @@ internal static partial class KmlFile
 
         return features.Length > 0
             ? MapFeature.ToMap(file, site, features)
-            : throw file.Error(root, "no placemark with coordinates", "KML with a path, a polygon or points");
+            : throw file.Error(root, "no placemark with coordinates", Inside(root, "missionConfig").Any()
+                ? "the KMZ of this DJI template, or its waylines.wpml"
+                : "KML with a path, a polygon or points");
     }
 
     private static IEnumerable<MapFeature> FeaturesOf(FlightFile file, XElement mark, string folder)
@@ -55,7 +67,7 @@ internal static partial class KmlFile
         }
     }
 
-    private static GeoPlace[] PlacesOf(FlightFile file, XElement shape, string? mode)
+    public static GeoPlace[] PlacesOf(FlightFile file, XElement shape, string? mode)
     {
         // Without a mode, KML puts a geometry on the ground whatever its altitudes.
         return
@@ -76,10 +88,10 @@ internal static partial class KmlFile
                 : throw file.Error(at, InstanceText.Quoted(tuple), "longitude,latitude,altitude such as 8.54,47.39,50");
     }
 
-    private static IEnumerable<XElement> Inside(XElement element, string name) =>
+    public static IEnumerable<XElement> Inside(XElement element, string name) =>
         element.Descendants().Where(inner => inner.Name.LocalName == name);
 
-    private static string? Child(XElement element, string name) =>
+    public static string? Child(XElement element, string name) =>
         element.Elements().FirstOrDefault(child => child.Name.LocalName == name)?.Value.Trim();
 
     /// <summary>Google Earth accepts spaces after the commas of a tuple, so files have them.</summary>

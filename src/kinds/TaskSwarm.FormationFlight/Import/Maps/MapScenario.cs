@@ -11,21 +11,16 @@ internal static class MapScenario
 
     public const string Pads = "pads";
 
-    /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
-    private const double UsualSpeed = 5;
+    /// <summary>Speed of a landing, m/s.</summary>
+    public const double Descent = 1;
 
-    private const double FastestLeg = 100;
-    private const double Descent = 1;
+    private const double UsualSpeed = MapStop.UsualSpeed;
     private const int Searchers = 4;
 
     /// <summary>A place is four values of a scenario.</summary>
     private const int MaxPlaces = ScenarioLimits.Nodes / 4;
 
-    /// <summary>The scenario.</summary>
-    /// <param name="file">The file; it receives what was guessed.</param>
-    /// <param name="map">What it holds.</param>
-    /// <param name="origin">Where that is; null for a table in metres.</param>
-    /// <param name="format">The format that the user named.</param>
+    /// <summary>The scenario, in the format that the user named. A table in metres has no origin.</summary>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
         if (map.Waypoints.Count is > MaxPlaces and var count)
@@ -55,11 +50,7 @@ internal static class MapScenario
         string use = map.IsInMetres && Has("offset", "slot", "formation", "ahead") ? Offsets
             : Has("pad") || map.Points.All(point => point.At.Z == 0) ? Pads
             : "waypoints";
-        if (map.Points.Count > 0)
-        {
-            file.Note($"took its places for {use}; the formats {Offsets} and {Pads} say otherwise");
-        }
-
+        file.NoteIf(map.Points.Count > 0, $"took its places for {use}; the formats {Offsets} and {Pads} say otherwise");
         return use;
     }
 
@@ -67,24 +58,20 @@ internal static class MapScenario
     private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapRoute[] routes = [.. RoutesOf(file, map)];
-        if (routes.Max(route => route.Waypoints.Count) is > LegSection.MaxWaypoints and var count)
+        if (routes.Max(route => route.Stops.Count) is > LegSection.MaxWaypoints and var count)
         {
             throw file.Error(
                 0, "path", FlightFile.Count(count, "waypoint"), Invariant($"at most {LegSection.MaxWaypoints}"),
                 $"simplify it; for the places of drones use import {Pads} or import {Offsets}");
         }
 
-        Vec3 first = routes[0].Waypoints[0];
+        Vec3 first = routes[0].Stops[0].At;
         Vec3 home = map.Home ?? first with { Z = 0 };
         double seconds = SecondsOf(routes, home);
-        var text = new ScenarioText(file, (1.5 * seconds) + 120, origin);
+        var text = new ScenarioText(file, (4 * seconds) + 120, origin); // With time to swap batteries.
         text.Line($"drones:\n  count: 1");
         text.Field("  start", new JsonObject { ["at"] = PlaceJson.Of(home, 0) });
-        if (Math.Ceiling(1.3 * routes.Max(route => route.Speed!.Value)) is > 12 and var fastest)
-        {
-            text.Line($"  maxSpeed: {fastest}m/s\n  drag: {Math.Min(0.03, 4 / (fastest * fastest)):0.#####}");
-        }
-
+        text.Speed(map.Stops.Max(stop => stop.Flown));
         text.Battery(seconds);
         text.Line($"formations:\n  abreast: {{ shape: line, spacing: 8m }}\nmission:");
         text.Field("  at", PlaceJson.Of(first, 0));
@@ -92,48 +79,57 @@ internal static class MapScenario
         foreach (MapRoute route in routes)
         {
             text.Line($"    - formation: abreast");
-            text.Line($"      speed: {route.Speed:0.###}m/s\n      hold: {route.Hold:0.###}s");
-            text.Field("      waypoints", PlaceJson.Of(route.Waypoints, 0));
+            double[] speeds = [.. route.Stops.Select(stop => Math.Round(stop.Flown, 3))];
+            text.Line($"      hold: {route.Hold:0.###}s");
+            text.Field("      waypoints", PlaceJson.Of(route.Stops.Select(stop => stop.At), 0));
+            if (speeds.Distinct().Count() == 1)
+            {
+                text.Line($"      speed: {speeds[0]}m/s");
+            }
+            else
+            {
+                text.Field("      speeds", new JsonArray([.. speeds]));
+            }
+
+            if (route.Stops[0].Item is not null)
+            {
+                text.Field("      items", new JsonArray([.. route.Stops.Select(stop => stop.Item)]));
+            }
+
             if (route.End != RouteEnd.FlyOn)
             {
                 text.Line($"    - land: {(route.End == RouteEnd.LandHome ? "home" : "here")}");
             }
         }
 
-        MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area
-            || routes.SelectMany(route => route.Waypoints).All(zone.Contains))];
-        if (zones.Length < map.Zones.Count)
-        {
-            file.Note($"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
-        }
-
-        AddFence(text, MapFence.Of(file, zones, home));
+        MapZone[] zones = [.. map.Zones.Where(zone => zone.Role != ZoneRole.Area || map.Waypoints.All(zone.Contains))];
+        file.NoteIf(
+            zones.Length < map.Zones.Count,
+            $"left out {FlightFile.Count(map.Zones.Count - zones.Length, "polygon")} not named as a fence");
+        text.Fence(MapFence.Of(file, zones, home));
         return text.ToString();
     }
 
-    /// <summary>The routes with every speed and height filled in; a map's last one ends at home.</summary>
+    /// <summary>The routes with every height filled in; a map's last one ends at home.</summary>
     private static IEnumerable<MapRoute> RoutesOf(FlightFile file, FlightMap map)
     {
-        IReadOnlyList<MapRoute> routes = map.Routes.Count > 0 ? map.Routes : [new MapRoute("", map.Waypoints)];
-        if (map.Waypoints.Any(place => place.Z is not > 0))
-        {
-            file.Note(Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
-        }
+        IReadOnlyList<MapRoute> routes = map.Routes.Count > 0 ? map.Routes : [new MapRoute("", [.. map.Stops])];
 
-        if (routes.Any(route => route.Speed is null))
-        {
-            file.Note(Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
-        }
-
-        if (map.Routes.Count > 0 && map.Points.Count > 0)
-        {
-            file.Note($"left out {FlightFile.Count(map.Points.Count, "point")} beside its paths");
-        }
-
+        // Maps write zero for no height, and are launched below their first place.
+        bool HasHeight(MapStop s) => map.Home is not null || s.At.Z > 0 || (s.At.Z < 0 && routes[0].Stops[0].At.Z > 0);
+        file.NoteIf(routes.Any(route => route.Delay > 0), "left out waits on the ground");
+        file.NoteIf(
+            !map.Stops.All(HasHeight),
+            Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
+        file.NoteIf(
+            map.Stops.Any(stop => stop.Speed is null),
+            Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
+        file.NoteIf(
+            map.Routes.Count > 0 && map.Points.Count > 0,
+            $"left out {FlightFile.Count(map.Points.Count, "point")} beside its paths");
         return routes.Select((route, i) => route with
         {
-            Waypoints = [.. route.Waypoints.Select(at => at.Z > 0 ? at : at with { Z = MapSite.UsualHeight })],
-            Speed = Math.Clamp(route.Speed ?? UsualSpeed, 0.01, FastestLeg),
+            Stops = [.. route.Stops.Select(s => HasHeight(s) ? s : new(s.At with { Z = MapSite.UsualHeight }))],
             End = map.Home is null && i == routes.Count - 1 ? RouteEnd.LandHome : route.End,
         });
     }
@@ -144,8 +140,7 @@ internal static class MapScenario
         (Vec3 at, double seconds) = (home, 0);
         foreach (MapRoute route in routes)
         {
-            double speed = route.Speed!.Value;
-            foreach (Vec3 next in route.Waypoints)
+            foreach ((Vec3 next, double speed) in route.Stops.Select(stop => (stop.At, stop.Flown)))
             {
                 seconds += Math.Max(at.DistanceTo(next) / speed, Math.Abs(next.Z - at.Z) / 3)
                     + Math.Min(speed / 2, 2 * Math.Sqrt(at.DistanceTo(next)));
@@ -153,7 +148,7 @@ internal static class MapScenario
             }
 
             Vec3 end = route.End == RouteEnd.LandHome ? home : route.End == RouteEnd.LandHere ? at with { Z = 0 } : at;
-            seconds += route.Hold + 2 + (at.DistanceTo(end) / UsualSpeed) + ((at.Z - end.Z) / Descent);
+            seconds += route.Hold + 2 + (at.DistanceTo(end) / UsualSpeed) + (Math.Abs(at.Z - end.Z) / Descent);
             at = end;
         }
 
@@ -190,7 +185,7 @@ internal static class MapScenario
             text.Field("  targets", PlaceJson.Level(map.Points.Select(point => point.At)));
         }
 
-        AddFence(text, fence);
+        text.Fence(fence);
         return text.ToString();
     }
 
@@ -243,15 +238,5 @@ internal static class MapScenario
         text.Line($"    - {{ formation: figure, hold: 10s, formWithin: {Math.Ceiling(60 + reach)}s }}");
         text.Line($"    - land: home");
         return text.ToString();
-    }
-
-    private static void AddFence(ScenarioText text, MapFence fence)
-    {
-        JsonObject fields = fence.ToJson();
-        if (fields.Count > 0)
-        {
-            text.Line($"fence:");
-            fields.ToList().ForEach(field => text.Field("  " + field.Key, field.Value!));
-        }
     }
 }

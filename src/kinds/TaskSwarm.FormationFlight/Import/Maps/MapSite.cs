@@ -9,10 +9,7 @@ internal enum HeightDatum
     Either,
 }
 
-/// <summary>A place as a file has it.</summary>
-/// <param name="Point">Its degrees.</param>
-/// <param name="Height">Its height, m; NaN if it has none.</param>
-/// <param name="Datum">What the height is measured from.</param>
+/// <summary>A place as a file has it. Its height is in metres above the datum; NaN if it has none.</summary>
 internal readonly record struct GeoPlace(
     GeoPoint Point, double Height = double.NaN, HeightDatum Datum = HeightDatum.Ground)
 {
@@ -23,9 +20,8 @@ internal readonly record struct GeoPlace(
     public const double MaxHeight = 100_000;
 }
 
-/// <summary>Ties the degrees and altitudes of one file to the metres of a scenario.</summary>
-/// <param name="file">The file.</param>
-/// <param name="map">The scenario's projection; null if the file is to give one.</param>
+/// <summary>Ties the degrees and altitudes of one file to the metres of a scenario. If that has no projection,
+/// the file gives one.</summary>
 internal sealed class MapSite(FlightFile file, MapProjection? map)
 {
     /// <summary>Height at which a path without one is flown, m.</summary>
@@ -90,11 +86,9 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
                 return 0;
             }
 
-            if (isInDoubt && ground != 0)
-            {
-                file.Note(Invariant($"took its altitudes to be above sea level, with the ground at {ground} m"));
-            }
-
+            file.NoteIf(
+                isInDoubt && ground != 0,
+                Invariant($"took its altitudes to be above sea level, with the ground at {ground} m"));
             return ground;
         }
 

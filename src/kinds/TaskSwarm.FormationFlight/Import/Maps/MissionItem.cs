@@ -26,7 +26,7 @@ internal enum MavCommand
 }
 
 /// <summary>An item of a MAVLink mission.</summary>
-/// <param name="Number">The number by which a jump names it.</param>
+/// <param name="Number">The number by which jumps and reports name it; -1 if it has none.</param>
 /// <param name="Command">What it does.</param>
 /// <param name="Frame">What its place is measured from (MAV_FRAME).</param>
 /// <param name="Parameters">Its seven parameters, 0 where the file has none; the last three are latitude, longitude and
@@ -42,6 +42,17 @@ internal sealed record MissionItem(
     /// <summary>The frame of altitudes above the launch point.</summary>
     public const int Relative = 3;
 
+    public const int AboveTerrain = 10;
+
+    /// <summary>The second parameter of a change back to the vehicle's usual speed.</summary>
+    public const double UsualSpeed = -2;
+
+    /// <summary>Whether a vehicle that is higher keeps its height.</summary>
+    public bool OnlyClimbs { get; init; }
+
+    /// <summary>What an altitude of zero stands for: in MAVLink that of the vehicle, which is NaN.</summary>
+    private double Zero { get; init; } = double.NaN;
+
     /// <summary>Whether it is flown to, or is a part of a fence.</summary>
     public bool HasPlace => Enum.IsDefined(Command) && Command is not (
         MavCommand.ReturnToLaunch or MavCommand.Delay or MavCommand.Jump or MavCommand.ChangeSpeed);
@@ -51,19 +62,31 @@ internal sealed record MissionItem(
     /// <summary>Whether it has degrees: two zeros mean wherever the vehicle is.</summary>
     public bool HasDegrees => HasPlace && (Parameters[4] != 0 || Parameters[5] != 0);
 
-    public bool FollowsTerrain => Frame is 10 or 11;
+    public bool FollowsTerrain => Frame is AboveTerrain or 11;
 
-    /// <summary>Its place. An altitude of zero means that of the vehicle, and becomes NaN.</summary>
     public GeoPlace Place =>
         Math.Abs(Parameters[4]) > GeoPlace.MaxLatitude || Math.Abs(Parameters[5]) > 180
         || Math.Abs(Parameters[6]) > GeoPlace.MaxHeight
             ? throw Error("a latitude within 85 degrees, a longitude within 180 and an altitude in metres")
             : new GeoPlace(
-                new GeoPoint(Parameters[4], Parameters[5]), Parameters[6] == 0 ? double.NaN : Parameters[6],
+                new GeoPoint(Parameters[4], Parameters[5]), Parameters[6] == 0 ? Zero : Parameters[6],
                 Frame switch
                 {
                     Global or 5 => HeightDatum.SeaLevel,
-                    2 or Relative or 6 or 10 or 11 => HeightDatum.Ground,
+                    2 or Relative or 6 or AboveTerrain or 11 => HeightDatum.Ground,
                     _ => throw Error("a global frame: 0 above sea level, 3 above home or 10 above terrain"),
                 });
+
+    /// <summary>A waypoint of another format than MAVLink's, with its height (m) and its wait (s).</summary>
+    public static MissionItem Waypoint(
+        int number, int frame, GeoPoint at, double height, double wait, Func<string, InputException> error) =>
+        new(number, MavCommand.Waypoint, frame, [wait, 0, 0, 0, at.Latitude, at.Longitude, height], error) { Zero = 0 };
+
+    /// <summary>A command with the same number, for wherever the vehicle is.</summary>
+    public MissionItem Then(MavCommand command, double second = 0, double height = 0) =>
+        new(Number, command, Relative, [0, second, 0, 0, 0, 0, height], Error);
+
+    public MissionItem AtSpeed(double? speed) => Then(MavCommand.ChangeSpeed, speed > 0 ? speed.Value : UsualSpeed);
+
+    public MissionItem Climb(double height) => Then(MavCommand.Takeoff, height: height) with { OnlyClimbs = true };
 }

@@ -1,7 +1,7 @@
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Follows the items of a MAVLink mission as a multicopter's autopilot would, and notes the routes: a new one
-/// begins wherever the speed changes, the vehicle waits, or it has landed.</summary>
+/// begins wherever the vehicle waits or has landed.</summary>
 internal sealed class MissionRoutes
 {
     private const int MaxSteps = 100_000;
@@ -15,9 +15,12 @@ internal sealed class MissionRoutes
     private readonly double? _usualSpeed;
     private readonly List<MapRoute> _routes = [];
     private readonly SortedDictionary<int, int> _jumps = [];
-    private List<Vec3> _way = [];
+    private List<MapStop> _way = [];
     private Vec3 _at;
     private double? _speed;
+    private double _delay;
+    private bool _isFlying;
+    private int _item;
 
     private MissionRoutes(FlightFile file, MapSite site, Vec3 home, double? speed) =>
         (_file, _site, _home, _at, _usualSpeed, _speed) = (file, site, home, home, speed, speed);
@@ -28,7 +31,12 @@ internal sealed class MissionRoutes
         FlightFile file, MapSite site, GeoPlace? home, IReadOnlyList<MissionItem> items, double? speed)
     {
         MissionItem[] placed = [.. items.Where(item => item.HasDegrees)];
-        home ??= placed.FirstOrDefault(item => !item.IsFence) is { } first ? new GeoPlace(first.Place.Point) : null;
+        if (home is null && placed.Where(item => !item.IsFence).MinBy(item => item.Parameters[6] < 0) is { } first)
+        {
+            file.Note("has no launch point: the drone takes off below its first waypoint above the ground");
+            home = new GeoPlace(first.Place.Point);
+        }
+
         site.Anchor(home, [.. placed.Select(item => item.IsFence ? new GeoPlace(item.Place.Point) : item.Place)]);
         var map = new FlightMap { Zones = [.. ZonesOf([.. placed.Where(item => item.IsFence)], site)] };
         if (home is null)
@@ -79,38 +87,27 @@ internal sealed class MissionRoutes
                 throw items[i].Error(Invariant($"a mission of at most {MaxSteps} steps, with its repetitions"));
             }
 
+            _item = items[i].Number >= 0 ? items[i].Number : _item + 1;
             Do(items[i]);
         }
 
         EndRoute(0, RouteEnd.FlyOn);
         string[] others = [.. items.Where(item => !Enum.IsDefined(item.Command))
             .Select(item => (int)item.Command).Distinct().Order().Select(number => Invariant($"{number}"))];
-        NoteIf(others.Length > 0, $"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
-        NoteIf(items.Any(item => item.HasPlace && item.FollowsTerrain), "the terrain is taken to be flat");
-        NoteIf(
-            items.Any(item => item.Command is MavCommand.SplineWaypoint or MavCommand.ArcWaypoint),
-            "splines and arcs are flown as straight lines");
-        NoteIf(
-            items.Any(item => item is { Command: MavCommand.Jump, Parameters: [_, < 0, ..] }),
-            "an endless loop is flown once");
-        NoteIf(
-            items.Any(item => item is { Command: MavCommand.Delay, Parameters: [< 0, ..] }),
-            "left out a wait for a time of the day");
-        NoteIf(
-            items.Any(item => item is { Command: MavCommand.ChangeSpeed, Parameters: [> 1, ..] }),
-            "left out changes of the vertical speed; see drones.maxClimb and maxDescent");
-        NoteIf(
-            items.Any(item => item.Command == MavCommand.LoiterUnlimited),
-            Invariant($"a loiter without end lasts {UnlimitedLoiterSeconds} s"));
+        _file.NoteIf(others.Length > 0, $"left out commands that move no drone: MAV_CMD {string.Join(", ", others)}");
+        _file.NoteIf(items.Any(item => item.HasPlace && item.FollowsTerrain), "the terrain is taken to be flat");
+        items.Select(SimplificationOf).OfType<string>().ToList().ForEach(_file.Note);
     }
 
-    private void NoteIf(bool isSo, string sentence)
+    private static string? SimplificationOf(MissionItem item) => (item.Command, item.Parameters) switch
     {
-        if (isSo)
-        {
-            _file.Note(sentence);
-        }
-    }
+        (MavCommand.SplineWaypoint or MavCommand.ArcWaypoint, _) => "splines and arcs are flown as straight lines",
+        (MavCommand.Jump, [_, < 0, ..]) => "an endless loop is flown once",
+        (MavCommand.Delay, [< 0, ..]) => "left out a wait for a time of the day",
+        (MavCommand.ChangeSpeed, [> 1, ..]) => "left out vertical speeds; see drones.maxClimb and maxDescent",
+        (MavCommand.LoiterUnlimited, _) => Invariant($"a loiter without end lasts {UnlimitedLoiterSeconds} s"),
+        _ => null,
+    };
 
     private int Next(MissionItem[] items, int i)
     {
@@ -147,60 +144,57 @@ internal sealed class MissionRoutes
             case MavCommand.LoiterTurns:
                 Circle(PlaceOf(item), Math.Abs(first), item.Parameters[2]);
                 break;
-            case MavCommand.Delay when _at.Z > 0:
+            case MavCommand.Delay:
                 Wait(first);
                 break;
-            case MavCommand.Land or MavCommand.VtolLand when _at.Z > 0:
+            case MavCommand.Land or MavCommand.VtolLand when _isFlying:
                 FlyTo(PlaceOf(item) with { Z = _at.Z });
                 EndRoute(0, RouteEnd.LandHere);
-                _at = _at with { Z = 0 };
+                _isFlying = false;
                 break;
-            case MavCommand.ReturnToLaunch when _at.Z > 0:
+            case MavCommand.ReturnToLaunch when _isFlying:
                 EndRoute(0, RouteEnd.LandHome);
-                _at = _home;
+                (_at, _isFlying) = (_home, false);
                 break;
-            case MavCommand.ChangeSpeed when first <= 1 && item.Parameters[1] is var speed and (> 0 or -2):
-                // -2 returns to the vehicle's usual speed.
-                ChangeSpeed(speed > 0 ? speed : _usualSpeed);
+            case MavCommand.ChangeSpeed when first <= 1 && item.Parameters[1] is > 0 or MissionItem.UsualSpeed:
+                _speed = item.Parameters[1] > 0 ? item.Parameters[1] : _usualSpeed;
                 break;
         }
     }
 
     /// <summary>The height of an item that has none, m.</summary>
-    private double Height => _at.Z > 0 ? _at.Z : MapSite.UsualHeight;
+    private double Height => _isFlying ? _at.Z : MapSite.UsualHeight;
 
     private Vec3 PlaceOf(MissionItem item)
     {
         GeoPlace place = item.HasDegrees ? item.Place : item.Place with { Point = _site.Map!.Origin };
         Vec3 at = _site.ToMetres(place);
-        if (at.Z <= 0 && item.Command is not (MavCommand.Land or MavCommand.VtolLand or MavCommand.PlacePayload))
-        {
-            throw item.Error(Invariant(
-                $"a place above the ground, not {-at.Z:0.#} m below it: the ground is flat, at origin.alt or home"));
-        }
-
-        return (item.HasDegrees ? at : _at) with { Z = double.IsNaN(at.Z) ? Height : at.Z };
+        bool keepsHeight = double.IsNaN(at.Z) || (item.OnlyClimbs && at.Z < (_isFlying ? _at.Z : 0));
+        _file.NoteIf(
+            !_isFlying && at.Z is not > 0, Invariant($"has no height for the take-off: took {MapSite.UsualHeight} m"));
+        return (item.HasDegrees ? at : _at) with { Z = keepsHeight ? Height : at.Z };
     }
 
     private void FlyTo(Vec3 place)
     {
         // A multicopter takes off straight up.
-        if (_at.Z <= 0)
+        if (!_isFlying)
         {
-            _way.Add(_at = _at with { Z = place.Z });
+            _way.Add(new MapStop(_at = _at with { Z = place.Z > 0 ? place.Z : Height }, _speed, _item));
+            _isFlying = true;
         }
 
         if (_at.DistanceTo(place) > 0.01)
         {
-            _way.Add(_at = place);
+            _way.Add(new MapStop(_at = place, _speed, _item));
         }
     }
 
     /// <summary>Flies turns about a place, clockwise if the radius (m) is positive.</summary>
     private void Circle(Vec3 centre, double turns, double radius)
     {
-        NoteIf(radius == 0, "left out turns without a radius");
-        NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
+        _file.NoteIf(radius == 0, "left out turns without a radius");
+        _file.NoteIf(turns > MaxTurns, Invariant($"flies at most {MaxTurns} turns of a loiter"));
         Vec3[] ring = [.. Polygon.Inscribed(centre, Math.Abs(radius), CornersOfTurn)];
         int entry = Array.IndexOf(ring, ring.MinBy(_at.DistanceTo));
         for (int i = 0; i <= Math.Min(turns, MaxTurns) * CornersOfTurn; i++)
@@ -209,18 +203,10 @@ internal sealed class MissionRoutes
         }
     }
 
-    private void ChangeSpeed(double? speed)
-    {
-        if (speed != _speed)
-        {
-            EndRoute(0, RouteEnd.FlyOn);
-            _speed = speed;
-        }
-    }
-
     private void Wait(double seconds)
     {
-        if (seconds > 0)
+        _delay += _isFlying ? 0 : Math.Max(0, seconds);
+        if (seconds > 0 && _isFlying)
         {
             EndRoute(seconds, RouteEnd.FlyOn);
         }
@@ -230,8 +216,8 @@ internal sealed class MissionRoutes
     {
         if (_way.Count > 0)
         {
-            _routes.Add(new MapRoute("", _way) { Speed = _speed, Hold = hold, End = end });
-            _way = [];
+            _routes.Add(new MapRoute("", _way) { Delay = _delay, Hold = hold, End = end });
+            (_way, _delay) = ([], 0);
         }
         else if (_routes is [.., { End: RouteEnd.FlyOn } last])
         {

@@ -25,33 +25,27 @@ internal static class PlaceTable
     /// <summary>Whether the names of columns are those of places in space and of nothing else.</summary>
     public static bool IsHeader(IReadOnlyList<string> names)
     {
-        string?[] keys = [.. names.Select(TableColumn.Fold).Where(name => name.Length > 0)
-            .Select(name => Layout.Columns.FirstOrDefault(column => column.Names.Contains(name))?.Key)];
+        string?[] keys = [.. names.Where(name => TableColumn.Fold(name).Length > 0)
+            .Select(name => Layout.ColumnOf(TableColumn.Fold(name))?.Key)];
         return !keys.Contains(null) && keys.Any(key => key is "z" or "alt" or "amsl");
     }
 
     public static FlightMap Read(FlightFile file, MapSite site)
     {
-        (List<Problem> problems, List<string> notes, Dictionary<string, SourcePlace> rows) = ([], [], []);
-        IReadOnlyList<JsonObject> records = TableImport.Read(file.Name, file.Bytes, Layout, problems, notes, rows);
-        if (problems.Count > 0)
-        {
-            throw new InputException(problems);
-        }
-
+        (int Line, JsonObject Values)[] rows = file.Table(Layout);
+        List<JsonObject> records = [.. rows.Select(row => row.Values)];
         bool isInDegrees = records.Count > 0 && records[0]["lat"] is not null;
         (string east, string north) = isInDegrees ? ("lon", "lat") : ("x", "y");
-        int lacking = records.Count == 0 ? 0 : records.ToList().FindIndex(record => record[east] is null
+        int lacking = records.Count == 0 ? 0 : records.FindIndex(record => record[east] is null
             || record[north] is null || (isInDegrees && Math.Abs(Number(record, north)) > GeoPlace.MaxLatitude));
         if (lacking >= 0)
         {
             throw file.Error(
-                rows.GetValueOrDefault(Invariant($"{Layout.Section}[{lacking}]")).Line, "row", "no place",
+                rows.ElementAtOrDefault(lacking).Line, "row", "no place",
                 "x and y in metres, or lat (within 85) and lon in degrees",
                 "name the columns x, y, z or lat, lon, alt");
         }
 
-        notes.ForEach(file.AddNote);
         Vec3[] places = isInDegrees ? FromDegrees(records, site) : FromMetres(file, records);
         return new FlightMap
         {

@@ -19,11 +19,7 @@ internal static class PlanFile
         GeoPlace? home = written.IsList && (written[0].Optional != 0 || written[1].Optional != 0)
             ? new GeoPlace(PointOf(written), written[2].Optional ?? double.NaN)
             : null;
-        if (root["rallyPoints"]["points"].Items.Any())
-        {
-            file.Note("left out the rally points");
-        }
-
+        file.NoteIf(root["rallyPoints"]["points"].Items.Any(), "left out the rally points");
         double? speed = mission[mission["vehicleType"].Optional == FixedWing ? "cruiseSpeed" : "hoverSpeed"].Optional;
         return MissionRoutes.Read(
             file, site, home,

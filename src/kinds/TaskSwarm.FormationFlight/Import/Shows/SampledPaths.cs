@@ -1,3 +1,5 @@
+using TaskSwarm.FormationFlight.Import.Maps;
+
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads tables with a time, a place and perhaps a colour in each row: those of Skybrush, of PX4's logs, and
@@ -6,8 +8,9 @@ internal static class SampledPaths
 {
     private const double Farthest = 1e6;
     private const double LongestSeconds = 1e6;
+    private const double LatestDate = 4e9;
 
-    public static IReadOnlyList<TimedPath> Read(FlightFile show, IReadOnlyList<ShowTable> tables, PointBudget budget)
+    public static Show Read(FlightFile show, IReadOnlyList<ShowTable> tables, MapSite site, PointBudget budget)
     {
         if (tables.FirstOrDefault(table => table.IsPolynomial) is { } other)
         {
@@ -16,8 +19,25 @@ internal static class SampledPaths
 
         double guessed = tables.Where(table => table.Time.PerSecond == 0 && !table.IsUlog)
             .Select(table => GuessUnit(show, table)).FirstOrDefault();
-        return [.. tables.SelectMany(table => Read(
-            table, table.IsUlog ? 1e6 : table.Time.PerSecond > 0 ? table.Time.PerSecond : guessed, budget))];
+        IEnumerable<TimedPath> others = tables.Where(table => !table.IsUlog)
+            .SelectMany(table => Read(table, table.Time.PerSecond > 0 ? table.Time.PerSecond : guessed, budget));
+        (ShowTable, TimedPath)[] logs =
+            [.. from table in tables where table.IsUlog from path in Read(table, 1e6, budget) select (table, path)];
+        return new Show(
+            [.. others, .. logs is [] ? [] : FlightLog.Align(show, logs, site)], tables.All(t => t.IsEstimated));
+    }
+
+    /// <summary>The rows of a log in which the drone knew its position, if it ever did.</summary>
+    private static IEnumerable<(int Line, string[] Cells)> ValidRows(ShowTable log)
+    {
+        int[] flags = [log.Find("xy_valid"), log.Find("z_valid")];
+        bool IsValid((int Line, string[] Cells) row) => flags.All(flag => log.Optional(row, flag) != 0)
+            && log.Place.All(axis => row.Cells.ElementAtOrDefault(axis.Column) != "nan");
+        (bool hasValid, int invalid) = (log.Rows.Any(IsValid), log.Rows.Count(row => !IsValid(row)));
+        log.File.NoteIf(invalid > 0, hasValid
+            ? $"left out {FlightFile.Count(invalid, "row")} without a valid position"
+            : "has no valid position (xy_valid, z_valid); took the invalid ones");
+        return log.Rows.Where(row => !hasValid || IsValid(row));
     }
 
     /// <summary>Units of a second: whole times that are at least 10 apart are milliseconds.</summary>
@@ -39,14 +59,14 @@ internal static class SampledPaths
         string own = Path.GetFileNameWithoutExtension(table.File.Name);
         (bool isUlog, bool isLit) = (table.IsUlog, !colour.Contains(-1));
         var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
-        foreach ((int Line, string[] Cells) row in table.Rows)
+        foreach ((int Line, string[] Cells) row in isUlog ? ValidRows(table) : table.Rows)
         {
             double Metres(int axis) => table.Number(row, place[axis].Column, -Farthest, Farthest) * place[axis].Unit;
             int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, 255));
 
             // PX4 counts north, east and down.
             var point = new PathPoint(
-                table.Number(row, table.Time.Column, 0, LongestSeconds * perSecond) / perSecond,
+                table.Number(row, table.Time.Column, 0, (isUlog ? LatestDate : LongestSeconds) * perSecond) / perSecond,
                 isUlog ? new Vec3(Metres(1), Metres(0), 0 - Metres(2)) : new Vec3(Metres(0), Metres(1), Metres(2)),
                 isLit ? (Share(0) << 16) | (Share(1) << 8) | Share(2) : 0);
             string name = row.Cells.ElementAtOrDefault(drone) ?? own;
@@ -59,10 +79,12 @@ internal static class SampledPaths
             }
 
             budget.Take(1, table.File, row.Line);
-            points.Add(points is [.., var last] && last.Seconds >= point.Seconds
+            points.Add(points is [.., var last] && (last.Seconds >= point.Seconds
+                || point.Seconds > points[0].Seconds + LongestSeconds)
                 ? throw table.File.Error(
                     row.Line, "time", Invariant($"{point.Seconds} s after {last.Seconds} s"),
-                    "times that rise from row to row", "sort the rows, and give each drone a file of its own")
+                    "times that rise from row to row, on one clock",
+                    "sort the rows, and give each drone a file of its own")
                 : point);
         }
 

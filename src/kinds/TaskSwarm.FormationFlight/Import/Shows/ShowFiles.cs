@@ -4,6 +4,9 @@ using TaskSwarm.FormationFlight.Import.Maps;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
+/// <summary>Timed paths. Those of missions, planned or logged, are not flown by show drones.</summary>
+internal sealed record Show(IReadOnlyList<TimedPath> Paths, bool IsMission = false, MapFence? Fence = null);
+
 /// <summary>Reads the files of a show: one for each drone in a zip archive or a folder, or a single one.</summary>
 internal static partial class ShowFiles
 {
@@ -29,7 +32,7 @@ internal static partial class ShowFiles
         using (var zip = new ZipArchive(packed, ZipArchiveMode.Create, leaveOpen: true))
         {
             long size = 0;
-            foreach (string name in TablesIn(path))
+            foreach (string name in WithoutOtherTopics(TablesIn(path), name => name))
             {
                 byte[] bytes = Load(Path.Combine(path, name));
                 if ((size += bytes.Length) > MaxUnpackedBytes || packed.Length > MaxPackedBytes)
@@ -55,7 +58,7 @@ internal static partial class ShowFiles
         try
         {
             var file = new FlightFile(path.Value, scenario.ReadBytes(path.Value, Load), scenario.Note);
-            return Read(file, new MapSite(file, scenario.Map));
+            return Read(file, new MapSite(file, scenario.Map)).Paths;
         }
         catch (InvalidDataException e)
         {
@@ -72,27 +75,30 @@ internal static partial class ShowFiles
     }
 
     /// <summary>The paths of a show, in the natural order of the names: <c>Drone 2</c> before <c>Drone 10</c>.
-    /// </summary>
-    /// <param name="file">What <see cref="Load"/> has given.</param>
-    /// <param name="site">Converts a show in degrees.</param>
-    public static IReadOnlyList<TimedPath> Read(FlightFile file, MapSite site)
+    /// The file is what <see cref="Load"/> has given.</summary>
+    public static Show Read(FlightFile file, MapSite site)
     {
         if (!file.IsZip && file.Initial == '{')
         {
-            return TimedLines.Read(file, site);
+            return new Show(TimedLines.Read(file, site));
         }
 
         FlightFile[] files = file.IsZip
-            ? [.. file.Unzip(IsTable, MaxUnpackedBytes).OrderBy(f => SortKey(f.Name), StringComparer.Ordinal)
-                .ThenBy(f => f.Name, StringComparer.Ordinal)]
+            ? [.. WithoutOtherTopics(file.Unzip(IsTable, MaxUnpackedBytes), f => f.Name)
+                .OrderBy(f => SortKey(f.Name), StringComparer.Ordinal).ThenBy(f => f.Name, StringComparer.Ordinal)]
             : [file];
-        ShowTable[] tables = [.. files.Select(ShowTable.Open).OfType<ShowTable>()];
+        FlightFile[] plans = [.. files.Where(f => FlightFile.EndsIn(f.Name, ".plan"))];
+        ShowTable[] tables = [.. files.Except(plans).Select(ShowTable.Open).OfType<ShowTable>()];
+        var budget = new PointBudget();
         if (tables.Length == 0)
         {
-            throw (files is [var only, ..] ? only : file).Error(
-                Math.Min(files.Length, 1), "show", files.Length == 0 ? "no CSV file" : "no table of times and places",
-                "a CSV file for each drone with the columns ms,x,y,z,r,g,b, or with Crazyswarm's polynomials",
-                "in Skybrush Studio export the show as CSV; a .plan is imported by itself");
+            return plans.Length > 0 ? PlannedPaths.Read(file, plans, site, budget)
+                : FileFormat.OfBinary(file.Bytes) is { } other
+                    ? throw new InputException([other.InsteadOf("a show as CSV files", file.Name)])
+                : throw files.FirstOrDefault(file).Error(
+                    Math.Min(files.Length, 1), "show", files is [] ? "no CSV file" : "no table of times and places",
+                    "a CSV file for each drone with the columns ms,x,y,z,r,g,b, or with Crazyswarm's polynomials",
+                    "in Skybrush Studio export the show as CSV");
         }
 
         string[] others = [.. files.Except(tables.Select(table => table.File)).Select(f => Path.GetFileName(f.Name))];
@@ -101,13 +107,22 @@ internal static partial class ShowFiles
             file.Note($"left out {FlightFile.Count(others.Length, "table")} without a path, such as {others[0]}");
         }
 
-        var budget = new PointBudget();
         return tables.All(table => table.IsPolynomial)
-            ? PolynomialPaths.Read(file, tables, budget)
-            : SampledPaths.Read(file, tables, budget);
+            ? new Show(PolynomialPaths.Read(file, tables, budget))
+            : SampledPaths.Read(file, tables, site, budget);
     }
 
-    private static bool IsTable(string name) => FlightFile.EndsIn(name, ".csv");
+    private static bool IsTable(string name) => FlightFile.EndsIn(name, ".csv", ".plan");
+
+    /// <summary><c>ulog2csv</c> writes a table for each topic, and a dozen of them have an x, y and z.</summary>
+    private static IEnumerable<T> WithoutOtherTopics<T>(IReadOnlyList<T> files, Func<T, string> nameOf)
+    {
+        const string Topic = "vehicle_local_position_0.csv";
+        string[] logs =
+            [.. files.Select(nameOf).Where(n => FlightFile.EndsIn(n, Topic)).Select(n => n[..^Topic.Length])];
+        return files.Where(file => FlightFile.EndsIn(nameOf(file), Topic)
+            || !logs.Any(log => nameOf(file).StartsWith(log, StringComparison.Ordinal)));
+    }
 
     private static string[] TablesIn(string folder)
     {

@@ -7,22 +7,16 @@ internal static class ShowScenario
     /// <summary>A show that is smaller in every direction takes place in a room, m.</summary>
     private const double Room = 10;
 
-    /// <summary>The distance that the drones of a show in the open keep, m.</summary>
-    private const double OutdoorGap = 1.5;
-
-    /// <summary>The scenario.</summary>
-    /// <param name="file">The show; it receives what was guessed.</param>
-    /// <param name="path">What the scenario calls it.</param>
-    /// <param name="paths">Its paths.</param>
-    /// <param name="origin">Where it is; null for a show in metres.</param>
-    public static string Write(FlightFile file, string path, IReadOnlyList<TimedPath> paths, MapProjection? origin)
+    /// <summary>The scenario, which names the file by a path. A show in metres has no origin.</summary>
+    public static string Write(FlightFile file, string path, Show show, MapProjection? origin)
     {
+        IReadOnlyList<TimedPath> paths = show.Paths;
         double seconds = paths.Max(drone => drone.End);
         var text = new ScenarioText(file, seconds + 30, origin);
         text.Line($"drones:\n  paths: {TableImport.ToYaml(path)}");
         IEnumerable<Vec3> places = paths.SelectMany(drone => drone.Points).Select(point => point.Position);
         if (places.Max(p => p.X) - places.Min(p => p.X) < Room && places.Max(p => p.Y) - places.Min(p => p.Y) < Room
-            && places.Max(p => p.Z) < Room / 2)
+            && places.Max(p => p.Z) < Room / 2 && !show.IsMission)
         {
             file.Note("fits into a room: took the drones for Crazyflies, with motion capture");
             text.Line($"  mass: 34g\n  rotorArea: 0.0064\n  drag: 0.002\n  efficiency: 25%\n  avionics: 1W");
@@ -32,11 +26,15 @@ internal static class ShowScenario
         }
         else
         {
-            text.Line($"  maxSpeed: 12m/s\n  maxAcceleration: 8m/s2");
-            text.Battery(seconds);
-            text.Line($"control: {{ separation: {OutdoorGap}m, collision: 0.4m, tolerance: 1m }}");
+            text.Line($"  maxAcceleration: 8m/s2\n  {(show.IsMission ? "maxClimb: 10m/s" : "maxSpeed: 12m/s")}");
+            text.Speed(show.IsMission
+                ? paths.Max(drone => drone.Points.Max(p => p.Position.DistanceTo(drone.PositionAt(p.Seconds + 1))))
+                : 0);
+            text.Battery(seconds, canSwap: false);
+            text.Line($"control: {{ collision: 0.4m, tolerance: 1m }}");
         }
 
+        text.Fence(show.Fence);
         return text.ToString();
     }
 }

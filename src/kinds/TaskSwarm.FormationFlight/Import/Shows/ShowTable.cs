@@ -38,7 +38,10 @@ internal sealed class ShowTable
     public bool IsPolynomial => _names is ["duration", "x_0", ..];
 
     /// <summary>Whether it is PX4's <c>vehicle_local_position</c> as <c>ulog2csv</c> writes it.</summary>
-    public bool IsUlog => _names is ["timestamp", ..] && Find("xy_valid") >= 0;
+    public bool IsUlog => Find("timestamp") >= 0 && Find("xy_valid", "ref_lat") >= 0;
+
+    /// <summary>Whether it is the log of a drone, not an export: that has lights, and exact places.</summary>
+    public bool IsEstimated => IsUlog && Find("red") < 0;
 
     /// <summary>The columns of x, y and z with their units in metres; -1 for one that is missing.</summary>
     public (int Column, double Unit)[] Place { get; }
@@ -55,6 +58,9 @@ internal sealed class ShowTable
     /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
     public int Find(params string[] names) =>
         names.Select(name => Array.IndexOf(_names, name)).FirstOrDefault(column => column >= 0, -1);
+
+    public double? Optional((int Line, string[] Cells) row, int column) =>
+        NumberIn(row.Cells.ElementAtOrDefault(column) ?? "");
 
     /// <summary>The number in a cell, which must be there and within bounds.</summary>
     public double Number((int Line, string[] Cells) row, int column, double min, double max) =>

@@ -28,6 +28,8 @@ public sealed class FlightImportTests : CommandLineTest
     [InlineData("a.csv", "ahead,left,up\n0,0,0\n0,2,0\n", "separation: 1.5m")]
     [InlineData("a.csv", "x,y,z\n0,0,0\n0,5,0\n", "pads: [[0, 0, 0], [0, 5, 0]]")]
     [InlineData("a.csv", "0,0,0,0,255,0,0\n1000,0,0,0,255,0,0\n9000,0,0,6,0,0,255\n", "paths: \"a.csv\"")]
+    [InlineData("a.csv", DjiMissionTests.Litchi, "speeds: [10, 10, 5]")]
+    [InlineData("a.csv", "lat,lon,altitude (ft)\n0,10,50\n", "15.24")]
     [InlineData("a.csv", Circling, "mass: 34g")]
     public void A_file_needs_no_format_and_gives_a_scenario_that_is_flown(string name, string text, string part)
     {
@@ -55,6 +57,18 @@ public sealed class FlightImportTests : CommandLineTest
         Import("a.csv", "name,lat,lon,weight\nfirst,48.1,11.5,3\n").ShouldBe(ExitCode.Usage);
 
         _error.ToString().ShouldContain("orders without vehicles");
+    }
+
+    [Theory]
+    [InlineData("mission", "lchm\0\0\0\u0002", "a binary Litchi mission")]
+    [InlineData("a.skyb", "skyb\u0002\u0001", "a compiled Skybrush show")]
+    [InlineData("a.log", "FMT, 128, 89, FMT, BBnNZ\n", "an ArduPilot log")]
+    [InlineData("a.csv", "latitude,longitude,altitude(feet),flycState\n1,2,3,6\n", "a flight log of Litchi")]
+    public void A_known_format_that_is_not_read_is_called_by_its_name(string name, string text, string format)
+    {
+        Import(name, text).ShouldBe(ExitCode.Usage);
+
+        _error.ToString().ShouldContain(format);
     }
 
     [Fact]

@@ -14,11 +14,12 @@ public sealed class MapFileTests
     private readonly List<string> _notes = [];
 
     [Fact]
-    public void A_plan_has_a_route_for_each_speed_with_its_wait_and_its_landing()
+    public void A_plan_has_a_route_up_to_each_wait_and_landing()
     {
         FlightMap map = Of("a.plan", Plan, _notes).Map();
 
-        map.Routes.Select(r => (r.Speed, r.Hold, r.End)).ShouldBe([(4, 3, RouteEnd.FlyOn), (8, 0, RouteEnd.LandHome)]);
+        map.Routes.Select(r => (r.Hold, r.End)).ShouldBe([(3, RouteEnd.FlyOn), (0, RouteEnd.LandHome)]);
+        map.Stops.Select(stop => (stop.Item, stop.Speed)).ShouldBe([(1, 4), (2, 4), (4, 8)]);
         map.Waypoints.ShouldBeAt(0, 0, 10, East / 5, 0, 12, East / 5, North / 5, 12);
         _notes.ShouldBe(["a.plan: left out commands that move no drone: MAV_CMD 206"]);
     }
@@ -64,6 +65,20 @@ public sealed class MapFileTests
         Of("a.waypoints", Home + "2 0 0 16 0 0 0 0 0 10 100 1").Map().Waypoints[^1].Z.ShouldBe(100);
 
     [Fact]
+    public void A_route_goes_on_through_a_change_of_speed_and_below_its_launch_point()
+    {
+        MapRoute route = Of("a.waypoints", Home + """
+            2 0 3 178 1 9 0 0 0 0 0 1
+            3 0 0 16 0 0 0 0 0 10.001 380 1
+            4 0 3 16 0 0 0 0 0 10.002 0 1
+            5 0 3 20 0 0 0 0 0 0 0 1
+            """).Map().Routes.ShouldHaveSingleItem();
+
+        route.Stops.Select(s => (s.Item, s.At.Z, s.Speed)).ShouldBe([(1, 20, null), (3, -20, 9), (4, -20, 9)]);
+        route.End.ShouldBe(RouteEnd.LandHome);
+    }
+
+    [Fact]
     public void Version_120_has_no_home_in_its_first_row() =>
         Of("a.waypoints", "QGC WPL 120\r\n0\t1\t3\t19\t7\t0\t0\tnan\t0\t10\t25\t1\r\n").Map().Routes
             .ShouldHaveSingleItem().Hold.ShouldBe(7);
@@ -106,7 +121,6 @@ public sealed class MapFileTests
 
     [Theory]
     [InlineData(Home + "2 0 3 16 0 0 0\n", "a:4:1: item: found '2 0 3 16 0 0 0'; expected 12 numbers")]
-    [InlineData(Home + "2 0 0 16 0 0 0 0 0 10 380 1\n", "a:4:1: item: found", "not 20 m below it")]
     [InlineData(Home + "2 0 1 16 0 0 0 0 5 5 5 1\n", "a:4:1:", "expected a global frame")]
     [InlineData(Home + "2 0 3 177 9 1 0 0 0 0 0 1\n", "a:4:1:", "a jump to an item of the mission")]
     [InlineData(Home + "2 0 3 177 2 1e9 0 0 0 0 0 1\n", "a:4:1:", "at most 100000 steps")]

@@ -56,7 +56,8 @@ internal static class SomeFile
     public static FlightMap Map(this FlightFile file, MapProjection? origin = null) =>
         FlightMap.Read(file, new MapSite(file, origin));
 
-    public static IReadOnlyList<TimedPath> Show(this FlightFile file) => ShowFiles.Read(file, new MapSite(file, null));
+    public static IReadOnlyList<TimedPath> Show(this FlightFile file) =>
+        ShowFiles.Read(file, new MapSite(file, null)).Paths;
 
     public static byte[] Zip(params (string Name, string Text)[] files)
     {

@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Reads the CSV files of Litchi's Mission Hub. A row's speed holds until the next waypoint.</summary>
+internal static class LitchiFile
+{
+    private const int StayFor = 0;
+
+    private static readonly string[] Actions = [.. Enumerable.Range(1, 15).Select(i => Invariant($"{i}"))];
+
+    private static readonly TableLayout Layout = new(
+        "waypoints",
+        [
+            new("latitude", CellForm.Degrees, "latitude", "lat") { IsRequired = true },
+            new("longitude", CellForm.Degrees, "longitude", "lon") { IsRequired = true },
+            new("altitude", CellForm.Metres, "altitude", "alt") { IsRequired = true },
+            new("speed", CellForm.Number, "speed") { Units = ["m/s"] },
+            .. Actions.SelectMany(n => new[] { "actiontype" + n, "actionparam" + n }).Append("altitudemode")
+                .Select(name => new TableColumn(name, CellForm.Text, name)),
+        ],
+        values => values);
+
+    public static FlightMap Read(FlightFile file, MapSite site)
+    {
+        (List<MissionItem> items, double? speed) = ([], null);
+        foreach ((int i, (int line, JsonObject row)) in file.Table(Layout).Index())
+        {
+            double? Code(string key) => (string?)row[key] is not { } text ? null
+                : ColumnReader.Decimal(text) ?? throw file.Error(line, key, InstanceText.Quoted(text), "a number");
+            var waypoint = MissionItem.Waypoint(
+                i + 1, Code("altitudemode") == 1 ? MissionItem.AboveTerrain : MissionItem.Relative,
+                new GeoPoint((double)row["latitude"]!, (double)row["longitude"]!), (double)row["altitude"]!,
+                Actions.Where(n => Code("actiontype" + n) == StayFor).Sum(n => Code("actionparam" + n) ?? 0) / 1000,
+                expected => file.Error(line, "row", "a waypoint", expected));
+            items.AddRange([waypoint.AtSpeed(i == 0 ? (double?)row["speed"] : speed), waypoint]);
+            speed = (double?)row["speed"];
+            file.NoteIf(Actions.Any(n => Code("actiontype" + n) > StayFor), "left out actions other than waits");
+        }
+
+        file.Note("Litchi exports neither path mode nor finish action: the drone flies straight, returns and lands");
+        return MissionRoutes.Read(
+            file, site, null, [.. items, .. items.TakeLast(1).Select(i => i.Then(MavCommand.ReturnToLaunch))], null);
+    }
+}

@@ -1,0 +1,145 @@
+using System.Xml.Linq;
+using static TaskSwarm.FormationFlight.Import.Maps.KmlFile;
+
+namespace TaskSwarm.FormationFlight.Import.Maps;
+
+/// <summary>Reads a mission in DJI's WPML.</summary>
+/// <param name="file">The waylines, which are what a drone flies; without them, the template.</param>
+/// <param name="root">Its content.</param>
+/// <param name="template">What the pilot has edited. Only this has the launch point.</param>
+internal sealed class WpmlFile(FlightFile file, XElement root, XElement template)
+{
+    /// <summary>Generators copy the launch point of DJI's example, so a farther one is not meant, m.</summary>
+    private const double FarthestLaunch = 20_000;
+
+    private readonly List<MissionItem> _items = [];
+
+    public static bool IsIn(XElement root) => WaypointsIn(root).Any();
+
+    public FlightMap Read(MapSite site)
+    {
+        GeoPlace? home = Launch();
+        var waypoints = new List<MissionItem>();
+        foreach (IGrouping<XElement, XElement> line in WaypointsIn(root).GroupBy(mark => mark.Parent!))
+        {
+            (int frame, double ground) = DatumOf(line.Key, home);
+            (double? usual, double? height) = (Number(line.Key, "autoFlightSpeed"), Number(line.Key, "globalHeight"));
+            double? speed = Number(root, "globalTransitionalSpeed") ?? usual;
+            foreach (XElement mark in line.OrderBy(mark => Number(mark, "index")))
+            {
+                waypoints.Add(MissionItem.Waypoint(
+                    waypoints.Count + 1, frame, PointOf(mark), HeightOf(mark, height) - ground,
+                    Inside(mark, "hoverTime").Sum(Number), expected => file.Error(mark, "a waypoint", expected)));
+                _items.AddRange([waypoints[^1].AtSpeed(speed), .. waypoints is [var first] ? Approach(first) : []]);
+                _items.Add(waypoints[^1]);
+
+                // Generators leave useGlobalSpeed in waylines too, where drones do not read it.
+                bool isUsual = Child(mark, "useGlobalSpeed") == "1" && Child(mark, "executeHeight") is null;
+                speed = !isUsual && Number(mark, "waypointSpeed") is > 0 and var own ? own : usual;
+            }
+
+            file.NoteIf(waypoints.Count > line.Count(), "its waylines are flown one after another");
+        }
+
+        Finish(waypoints[0], waypoints[^1]);
+        string[] actions = [.. Inside(root, "actionActuatorFunc").Select(e => e.Value.Trim()).Except(["hover"])];
+        file.Note("left out headings, turn modes (legs are straight) and the reaction to a lost link");
+        file.NoteIf(actions.Length > 0, $"left out the actions {string.Join(", ", actions)}");
+        return MissionRoutes.Read(file, site, home is { } at ? new GeoPlace(at.Point) : null, _items, null);
+    }
+
+    private static IEnumerable<XElement> WaypointsIn(XElement part) => Inside(part, "Placemark").Where(
+        mark => Child(mark, "Point") is not null && (Child(mark, "index") ?? Child(mark, "executeHeight")) is not null);
+
+    private static string? Text(XElement part, string name) => Inside(part, name).FirstOrDefault()?.Value.Trim();
+
+    private GeoPlace? Launch()
+    {
+        string written = Text(template, "takeOffRefPoint") ?? Text(root, "takeOffRefPoint") ?? "";
+        if (written.Split(',').Select(n => FlightFile.NumberIn(n)).ToArray() is [{ } lat, { } lon, .. var height]
+            && new MapProjection(PointOf(WaypointsIn(root).First())) is var map
+            && Math.Abs(lat - map.Origin.Latitude) < 1 && map.ToPlane(new GeoPoint(lat, lon)).Length < FarthestLaunch)
+        {
+            return new GeoPlace(new GeoPoint(lat, lon), height.FirstOrDefault() ?? double.NaN);
+        }
+
+        file.NoteIf(written != "", $"left out takeOffRefPoint {InstanceText.Quoted(written)}: not near the waypoints");
+        return null;
+    }
+
+    /// <summary>The frame of a wayline's heights, once the altitude of the ground is subtracted, m.</summary>
+    private (int Frame, double Ground) DatumOf(XElement line, GeoPlace? home)
+    {
+        XElement first = WaypointsIn(line).First();
+        switch (Text(line, "executeHeightMode") ?? Text(line, "heightMode"))
+        {
+            case null or "relativeToStartPoint":
+                return (MissionItem.Relative, 0);
+            case "aboveGroundLevel" or "realTimeFollowSurface":
+                return (MissionItem.AboveTerrain, 0);
+            case "WGS84" when home is { Height: not (0 or double.NaN) and var ground }:
+                return (MissionItem.Relative, ground);
+            case "EGM96" when home?.Height + Number(first, "height") - Number(first, "ellipsoidHeight")
+                is double ground and not double.NaN:
+                return (MissionItem.Relative, ground);
+            case "WGS84" when PlannedHeight() is { } planned:
+                file.Note(Invariant($"put the ground {planned:0.#} m below the first waypoint, as in its template"));
+                return (MissionItem.Relative, HeightOf(WaypointsIn(root).First(), null) - planned);
+            case "WGS84" or "EGM96":
+                return (MissionItem.Global, 0);
+            case var other:
+                throw file.Error(
+                    line, $"the height mode {InstanceText.Quoted(other)}",
+                    "relativeToStartPoint, WGS84, EGM96, aboveGroundLevel or realTimeFollowSurface");
+        }
+    }
+
+    /// <summary>The first height above the ground in the template, m; null if it has only altitudes.</summary>
+    private double? PlannedHeight() =>
+        Text(template, "heightMode") is "relativeToStartPoint" or "aboveGroundLevel" && IsIn(template)
+            ? HeightOf(WaypointsIn(template).First(), Number(template, "globalHeight"))
+            : Number(template, "surfaceRelativeHeight") ?? Number(template, "globalShootHeight");
+
+    private MissionItem[] Approach(MissionItem first) =>
+    [
+        .. Number(root, "takeOffSecurityHeight") is > 0 and var safe ? [first.Climb(safe)] : (MissionItem[])[],
+        .. Text(root, "flyToWaylineMode") == "pointToPoint"
+            ? (MissionItem[])[]
+            : [first.Climb(first.Parameters[6]) with { Frame = first.Frame }],
+        first with { Command = MavCommand.Takeoff, OnlyClimbs = true },
+    ];
+
+    private void Finish(MissionItem first, MissionItem last)
+    {
+        string? action = Text(root, "finishAction");
+        if (action == "goHome" && Number(root, "globalRTHHeight") is > 0 and var height)
+        {
+            file.Note(Invariant($"returns at its globalRTHHeight of {height} m, unless it is higher"));
+            _items.Add(last.Climb(height));
+        }
+
+        file.NoteIf(
+            action is not ("goHome" or "autoLand" or "gotoFirstWaypoint" or "noAction"),
+            "has no known finishAction: the drone returns and lands");
+        _items.AddRange(action switch
+        {
+            "noAction" => [],
+            "gotoFirstWaypoint" => [first with { Parameters = [0, .. first.Parameters.Skip(1)] }],
+            _ => [last.Then(action == "autoLand" ? MavCommand.Land : MavCommand.ReturnToLaunch)],
+        });
+    }
+
+    private GeoPoint PointOf(XElement mark) => PlacesOf(file, mark, null) is [var place, ..]
+        ? place.Point
+        : throw file.Error(mark, "no coordinates", "longitude,latitude such as 8.54,47.39");
+
+    private double HeightOf(XElement mark, double? global) => Number(mark, "executeHeight")
+        ?? (Child(mark, "useGlobalHeight") == "1" ? global : null) ?? Number(mark, "height") ?? global
+        ?? throw file.Error(mark, "no height", "wpml:executeHeight or wpml:height");
+
+    private double? Number(XElement part, string name) =>
+        Inside(part, name).FirstOrDefault() is { Value: not "" } element ? Number(element) : null;
+
+    private double Number(XElement element) => FlightFile.NumberIn(element.Value)
+        ?? throw file.Error(element, InstanceText.Quoted(element.Value), "a number such as 12.5");
+}

@@ -1,0 +1,105 @@
+using TaskSwarm.FormationFlight.Import.Maps;
+
+namespace TaskSwarm.FormationFlight.Import.Shows;
+
+/// <summary>Puts the logs of PX4 on one map, ground and clock. Each counts its places from where its estimator started,
+/// and its time from the boot or from 1970.</summary>
+internal static class FlightLog
+{
+    /// <summary>No autopilot has been running for so long, s.</summary>
+    private const double EarliestDate = 1e8;
+
+    /// <summary>Logs that begin within this time are of one flight, s.</summary>
+    private const double SameFlight = 3600;
+
+    /// <summary>A scenario whose origin is farther from a log means to fly it elsewhere, m.</summary>
+    private const double SameSite = 20_000;
+
+    /// <summary>By how much the estimated height of the ground may be off, m.</summary>
+    private const double Drift = 2;
+
+    /// <summary>Descent from such a height to the ground, m/s.</summary>
+    private const double Sink = 0.5;
+
+    public static IEnumerable<TimedPath> Align(FlightFile show, (ShowTable Table, TimedPath Path)[] logs, MapSite site)
+    {
+        double[] starts = [.. logs.Select(log => log.Path.Points[0].Seconds)];
+        double? shared = starts.Min() > EarliestDate && starts.Max() - starts.Min() < SameFlight ? starts.Min() : null;
+        show.NoteIf(starts.Max() > 0, shared is null && logs.Length > 1
+            ? "its logs share no clock: the time of each counts from its first position"
+            : "time counts from its first position");
+        MapProjection? map = null;
+        foreach ((ShowTable table, TimedPath path) in logs)
+        {
+            Vec3 shift = Vec3.Zero;
+            if (ReferenceOf(table) is { } reference)
+            {
+                site.Anchor(reference, []);
+                map ??= site.Map!.ToPlane(reference.Point).Length < SameSite ? site.Map : new(reference.Point);
+                show.NoteIf(map != site.Map, "was recorded far from the origin, and is moved there");
+                shift = map.ToPlane(reference.Point) is { Length: > 0.01 } away ? away : shift;
+            }
+            else
+            {
+                show.NoteIf(logs.Length > 1, "logs without ref_lat and ref_lon count from the origin");
+            }
+
+            double start = shared ?? path.Points[0].Seconds;
+            PathPoint[] points = [.. path.Points.Select(
+                p => new PathPoint(Math.Round(p.Seconds - start, 6), p.Position + shift, p.Light))];
+            yield return path with { Points = table.IsEstimated ? Grounded(table.File, points) : points };
+        }
+    }
+
+    /// <summary>Before the first fix, the reference is zero or NaN.</summary>
+    private static GeoPlace? ReferenceOf(ShowTable table)
+    {
+        int[] columns = [table.Find("ref_lat"), table.Find("ref_lon"), table.Find("ref_alt")];
+        GeoPlace[] all =
+        [
+            .. table.Rows.Select(row => Array.ConvertAll(columns, column => table.Optional(row, column) ?? double.NaN))
+                .Where(n => Math.Abs(n[0]) <= GeoPlace.MaxLatitude && Math.Abs(n[1]) <= 180 && n is not [0, 0, _])
+                .Select(n => new GeoPlace(new GeoPoint(n[0], n[1]), n[2])).Distinct(),
+        ];
+        table.File.NoteIf(
+            all.Any(other => new MapProjection(all[0].Point).ToPlane(other.Point).Length > 1),
+            "its reference position moves; took the first");
+        return all is [var first, ..] ? first : null;
+    }
+
+    /// <summary>Counts heights from the take-off, and holds the drone still while only its estimate moves.</summary>
+    private static PathPoint[] Grounded(FlightFile file, PathPoint[] points)
+    {
+        (double ground, double lowest) = (points[0].Position.Z, points.Min(p => p.Position.Z));
+        double top = points.Max(p => p.Position.Z) - ground;
+        bool startsAloft = ground > Drift && (lowest < ground - Drift || top < Drift);
+        ground = startsAloft ? 0 : ground;
+        file.NoteIf(startsAloft, "begins in the air; took z = 0 for the ground");
+        file.NoteIf(Math.Abs(ground) >= 0.05, Invariant($"took its first z, {-ground:0.##} m, for the ground"));
+        file.NoteIf(
+            lowest < ground - Sink, Invariant($"raised places up to {ground - lowest:0.#} m below the ground onto it"));
+        double[] heights = [.. points.Select(p => Math.Max(0, p.Position.Z - ground))];
+        double aloft = Math.Min(Drift, heights.Max() / 4);
+
+        // From the first or last height that is surely flight, down to where the drone stands.
+        int Foot(int i, int step)
+        {
+            while (i + step >= 0 && i + step < heights.Length
+                && (heights[i + step] < heights[i] || heights[i] > heights[step < 0 ? 0 : ^1] + Sink))
+            {
+                i += step;
+            }
+
+            return i;
+        }
+
+        int up = startsAloft ? 0 : Foot(Array.FindIndex(heights, height => height >= aloft), -1);
+        int down = Foot(Array.FindLastIndex(heights, height => height >= aloft), 1);
+        return [.. points.Select((point, i) =>
+        {
+            int held = Math.Clamp(i, up, down);
+            double height = heights[held] - (Sink * Math.Abs(point.Seconds - points[held].Seconds));
+            return point with { Position = points[held].Position with { Z = Math.Max(0, height) } };
+        })];
+    }
+}

@@ -1,0 +1,58 @@
+using TaskSwarm.FormationFlight.Import.Maps;
+
+namespace TaskSwarm.FormationFlight.Import.Shows;
+
+/// <summary>Times the plans of several drones, as if all were started at once.</summary>
+internal static class PlannedPaths
+{
+    /// <summary>Points a second.</summary>
+    private const double Rate = 5;
+
+    /// <summary>From rest to the greatest speed, m/s^2; twice as much where a path turns back.</summary>
+    private const double Acceleration = 3.5;
+
+    public static Show Read(FlightFile show, IReadOnlyList<FlightFile> files, MapSite site, PointBudget budget)
+    {
+        FlightMap[] plans = [.. files.Select(file => FlightMap.Read(file, site))];
+        show.Note("each plan is one drone; all start at once, round their corners, and avoid nothing");
+        IEnumerable<Vec3> fence = plans[0].Zones.SelectMany(zone => zone.Corners);
+        bool shareFence = plans.All(plan => plan.Zones.SelectMany(zone => zone.Corners).SequenceEqual(fence));
+        show.NoteIf(!shareFence, "left out the fences, since they differ; validate each plan by itself");
+
+        // A moving average limits the acceleration, and delays all drones alike.
+        double fastest = plans.SelectMany(plan => plan.Stops).Select(stop => stop.Flown).Append(Acceleration).Max();
+        int window = (int)Math.Ceiling(fastest / Acceleration * Rate);
+        TimedPath[] paths = [.. files.Zip(plans, (file, plan) =>
+        {
+            var path = new TimedPath(Path.GetFileNameWithoutExtension(file.Name), CornersOf(file, plan));
+            budget.Take((path.End * Rate) + window, file, 0);
+            Vec3 Mean(int k) => Enumerable.Range(k - window + 1, window)
+                .Aggregate(Vec3.Zero, (sum, i) => sum + path.PositionAt(i / Rate)) / window;
+            IEnumerable<int> steps = Enumerable.Range(0, (int)(path.End * Rate) + window + 1);
+            return path with { Points = [.. steps.Select(k => new PathPoint(k / Rate, Mean(k), 0))] };
+        })];
+        return new Show(paths, IsMission: true, shareFence ? MapFence.Of(show, plans[0].Zones, plans[0].Home) : null);
+    }
+
+    private static List<PathPoint> CornersOf(FlightFile file, FlightMap plan)
+    {
+        Vec3 home = plan.Home ?? throw file.Error(0, "mission", "no place", "a home or a waypoint");
+        List<PathPoint> points = [new(0, home, 0)];
+        void Add(Vec3 at, double time) => points.AddRange(time > 0 ? [new(points[^1].Seconds + time, at, 0)] : []);
+        void Fly(Vec3 to, double speed) => Add(to, points[^1].Position.DistanceTo(to) / speed);
+        foreach (MapRoute route in plan.Routes)
+        {
+            Add(points[^1].Position, route.Delay);
+            route.Stops.ToList().ForEach(stop => Fly(stop.At, stop.Flown));
+            Vec3 last = points[^1].Position;
+            Add(last, route.Hold);
+            if (route.End != RouteEnd.FlyOn)
+            {
+                Fly(route.End == RouteEnd.LandHome ? home with { Z = last.Z } : last, route.Stops[^1].Flown);
+                Fly(points[^1].Position with { Z = 0 }, MapScenario.Descent);
+            }
+        }
+
+        return points;
+    }
+}
