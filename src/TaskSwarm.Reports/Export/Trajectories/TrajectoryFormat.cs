@@ -51,6 +51,8 @@ internal sealed record TrajectoryFormat(
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
+            Name == "qgc" ? "Plans hold no ceiling and no obstacles: set the greatest height on the autopilot." : null,
+            Name == "qgc" && set.Agents.Count > 1 ? "Plans share no clock: drones do not keep their separation." : null,
             steps > MaxSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")
                 : null,

@@ -4,30 +4,43 @@ using TaskSwarm.Reports.Playback;
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,
-/// waypoints with their speeds and waits, and a landing if it landed.</summary>
+/// waypoints with their speeds and waits, a landing if it landed, and the fence.</summary>
 internal sealed class TrajectoryPlan
 {
     // Numbers of MAVLink's MAV_CMD.
     private const int Waypoint = 16;
     private const int Land = 21;
     private const int Takeoff = 22;
+    private const int Delay = 93;
     private const int ChangeSpeed = 178;
+
+    // Numbers of MAV_FRAME.
+    private const int NoPlace = 2;
+    private const int AboveHome = 3;
 
     /// <summary>What the lines between waypoints may miss the trajectory by on each axis, m.</summary>
     private const double Tolerance = 0.5;
 
-    /// <summary>Below this height a drone is taking off or landing, which its autopilot does by itself, m.</summary>
-    private const double Airborne = 0.5;
+    /// <summary>Up to this height a drone rises and sinks straight above its pad, m. A lower flight takes off to at
+    /// least half of it, as PX4 does by default.</summary>
+    private const double SafeHeight = 5;
+
+    /// <summary>A drone that was slower flies at this speed and then waits, m/s.</summary>
+    private const double Slowest = 1;
 
     /// <summary>A shorter time near one place is flight at a high rate of points, s.</summary>
     private const double ShortestWait = 1;
 
-    /// <summary>A speed that differs from the last by less than this share needs no command.</summary>
-    private const double SameSpeed = 0.1;
+    /// <summary>The speed is kept if the drone then arrives within this time, s.</summary>
+    private const double Punctual = 0.1;
 
     private readonly MapProjection _map;
     private readonly List<object> _items = [];
     private double _speed;
+
+    // Where and when the items so far end, so that rounded speeds and waits do not add up.
+    private Vec3 _at;
+    private double _seconds;
 
     private TrajectoryPlan(MapProjection map) => _map = map;
 
@@ -35,8 +48,20 @@ internal sealed class TrajectoryPlan
     {
         List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
         var plan = new TrajectoryPlan(set.Map!);
-        plan.Fly(set.HasOwnRate ? points : Corners(points));
+        int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
+        foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
+        {
+            plan.Fly(points[from..(to + 1)], set.HasOwnRate);
+        }
+
         GeoPoint home = TrajectoryMap.OnEarth(set.Map!, points[0].Body.Position);
+        var polygons = set.Fence.Select(area => new
+        {
+            version = 1,
+            inclusion = !area.IsObstacle,
+            polygon = area.Corners.Select(corner => TrajectoryMap.OnEarth(set.Map!, corner))
+                .Select(point => new[] { point.Latitude, point.Longitude }),
+        });
         JsonSerializer.Serialize(
             stream,
             new
@@ -54,7 +79,7 @@ internal sealed class TrajectoryPlan
                     plannedHomePosition = new[] { home.Latitude, home.Longitude, set.Map!.Altitude ?? 0 },
                     items = plan._items,
                 },
-                geoFence = new { version = 2, circles = Array.Empty<int>(), polygons = Array.Empty<int>() },
+                geoFence = new { version = 2, circles = Array.Empty<int>(), polygons },
                 rallyPoints = new { version = 2, points = Array.Empty<int>() },
             },
             PlainJson.Indented);
@@ -65,7 +90,7 @@ internal sealed class TrajectoryPlan
     private static List<TrajectoryPoint> Corners(List<TrajectoryPoint> points)
     {
         var line = new SwingFilter(new Vec3(Tolerance, Tolerance, Tolerance));
-        line.Begin(0, points[0].Body.Position);
+        line.Begin(points[0].Seconds, points[0].Body.Position);
         List<TrajectoryPoint> corners = [points[0]];
         for (int i = 1; i < points.Count; i++)
         {
@@ -78,63 +103,76 @@ internal sealed class TrajectoryPlan
         return [.. corners, points[^1]];
     }
 
-    private void Fly(List<TrajectoryPoint> points)
+    /// <summary>A flight into a valley passes the height of its pad too, but not at rest.</summary>
+    private static bool IsLanded(TrajectoryPoint point) =>
+        Math.Abs(point.Body.Position.Z) < 0.1 && point.Body.Velocity.Length < Slowest;
+
+    /// <summary>Adds the flight between two times on the ground.</summary>
+    private void Fly(List<TrajectoryPoint> points, bool keepsAll)
     {
-        TrajectoryPoint from = points[0];
-        bool isFlying = false;
-        for (int i = 0; i < points.Count; i++)
+        double top = points.Max(point => Math.Abs(point.Body.Position.Z));
+        if (top < Tolerance)
         {
-            TrajectoryPoint to = points[i];
-            Vec3 at = to.Body.Position;
-            while (i + 1 < points.Count && points[i + 1].Body.Position.DistanceTo(at) < Tolerance)
+            return;
+        }
+
+        (Vec3 start, Vec3 end) = (points[0].Body.Position, points[^1].Body.Position);
+        bool lands = Math.Abs(end.Z) < Tolerance || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero);
+        bool IsClear(TrajectoryPoint point, Vec3 pad) => point.Body.Position - pad is var away
+            && (away.Z >= Math.Min(SafeHeight, top - Tolerance) || away.Length > 2 * SafeHeight);
+        int first = start.Z >= Tolerance ? 0 : Math.Max(0, points.FindIndex(point => IsClear(point, start)));
+        int last = Math.Max(first, points.FindLastIndex(point => !lands || IsClear(point, end)));
+        if (points[0].Seconds - _seconds >= ShortestWait)
+        {
+            Add(Delay, NoPlace, [Math.Round(points[0].Seconds - _seconds, 1), -1, -1, -1, 0, 0, 0]);
+            _seconds = points[0].Seconds;
+        }
+
+        double safe = Math.Clamp(top, SafeHeight / 2, SafeHeight);
+        _at = start with { Z = 0 };
+        FlyTo(Takeoff, start with { Z = Math.Max(safe, points[first].Body.Position.Z) }, points[first].Seconds, 0);
+        _seconds = points[first].Seconds;
+        List<TrajectoryPoint> way = keepsAll ? points[first..(last + 1)] : Corners(points[first..(last + 1)]);
+        for (int i = 0; i < way.Count; i++)
+        {
+            TrajectoryPoint to = way[i];
+            while (i + 1 < way.Count && way[i + 1].Body.Position.DistanceTo(to.Body.Position) < Tolerance)
             {
                 i++;
             }
 
-            TrajectoryPoint left = points[i].Seconds - to.Seconds >= ShortestWait ? points[i] : to;
-            double wait = Math.Round(left.Seconds - to.Seconds, 1);
-            if (at.Z < Airborne)
-            {
-                if (isFlying)
-                {
-                    Add(Land, 0, at with { Z = 0 });
-                }
-            }
-            else
-            {
-                if (isFlying)
-                {
-                    SetSpeed(from.Body.Position.DistanceTo(at) / (to.Seconds - from.Seconds));
-                }
-                else
-                {
-                    Add(Takeoff, 0, at);
-                }
+            FlyTo(Waypoint, to.Body.Position, to.Seconds, way[i].Seconds);
+        }
 
-                if (isFlying || wait > 0)
-                {
-                    Add(Waypoint, wait, at);
-                }
-            }
-
-            (from, isFlying) = (left, at.Z >= Airborne);
+        if (lands)
+        {
+            Add(Land, 0, end with { Z = end.Z > -Tolerance ? 0 : end.Z });
+            _seconds += (_at.Z - end.Z) / Slowest;
         }
     }
 
-    private void SetSpeed(double speed)
+    private void FlyTo(int command, Vec3 to, double arrival, double departure)
     {
         const int GroundSpeed = 1;
-        const int NoPlace = 2;
-        speed = Math.Max(0.1, Math.Round(speed, 1));
-        if (Math.Abs(speed - _speed) > SameSpeed * _speed)
+        double metres = _at.DistanceTo(to);
+        double time = arrival - _seconds;
+        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(metres / time, 2) : _speed);
+        if (metres >= Tolerance && speed != _speed && Math.Abs((metres / _speed) - time) > Punctual)
         {
             Add(ChangeSpeed, NoPlace, [GroundSpeed, _speed = speed, -1, 0, 0, 0, 0]);
+        }
+
+        double reached = Math.Min(_seconds + (metres / _speed), arrival + Punctual);
+        double wait = departure - reached >= ShortestWait ? Math.Round(departure - reached, 1) : 0;
+        if (metres >= Tolerance || wait > 0)
+        {
+            Add(command, wait, _at = to);
+            _seconds = reached + wait;
         }
     }
 
     private void Add(int command, double wait, Vec3 at)
     {
-        const int AboveHome = 3;
         GeoPoint point = TrajectoryMap.OnEarth(_map, at);
         Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, Math.Round(at.Z, 2)]);
     }

@@ -40,6 +40,9 @@ internal sealed class TrajectorySet
 
     public long Millis { get; }
 
+    /// <summary>The polygons that agents stay inside, or outside if they are obstacles.</summary>
+    public IReadOnlyList<SceneArea> Fence { get; private init; } = [];
+
     /// <summary>Reads the trajectories of a run.</summary>
     /// <exception cref="RunArchiveException">The run has none in the time that is asked for.</exception>
     public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
@@ -74,7 +77,11 @@ internal sealed class TrajectorySet
                 + $"{run.Facts.Simulation.Kind} has none. Use --format csv for its positions.");
         }
 
-        var set = new TrajectorySet(moving, request, run.Facts.Simulation.Map);
+        var set = new TrajectorySet(moving, request, run.Facts.Simulation.Map)
+        {
+            Fence = [.. (run.Facts.Simulation.Scene?.Invoke().Areas ?? [])
+                .Where(area => area.Form == AreaForm.Polygon && (area.IsObstacle || area.Name == "fence"))],
+        };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
             $"The time range is empty: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));
 

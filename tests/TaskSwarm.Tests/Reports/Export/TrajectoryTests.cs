@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.FormationFlight.Control;
@@ -24,6 +23,7 @@ public sealed class TrajectoryTests : CommandLineTest
         duration: 200s
         origin: { lat: 47.4, lon: 8.5, alt: 488 }
         drones: { count: 2 }
+        fence: { area: [[-50, -50], [80, -50], [80, 50], [-50, 50]], keepOut: [[[50, 30], [60, 30], [60, 40]]] }
         formations: { abreast: { shape: line } }
         mission:
           at: [0, 0, 8]
@@ -101,18 +101,41 @@ public sealed class TrajectoryTests : CommandLineTest
     }
 
     [Fact]
-    public void A_plan_passes_within_a_metre_of_the_flight_and_lands()
+    public void After_its_takeoff_a_plan_passes_within_a_metre_of_the_flight_and_lands()
     {
         TrajectorySet set = SetOf(Flown.Value);
-        using var zip = new ZipArchive(new MemoryStream(Export("qgc", null)));
-        using var text = new StreamReader(zip.GetEntry("drone-01.plan")!.Open());
 
-        FlightMap plan = SomeFile.Of("a.plan", text.ReadToEnd()).Map(set.Map);
+        FlightMap plan = FirstPlan();
 
         Vec3[] flown = [.. set.PointsOf(set.Agents[0]).Select(point => point.Body.Position)];
-        plan.Waypoints.Max(waypoint => flown.Min(waypoint.DistanceTo)).ShouldBeLessThan(1);
+        plan.Waypoints.Skip(1).Max(waypoint => flown.Min(waypoint.DistanceTo)).ShouldBeLessThan(1);
         plan.Waypoints.Max(waypoint => waypoint.X).ShouldBe(25, 1);
         plan.Routes[^1].End.ShouldBe(RouteEnd.LandHere);
+    }
+
+    [Fact]
+    public void A_plan_keeps_the_fence_and_rises_five_metres_above_its_pad_before_it_leaves()
+    {
+        FlightMap plan = FirstPlan();
+
+        plan.Zones.Select(zone => zone.Role).ShouldBe([ZoneRole.Inclusion, ZoneRole.Exclusion]);
+        plan.Zones[1].Corners.ShouldBeAt(50, 30, 0, 60, 30, 0, 60, 40, 0);
+        (plan.Waypoints[0] with { Z = 0 }).ShouldBe(plan.Home!.Value);
+        plan.Stops.ShouldAllBe(stop => stop.At.Z >= 5 && stop.Speed >= 1);
+    }
+
+    [Fact]
+    public void The_plans_of_all_drones_are_imported_together_and_land_where_the_drones_did()
+    {
+        (string plans, string scenario) = (Path.Combine(_folder, "plans.zip"), Path.Combine(_folder, "again.yaml"));
+        File.WriteAllBytes(plans, Export("qgc", null));
+        Call(Shipped.Catalog, "import", plans, "--out", scenario).ShouldBe(ExitCode.Done, _error.ToString());
+
+        TrajectorySet again = SetOf(LiveHistory.Of(Shipped.Catalog.Loader.LoadFile(scenario, new()).Simulation!));
+
+        static double Way(FlightPath drone) => drone.At(0).Position.DistanceTo(drone.At(drone.End).Position);
+        again.Agents.Select(Way).ToArray().ShouldBe([.. SetOf(Flown.Value).Agents.Select(Way)], 0.3);
+        again.Fence.Count.ShouldBe(2);
     }
 
     [Fact]
@@ -131,6 +154,9 @@ public sealed class TrajectoryTests : CommandLineTest
         File.ReadLines(Path.Combine(folder, "drone-01.csv")).ElementAt(2).ShouldStartWith("250,");
         _error.ToString().ShouldContain("--origin LAT,LON");
     }
+
+    private static FlightMap FirstPlan() =>
+        SomeFile.Of("a.zip", Export("qgc", null)).Unzip("drone-01.plan").Single().Map(SetOf(Flown.Value).Map);
 
     private static TrajectorySet SetOf(IRunHistory run, double? rate = null) =>
         TrajectorySet.Of(run, new TrajectoryRequest(SimTime.Zero, SimTime.Never, rate));
