@@ -47,13 +47,15 @@ internal sealed class DroneBody(FlightPlan plan)
 
     public Surroundings Around { get; } = new(plan);
 
-    public bool IsAirborne => State.Position.Z > 0;
+    public bool IsAirborne => Terrain.HeightOf(State.Position) > 0;
 
     /// <summary>Whether the guard changed the last command.</summary>
     public bool IsHeldBack { get; private set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
     public string? FallCause { get; private set; }
+
+    private Terrain Terrain => plan.Airspace.Terrain;
 
     /// <summary>Places the drone, at the start or after a restart.</summary>
     public void Place(AgentContext context, Body body, double energyJoules)
@@ -97,7 +99,7 @@ internal sealed class DroneBody(FlightPlan plan)
             Vec3 position = State.Position + ((velocity + (acceleration * (seconds / 2))) * seconds);
             Spend(
                 PowerModel.HoverWatts(plan.Model) * seconds,
-                new Body(position with { Z = Math.Max(0, position.Z) }, velocity));
+                new Body(position with { Z = Math.Max(Terrain.LevelAt(position), position.Z) }, velocity));
         }
         else
         {
@@ -142,9 +144,11 @@ internal sealed class DroneBody(FlightPlan plan)
             : Vec3.Zero;
         Vec3 wind = plan.Wind.At(State.Position, context.Now.Seconds);
         _wind += (wind - _wind) * Math.Min(1, seconds / (WindSeconds + (seconds / 2)));
-        double speed = State.Velocity.Length;
-        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds);
-        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding)
+        (double speed, double height) = (State.Velocity.Length, State.Position.Z);
+        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds, Terrain);
+
+        // Ground that is higher than the drone was is the side of a plateau.
+        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || State.Position.Z > height)
         {
             Fall(context, IsAirborne ? "battery empty" : "hit the ground");
         }

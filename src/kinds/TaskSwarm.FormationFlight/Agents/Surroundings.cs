@@ -54,9 +54,11 @@ internal sealed class Surroundings(FlightPlan plan)
         }
 
         SimTime missed = Ticks.After(downSince + plan.Tick - new SimDuration(1), plan.Tick) - plan.Tick;
-        return plan.Ideal
+        Body body = plan.Ideal
             ? Body.At(published.Position)
             : SeparationGuard.Braked(published, plan.BrakingSeconds, Math.Max(0, (at - missed).Seconds));
+        Terrain terrain = plan.Airspace.Terrain;
+        return terrain.HeightOf(body.Position) > 0 ? body : Body.At(terrain.Below(body.Position));
     }
 
     public void Reset() => _nextScan = SimTime.Zero;
@@ -154,7 +156,7 @@ internal sealed class Surroundings(FlightPlan plan)
             || (!other.IsAirborne && Lot(other.Id) < Lot(context.Self)));
     }
 
-    private bool IsAirborne(Body body) => body.Position.Z > 0;
+    private bool IsAirborne(Body body) => plan.Airspace.Terrain.HeightOf(body.Position) > 0;
 
     private Contact ContactOf(AgentId drone, Body body, SimTime downSince) =>
         new(drone, body, downSince < SimTime.Never, IsAirborne(body));

@@ -46,7 +46,7 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
         }
 
         _isAdmitted = sample.Closest >= 0 && sample.Closest < _least;
-        if (sample.Position.Z > 0)
+        if (plan.Airspace.Terrain.HeightOf(sample.Position) > 0)
         {
             _drones.Add(record.Agent);
             _places.Add(sample.Position);

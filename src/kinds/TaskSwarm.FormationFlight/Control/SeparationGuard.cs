@@ -54,12 +54,11 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     public static Vec3 StoppingPoint(Body body, double brakingSeconds) =>
         body.Position + (body.Velocity * brakingSeconds);
 
-    /// <summary>A body after it has braked for some seconds, or has reached the ground.</summary>
+    /// <summary>A body after it has braked for some seconds.</summary>
     public static Body Braked(Body body, double brakingSeconds, double seconds)
     {
         Vec3 velocity = body.Velocity * Math.Exp(-seconds / brakingSeconds);
-        Vec3 position = StoppingPoint(body, brakingSeconds) - (velocity * brakingSeconds);
-        return position.Z > 0 ? new Body(position, velocity) : Body.At(VectorMath.Horizontal(position));
+        return new Body(StoppingPoint(body, brakingSeconds) - (velocity * brakingSeconds), velocity);
     }
 
     /// <summary>The difference of two positions at the closest approach while both brake, flattened, m.</summary>

@@ -66,7 +66,7 @@ internal sealed record DroneModel(
 }
 
 /// <summary>The motion and energy of one drone: metres, metres a second, joules left.</summary>
-/// <param name="Position">Position; z is the height above ground, never negative.</param>
+/// <param name="Position">Position; z is the height above the launch point.</param>
 /// <param name="Velocity">Speed over ground.</param>
 /// <param name="EnergyJoules">Remaining battery energy; never negative, never increasing.</param>
 internal readonly record struct DroneState(Vec3 Position, Vec3 Velocity, double EnergyJoules)
@@ -106,15 +106,16 @@ internal static class DroneDynamics
 
     /// <summary>The state after <paramref name="seconds"/> under a <see cref="Thrust"/>. A drone with an empty battery
     /// has none, and falls.</summary>
-    public static DroneState Step(DroneModel model, DroneState state, Vec3 thrust, Vec3 wind, double seconds)
+    public static DroneState Step(
+        DroneModel model, DroneState state, Vec3 thrust, Vec3 wind, double seconds, Terrain terrain)
     {
         thrust = state.EnergyJoules > 0 ? thrust : Vec3.Zero;
         Vec3 acceleration = thrust - Weight + DragAcceleration(model, state.Velocity, wind, seconds);
         Vec3 velocity = state.Velocity + (acceleration * seconds);
         Vec3 position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
-        if (position.Z <= 0)
+        if (terrain.HeightOf(position) <= 0)
         {
-            (position, velocity) = (VectorMath.Horizontal(position), Vec3.Zero);
+            (position, velocity) = (terrain.Below(position), Vec3.Zero);
         }
 
         double watts = PowerModel.Watts(model, thrust, state.Velocity - wind);

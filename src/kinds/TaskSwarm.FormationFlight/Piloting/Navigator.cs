@@ -68,9 +68,11 @@ internal sealed class Navigator(FlightPlan plan)
         }
 
         Body aim = track.At(now);
-        double floor = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
-            : aim.Position.Z < Grounded ? double.NegativeInfinity
-            : Grounded / 2;
+        Terrain terrain = plan.Airspace.Terrain;
+        double floor = terrain.LevelAt(position)
+            + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
+                : terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity
+                : Grounded / 2);
         if (_way.Count > 0)
         {
             Vec3 next = _way[0] - position;
@@ -94,8 +96,11 @@ internal sealed class Navigator(FlightPlan plan)
     {
         const double Centred = 0.3, Approach = 2, Sink = 0.2;
         double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
-        return aim.Z >= Grounded || plan.Ideal ? aim
-            : aim with { Z = above > 0 ? Math.Max(aim.Z, above) : aim.Z > Airspace.Touching ? aim.Z : -Sink };
+        double level = plan.Airspace.Terrain.LevelAt(aim), height = aim.Z - level;
+        return height >= Grounded || plan.Ideal ? aim : aim with
+        {
+            Z = level + (above > 0 ? Math.Max(height, above) : height > Airspace.Touching ? height : -Sink),
+        };
     }
 
     private double Braking(double metres) => BrakingCurve.Speed(metres, plan.Control.Deceleration, 1);

@@ -53,7 +53,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
         (double distance, double speed) = longest.At(seconds - from.Seconds);
         Vec3 position = body.Position + (gap * (1 - (distance / longest.Length)));
-        double lifted = Math.Min(Math.Min(LiftHeight, body.Position.Z), LiftSpeed * (seconds - from.Seconds));
+        double lifted = Math.Min(
+            body.Position.Z,
+            plan.Airspace.Terrain.LevelAt(position) + Math.Min(LiftHeight, LiftSpeed * (seconds - from.Seconds)));
         return new Body(
             position with { Z = Math.Max(position.Z, lifted) }, body.Velocity - (gap * (speed / longest.Length)));
     }
@@ -164,7 +166,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             }
 
             (_offset, Light) = (_entry.Offset(Shape, Slot, frame, body, now), leg.Route.Rgb ?? 0);
-            Vec3 start = body.IsAirborne ? position : VectorMath.Horizontal(position);
+            Vec3 start = body.IsAirborne ? position : plan.Airspace.Terrain.Below(position);
             _gap ??= transit < 0.5 ? start - frame.Place(_offset.Value) : Vec3.Zero;
         }
         else if (_mission.Reserve >= 0 && Slot < 0)

@@ -8,6 +8,7 @@ namespace TaskSwarm.Tests.Scenarios.FormationFlight;
 public sealed class FlightLawTests
 {
     private const double Tick = 0.05;
+    private static readonly Terrain Flat = new(0, []);
     private static readonly DroneModel Model = Defaults.Of<DroneModel>();
 
     [Property]
@@ -55,7 +56,7 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 20), Vec3.Zero, 2_000);
         for (int k = 0; k < 400; k++)
         {
-            DroneState next = DroneDynamics.Step(Model, state, Wild(seed, k, 10), Vec3.Zero, Tick);
+            DroneState next = DroneDynamics.Step(Model, state, Wild(seed, k, 10), Vec3.Zero, Tick, Flat);
             if (next.EnergyJoules > state.EnergyJoules || next.EnergyJoules < 0)
             {
                 return false;
@@ -73,7 +74,7 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 1), Vec3.Zero, Model.Battery);
         for (int k = 0; k < 200; k++)
         {
-            state = DroneDynamics.Step(Model, state, Wild(seed, k, 20) - new Vec3(0, 0, 5), Vec3.Zero, Tick);
+            state = DroneDynamics.Step(Model, state, Wild(seed, k, 20) - new Vec3(0, 0, 5), Vec3.Zero, Tick, Flat);
             if (state.Position.Z < 0)
             {
                 return false;
@@ -137,7 +138,7 @@ public sealed class FlightLawTests
         var state = new DroneState(new Vec3(0, 0, 20), new Vec3(3, 0, 0), 0);
         for (int k = 0; k < 200; k++)
         {
-            state = DroneDynamics.Step(Model, state, new Vec3(0, 0, 5), Vec3.Zero, Tick);
+            state = DroneDynamics.Step(Model, state, new Vec3(0, 0, 5), Vec3.Zero, Tick, Flat);
         }
 
         Assert.Equal(0, state.Position.Z);
@@ -163,7 +164,7 @@ public sealed class FlightLawTests
     {
         Vec3 acceleration = DroneDynamics.Track(Model, state.Velocity, wanted, Vec3.Zero, Tick);
         Vec3 thrust = DroneDynamics.Thrust(Model, state.Velocity, acceleration, wind, Tick);
-        return DroneDynamics.Step(Model, state, thrust, wind, Tick);
+        return DroneDynamics.Step(Model, state, thrust, wind, Tick, Flat);
     }
 
     /// <summary>An erratic command that depends only on its arguments.</summary>
