@@ -18,8 +18,8 @@ public abstract record PlotPanel(string Title);
 /// <param name="Marks">Points, such as depots, slots and failures.</param>
 public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOnlyList<Mark> Marks) : PlotPanel(Title)
 {
-    /// <summary>What X and Y measure; a view from the side has others.</summary>
-    internal (string X, string Y) Axes { get; init; } = ("east", "north");
+    /// <summary>In a view from the side, where Y is the height: what X measures.</summary>
+    internal string? SideAxis { get; init; }
 }
 
 /// <summary>A line chart over time.</summary>

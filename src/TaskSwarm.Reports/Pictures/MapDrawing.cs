@@ -45,9 +45,10 @@ internal static class MapDrawing
         DrawLabels(plot, map.Marks, unit);
 
         string name = unit == Kilometre ? "km" : "m";
-        plot.XLabel($"{map.Axes.X} ({name})");
-        plot.YLabel($"{map.Axes.Y} ({name})");
-        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit);
+        plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
+        plot.YLabel($"{(map.SideAxis is null ? "north" : "height")} ({name})");
+        int most = map.SideAxis is null ? MaxHeight : LeastHeight;
+        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit, most);
         ShowLegend(plot, Legend(map, height));
         return height;
     }
@@ -99,13 +100,13 @@ internal static class MapDrawing
         }
 
         // In a side view the dots are the agents themselves, as its title says.
-        items.AddRange(kinds.Where(k => k != MarkKind.End || map.Axes.Y == "north").Select(k => MarkStyle.Of(k).Item));
+        items.AddRange(kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item));
         return items;
     }
 
-    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit)
+    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit, int most)
     {
-        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, MaxHeight);
+        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, most);
 
         // The tighter axis determines the scale; the other one shows more of the surroundings.
         double scale = Math.Max(span.X / DataWidth, span.Y / height);

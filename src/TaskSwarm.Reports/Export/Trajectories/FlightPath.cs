@@ -1,9 +1,6 @@
 namespace TaskSwarm.Reports.Export.Trajectories;
 
-/// <summary>The state of an agent at an instant.</summary>
-/// <param name="Millis">Milliseconds since the start of the export.</param>
-/// <param name="Body">Position and velocity.</param>
-/// <param name="Rgb">Its light, 0xRRGGBB.</param>
+/// <summary>The state of an agent and its light, 0xRRGGBB, at a time since the start of the export.</summary>
 internal readonly record struct TrajectoryPoint(long Millis, Body Body, int Rgb)
 {
     public double Seconds => Millis / 1000.0;

@@ -128,10 +128,12 @@ internal sealed class TrajectoryPlan
             _seconds = points[0].Seconds;
         }
 
-        double safe = Math.Clamp(top, SafeHeight / 2, SafeHeight);
+        // The climb and the step from there onto the path share the time that the drone took.
+        Vec3 entry = points[first].Body.Position;
+        Vec3 above = start with { Z = Math.Max(entry.Z, Math.Clamp(top, SafeHeight / 2, SafeHeight)) };
         _at = start with { Z = 0 };
-        FlyTo(Takeoff, start with { Z = Math.Max(safe, points[first].Body.Position.Z) }, points[first].Seconds, 0);
-        _seconds = points[first].Seconds;
+        double share = above.Z / (above.Z + above.DistanceTo(entry));
+        FlyTo(Takeoff, above, double.Lerp(_seconds, points[first].Seconds, share), 0);
         List<TrajectoryPoint> way = keepsAll ? points[first..(last + 1)] : Corners(points[first..(last + 1)]);
         for (int i = 0; i < way.Count; i++)
         {

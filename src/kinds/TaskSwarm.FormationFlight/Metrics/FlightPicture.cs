@@ -48,7 +48,7 @@ internal static class FlightPicture
             new MapPanel("Tracks and last slots", tracks, marks),
             .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
             .. Charts(plan, reader, moments),
-            new SeriesPanel("Height", "m above the start", [.. Heights(paths, seconds)], moments),
+            new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments),
         ]);
     }
 
@@ -79,7 +79,7 @@ internal static class FlightPicture
             from last in reader.Instants.Where(instant => instant.Leg == leg.Number).TakeLast(1)
             let time = paths[0].Points.LastOrDefault(point => point.Seconds <= last.At.Seconds).Seconds
             let right = leg.Course.End.Place(Vec3.Zero) - leg.Course.End.Place(new Vec3(0, 1, 0))
-            select SideView($"Drones in {leg.Name}", time, At(time), [.. leg.EndPlaces], right);
+            select SideView($"Drones of formation {leg.Name}", time, At(time), [.. leg.EndPlaces], right);
     }
 
     /// <summary>Faces the broad side of a shape, from where a text reads to the right; null if it lies flat.</summary>
@@ -94,7 +94,7 @@ internal static class FlightPicture
             Invariant($"{name} from the side, at {time:0} s"), [],
             [.. Seen(slots, MarkKind.Slot), .. Seen(drones, MarkKind.End)])
         {
-            Axes = (across.X > 0.999 ? "east" : "across", "height"),
+            SideAxis = across.X > 0.999 ? "east" : "across",
         };
     }
 

@@ -122,7 +122,7 @@ internal static class MapScenario
             !map.Stops.All(HasHeight),
             Invariant($"places without a height above the ground are flown at {MapSite.UsualHeight} m"));
         file.NoteIf(
-            map.Stops.Any(stop => stop.Speed is null),
+            map.Stops.Skip(1).Any(stop => stop.Speed is null),
             Invariant($"is flown at {UsualSpeed} m/s where it gives no speed"));
         file.NoteIf(
             map.Routes.Count > 0 && map.Points.Count > 0,

@@ -32,6 +32,7 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
     private const double HighestFlight = 150;
 
     private const double Farthest = 1e6;
+    private const string Remedy = "to set the ground, name the file in a scenario with origin.alt";
 
     private double _ground;
 
@@ -94,12 +95,12 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
 
         if (highest <= HighestFlight)
         {
-            file.Note("took its altitudes for heights above the ground; if they are above sea level, give origin.alt");
+            file.Note("took its altitudes for heights above the ground; " + Remedy);
             return 0;
         }
 
         file.Note(Invariant(
-            $"its altitudes are above sea level; guessed the ground at {lowest - UsualHeight:0.#} m: give origin.alt"));
+            $"its altitudes are above sea level; guessed the ground at {lowest - UsualHeight:0.#} m; {Remedy}"));
         return lowest - UsualHeight;
     }
 
