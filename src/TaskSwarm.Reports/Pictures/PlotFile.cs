@@ -15,10 +15,8 @@ internal static class PlotFile
 
     public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
 
-    /// <summary>Draws a plot to a file; the extension selects the format.</summary>
-    /// <param name="picture">The plot.</param>
-    /// <param name="path">The file.</param>
-    /// <param name="clock">Labels the axes of time; null for the time since the start of the run.</param>
+    /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
+    /// of the run.</summary>
     public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
         if (IsTable(path))

@@ -2,9 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
-/// <summary>The polygons of a file as a fence.</summary>
-/// <param name="Area">What drones stay inside; null for everywhere.</param>
-/// <param name="KeepOut">What they stay outside.</param>
+/// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>
 internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
 {
     /// <summary>The fence of some polygons. Its area is the one that is called a fence, preferably around the launch

@@ -72,7 +72,9 @@ internal static class FlightLog
     {
         (double ground, double lowest) = (points[0].Position.Z, points.Min(p => p.Position.Z));
         double top = points.Max(p => p.Position.Z) - ground;
-        bool startsAloft = ground > Drift && (lowest < ground - Drift || top < Drift);
+        bool startsAloft = ground > Drift
+            ? lowest < ground - Drift || top < Drift
+            : ground > Sink && (top < Sink || Math.Abs(points[^1].Position.Z) < Sink / 2);
         ground = startsAloft ? 0 : ground;
         file.NoteIf(startsAloft, "begins in the air; took z = 0 for the ground");
         file.NoteIf(Math.Abs(ground) >= 0.05, Invariant($"took its first z, {-ground:0.##} m, for the ground"));

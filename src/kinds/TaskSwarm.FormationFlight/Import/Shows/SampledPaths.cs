@@ -32,7 +32,7 @@ internal static class SampledPaths
     {
         int[] flags = [log.Find("xy_valid"), log.Find("z_valid")];
         bool IsValid((int Line, string[] Cells) row) => flags.All(flag => log.Optional(row, flag) != 0)
-            && log.Place.All(axis => row.Cells.ElementAtOrDefault(axis.Column) != "nan");
+            && log.Place.All(axis => row.Cells.ElementAtOrDefault(axis.Column) is not ("nan" or "NaN" or ""));
         (bool hasValid, int invalid) = (log.Rows.Any(IsValid), log.Rows.Count(row => !IsValid(row)));
         log.File.NoteIf(invalid > 0, hasValid
             ? $"left out {FlightFile.Count(invalid, "row")} without a valid position"

@@ -70,6 +70,11 @@ public sealed class DjiMissionTests
         _notes.ShouldContain("a.csv: left out the columns curvesize(ft)");
     }
 
+    [Fact]
+    public void A_wait_that_may_have_a_separator_of_thousands_is_refused() =>
+        Refusal(() => Of("a.csv", Litchi.Replace("1500", "1.500", StringComparison.Ordinal)).Map())
+            .ShouldStartWith("a.csv:4:1: actionparam1: found '1.500'");
+
     private static string Wpml(string folder, string config = "") =>
         $"<kml xmlns:w='http://www.dji.com/wpmz/1.0.2'><Document><w:missionConfig>{config}</w:missionConfig>"
         + $"<Folder>{folder}</Folder></Document></kml>";

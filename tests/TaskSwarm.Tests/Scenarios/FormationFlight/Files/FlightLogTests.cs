@@ -36,8 +36,10 @@ public sealed class FlightLogTests
         """).Show().Single().Points.Select(point => point.Position)
         .ShouldBeAt(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 0, 9, 0, 0, 9, 0);
 
-    [Fact]
-    public void A_log_that_begins_in_the_air_keeps_its_heights() =>
-        Of("a.csv", Header + "1000000,0,0,-20,0,0,1\n9000000,0,0,-10,0,0,1").Show().Single().Points
-            .Select(point => point.Position.Z).ShouldBe([20, 10]);
+    [Theory]
+    [InlineData(20, 10)]
+    [InlineData(1, 1)]
+    public void A_log_that_begins_in_the_air_keeps_its_heights(int first, int last) =>
+        Of("a.csv", Header + $"1000000,0,0,-{first},0,0,1\n9000000,3,0,-{last},0,0,1").Show().Single().Points
+            .Select(point => point.Position.Z).ShouldBe([first, last]);
 }
