@@ -86,6 +86,7 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
                 file.Note(Invariant($"put the ground {planned:0.#} m below the first waypoint, as in its template"));
                 return (MissionItem.Relative, HeightOf(WaypointsIn(root).First(), null) - planned);
             case "WGS84" or "EGM96":
+                file.NoteIf(template == root, "the whole KMZ may have the launch point and its altitude");
                 return (MissionItem.Global, 0);
             case var other:
                 throw file.Error(
