@@ -31,6 +31,11 @@ internal static class FlightPlanner
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
         IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
         GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
+        Airspace Over(IReadOnlyList<Vec3> spots) =>
+            new(sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise))
+            {
+                Terrain = Terrain.Under(sections.Mission, spots),
+            };
         var plan = new FlightPlan
         {
             Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]),
@@ -41,8 +46,7 @@ internal static class FlightPlanner
             GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
             Wind = sections.Wind.Make(scenario.Seed),
             Obstacles = sections.Obstacles,
-            Airspace = new Airspace(
-                sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise)),
+            Airspace = Over(pads),
             Control = control,
             Flock = flock,
             Arena = control.Law == ControlLaw.Flocking && flock.Arena.Value.Radius > 0
@@ -57,7 +61,11 @@ internal static class FlightPlanner
                 ? SlotCall.All
                 : SlotCall.Matched),
         };
-        plan = plan with { BatteryPads = [.. sections.Pads.Select(pad => new BatteryPad(pad, plan.Pads))] };
+        if (PadPlanner.LayOut(scenario, plan) is [_, ..] laid)
+        {
+            plan = plan with { BatteryPads = laid, Airspace = Over([.. pads, .. laid.SelectMany(pad => pad.Spots)]) };
+        }
+
         IReadOnlyList<MissionLeg> legs = new MissionPlanner(scenario, plan).Legs(show);
         plan = plan with
         {
@@ -71,6 +79,7 @@ internal static class FlightPlanner
         };
         plan.Findings.ToList().ForEach(scenario.Note);
         PreflightCheck.Run(scenario, plan);
+        PadPlanner.Check(scenario, plan);
         return plan;
     }
 

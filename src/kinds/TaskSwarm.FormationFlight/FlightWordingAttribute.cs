@@ -11,7 +11,7 @@ internal sealed class FlightWordingAttribute : EventWordingAttribute
     {
         DroneSampled e => $"is at a height of {e.Position.Z} m, moving at {e.Velocity.Length} m/s",
         LegEnded e => $"ends leg {e.Leg + 1}",
-        DroneLanded { IsEmergency: false } e => $"lands {e.FromHome} m from home",
+        DroneLanded { IsEmergency: false } e => $"lands {e.FromHome} m from its pad",
         LightChanged { Rgb: 0 } => $"turns its light off",
         LightChanged e => $"sets its light to #{e.Rgb.ToString("x6", CultureInfo.InvariantCulture)}",
         _ => null,

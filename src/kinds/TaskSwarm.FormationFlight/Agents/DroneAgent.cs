@@ -20,6 +20,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     private readonly DroneBody _body;
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
+    private readonly BatteryKeeper _battery;
     private Withdrawal _withdrawal;
     private bool _isEmergency;
     private bool _isLinkLost;
@@ -31,6 +32,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
         (_plan, _number) = (plan.For(number), number);
         _body = new DroneBody(_plan);
         _pilot = new DronePilot(_plan, number);
+        _battery = new BatteryKeeper(_plan, number);
         _contracts = new ContractNetParticipant(options, this);
     }
 
@@ -49,6 +51,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     private bool HasGround => _plan.Ground != AgentId.None;
 
     private Withdrawal Shortage => EnergyBudget.IsTooWindy(_plan) ? Withdrawal.Wind : Withdrawal.Battery;
+
+    private bool UsesPads => _plan.HasPads && !EnergyBudget.IsTooWindy(_plan);
 
     private Vec3 Pad => _plan.Pads[_number];
 
@@ -90,8 +94,14 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             case MissionState mission:
                 _pilot.Hear(mission);
                 break;
+            case PadState state:
+                _pilot.Hear(state.Mission, state.Halt);
+                _battery.Hear(state.Award, _body);
+                break;
             case LeaderState leader:
-                _pilot.Formation.Hear(sender, leader, context.Now);
+                // A leader that has missed a halt must not send the others on.
+                _pilot.Formation.Hear(
+                    sender, _plan.HasPads ? leader with { Departure = SimTime.Never } : leader, context.Now);
                 break;
             case ConsensusState state:
                 _pilot.Formation.Hear(state, context.Now);
@@ -121,11 +131,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     }
 
     /// <summary>The station calls the nearest drones, so one that could not get home from that task has no other.
-    /// </summary>
+    /// With pads, only a formation that is out of range leaves it nothing to do.</summary>
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
         BidDecision bid = Quote(context, call.Task, isLanding: false);
-        if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range)
+        if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range
+            && (!UsesPads || (bid.Refusal == PadRange.Beyond && _plan.LegOf(call.Task.Id) is FormationLeg)))
         {
             Withdraw(context, Shortage);
         }
@@ -141,7 +152,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
-        if (HasWithdrawn || (!isLanding && !_plan.Ideal
+        if (HasWithdrawn || (!isLanding && !_plan.Ideal && !UsesPads
             && _body.State.EnergyJoules < EnergyBudget.ForTask(_plan, task, Position, Pad, _pilot.Flown(context.Now))))
         {
             return BidDecision.Refuse(
@@ -149,17 +160,21 @@ internal sealed class DroneAgent : Agent, IParticipantHost
                 new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
         }
 
-        Vec3 nearest = task.Locations.MinBy(Position.DistanceTo);
-        return BidDecision.Propose(
-            BidCost.Of(_plan.Control.Bid, _plan.Model, Position, nearest),
-            new BidTerms { Metres = Position.DistanceTo(nearest) });
+        return (UsesPads ? _battery.Refusal(context.Now, _body, task) : null) ?? BidDecision.Propose(
+            BidCost.Of(_plan, _number, Position, task),
+            new BidTerms { Metres = task.Locations.Min(Position.DistanceTo) });
     }
 
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
-        if (_withdrawal != Withdrawal.None || _contracts.Held.Count > 1)
+        if (_withdrawal != Withdrawal.None || _contracts.Held.Count > 1 || _battery.IsAway)
         {
             return false;
+        }
+
+        if (_plan.LegOf(held.Task.Id) is not LandingLeg)
+        {
+            _battery.Resume();
         }
 
         _pilot.Take(held.Task, _body);
@@ -170,6 +185,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     public bool OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
         _pilot.Drop();
+        if (reason.Detail == ReliefRota.Relieved)
+        {
+            _battery.Leave(context.Now, _body);
+        }
+
         return true;
     }
 
@@ -199,7 +219,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     {
         _body.Sense(context);
         CheckFitness(context);
-        Setpoint? setpoint = _withdrawal == Withdrawal.Fall ? null : _pilot.Steer(context, _body, ForcedLanding);
+        Setpoint? setpoint =
+            _withdrawal == Withdrawal.Fall ? null : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot);
         if (context.Now.Micros % _plan.Control.Sample.Micros == 0)
         {
             _pilot.Sample(context, _body);
@@ -217,10 +238,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost
 
         if (wasAirborne && !_body.IsAirborne && _pilot.IsLanding)
         {
-            double fromHome = VectorMath.Horizontal(_body.State.Position - Pad).Length;
+            double fromHome = VectorMath.Horizontal(_body.State.Position - _pilot.Lander.Home).Length;
             context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency || _pilot.Lander.IsStranded));
+            _isEmergency |= _plan.HasPads && _pilot.Lander.IsStranded;
         }
 
+        _battery.Wait(context, _body, _pilot.Lander);
         if (_pilot.Outcome(context, _body) is { } outcome)
         {
             Finish(context, outcome.Failure);
@@ -235,7 +258,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             Withdraw(context, Withdrawal.Fall);
         }
 
-        if (_plan.Show is not null || !_body.IsAirborne || _withdrawal == Withdrawal.Fall)
+        if (_plan.Show is not null || !(_body.IsAirborne || UsesPads) || _withdrawal == Withdrawal.Fall)
         {
             return;
         }
@@ -246,7 +269,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             CheckBattery(context);
         }
 
-        if (HasGround && !_isLinkLost && context.Now - _heardGround > _plan.Control.LinkTimeout + _plan.TalkTime)
+        if (HasGround && _body.IsAirborne && !_isLinkLost
+            && context.Now - _heardGround > _plan.Control.LinkTimeout + _plan.TalkTime)
         {
             LoseLink(context);
         }
@@ -256,14 +280,46 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     {
         (Vec3 position, double joules) = (_body.Estimate.Position, _body.State.EnergyJoules);
         bool isTooWindy = EnergyBudget.IsTooWindy(_plan);
-        bool isLow = joules < EnergyBudget.ForHome(_plan, position, _plan.IsFlock ? position : Pad);
-        if (isTooWindy || (isLow && !_pilot.IsLanding))
+        _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.Lander.IsDescending
+            && joules < EnergyBudget.ForEmergency(_plan, position));
+        if (UsesPads)
+        {
+            KeepBattery(context);
+        }
+        else if (isTooWindy
+            || (!_pilot.IsLanding && joules < EnergyBudget.ForHome(_plan, position, _plan.IsFlock ? position : Pad)))
         {
             Withdraw(context, Shortage);
         }
+    }
 
-        _isEmergency |= isTooWindy
-            || (joules < EnergyBudget.ForEmergency(_plan, position) && !_pilot.Lander.IsDescending);
+    private void KeepBattery(AgentContext context)
+    {
+        if (ForcedLanding == LandingPlace.Here)
+        {
+            _battery.Resume();
+        }
+        else if (((_pilot.Leg as LandingLeg)?.Place ?? ForcedLanding) is LandingPlace place)
+        {
+            bool isLast = HasWithdrawn || (_pilot.Leg as LandingLeg)?.Number == _plan.Legs.Count - 1;
+            _battery.Land(context.Now, _body, _pilot.Lander, place, isLast);
+        }
+        else
+        {
+            bool isBusy = _contracts.Held.Count > 0 || _pilot.IsInReserve;
+            _battery.Work(context.Now, _body, isBusy, _pilot.Leg is FormationLeg);
+        }
+
+        if (_isEmergency || _battery.IsCutOff)
+        {
+            Withdraw(context, Withdrawal.Battery);
+        }
+        else if (_battery.IsAway && _contracts.Held.Count > 0)
+        {
+            // The station should know how far the task has got when it is returned.
+            Report(context);
+            Finish(context, BatteryKeeper.Leaves);
+        }
     }
 
     /// <summary>Within range the station has failed, and the drone rejoins when it is back. Beyond range the mission
@@ -321,14 +377,15 @@ internal sealed class DroneAgent : Agent, IParticipantHost
     private void Report(AgentContext context)
     {
         Body body = _body.Estimate;
-        if (ForcedLanding is null)
+        if (ForcedLanding is null && _battery.Spot is null)
         {
             _pilot.Formation.Lead(context, body);
         }
 
         double? error = _pilot.SlotError(context.Now, body.Position);
-        context.Send(_plan.Ground, new StatusReport(
+        var status = new StatusReport(
             body, _body.IsAirborne, _withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
-            Math.Round(error ?? 0, 3), _pilot.Search.Found));
+            Math.Round(error ?? 0, 3), _pilot.Search.Found);
+        context.Send(_plan.Ground, _plan.HasPads ? _battery.Report(status, _pilot.Search.Rest) : status);
     }
 }

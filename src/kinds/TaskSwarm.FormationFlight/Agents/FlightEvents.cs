@@ -45,6 +45,19 @@ internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new("has little energy left, and lands", IsFault: true);
 }
 
+/// <summary>A drone has a full battery again, after waiting some seconds for a place on the pad.</summary>
+internal sealed record BatteryRenewed(int Pad, bool IsSwap, double Waited) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new(
+        Invariant($"has its battery {(IsSwap ? "swapped" : "charged")} on pad {Pad + 1} after waiting {Waited:0} s"));
+}
+
+/// <summary>A formation goes on after it has waited for a member.</summary>
+internal sealed record FormationResumed(double Waited) : DomainEvent, INotableEvent
+{
+    EventNote? INotableEvent.Note => new(Invariant($"goes on after waiting {Waited:0} s for a relief"));
+}
+
 /// <summary>A leg of the mission, numbered from 0, has begun.</summary>
 internal sealed record LegBegan(int Leg, string Formation, int Slots) : DomainEvent, INotableEvent
 {
@@ -95,7 +108,8 @@ internal sealed record LinkLost(double Metres) : DomainEvent, INotableEvent
 }
 
 /// <summary>A drone has landed.</summary>
-/// <param name="FromHome">Level distance from where it started, m.</param>
+/// <param name="FromHome">Level distance from where it started, or from its spot on the pad that it flew to, m.
+/// </param>
 /// <param name="IsEmergency">Whether it could not get home.</param>
 internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEvent, INotableEvent
 {

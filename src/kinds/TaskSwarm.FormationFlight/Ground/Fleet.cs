@@ -12,19 +12,27 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     private readonly StatusReport?[] _reports = new StatusReport?[plan.Drones.Count];
     private readonly bool[] _isBusy = new bool[plan.Drones.Count];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
+    private readonly Dictionary<AgentId, PadReport> _padReports = [];
 
     /// <summary>The drones that could take a task now.</summary>
     public IEnumerable<AgentId> Free => plan.Drones.Where(IsFree);
 
-    /// <summary>Whether a drone that has left the mission is heard to be still in the air.</summary>
-    public bool HasReturning => plan.Drones.Any(
-        drone => ReportOf(drone) is { IsAirborne: true, Withdrawal: not Withdrawal.None } && !isUnheard(drone));
+    /// <summary>Whether a drone that has left the mission is heard to be still on its way.</summary>
+    public bool HasReturning => plan.Drones.Any(drone => ReportOf(drone) is { Withdrawal: not Withdrawal.None } report
+        && (report.IsAirborne || IsAway(drone)) && !isUnheard(drone));
+
+    /// <summary>How many drones will be back with a fresh battery.</summary>
+    public int Away => _padReports.Keys.Count(drone => IsAway(drone) && WithdrawalOf(drone) == Withdrawal.None);
 
     /// <summary>Why most drones have left the mission.</summary>
     public string MainWithdrawal => plan.Drones.Select(drone => WithdrawalOf(drone).Text())
         .CountBy(reason => reason).MaxBy(reason => reason.Value).Key;
 
     public StatusReport? ReportOf(AgentId drone) => _reports[drone.Index];
+
+    public PadReport? PadReportOf(AgentId drone) => _padReports.GetValueOrDefault(drone);
+
+    public bool IsAway(AgentId drone) => PadReportOf(drone)?.Bid is not null && !isUnheard(drone);
 
     public Withdrawal WithdrawalOf(AgentId drone) => ReportOf(drone)?.Withdrawal ?? Withdrawal.None;
 
@@ -33,7 +41,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     public AgentId HolderOf(TaskId task) => _holders.GetValueOrDefault(task, AgentId.None);
 
     /// <summary>Whether a drone is heard and takes tasks.</summary>
-    public bool IsAble(AgentId drone) => WithdrawalOf(drone) == Withdrawal.None && !isUnheard(drone);
+    public bool IsAble(AgentId drone) => WithdrawalOf(drone) == Withdrawal.None && !isUnheard(drone) && !IsAway(drone);
 
     public bool IsFree(AgentId drone) => !_isBusy[drone.Index] && IsAble(drone);
 
@@ -48,6 +56,9 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     private double DistanceOf(AgentId drone, TaskSpec task) => task.Locations.Min(PositionOf(drone).DistanceTo);
 
     public void Note(AgentId drone, StatusReport report) => _reports[drone.Index] = report;
+
+    public void Note(AgentId drone, PadReport report) =>
+        (_reports[drone.Index], _padReports[drone]) = (report.Status, report);
 
     public void Assign(TaskId task, AgentId drone)
     {

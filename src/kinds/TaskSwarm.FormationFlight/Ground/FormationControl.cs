@@ -5,6 +5,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>
 /// Runs a leg in formation: gets its slots manned, closes the gaps that lost drones leave, sends the frame off, and
 /// ends the leg when the drones have arrived and held the formation, or have no prospect of arriving.
+/// With pads, the frame waits where a member has left until its slot is taken again.
 /// </summary>
 internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
@@ -16,11 +17,19 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
     /// never within one tolerance all at once.</summary>
     private const double Hysteresis = 3;
+
+    /// <summary>A drone within so many tolerances of its slot has flown that part of the course.</summary>
+    private const double OnCourse = 10;
     private static readonly SimDuration VacancyTime = SimDuration.FromMillis(5000);
     private static readonly SimDuration CallAgainAfter = SimDuration.FromMillis(1000);
 
     private readonly Progress _progress = new();
     private readonly SlotAssignment _assignment = new(plan, fleet);
+    private readonly ReliefRota _rota = new(plan, fleet);
+
+    /// <summary>For the task of each slot, the seconds of the course that it is known to have flown.</summary>
+    private readonly Dictionary<int, double> _flown = [];
+    private SimTime _haltedAt = SimTime.Never;
 
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
@@ -41,6 +50,10 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
 
     public SimTime Departure => _departure;
 
+    public Halt Halt { get; private set; }
+
+    public bool IsHalted => _haltedAt < SimTime.Never;
+
     private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
 
     /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
@@ -60,6 +73,13 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         (_isReady, _began) = (false, context.Now);
         (_vacantSince, _stood, _holdFrom) = (SimTime.Never, SimTime.Never, SimTime.Never);
         _departure = Leg.Route.OnTheWay ? context.Now + Notice : SimTime.Never;
+        (Halt, _haltedAt) = (default, SimTime.Never);
+        _flown.Clear();
+        if (plan.HasPads && _leg > 0 && fleet.Free.Count(drone => fleet.ReportOf(drone)?.IsAirborne == true) < _slots)
+        {
+            Stop(context.Now, 0);
+        }
+
         _assignment.Begin(Leg, _slots, context.Now + Notice);
         context.Emit(new LegBegan(_leg, leg.Name, _slots));
         return
@@ -81,8 +101,27 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) =>
         Leg.IndexOf(task.Id) < _slots ? _assignment.Candidates(Leg.IndexOf(task.Id), task) : [];
 
-    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason) =>
-        Leg.IndexOf(task.Id) < _slots ? task with { Locations = [PlaceOf(Leg.IndexOf(task.Id), context.Now)] } : task;
+    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
+    {
+        int slot = Leg.IndexOf(task.Id);
+        if (plan.HasPads && slot < _slots && !IsHalted && (lastHolder != AgentId.None || fleet.Away > 0))
+        {
+            Stop(context.Now, _flown.GetValueOrDefault(task.Id.Number));
+        }
+
+        return slot < _slots ? task with { Locations = [PlaceOf(slot, context.Now)] } : task;
+    }
+
+    /// <summary>Whether a free drone should fly in reserve.</summary>
+    public bool Wants(AgentId spare) => !plan.HasPads || _rota.IsCalled(spare);
+
+    public void Note(SimTime now, StatusReport report)
+    {
+        if (report.Error <= OnCourse * plan.Control.Tolerance)
+        {
+            _flown[report.Task] = FlownAt(now);
+        }
+    }
 
     /// <summary>Starts the wait for arrivals anew: there is a new holder, or the station was down.</summary>
     public void Excuse() => _progress.Reset();
@@ -90,6 +129,11 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     public bool Proceed(AgentContext context)
     {
         CloseGaps(context);
+        if (plan.HasPads && AwaitsRelief(context))
+        {
+            return false;
+        }
+
         bool isAtRest = _isReady && context.Now >= _departure
             && (context.Now - _departure).Seconds >= Leg.Course.Seconds;
         if (isAtRest && _stood == SimTime.Never)
@@ -111,8 +155,43 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
 
     private AgentId HolderOf(int slot) => fleet.HolderOf(Leg.TaskOf(slot));
 
+    private double FlownAt(SimTime now) => Math.Max(Halt.Seconds, now.Seconds - _departure.Seconds);
+
     private Vec3 PlaceOf(int slot, SimTime now) =>
-        Leg.Course.At(now.Seconds - _departure.Seconds).Place(Leg.Shape.With(_slots).Offsets[slot]);
+        Leg.Course.At(FlownAt(now)).Place(Leg.Shape.With(_slots).Offsets[slot]);
+
+    private void Stop(SimTime now, double flown) =>
+        (Halt, _haltedAt, _departure) = (new Halt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
+
+    /// <summary>Relieves members, and sends a halted frame on once it is complete. Vacancies are called for only when
+    /// all can be filled, since the first drones would use up their batteries waiting for the last.</summary>
+    private bool AwaitsRelief(AgentContext context)
+    {
+        int vacant = Vacant.Count();
+        foreach (TaskSpec task in fleet.Free.Count() >= vacant ? contracts.WaitingTasks.ToArray() : [])
+        {
+            contracts.CallFor(context, task.Id);
+        }
+
+        int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        if (IsHalted && vacant == 0 && (missing.Length == 0
+            || _progress.StalledFor(context.Now, missing.Sum(slot => ErrorOf(slot) ?? 1e6)) > MaxStallSeconds))
+        {
+            SimDuration waited = context.Now - _haltedAt;
+            context.Emit(new FormationResumed(waited.Seconds));
+            _departure = context.Now + Notice + SimDuration.FromSeconds(Halt.Loss - Halt.Seconds);
+            _holdFrom = _holdFrom < SimTime.Never ? _holdFrom + waited : _holdFrom;
+            (_haltedAt, _stood) = (SimTime.Never, SimTime.Never);
+        }
+
+        IEnumerable<AgentId> members = Slots.Except(missing).Select(HolderOf);
+        foreach (AgentId drone in _rota.Proceed(Leg, FlownAt(context.Now), members, vacant, IsHalted))
+        {
+            contracts.Reannounce(context, Leg.TaskOf(Array.IndexOf(_arrived, drone)), ReliefRota.Relieved);
+        }
+
+        return IsHalted;
+    }
 
     /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
     private double? ErrorOf(int slot) => HolderOf(slot) is var drone && drone != AgentId.None
@@ -169,9 +248,10 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private void CloseGaps(AgentContext context)
     {
         int[] vacant = [.. Vacant];
-        bool lacksDrones = vacant.Length > 0 && !fleet.Free.Any();
+        int lacking = vacant.Length - fleet.Away - fleet.Free.Count();
+        bool lacksDrones = lacking > 0 && (plan.HasPads || !fleet.Free.Any());
         _vacantSince = lacksDrones ? SimTime.Min(_vacantSince, context.Now) : SimTime.Never;
-        int left = _slots - vacant.Length;
+        int left = _slots - lacking;
         if (lacksDrones && left > 0 && (vacant[0] < left || context.Now - _vacantSince >= VacancyTime))
         {
             for (; _slots > left; _slots--)

@@ -33,6 +33,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private readonly FormationControl _formation;
     private readonly SearchControl _search;
     private readonly RollCall _rollCall;
+    private readonly PadControl _pads;
     private int _version;
     private int _leg = -1;
     private int _released;
@@ -60,6 +61,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         _fleet = new Fleet(plan, _contracts.IsFailed);
         _formation = new FormationControl(plan, _fleet, _contracts);
         _search = new SearchControl(plan, _fleet, _contracts);
+        _pads = new PadControl(plan, _fleet);
         _rollCall = new RollCall(plan, _fleet, _contracts);
     }
 
@@ -99,8 +101,14 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         {
             _fleet.Note(sender, report);
         }
+        else if (message is PadReport padReport)
+        {
+            _fleet.Note(sender, padReport);
+            _formation.Note(context.Now, padReport.Status);
+        }
         else
         {
+            _search.Note(sender, message as Refuse);
             _contracts.OnMessage(context, sender, message);
         }
     }
@@ -114,6 +122,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
 
         context.Schedule(BroadcastEvery, tag);
+        _pads.Proceed(context.Now);
         IReadOnlyList<TaskSpec> begun = Proceed(context);
 
         // The calls follow the state, so that a drone knows the leg for which it bids.
@@ -127,7 +136,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
         _isClosing ? [] : Control.ParticipantsFor(task);
 
-    public bool CallsAtOnce(AgentContext context, TaskSpec task) => _plan.Legs[_leg] is FormationLeg;
+    public bool CallsAtOnce(AgentContext context, TaskSpec task) =>
+        _plan.Legs[_leg] is FormationLeg && !_formation.IsHalted;
 
     public bool MayStillBeDone(AgentContext context, TaskSpec task) => true;
 
@@ -188,7 +198,13 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             context.FinishRun("the mission is " + (_isGivenUp ? "given up" : _hasFailedTasks ? "over" : "flown"));
         }
 
-        if (isOver || !_fleet.Free.Any())
+        int wanted = _plan.LegAt(_leg + 1) switch
+        {
+            FormationLeg next when _fleet.Away > 0 => next.Slots,
+            LandingLeg when _fleet.Away > 0 => 0,
+            _ => 1,
+        };
+        if (isOver || _fleet.Free.Count() < wanted)
         {
             return [];
         }
@@ -217,7 +233,9 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         int rank = 0;
         foreach (AgentId drone in _plan.Drones)
         {
-            context.Send(drone, hasReserve && IsFree(drone) ? state with { Reserve = rank++ } : state);
+            MissionState own =
+                hasReserve && IsFree(drone) && _formation.Wants(drone) ? state with { Reserve = rank++ } : state;
+            context.Send(drone, _plan.HasPads ? new PadState(own, _formation.Halt, _pads.AwardOf(drone)) : own);
         }
     }
 }

@@ -4,7 +4,8 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
 /// Runs a search. Whenever drones are free, the tasks nearest to them are put out to tender, visits to finds before
-/// strips. The strip of a lost drone is announced again, whole. The finder's report calls other drones to a target.
+/// strips. The strip of a lost drone is announced again: whole, or with pads from where it was last reported. The
+/// finder's report calls other drones to a target.
 /// </summary>
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
@@ -13,6 +14,13 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     private readonly Dictionary<int, AgentId> _finders = [];
     private readonly Dictionary<TaskId, int> _failures = [];
+
+    /// <summary>For each task, the drones that cannot reach it from any pad.</summary>
+    private readonly Dictionary<TaskId, SortedSet<AgentId>> _beyond = [];
+
+    /// <summary>With pads, the drone for which each task was put out: on a crowded pad it is seldom the nearest.
+    /// </summary>
+    private readonly Dictionary<TaskId, AgentId> _meantFor = [];
     private int _leg;
 
     /// <summary>When the last task was closed; the leg waits for reports that are under way.</summary>
@@ -48,6 +56,11 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             {
                 contracts.Abandon(context, task.Id, "no drone with a sensor is left");
             }
+            else if (_beyond.ContainsKey(task.Id)
+                && !plan.Drones.Any(drone => CanDo(drone, task.Id) && fleet.MayFly(context, drone)))
+            {
+                contracts.Abandon(context, task.Id, PadRange.Beyond);
+            }
         }
 
         if (!contracts.IsCalling)
@@ -59,8 +72,20 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         return _idleSince < SimTime.Never && context.Now - _idleSince > plan.Control.Beacon + plan.TalkTime;
     }
 
-    public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) =>
-        fleet.Nearest(fleet.Free.Where(drone => CanDo(drone, task)), task);
+    public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task)
+    {
+        IReadOnlyList<AgentId> nearest = fleet.Nearest(fleet.Free.Where(drone => CanDo(drone, task.Id)), task);
+        return _meantFor.Remove(task.Id, out AgentId meant) ? [.. nearest.Union([meant]).Order()] : nearest;
+    }
+
+    public void Note(AgentId drone, Refuse? refusal)
+    {
+        if (refusal is { Reason: PadRange.Beyond, Conversation.Task: var task })
+        {
+            _beyond.TryAdd(task, []);
+            _beyond[task].Add(drone);
+        }
+    }
 
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
@@ -69,16 +94,28 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             _failures[task.Id] = _failures.GetValueOrDefault(task.Id) + 1;
         }
 
-        return task;
+        return fleet.PadReportOf(lastHolder)?.Rest is { } rest && rest.Task == task.Id
+            && rest.From.DistanceTo(rest.To) < task.Locations[0].DistanceTo(task.Locations[^1])
+                ? task with { Locations = [rest.From, rest.To] }
+                : task;
     }
 
-    private bool CanDo(AgentId drone, TaskSpec task) => !Leg.IsStrip(task.Id) || Leg.Detection[drone.Index] > 0;
+    private bool CanDo(AgentId drone, TaskId task) => (!Leg.IsStrip(task) || Leg.Detection[drone.Index] > 0)
+        && _beyond.GetValueOrDefault(task)?.Contains(drone) != true;
 
     private void Tender(AgentContext context)
     {
         if (fleet.Free.Any() && contracts.WaitingTasks.ToArray() is { Length: > 0 } waiting)
         {
-            new SearchTender(plan, Leg, fleet, waiting).Choose().ForEach(task => contracts.CallFor(context, task));
+            foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, waiting, CanDo).Choose())
+            {
+                if (plan.HasPads || plan.Types.Count > 1)
+                {
+                    _meantFor[task] = drone;
+                }
+
+                contracts.CallFor(context, task);
+            }
         }
     }
 

@@ -1,8 +1,10 @@
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Chooses which of the waiting tasks of a search are put out to tender: for each free drone the nearest
-/// visit to a find, or else the nearest strip.</summary>
-internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting)
+/// visit to a find, or else the nearest strip. A drone that leaves the only pad gets the farthest, and so works its
+/// way back while its battery drains.</summary>
+internal sealed class SearchTender(
+    FlightPlan plan, SearchLeg leg, Fleet fleet, IReadOnlyList<TaskSpec> waiting, Func<AgentId, TaskId, bool> canDo)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
     private const int MaxWithoutReach = 50;
@@ -18,16 +20,16 @@ internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, 
     /// another would reach sooner after its strip. So each busy drone has one task within its reach left to it, before
     /// free drones go farther.
     /// </summary>
-    public List<TaskId> Choose()
+    public List<(TaskId Task, AgentId Drone)> Choose()
     {
         double reach = plan.Drones.Count <= MaxWithoutReach
             ? double.PositiveInfinity
             : ReachInStrips * leg.Strips.Max(strip => strip.From.DistanceTo(strip.To));
-        List<TaskId> chosen = [];
+        List<(TaskId, AgentId)> chosen = [];
         List<AgentId> left = [];
         foreach (AgentId drone in fleet.Free)
         {
-            if (Take(drone, reach) is TaskId task)
+            if (Take(drone, reach) is { } task)
             {
                 chosen.Add(task);
             }
@@ -47,20 +49,29 @@ internal sealed class SearchTender(FlightPlan plan, SearchLeg leg, Fleet fleet, 
             Take(drone, reach);
         }
 
-        return [.. chosen, .. left.Select(drone => Take(drone, double.PositiveInfinity)).OfType<TaskId>()];
+        return [.. chosen, .. left.Select(drone => Take(drone, double.PositiveInfinity)).OfType<(TaskId, AgentId)>()];
     }
 
-    private TaskId? Take(AgentId drone, double reach) => _visits.TakeNearest(fleet.PositionOf(drone), reach)
-        ?? (leg.Detection[drone.Index] > 0 ? _strips.TakeNearest(fleet.PositionOf(drone), reach) : null);
+    private (TaskId, AgentId)? Take(AgentId drone, double reach)
+    {
+        bool IsWanted(TaskId task) => canDo(drone, task);
+        bool setsOut = plan.BatteryPads.Count == 1 && fleet.ReportOf(drone)?.IsAirborne != true;
+        TaskId? taken = _visits.Take(fleet.PositionOf(drone), reach, IsWanted) ?? (leg.Detection[drone.Index] > 0
+            ? _strips.Take(fleet.PositionOf(drone), reach, IsWanted, setsOut)
+            : null);
+        return taken is TaskId task ? (task, drone) : null;
+    }
 
     /// <summary>Tasks by the places at which they can be begun, two for each.</summary>
     private sealed class TaskEnds(TaskSpec[] tasks)
     {
         private readonly PointTree _ends = new(tasks.SelectMany(t => new[] { t.Locations[0], t.Locations[^1] }));
 
-        public TaskId? TakeNearest(Vec3 place, double reach)
+        public TaskId? Take(Vec3 place, double reach, Predicate<TaskId> isWanted, bool isFarthest = false)
         {
-            foreach ((int end, _) in _ends.Nearest(place).Take(1).Where(end => end.Distance <= reach))
+            IEnumerable<(int Point, double Distance)> ends =
+                _ends.Nearest(place).Where(end => isWanted(tasks[end.Point / 2].Id));
+            foreach ((int end, _) in isFarthest ? ends.TakeLast(1) : ends.Take(1).Where(end => end.Distance <= reach))
             {
                 _ends.SetShown(end, false);
                 _ends.SetShown(end ^ 1, false);

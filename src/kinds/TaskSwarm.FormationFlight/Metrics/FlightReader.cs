@@ -207,7 +207,8 @@ internal sealed class FlightReader(FlightPlan plan) : IRunReader, IPlotSource, I
             _lastTargets = targets;
         }
 
-        DroneSampled[] flying = _open.Where(o => o.Sample.Position.Z > 0).Select(o => o.Sample).ToArray();
+        DroneSampled[] flying =
+            [.. _open.Select(o => o.Sample).Where(s => plan.Airspace.Terrain.HeightOf(s.Position) > 0)];
         _lastFlying = flying.Length > 0 ? flying : _lastFlying;
         FlockSnapshot snapshot = FlockMeasures.Measure(
             [.. flying.Select(s => s.Position)], [.. flying.Select(s => s.Velocity)], plan.Flock, plan.Arena,

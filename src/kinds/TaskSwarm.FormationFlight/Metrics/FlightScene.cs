@@ -16,17 +16,18 @@ internal static class FlightScene
         Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
         Coordinators = plan.Ground == AgentId.None ? [] : [plan.Ground],
         // A flock has no work at all, so none of its drones is called idle.
-        CreateReader = plan.IsFlock ? null : () => new Flying(),
+        CreateReader = plan.IsFlock ? null : () => new Flying(plan.Airspace.Terrain),
     };
 
-    /// <summary>Waypoints, and the targets of a search.</summary>
+    /// <summary>Waypoints, the targets of a search, and pads.</summary>
     public static IEnumerable<Mark> MarksOf(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
         FormationLeg flown => flown.Route.Waypoints.Select(waypoint => new Mark("", waypoint, MarkKind.Waypoint)),
         SearchLeg search => search.Search.Targets.Select(
             (target, i) => new Mark(Invariant($"target {i + 1}"), target, MarkKind.Waypoint)),
         _ => [],
-    });
+    }).Concat(plan.BatteryPads.Select(
+        (pad, i) => new Mark(Invariant($"pad {i + 1}"), pad.Section.At?.Value ?? pad.Spots[0], MarkKind.Waypoint)));
 
     private static IEnumerable<TaskPlace> TasksOf(FlightPlan plan, MissionLeg leg) => leg switch
     {
@@ -68,7 +69,7 @@ internal static class FlightScene
         obstacle.Bounds.Low, obstacle.Bounds.High, IsObstacle: true);
 
     /// <summary>Drones in the air are busy, also between two slots and on their way home.</summary>
-    private sealed class Flying : ISceneReader
+    private sealed class Flying(Terrain terrain) : ISceneReader
     {
         /// <summary>Height above which a drone flies, m.</summary>
         private const double Airborne = 0.5;
@@ -77,9 +78,8 @@ internal static class FlightScene
         {
             if (record.Event is DroneSampled or DroneLanded or DroneFell)
             {
-                changes.SetActivity(
-                    record.Agent, record.Time,
-                    record.Event is DroneSampled { Position.Z: > Airborne } ? AgentActivity.Busy : AgentActivity.None);
+                bool flies = record.Event is DroneSampled sample && terrain.HeightOf(sample.Position) > Airborne;
+                changes.SetActivity(record.Agent, record.Time, flies ? AgentActivity.Busy : AgentActivity.None);
             }
         }
     }

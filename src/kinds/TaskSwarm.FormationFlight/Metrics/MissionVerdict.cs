@@ -6,11 +6,14 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
     public const double Allowance = 0.95;
 
+    private const string Remedy = "to swap batteries and go on, add pads: [{ swap: 60s }]";
+
     /// <summary>How many drones fell, and left the mission, by cause.</summary>
     private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, int> _withdrawn = new(StringComparer.Ordinal);
     private readonly List<SlotMissed> _missed = [];
     private readonly List<DroneLanded> _landings = [];
+    private readonly List<BatteryRenewed> _renewals = [];
 
     /// <summary>When each target was first found, s.</summary>
     private readonly SortedDictionary<int, double> _found = [];
@@ -27,6 +30,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private int _pathsLeft;
     private int _failedTasks;
     private double _swept;
+    private double _halted;
     private double _closest = double.PositiveInfinity;
 
     /// <summary>How drones fell short of the separation before a fork changed it.</summary>
@@ -66,6 +70,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
             case DroneLanded landed:
                 _landings.Add(landed);
                 break;
+            case BatteryRenewed renewed:
+                _renewals.Add(renewed);
+                break;
             case TargetFound found:
                 _found.TryAdd(found.Target, record.Time.Seconds);
                 break;
@@ -82,6 +89,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 _givenUp = givenUp;
                 break;
             default:
+                _halted += (record.Event as FormationResumed)?.Waited ?? 0;
                 _legsEnded += record.Event is LegEnded ? 1 : 0;
                 _collisions += record.Event is DronesCollided ? 1 : 0;
                 _breaches += record.Event is FenceBreached ? 1 : 0;
@@ -105,6 +113,13 @@ internal sealed class MissionVerdict(FlightPlan plan)
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
             metrics.Set("formation.slots.missed", _missed.Count);
+            metrics.Set("formation.halted.seconds", plan.HasPads ? _halted : double.NaN);
+        }
+
+        foreach (bool isSwap in plan.BatteryPads.Select(pad => pad.Section.Swap is not null).Distinct())
+        {
+            metrics.Set(isSwap ? "battery.swaps" : "battery.charges", _renewals.Count(each => each.IsSwap == isSwap));
+            metrics.Set("pads.waiting.seconds", _renewals.Sum(each => each.Waited));
         }
 
         if (_landings.Count > 0)
@@ -171,7 +186,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
         if (_givenUp is not null)
         {
             yield return Invariant(
-                $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}");
+                $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}")
+                + (!plan.HasPads && _givenUp.Reason == Withdrawal.Battery.Text() ? $" ({Remedy})" : "");
         }
         else if (_legsEnded < plan.Legs.Count)
         {
@@ -196,7 +212,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
         foreach ((string reason, int count) in _withdrawn.Where(reason => reason.Key != _givenUp?.Reason))
         {
-            yield return $"{Some(count, "drone")} left the mission ({reason})";
+            bool lacksPads = !plan.HasPads && !plan.IsFlock && reason == Withdrawal.Battery.Text();
+            yield return $"{Some(count, "drone")} left the mission ({reason}{(lacksPads ? $"; {Remedy}" : "")})";
         }
 
         if (Search?.Search.Targets.Count is int targets && _found.Count < targets)

@@ -22,4 +22,8 @@ internal sealed record PadSection(
 /// <summary>A pad on which batteries are swapped or charged.</summary>
 /// <param name="Section">The pad as written.</param>
 /// <param name="Spots">Where each drone lands there, m.</param>
-internal sealed record BatteryPad(PadSection Section, IReadOnlyList<Vec3> Spots);
+internal sealed record BatteryPad(PadSection Section, IReadOnlyList<Vec3> Spots)
+{
+    /// <summary>Time to renew a battery of which a share is used.</summary>
+    public double SecondsFor(double used) => Section.Swap?.Seconds ?? (Section.Charge!.Value.Seconds * used);
+}

@@ -73,7 +73,8 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
     private double SecondsFor(TaskSpec task)
     {
         (Vec3 start, Vec3 end) = Searcher.EndsOf(task, _drone.Position);
-        return BidCost.Of(BidMeasure.Time, plan.Flight.Model, _drone.Position, start)
-            + (start.DistanceTo(end) / plan.Search.Search.Speed);
+        DroneModel model = plan.Flight.TypeOf(number).Model;
+        return BidCost.Of(BidMeasure.Time, model, _drone.Position, start)
+            + (start.DistanceTo(end) / Math.Min(model.MaxSpeed, plan.Search.Search.Speed));
     }
 }

@@ -16,6 +16,9 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     private TaskId? _task;
     private Vec3? _hover;
 
+    /// <summary>Until when it climbs straight up, to leave a pad above those who stand or land there.</summary>
+    private SimTime _climbsUntil;
+
     public SlotKeeper Formation { get; } = new(plan);
 
     public Searcher Search { get; } = new(plan, number);
@@ -28,17 +31,21 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// <summary>Whether it is on the way to a landing, or has landed.</summary>
     public bool IsLanding => Lander.Place is not null;
 
+    public MissionLeg? Leg => plan.LegAt(_mission.Leg);
+
+    public bool IsInReserve => _mission.Reserve >= 0;
+
     Body ITrack.At(double seconds) => Body.At(_hover!.Value);
 
     /// <summary>Seconds since the frame of the current leg set off; 0 before.</summary>
     public double Flown(SimTime now) => Math.Max(0, Formation.SinceDeparture(now.Seconds));
 
     /// <summary>Applies a mission state from the ground station, unless it is out of date.</summary>
-    public void Hear(MissionState mission)
+    public void Hear(MissionState mission, Halt halt = default)
     {
         if (mission.Version > _mission.Version)
         {
-            _mission = mission;
+            (_mission, Formation.Halt) = (mission, halt);
             Formation.Hear(mission);
         }
     }
@@ -73,20 +80,27 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     }
 
     /// <summary>What to fly in this tick; null to stay on the ground. A <paramref name="forced"/> landing overrides the
-    /// mission.</summary>
-    public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced)
+    /// mission, and the way to a <paramref name="pad"/> both.</summary>
+    public Setpoint? Steer(AgentContext context, DroneBody body, LandingPlace? forced, Vec3? pad)
     {
         (Vec3? hover, _hover) = (_hover, null);
-        LandingPlace? planned = (plan.LegAt(_mission.Leg) as LandingLeg)?.Place;
-        Lander.Aim(planned == LandingPlace.Here ? planned : forced ?? planned, body);
+        LandingPlace? planned = (Leg as LandingLeg)?.Place;
+        Lander.Aim(
+            pad is not null ? LandingPlace.Home : planned == LandingPlace.Here ? planned : forced ?? planned,
+            pad ?? plan.Pads[number], body);
         Setpoint? setpoint = IsLanding ? Lander.Steer(context, body, _navigator)
             : Show is not null ? Show.Steer(context, body)
             : plan.IsFlock ? Flock(context, body)
             : Search.IsBusy ? Search.Steer(context, body, _navigator)
             : Formation.Steer(context, body, _navigator);
+        if (plan.HasPads && !body.IsAirborne && setpoint?.Velocity.Length >= Lander.ClimbSpeed)
+        {
+            _climbsUntil = context.Now + SimDuration.FromSeconds(Lander.SafeHeight / Lander.ClimbSpeed);
+        }
+
         if (setpoint is not null || !body.IsAirborne)
         {
-            return setpoint;
+            return context.Now < _climbsUntil ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed) : setpoint;
         }
 
         _hover = hover ?? SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
@@ -107,7 +121,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         {
             SearchLeg => Search.Outcome,
             ShowLeg => Show!.Outcome(context.Now),
-            LandingLeg when isCurrent && !body.IsAirborne => new TaskOutcome(null),
+            LandingLeg when isCurrent && Lander.StandsOn(plan.Pads[number], body) => new TaskOutcome(null),
             FormationLeg when task.Number < _mission.Released || (isCurrent && leg.IndexOf(task) >= _mission.Slots) =>
                 new TaskOutcome(null),
             _ => null,
@@ -133,7 +147,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 
     private Setpoint Flock(AgentContext context, DroneBody body)
     {
-        Body self = body.State.Body;
+        Body self = body.Reported;
         body.Around.Within(context, self.Position, plan.Flock.Range, _flock);
         Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, _flock, plan.Arena, plan.Obstacles);
         return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });

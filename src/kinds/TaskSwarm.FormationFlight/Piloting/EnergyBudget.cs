@@ -4,10 +4,10 @@ namespace TaskSwarm.FormationFlight.Piloting;
 internal static class EnergyBudget
 {
     /// <summary>Factor for gusts, manoeuvres and avoiding other drones.</summary>
-    private const double Margin = 1.1;
+    public const double Margin = 1.1;
 
-    /// <summary>Factor on the length of a way where there are hazards.</summary>
-    private const double Detours = 1.25;
+    /// <summary>Time that is lost by slowing down for a corner of a detour, s.</summary>
+    private const double CornerSeconds = 3;
 
     /// <summary>Time of hovering that is counted for starting, stopping and centring, s.</summary>
     private const double SettlingSeconds = 10;
@@ -34,9 +34,13 @@ internal static class EnergyBudget
         PowerModel.CruiseWatts(plan.Model, line.Direction * line.Profile.Peak, plan.Wind.Mean) * line.Profile.Seconds);
 
     /// <summary>To fly home from a position and land there with the reserve left.</summary>
-    public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad) => (plan.Model.Battery * plan.Model.Reserve)
-        + (Margin * (ForWay(plan, position, pad with { Z = position.Z }, plan.CruiseSpeed)
-            + ForDescent(plan, position)));
+    public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad)
+    {
+        Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(Lander.SafeHeight, plan.Airspace.Ceiling)) };
+        Vec3 end = pad with { Z = above.Z };
+        return (plan.Model.Battery * plan.Model.Reserve) + (Margin * (ForLine(plan, position, above, Lander.ClimbSpeed)
+            + ForWay(plan, above, end, plan.CruiseSpeed) + ForDescent(plan, end)));
+    }
 
     /// <summary>With less than this, a drone lands where it is.</summary>
     public static double ForEmergency(FlightPlan plan, Vec3 position) => Margin * ForDescent(plan, position);
@@ -59,8 +63,9 @@ internal static class EnergyBudget
         switch (plan.LegOf(task.Id))
         {
             case FormationLeg leg:
+                double course = plan.Types.Count > 1 ? ForCourse(plan, leg.Detoured) : leg.Joules;
                 joules += ForHover(plan, Math.Min(LongestHold, leg.Route.Hold.Seconds))
-                    + (flown < leg.Course.Seconds ? leg.Joules * (1 - (flown / leg.Course.Seconds)) : 0);
+                    + (flown < leg.Course.Seconds ? course * (1 - (flown / leg.Course.Seconds)) : 0);
                 end = leg.Course.End.Place(leg.Shape.With(leg.Slots).Offsets[leg.IndexOf(task.Id)]);
                 break;
             case SearchLeg leg:
@@ -71,17 +76,25 @@ internal static class EnergyBudget
         return joules + ForHome(plan, end, pad);
     }
 
-    private static double ForHover(FlightPlan plan, double seconds) =>
+    public static double ForHover(FlightPlan plan, double seconds) =>
         PowerModel.CruiseWatts(plan.Model, Vec3.Zero, plan.Wind.Mean) * seconds;
 
-    private static double ForDescent(FlightPlan plan, Vec3 position) => ForHover(
-        plan, SettlingSeconds + (position.Z / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
+    /// <summary>Along the way that a drone would plan. Where there is none, the battery is not what stops it.
+    /// </summary>
+    public static double ForWay(FlightPlan plan, Vec3 from, Vec3 to, double speed) =>
+        plan.PlansWays && PathPlanner.Find(plan.Airspace, from, to) is [_, _, ..] way
+            ? way.Prepend(from).Zip(way, (start, end) => ForLine(plan, start, end, speed)).Sum()
+                + ForHover(plan, CornerSeconds * (way.Count - 1))
+            : ForLine(plan, from, to, speed);
 
-    private static double ForWay(FlightPlan plan, Vec3 from, Vec3 to, double speed)
+    private static double ForDescent(FlightPlan plan, Vec3 position) => ForHover(
+        plan, SettlingSeconds
+            + (plan.Airspace.Terrain.HeightOf(position) / Math.Min(Lander.DescentSpeed, plan.Model.MaxDescent)));
+
+    private static double ForLine(FlightPlan plan, Vec3 from, Vec3 to, double speed)
     {
         Vec3 direction = (to - from).Normalized();
         speed = SpeedAlong(plan, direction, speed);
-        double metres = from.DistanceTo(to) * (plan.PlansWays ? Detours : 1);
-        return PowerModel.CruiseWatts(plan.Model, direction * speed, plan.Wind.Mean) * metres / speed;
+        return PowerModel.CruiseWatts(plan.Model, direction * speed, plan.Wind.Mean) * from.DistanceTo(to) / speed;
     }
 }

@@ -9,13 +9,13 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// </summary>
 internal sealed class Lander(FlightPlan plan, int number) : ITrack
 {
-    /// <summary>Speed of the descent, m/s.</summary>
-    public const double DescentSpeed = 2;
+    /// <summary>Speeds straight down and up, m/s.</summary>
+    public const double DescentSpeed = 2, ClimbSpeed = 3;
 
     private const double TouchDownSpeed = 0.4;
 
     /// <summary>Lowest height of the way home, m.</summary>
-    private const double SafeHeight = 10;
+    public const double SafeHeight = 10;
 
     /// <summary>Level distance from the spot within which it touches down, m.</summary>
     private const double Centred = 0.3;
@@ -30,6 +30,9 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private readonly List<Body> _others = [];
     private Vec3 _spot;
     private double _height;
+
+    /// <summary>Whether it stands elsewhere, and has yet to take off for its spot.</summary>
+    private bool _hops;
     private SimTime _nextLook;
 
     /// <summary>Where it lands; null if it does not.</summary>
@@ -41,18 +44,27 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>Whether it was to land at home, but found no way there.</summary>
     public bool IsStranded { get; private set; }
 
-    private double Near => 1 + (1.5 * plan.Control.Separation);
+    /// <summary>Its start, or its spot on the pad that it is bound for.</summary>
+    public Vec3 Home { get; private set; } = plan.Pads[number];
+
+    private double Near { get; } = 1 + (1.5 * Margins.Separation(plan));
 
     public Body At(double seconds) => Body.At(_spot with { Z = _height });
 
+    public bool IsNear(Vec3 spot, DroneBody body) =>
+        VectorMath.Horizontal(spot - body.Estimate.Position).Length < Near;
+
+    public bool StandsOn(Vec3? home, DroneBody body) => !body.IsAirborne && !_hops && Home == home;
+
     /// <summary>Begins, continues or ends a landing.</summary>
-    public void Aim(LandingPlace? place, DroneBody body)
+    public void Aim(LandingPlace? place, Vec3 home, DroneBody body)
     {
-        if (place != Place && place is not null)
+        if ((place != Place || home != Home) && place is not null)
         {
             Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.Ideal ? 0 : plan.BrakingSeconds);
-            IsStranded = false;
-            Choose(place == LandingPlace.Home ? plan.Pads[number] : here, body.Estimate.Position);
+            (IsStranded, IsDescending, Home) = (false, IsDescending && home == Home, home);
+            _hops = plan.HasPads && place == LandingPlace.Home && !IsNear(home, body);
+            Choose(place == LandingPlace.Home ? home : here, body.Estimate.Position);
         }
 
         (Place, IsDescending) = (place, IsDescending && place is not null);
@@ -61,9 +73,10 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>What to fly in this tick; null on the ground.</summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
+        _hops &= !body.IsAirborne;
         if (!body.IsAirborne)
         {
-            return null;
+            return _hops ? new Setpoint(VectorMath.Up * ClimbSpeed) : null;
         }
 
         if (IsDescending && context.Now >= _nextLook && plan.Guard is { } guard)
@@ -73,9 +86,16 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         }
 
         Vec3 position = body.Estimate.Position;
+        double height = position.Z - _spot.Z;
+        if (plan.Airspace.Terrain.Floor < 0 && !IsDescending && height < (_height - _spot.Z) / 2)
+        {
+            // Nothing is known of the slope between a valley and the pads.
+            return new Setpoint(VectorMath.Up * ClimbSpeed);
+        }
+
         Vec3 level = VectorMath.Horizontal(_spot - position);
         bool yields = IsDescending && HasDroneBelow(context.Self, body);
-        double left = Math.Max(level.Length, navigator.WayLeft(position)) + position.Z;
+        double left = Math.Max(level.Length, navigator.WayLeft(position)) + height;
         if (_progress.StalledFor(context.Now, yields ? null : left) > MaxStallSeconds)
         {
             RandomStream random = context.Random;
@@ -94,16 +114,16 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         navigator.Reset();
         double lowest = isAdrift || level.Length < Centred ? double.NegativeInfinity : 1 + level.Length;
-        double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, position.Z)));
+        double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
-        return new Setpoint(centring with { Z = yields ? 1 : Math.Clamp(lowest - position.Z, -descent, 0) });
+        return new Setpoint(centring with { Z = yields ? 1 : Math.Clamp(lowest - height, -descent, 0) });
     }
 
     private void Choose(Vec3 above, Vec3 position)
     {
         _spot = plan.Airspace.LandingSpot(above);
         bool isFar = VectorMath.Horizontal(_spot - position).Length > 3 * Near;
-        _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, isFar ? SafeHeight : 1));
+        _height = Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, _spot.Z + (isFar ? SafeHeight : 1)));
         _progress.Reset();
     }
 
@@ -113,8 +133,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     {
         const double Margin = 1.1;
         body.Around.Within(context, _spot, Sight, _others);
-        bool isPad = _spot == VectorMath.Horizontal(plan.Pads[number]);
-        double lower = isPad ? 0 : Math.Max(0, body.State.Position.Z - (guard.Separation / 2));
+        bool isPad = _spot == VectorMath.Horizontal(Home);
+        double lower = isPad ? 0 : Math.Max(_spot.Z, body.Reported.Position.Z - (guard.Separation / 2));
         double room = Margin * (isPad ? guard.FromParked : guard.Separation);
         _others.RemoveAll(other => other.Position.Z > lower);
         bool IsTaken(Vec3 spot) => _others.Exists(other => VectorMath.Horizontal(other.Position - spot).Length < room);
@@ -129,7 +149,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private bool HasDroneBelow(AgentId self, DroneBody body)
     {
         const double Level = 0.2;
-        Vec3 position = body.State.Position;
+        Vec3 position = body.Reported.Position;
         return plan.Guard is { } guard && body.Around.Drones.Exists(other =>
         {
             Vec3 above = position - other.Body.Position;

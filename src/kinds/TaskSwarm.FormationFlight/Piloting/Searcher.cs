@@ -36,6 +36,9 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
     /// <summary>Null while the task goes on.</summary>
     public TaskOutcome? Outcome { get; private set; }
 
+    /// <summary>What is left of the strip that it began last; kept where there are pads.</summary>
+    public StripRest? Rest { get; private set; }
+
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
 
     /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
@@ -84,6 +87,10 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         if (hasBegun && Leg.IsStrip(_task!.Value))
         {
             Look(context, body.State.Position);
+            Rest = plan.HasPads
+                ? new StripRest(
+                    _task.Value, position + VectorMath.NearestOnSegment(_from - position, _to - position), _to)
+                : null;
         }
 
         return navigator.Follow(context, body, this, plan.CruiseSpeed);

@@ -29,7 +29,8 @@ public sealed class FailsafeTests
         // At 123 W, 9 Wh last 263 s: a leg takes 70 s, the way home 52 s, the descent 15 s.
         var flown = FlownMission.Of(OutAndBack, "drones.battery=9Wh");
 
-        flown.Troubles.ShouldBe(["mission given up in leg 3 of 3: battery low"]);
+        flown.Troubles.ShouldBe(
+            ["mission given up in leg 3 of 3: battery low (to swap batteries and go on, add pads: [{ swap: 60s }])"]);
         flown.Result.Ledger.Tasks.Where(task => task.State == TaskState.Failed).Select(task => task.Attempts)
             .ShouldBe([0, 0, 0]);
         flown.Of<DroneLanded>().Select(landing => landing.Event.FromHome < 0.5).ShouldBe([true, true, true]);

@@ -89,6 +89,7 @@ public sealed class LargeFleetTests
         plan.Drones.Skip(1).ToList().ForEach(drone => fleet.Assign(new TaskId(100 + drone.Index), drone));
         TaskSpec[] waiting = [.. leg.Strips.Select((s, i) => leg.MakeTask(i, "strip", SimTime.Zero, s.From, s.To))];
 
-        new SearchTender(plan, leg, fleet, waiting).Choose().ShouldBe(chosen is int task ? [new TaskId(task)] : []);
+        new SearchTender(plan, leg, fleet, waiting, (_, _) => true).Choose()
+            .Select(chosen => chosen.Task).ShouldBe(chosen is int task ? [new TaskId(task)] : []);
     }
 }

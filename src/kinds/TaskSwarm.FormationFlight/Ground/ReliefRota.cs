@@ -1,0 +1,63 @@
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>
+/// Chooses which members of a formation are relieved. Spares wait on the ground, and are called to the places in
+/// reserve so early that they can take over in turn, although all members took off together.
+/// </summary>
+internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
+{
+    public const string Relieved = "relieved for a fresh battery";
+
+    /// <summary>Time for taking off, or for changing places, s.</summary>
+    private const double Handover = 30;
+
+    /// <summary>A spare so near to its place in reserve has arrived, m.</summary>
+    private const double Near = 15;
+
+    private readonly SortedSet<AgentId> _called = [];
+
+    public bool IsCalled(AgentId spare) => _called.Contains(spare);
+
+    /// <summary>Calls the spares that are due.</summary>
+    /// <param name="leg">The current leg.</param>
+    /// <param name="flown">Seconds of its course and hold that are over.</param>
+    /// <param name="members">The drones that are in their slots.</param>
+    /// <param name="vacant">Slots without a holder.</param>
+    /// <param name="isHalted">Whether the formation waits for a member.</param>
+    /// <returns>The members that leave now.</returns>
+    public AgentId[] Proceed(FormationLeg leg, double flown, IEnumerable<AgentId> members, int vacant, bool isHalted)
+    {
+        Vec3 origin = leg.Course.At(flown).Origin;
+        BatteryPad pad = plan.BatteryPads.MinBy(pad => pad.Spots[0].DistanceTo(origin))!;
+        double way = Handover + (pad.Spots[0].DistanceTo(origin) / plan.CruiseSpeed);
+        double round = (2 * way) + pad.SecondsFor(1);
+        AgentId[] spares = [.. fleet.Free.OrderByDescending(IsCalled).ThenByDescending(LeftOf)];
+        if (isHalted)
+        {
+            // Those that cannot outlast the wait go at once, or each would return when another has to leave.
+            return vacant > spares.Length ? [.. members.Where(drone => LeftOf(drone) < 2 * round)] : [];
+        }
+
+        double rest = way - flown + plan.Legs.Skip(leg.Number).TakeWhile(next => next is FormationLeg)
+            .Cast<FormationLeg>().Sum(next => next.Course.Seconds + next.Route.Hold.Seconds);
+        AgentId[] due = [.. members.Where(drone => LeftOf(drone) < rest).OrderBy(LeftOf)];
+        double interval = Math.Max(
+            round / Math.Max(1, spares.Length + fleet.Away), pad.SecondsFor(1) / pad.Section.Places);
+        int wanted = (int)Math.Ceiling(due
+            .Select((drone, turn) => turn + Math.Min(1, (way + Handover - LeftOf(drone)) / interval)).Append(0).Max());
+        spares = [.. spares.Take(Math.Min(due.Length, Math.Max(wanted, spares.Count(IsCalled))))
+            .Where((spare, turn) => IsCalled(spare) || LeftOf(spare) > LeftOf(due[turn]) + way)];
+        _called.Clear();
+        _called.UnionWith(spares);
+        double reach = Near + leg.ReservePlace(plan, leg.Slots, spares.Length).Length;
+        return
+        [
+            .. spares.Where(spare => fleet.ReportOf(spare) is { IsAirborne: true } report
+                    && report.Body.Position.DistanceTo(origin) < reach)
+                .Zip(due).Where(pair => LeftOf(pair.First) > LeftOf(pair.Second) + Handover)
+                .Select(pair => pair.Second),
+        ];
+    }
+
+    private double LeftOf(AgentId drone) => fleet.PadReportOf(drone)?.SecondsLeft ?? 0;
+}

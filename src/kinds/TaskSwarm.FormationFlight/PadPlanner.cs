@@ -1,0 +1,103 @@
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>Lays out the pads, and refuses work that no number of batteries would get done.</summary>
+internal static class PadPlanner
+{
+    private const string Field = nameof(FormationFlightSections.Pads);
+
+    /// <summary>Gives each drone a spot of its own at each pad, so that none ever waits in the air: its start if that
+    /// is at the pad, else the nearest free point of a grid.</summary>
+    public static IReadOnlyList<BatteryPad> LayOut(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
+    {
+        Vec3[] starts = [.. plan.Pads.Select(VectorMath.Horizontal)];
+        double spacing = Math.Max(6, Margins.SafeSpacing(plan));
+        int half = 5 + (2 * (int)Math.Sqrt(starts.Length));
+        List<BatteryPad> pads = [];
+        foreach (PadSection pad in scenario.Sections.Pads)
+        {
+            if (pad.At is not { Value: var at } written)
+            {
+                pads.Add(new BatteryPad(pad, starts));
+                continue;
+            }
+
+            var taken = new PointTree(starts.Concat(pads.SelectMany(other => other.Spots)));
+            var free = new Queue<Vec3>((
+                from x in Enumerable.Range(-half, (2 * half) + 1)
+                from y in Enumerable.Range(-half, (2 * half) + 1)
+                orderby (x * x) + (y * y)
+                let spot = at + (new Vec3(x, y, 0) * spacing)
+                where taken.Nearest(spot).First().Distance >= spacing && plan.Airspace.IsFree(spot)
+                    && plan.Airspace.IsClear(at, spot)
+                select spot).Take(starts.Length));
+            string? fault = at.Z != 0 ? "off the ground" : PreflightCheck.Obstruction(plan, at)
+                ?? (free.Count < starts.Length ? Invariant($"with room for {free.Count} drones")
+                : plan.RadioRange > 0 && free.Max(plan.Station.DistanceTo) > plan.RadioRange ? "beyond network.range"
+                : null);
+            if (fault is not null)
+            {
+                scenario.Problem(written.Problem(
+                    $"a pad {fault}", "a place at height 0 where all drones can land and hear the station"));
+                continue;
+            }
+
+            double apron = spacing * Math.Sqrt(starts.Length);
+            pads.Add(new BatteryPad(pad, [.. starts.Select(own => own.DistanceTo(at) < apron ? own : free.Dequeue())]));
+        }
+
+        return pads;
+    }
+
+    public static void Check(ScenarioReading scenario, FlightPlan plan)
+    {
+        if (plan.HasPads && (plan.IsFlock || plan.Ideal || plan.Show is not null || scenario.HasPeers))
+        {
+            scenario.Problem(
+                Field, "pads for a flock, a show, peers or ideal dynamics",
+                "none, or a mission or search with a ground station and full dynamics");
+        }
+        else if (plan.HasPads && !EnergyBudget.IsTooWindy(plan))
+        {
+            foreach ((MissionLeg leg, Vec3 place) in plan.Legs
+                .SelectMany(leg => OutOfRange(plan, leg).Select(place => (leg, place))).Take(1))
+            {
+                scenario.Problem(
+                    Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
+                    "a pad from which the drones get there and back", "add a nearer pad, or enlarge drones.battery");
+            }
+        }
+    }
+
+    /// <summary>Samples of a leg that too few drones can work at. The last drone of a type stands for it.</summary>
+    private static IEnumerable<Vec3> OutOfRange(FlightPlan plan, MissionLeg leg)
+    {
+        const int Steps = 4, MaxSamples = 1000;
+        (IEnumerable<(Vec3 From, Vec3 To)> lines, int needed, double stay) = leg switch
+        {
+            SearchLeg search => (search.Strips, 1, search.Search.Inspect.Seconds),
+            FormationLeg flown => (
+                flown.Route.Waypoints.Prepend(flown.Course.At(0).Origin)
+                    .Zip(flown.Route.Waypoints.Append(flown.Course.End.Origin)),
+                flown.Slots, 2 * flown.Shape.With(flown.Slots).Radius / plan.CruiseSpeed),
+            _ => ([], 0, 0.0),
+        };
+        (PadRange Range, int Count)[] types =
+        [
+            .. from drone in Enumerable.Range(0, plan.Drones.Count)
+               where leg is not SearchLeg search || search.Detection[drone] > 0
+               group drone by plan.TypeOf(drone).First into type
+               select (new PadRange(plan.For(type.Last()), type.Last()), type.Count()),
+        ];
+        bool Reaches(PadRange range, Vec3 place) =>
+            range.ForStint(plan.Pads[range.Drone], place, stay) <= range.Plan.Model.Battery || range.Towards(
+                plan.Pads[range.Drone], range.Plan.Model.Battery, from => range.ForStint(from, place, stay)) is not [];
+        Vec3[] places =
+        [
+            .. lines.SelectMany(line => Enumerable.Range(0, Steps + 1)
+                .Select(step => line.From + ((line.To - line.From) * ((double)step / Steps)))),
+        ];
+        return places.Chunk(1 + (places.Length / MaxSamples)).Select(some => some.MaxBy(plan.Station.DistanceTo))
+            .Where(place => plan.Airspace.IsFree(place)
+                && types.Sum(type => Reaches(type.Range, place) ? type.Count : 0) < needed);
+    }
+}

@@ -1,0 +1,192 @@
+using TaskSwarm.Kernel.Negotiation;
+
+namespace TaskSwarm.FormationFlight.Piloting;
+
+/// <summary>
+/// Decides when a drone needs a pad, bids for a place, and has the battery renewed. Without an answer the drone lands
+/// on the pad that suits it best, so its safety never depends on the radio.
+/// </summary>
+internal sealed class BatteryKeeper(FlightPlan plan, int number)
+{
+    public const string Leaves = "needs a fresh battery";
+
+    /// <summary>A battery with more than this share is not worth renewing.</summary>
+    private const double NearlyFull = 0.9;
+
+    /// <summary>Share of an estimate that still counts as enough once a drone is on its way.</summary>
+    private const double Enough = 0.95;
+    private const double AwardSeconds = 1.5, IdleSeconds = 6;
+
+    private readonly PadRange _range = new(plan, number);
+    private int? _pad;
+    private PadBid? _bid;
+    private PadAward? _award;
+    private SimTime _landed = SimTime.Never;
+
+    /// <summary>When it last held a task, bid for one, or flew in reserve.</summary>
+    private SimTime _busy;
+
+    /// <summary>A task that it has refused since, and could do with a fresh battery.</summary>
+    private TaskSpec? _wanted;
+    private (Vec3 At, double Joules)? _return;
+    private double _secondsLeft;
+
+    /// <summary>The spot that it flies to or stands on; null while it follows the mission.</summary>
+    public Vec3? Spot => _pad is int pad ? _range.Spot(pad) : null;
+
+    /// <summary>Whether it takes no work until its battery is renewed.</summary>
+    public bool IsAway => _bid is not null;
+
+    /// <summary>Whether not even a fresh battery would take it home.</summary>
+    public bool IsCutOff { get; private set; }
+
+    public PadReport Report(StatusReport status, StripRest? rest) =>
+        new(status, Math.Round(_secondsLeft), rest, _bid, _landed < SimTime.Never ? _pad : null);
+
+    /// <summary>Why it cannot begin a task now; null if it can.</summary>
+    public BidDecision? Refusal(SimTime now, DroneBody body, TaskSpec task)
+    {
+        (Vec3 position, double joules) = (body.Estimate.Position, body.State.EnergyJoules);
+
+        // On a used battery, the way to a task pays only for work that lasts as long.
+        double worthwhile = IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
+        if (!IsAway && joules >= NeedFor(task)(position) + EnergyBudget.ForHover(plan, worthwhile))
+        {
+            (_busy, _wanted) = (now, null);
+            return null;
+        }
+
+        bool isBeyond = !IsAway && PadsFor(body, NeedFor(task)) is [];
+        _wanted = IsAway || isBeyond ? _wanted : task;
+        return BidDecision.Refuse(
+            isBeyond ? PadRange.Beyond : Leaves,
+            new UnmetConstraint(Obstacle.Range, "could not fly it and get to a pad"));
+    }
+
+    /// <summary>Follows the mission again.</summary>
+    public void Resume() => (_pad, _bid, _award, _wanted, _landed) = (null, null, null, null, SimTime.Never);
+
+    /// <summary>Goes for a fresh battery, with which it could come back here.</summary>
+    public void Leave(SimTime now, DroneBody body) => _ = IsAway
+        || TryBid(now, body, from => _range.ForStint(from, body.Estimate.Position))
+        || TryBid(now, body, static _ => 0);
+
+    /// <summary>An award that comes too late to turn to its pad is ignored; the station learns where it lands.
+    /// </summary>
+    public void Hear(PadAward? award, DroneBody body)
+    {
+        if (award is not null && award.Bid == _bid?.Made && award != _award)
+        {
+            bool turns = _landed == SimTime.Never
+                && body.State.EnergyJoules >= Enough * _range.ForPad(body.Estimate.Position, award.Pad);
+            (_award, _pad) = (award, turns ? award.Pad : _pad);
+        }
+    }
+
+    /// <summary>Notes the landing on the pad, and the end of the service.</summary>
+    public void Wait(AgentContext context, DroneBody body, Lander lander)
+    {
+        bool stands = IsAway && lander.StandsOn(Spot, body);
+        if (stands && _landed == SimTime.Never && _pad is int pad)
+        {
+            // Only now is it known how much there is to charge.
+            double seconds = plan.BatteryPads[pad].SecondsFor(1 - (body.State.EnergyJoules / plan.Model.Battery));
+            PadOffer offer = _bid!.OfferFor(pad);
+            _bid = _bid with { Offers = _bid.Offers.Replace(offer, offer with { Service = seconds }) };
+        }
+
+        _landed = stands ? SimTime.Min(_landed, context.Now) : SimTime.Never;
+        if (_landed < SimTime.Never && _award is { } award && award.Pad == _pad && context.Now >= award.Until)
+        {
+            double waited = Math.Max(0, (context.Now - _landed).Seconds - _bid!.OfferFor(award.Pad).Service);
+            context.Emit(new BatteryRenewed(
+                award.Pad, plan.BatteryPads[award.Pad].Section.Swap is not null, Math.Round(waited, 1)));
+            body.Recharge();
+            (_bid, _award, _landed) = (null, null, SimTime.Never);
+        }
+    }
+
+    /// <summary>Watches the battery while there is work. A drone that gets none waits on a pad, not in the air.
+    /// </summary>
+    public void Work(SimTime now, DroneBody body, bool isBusy, bool isInFormation)
+    {
+        Vec3 position = body.Estimate.Position;
+
+        // Ways are costly to plan. Even at a crawl, so few metres cannot use up the seconds that are left.
+        if (_return is not { } known || known.At.DistanceTo(position) > _secondsLeft / 4)
+        {
+            _return = known = (position, _range.ForReturn(position));
+        }
+
+        _secondsLeft = (body.State.EnergyJoules - known.Joules) / EnergyBudget.ForHover(plan, 1);
+        (_busy, _pad) = isBusy && !IsAway ? (now, null) : (_busy, _pad);
+        double idle = (now - _busy - (plan.TalkTime * 2)).Seconds;
+        bool flies = body.IsAirborne && _pad is null;
+        if (_wanted is { } task && idle > AwardSeconds)
+        {
+            TryBid(now, body, NeedFor(task));
+        }
+        else if (flies && (_secondsLeft < 0 || (idle > IdleSeconds && isInFormation && !IsFull(body))))
+        {
+            Leave(now, body);
+        }
+        else if (flies && idle > IdleSeconds)
+        {
+            _pad = _range.Nearest(position);
+        }
+    }
+
+    /// <summary>Watches the battery on the way to a landing, with stops on pads if home is too far. Unless the landing
+    /// is its last, it must be able to reach a pad afterwards.</summary>
+    public void Land(SimTime now, DroneBody body, Lander lander, LandingPlace place, bool isLast)
+    {
+        (Vec3 position, Vec3 home) = (body.Estimate.Position, plan.Pads[number]);
+        double onward = isLast ? 0 : _range.ForReturn(home) - (plan.Model.Battery * plan.Model.Reserve);
+        double Need(Vec3 from) => EnergyBudget.ForHome(plan, from, home) + onward;
+        bool getsThere = place == LandingPlace.Here ? !(IsAway && body.IsAirborne)
+            : lander.IsNear(home, body) || body.State.EnergyJoules >= (_pad is null ? Enough : 1) * Need(position);
+        _busy = now;
+        if (getsThere && (isLast || !IsAway))
+        {
+            Resume();
+        }
+        else if (!IsAway && !TryBid(now, body, Need))
+        {
+            (_pad, IsCutOff) = (_range.Nearest(position), true);
+        }
+    }
+
+    private bool IsFull(DroneBody body) => body.State.EnergyJoules > NearlyFull * plan.Model.Battery;
+
+    private Func<Vec3, double> NeedFor(TaskSpec task) =>
+        from => _range.ForStint(from, Searcher.EndsOf(task, from).Start, task.Duration.Seconds);
+
+    /// <summary>In the air or on a pad, the nearest is always a choice.</summary>
+    private int[] PadsFor(DroneBody body, Func<Vec3, double> need)
+    {
+        Vec3 position = body.Estimate.Position;
+        double least = _range.ForPad(position, _range.Nearest(position));
+        bool isSure = body.IsAirborne || Enough * least <= EnergyBudget.ForHome(plan, position, position);
+        return _range.Towards(position, Math.Max(body.State.EnergyJoules / Enough, isSure ? least : 0), need);
+    }
+
+    private bool TryBid(SimTime now, DroneBody body, Func<Vec3, double> need)
+    {
+        (double full, double watts) = (plan.Model.Battery, EnergyBudget.ForHover(plan, 1));
+        PadOffer[] offers =
+        [
+            .. from pad in PadsFor(body, need)
+               let way = _range.ForPad(body.Estimate.Position, pad) - (full * plan.Model.Reserve)
+               let used = Math.Min(1, 1 - ((body.State.EnergyJoules - way) / full))
+               select new PadOffer(
+                   pad, way / watts, plan.BatteryPads[pad].SecondsFor(used), need(_range.Spot(pad)) / watts),
+        ];
+        _wanted = null;
+        if (offers.Length > 0)
+        {
+            (_bid, _pad) = (new PadBid(now, [.. offers]), offers.MinBy(offer => offer.CostAfter(0)).Pad);
+        }
+
+        return offers.Length > 0;
+    }
+}
