@@ -155,6 +155,8 @@ public sealed class SectionProblems
     /// <summary>Where the section starts.</summary>
     internal SourcePlace Place => _map.Place;
 
+    internal bool Has(string section, string key) => (_map.Find(section)?.Value as MapNode)?.Find(key) is not null;
+
     /// <summary>Reports a field that is inconsistent with the others.</summary>
     /// <param name="member">The parameter or property, by <c>nameof</c>.</param>
     /// <param name="found">What was found, as a noun phrase.</param>

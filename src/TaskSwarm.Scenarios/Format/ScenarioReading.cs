@@ -192,6 +192,9 @@ public abstract partial class ScenarioReading
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
     public void Note(string sentence) => _context.Setting.Notes.Add(sentence);
 
+    /// <summary>Whether a field of a section is written, rather than left to its default.</summary>
+    internal bool States(string section, string key) => _context.Fields.Has(section, key);
+
     /// <summary>Warns of the items that have a fault, which is a clause that follows their name.</summary>
     internal void Warn(IEnumerable<(Located<string> Name, string? Fault)> items) => _problems.Warn(items.Select(
         i => new Located<string?>(i.Fault is null ? null : $"{i.Name.Value} {i.Fault}", i.Name.Place, i.Name.Path)));
