@@ -277,6 +277,7 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         }
 
         terminal.Error.WriteLines(loaded.Notes.Select(read.AtItsRow));
+        Brief([.. simulation.Briefing?.Invoke() ?? []]);
         RunStore? store = Opened(opening);
         var service = new RunService(logging.GetAwaiter().GetResult());
         RunArchive? archive = store is null ? null : new RunArchive(store, catalog.Loader, service);
@@ -299,6 +300,15 @@ internal sealed class ScenarioRun(Terminal terminal, ScenarioCatalog catalog, Ru
         return options.IsWatched
             ? RunPage.During(terminal, catalog, archive!, options.Store, spec.Id, Execute)
             : Execute();
+    }
+
+    /// <summary>JSON has the output to itself, and scripts expect no other text unless something is wrong.</summary>
+    private void Brief(string[] lines)
+    {
+        if (lines.Any(line => !options.Json || line.StartsWith("  warning", StringComparison.Ordinal)))
+        {
+            (options.Json ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
+        }
     }
 
     private RunReport OnNodes(ClusterRunSettings nodes, RunRequest request, ScenarioResult loaded)

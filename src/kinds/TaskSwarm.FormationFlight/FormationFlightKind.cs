@@ -104,11 +104,13 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             return null;
         }
 
+        bool hasOwnClimb = scenario.States("drones", "maxClimb");
         bool hasStation = !scenario.HasPeers;
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
         return simulation is null ? null : simulation with
         {
             Unannounced = plan.Unannounced,
+            Briefing = () => new PreflightReport(plan, hasOwnClimb).Lines(),
             CreateReaders = () => [new FlightReader(plan)],
             CreateAudits = () => [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan)],
             Scene = () => hasStation ? FlightScene.Of(plan) : FlightScene.Of(plan) with { Agents = [] },

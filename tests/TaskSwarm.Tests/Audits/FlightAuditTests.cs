@@ -37,12 +37,12 @@ public sealed class FlightAuditTests
             .ShouldBe([$"waypoints: waypoint 1 of leg 1 is missed by {metres} m"]);
 
     [Fact]
-    public void A_waypoint_from_which_the_fence_holds_the_drones_back_is_missed()
+    public void A_waypoint_from_which_an_obstacle_holds_the_drones_back_is_missed()
     {
-        const string Fenced = Flight + "fence: { area: [[-20, -20], [40, -20], [40, 30], [-20, 30]] }";
+        const string Blocked = Flight + "obstacles: [{ name: hall, box: [40, -90, 0], to: [200, 90, 90] }]";
 
-        Forgery.OfScenario(Fenced, Fenced).ShouldHaveSingleItem()
-            .ShouldMatch(@"waypoint 2 of leg 1 is missed by 2\d\S* m: it lies beyond the fence");
+        Forgery.OfScenario(Blocked, Blocked).ShouldHaveSingleItem()
+            .ShouldMatch(@"waypoint 2 of leg 1 is missed by 2\d\S* m: it lies inside hall");
     }
 
     [Theory]

@@ -85,24 +85,22 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 
     private void Check(LegSection route, SimTime now)
     {
-        IReadOnlyList<Vec3> waypoints = route.Waypoints;
-
         // The search goes on from the last visit, so a leg that was flown well takes one pass.
         int at = 0;
-        for (int i = 0; i < waypoints.Count - (_isEndAdmitted ? 1 : 0); i++)
+        for (int i = 0; i < route.Waypoints.Count - (_isEndAdmitted ? 1 : 0); i++)
         {
             int left = _places.Count;
-            for (; left > 0 && _places[at].DistanceTo(waypoints[i]) > _reaches[at]; left--)
+            for (; left > 0 && _places[at].DistanceTo(route.Waypoints[i]) > _reaches[at]; left--)
             {
                 at = (at + 1) % _places.Count;
             }
 
             if (left == 0)
             {
-                string? why = PreflightCheck.Obstruction(plan, waypoints[i]);
+                string? why = PreflightCheck.Obstruction(plan, route.Waypoints[i]);
                 Find(
                     Waypoints, route.NameOf(i, _leg),
-                    Invariant($"is missed by {_places.Min(waypoints[i].DistanceTo):0.#} m")
+                    Invariant($"is missed by {_places.Min(route.Waypoints[i].DistanceTo):0.#} m")
                         + (why is null ? "" : $": it lies {why}"),
                     now);
             }

@@ -26,6 +26,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     private const double Lowest = 2;
 
     private readonly List<Vec3> _nodes = [from, to];
+    private readonly List<FenceWall?> _bends = [null, null];
     private readonly List<Hazard> _met = [];
     private readonly HashSet<Hazard> _known = new(ReferenceEqualityComparer.Instance);
 
@@ -91,6 +92,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
                 if (airspace.Covering(node, slack: 0) is not { } other)
                 {
                     _nodes.Add(node);
+                    _bends.Add(hazard.Solid as FenceWall);
                 }
                 else if (!_known.Contains(other))
                 {
@@ -122,6 +124,10 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         return round.Concat(across.Where(height => height >= Lowest && height <= ceiling && double.IsFinite(height))
             .SelectMany(height => new[] { Rim(from), Rim(to), from, to }.Select(at => at with { Z = height })));
     }
+
+    /// <summary>The ends of a way may lie within the margin, from where no line is tangent.</summary>
+    private bool IsTangent(int a, int b) => isTight || a == 0 || b == 1
+        || (_bends[a]?.IsCutBy(_nodes[b] - _nodes[a]) != true && _bends[b]?.IsCutBy(_nodes[b] - _nodes[a]) != true);
 
     /// <summary>Begins with the hazard that blocked the last line, since neighbouring nodes lie behind the same.
     /// </summary>
@@ -155,7 +161,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
             {
                 (Vec3 here, Vec3 there) = (nodes[at], nodes[next]);
                 double through = length[at] + here.DistanceTo(there);
-                if (through < length[next] && !isDone[next] && !IsBlocked(here, there))
+                if (through < length[next] && !isDone[next] && IsTangent(at, next) && !IsBlocked(here, there))
                 {
                     (length[next], before[next]) = (through, at);
                     open.Enqueue(next, (through + (weight * there.DistanceTo(to)), next));

@@ -11,9 +11,9 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
     /// <summary>Acceleration at which drones hold their slots by any law and beside any hazard, m/s^2.</summary>
     private double Gentle => Math.Min(1, 0.4 * plan.Model.Braking);
 
-    /// <summary>The rest is for corrections; in a formation also for turns and for keeping apart.</summary>
-    private double Brisk =>
-        plan.Control.Law == ControlLaw.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * plan.Model.Braking : Gentle;
+    /// <summary>Leaves 1 m/s^2 for corrections; in a formation more, for turns and for keeping apart.</summary>
+    private double Brisk => plan.Control.Law != ControlLaw.VirtualStructure ? Gentle
+        : Math.Clamp(plan.Model.Braking - 1, 0.4 * plan.Model.Braking, (slots == 1 ? 0.8 : 0.4) * plan.Model.Braking);
 
     public FormationLeg Plan(FormationCache shape, Reference start)
     {
@@ -37,11 +37,7 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
 
         var course = new Course(start, frame, Gentle, leg.Heading is null ? shape.With(slots).Radius : null);
         Course detoured = detours.Count == 0 ? course : new Course(start, flown, Gentle, null);
-        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured))
-        {
-            Detoured = detoured,
-            Detours = detours,
-        };
+        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
     }
 
     /// <summary>The way of a drone that follows the line until a hazard is near; null if there is none.</summary>

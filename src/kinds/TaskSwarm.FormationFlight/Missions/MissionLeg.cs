@@ -19,18 +19,14 @@ internal abstract record MissionLeg(string Name, int Tasks)
 }
 
 /// <summary>A formation that is flown along a course; each slot is a task. It has these slots while enough drones are
-/// left; the joules are those of one drone.</summary>
-internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules)
-    : MissionLeg(Shape.Name, Slots)
+/// left; the joules are those of one drone on the course with the detours that it takes on its own.</summary>
+internal sealed record FormationLeg(
+    FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules, Course Detoured,
+    IReadOnlyList<Detour> Detours) : MissionLeg(Shape.Name, Slots)
 {
     private const double ReserveGap = 15;
     private const double ReserveSpacing = 6;
     private const int LongestColumn = 4;
-
-    /// <summary>The course with the detours that drones take on their own.</summary>
-    public required Course Detoured { get; init; }
-
-    public required IReadOnlyList<Detour> Detours { get; init; }
 
     /// <summary>Where the slots come to rest, m.</summary>
     public IEnumerable<Vec3> EndPlaces => Shape.With(Slots).Offsets.Select(Course.End.Place);

@@ -1,22 +1,29 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>
-/// Finds before the flight what cannot be flown. Slots that no drone can ever be in are errors; what will probably go
-/// wrong is a note, since a user may want to see it happen.
+/// Finds before the flight what cannot be flown. Waypoints and slots that no drone can reach are errors; what will
+/// probably go wrong is a note, since a user may want to see it happen.
 /// </summary>
 internal static class PreflightCheck
 {
-    /// <summary>How many slots of a leg are named.</summary>
+    /// <summary>How many slots or waypoints of a leg are named.</summary>
     private const int MaxNamed = 5;
-
-    /// <summary>Between slots that are so many separations apart, a drone can push through to its own.</summary>
-    private const double RoomToPass = 1.25;
 
     public static void Run(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         foreach (FormationLeg leg in plan.Legs.OfType<FormationLeg>().Where(_ => !plan.IsAdrift))
         {
-            CheckSlots(scenario, plan, leg);
+            // Older versions flew such missions, and their runs must still open.
+            Problem[] wrong = [.. WrongWaypoints(scenario, plan, leg).Take(MaxNamed)];
+            Array.ForEach(wrong.Length > 0 ? wrong : [.. WrongSlots(plan, leg).Take(MaxNamed)], scenario.Lack);
+            NoteSlots(scenario, plan, leg);
+        }
+
+        double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
+        if (noise > 0 && ProximityPairs.SmallestDistance(plan.Pads) < plan.Control.Collision + noise)
+        {
+            scenario.Note("with this GPS noise, drones may collide above their pads; "
+                + Invariant($"raise drones.start.spacing above {plan.Control.Collision + noise:0.##} m"));
         }
 
         int outside = plan.Pads.Count(pad => plan.Airspace.Fence?.Allows(pad) == false);
@@ -59,9 +66,11 @@ internal static class PreflightCheck
     public static string? Obstruction(FlightPlan plan, Vec3 place) =>
         plan.Airspace.Terrain.HeightOf(place) is < -Airspace.Touching and var height
             ? Invariant($"{-height:0.#} m under the ground")
-        : plan.Airspace.Fence?.Allows(place) == false ? "beyond the fence"
-        : plan.Airspace.Nearby(place, double.PositiveInfinity) is { } hazard ? $"inside {hazard.Solid.Name}"
-        : null;
+        : place.Z - plan.Airspace.Fence?.Ceiling is > 0 and var above ? Invariant($"{above:0.##} m above the ceiling")
+        : plan.Airspace.Covering(place) is not { } hazard ? null
+        : hazard.Sides is null ? $"inside {hazard.Solid.Name}"
+        : Invariant($"{hazard.Sides.Min(side => side.Solid.Distance(place)):0.#} m ")
+            + $"{(hazard.Solid.Name == Airspace.FenceName ? "beyond" : "inside")} {hazard.Solid.Name}";
 
     private static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
@@ -70,28 +79,69 @@ internal static class PreflightCheck
         _ => [],
     });
 
-    private static void CheckSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
+    /// <summary>An autopilot rejects a waypoint beyond the fence. It knows no obstacles, and a formation may pass on
+    /// both sides of one, so a waypoint in an obstacle is only noted.</summary>
+    private static IEnumerable<Problem> WrongWaypoints(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
+    {
+        (Airspace airspace, Located<string> entry) = (plan.Airspace, leg.Route.Formation!.Value);
+        Vec3 innermost = leg.Shape.With(leg.Slots).Offsets.MinBy(offset => offset.Length);
+        int noted = 0;
+        foreach ((int i, Vec3 waypoint) in leg.Route.Waypoints.Index())
+        {
+            // A ring may surround a zone, with its waypoint in the middle.
+            Vec3 Slot() => leg.Course.At(leg.Course.Lines.Where(line => line.From == waypoint)
+                .Select(line => line.Begins).FirstOrDefault(leg.Course.Seconds)).Place(innermost);
+            (string name, string? why) = (leg.Route.NameOf(i, leg.Number), Obstruction(plan, waypoint));
+            string path = Invariant($"{entry.Path[..(entry.Path.LastIndexOf('.') + 1)]}waypoints[{i}]");
+            if ((airspace.Terrain.HeightOf(waypoint) < 0 || airspace.Fence?.Allows(waypoint) == false)
+                && why is not null && Obstruction(plan, Slot()) is not null)
+            {
+                yield return new Problem(
+                    entry.Place, path, $"{name}, {why}", "a waypoint where drones may fly", "move or remove it");
+            }
+            else if (why is null && (i == 0 || leg.Detours.Any(d => d.Waypoint == i && double.IsInfinity(d.Metres)))
+                && WallBefore(plan, Slot()) is { } wall)
+            {
+                yield return new Problem(
+                    entry.Place, path, $"{name}, with no way to it past {wall.Solid.Name}",
+                    "a waypoint that drones can reach", Invariant($"they need a gap of {2.05 * wall.Clearance:0.#} m"));
+            }
+            else if (plan.PlansWays && i + 1 < leg.Route.Waypoints.Count
+                && airspace.Nearby(waypoint, plan.Control.Tolerance) is { } near && noted++ < MaxNamed)
+            {
+                scenario.Note(Invariant(
+                    $"{name} lies {why ?? $"near {near.Solid.Name}"}; drones keep {near.Clearance:0.#} m from that"));
+            }
+        }
+    }
+
+    /// <summary>What parts a free place from the pads; null if there is a way from the first or the nearest.</summary>
+    private static Hazard? WallBefore(FlightPlan plan, Vec3 place) => plan.PlansWays && plan.Airspace.IsFree(place)
+        && new[] { plan.Pads[0], plan.Pads.MinBy(place.DistanceTo) }.Distinct()
+            .All(pad => plan.Airspace.IsFree(pad) && PathPlanner.Find(plan.Airspace, pad, place) is null)
+            ? plan.Airspace.Blocking(plan.Pads[0], place).First()
+            : null;
+
+    private static IEnumerable<Problem> WrongSlots(FlightPlan plan, FormationLeg leg) => leg.EndPlaces
+        .Select((place, slot) => (place, slot, Why: Obstruction(plan, place)
+            ?? (slot == 0 && WallBefore(plan, place) is { } wall ? $"shut off by {wall.Solid.Name}" : null)))
+        .Where(end => end.Why is not null)
+        .Select(end => leg.Route.Formation!.Value.Problem(
+            Invariant($"slot {end.slot} at {end.place}, {end.Why}, at the end of the leg"),
+            "slots that a drone can reach", "move the last waypoint, or change the formation"));
+
+    private static void NoteSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
         Formation shape = leg.Shape.With(leg.Slots);
-        Vec3[] places = [.. leg.EndPlaces];
-        foreach ((Vec3 place, int slot, string? why) in places
-            .Select((place, slot) => (place, slot, Why: Obstruction(plan, place)))
-            .Where(slot => slot.Why is not null).Take(MaxNamed))
+        double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
+        if (noise > 0 && shape.SmallestSpacing() is var spacing && spacing < Margins.SafeSpacing(plan))
         {
-            // Older versions flew such missions, and their runs must still open.
-            scenario.Lack(leg.Route.Formation!.Value.Problem(
-                Invariant($"slot {slot} at {place}, {why}, at the end of the leg"), "slots that a drone can reach",
-                "move the last waypoint, or change the formation"));
+            scenario.Note(Invariant($"the slots of {leg.Name} are {spacing:0.##} m apart, but the safe spacing with ")
+                + Invariant($"this GPS noise is {Margins.SafeSpacing(plan):0.##} m: drones may ")
+                + (spacing < plan.Control.Collision + noise ? "collide" : "come nearer than control.separation"));
         }
 
-        if (plan.Guard is not null && shape.SmallestSpacing() < RoomToPass * plan.Control.Separation)
-        {
-            scenario.Note(
-                $"the slots of {leg.Name} are hardly farther apart than control.separation, so drones may not "
-                + Invariant($"get past each other; {RoomToPass * plan.Control.Separation:0.##} m leave room"));
-        }
-
-        if (plan.PlansWays && places.Select(place => plan.Airspace.Nearby(place, plan.Control.Tolerance))
+        if (plan.PlansWays && leg.EndPlaces.Select(place => plan.Airspace.Nearby(place, plan.Control.Tolerance))
             .FirstOrDefault(hazard => hazard is not null) is { } near)
         {
             scenario.Note(Invariant($"leg {leg.Number + 1} ends with a slot nearer to {near.Solid.Name} than the ")

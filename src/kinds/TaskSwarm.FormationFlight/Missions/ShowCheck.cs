@@ -1,8 +1,11 @@
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Finds where the paths of a show break the limits of the drones, the separation or the airspace.</summary>
-internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
+internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths, bool hasOwnClimb = true)
 {
+    /// <summary>Skybrush's limits, for a scenario without its own, m/s and m.</summary>
+    public const double UsualClimb = 3, UsualCeiling = 150;
+
     private const double StepSeconds = 0.25;
     private const double MaxSteps = 20_000;
 
@@ -12,13 +15,36 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
     private readonly double _step = Math.Max(StepSeconds, paths.Max(path => path.End) / MaxSteps);
     private readonly SortedDictionary<string, Breach> _breaches = new(StringComparer.Ordinal);
 
+    /// <summary>The velocities along a path, m/s, in steps that even out the rounding of its points, s.</summary>
+    public static IEnumerable<(Vec3 Velocity, double Step)> Moves(TimedPath path)
+    {
+        double step = Math.Max(StepSeconds, path.End / MaxSteps);
+        return Enumerable.Range(0, (int)Math.Ceiling(Math.Max(0, path.End) / step))
+            .Select(k => ((path.PositionAt((k + 1) * step) - path.PositionAt(k * step)) / step, step));
+    }
+
+    /// <summary>The least distance between two drones in the air, m; infinite if there never are two.</summary>
+    public double LeastSpacing()
+    {
+        double least = double.PositiveInfinity;
+        foreach ((_, Vec3[] now, Vec3[] steps) in Instants())
+        {
+            least = double.IsFinite(least) ? least : ProximityPairs.SmallestDistance([.. now.Where(at => at.Z > 0)]);
+            least = double.IsFinite(least)
+                ? Encounters(now, steps, least, v => v).Select(pair => pair.Least).Append(least).Min()
+                : least;
+        }
+
+        return least;
+    }
+
     /// <summary>One clause for each limit that is broken, with the worst instance and the number of drones.</summary>
     public IReadOnlyList<string> Findings()
     {
-        double end = paths.Max(path => path.End);
-        for (int k = 0; k * _step <= end; k++)
+        foreach ((double seconds, Vec3[] now, Vec3[] steps) in Instants())
         {
-            CheckInstant(k * _step);
+            CheckLimits(now, steps, seconds);
+            CheckSeparation(now, steps, seconds);
         }
 
         return
@@ -29,12 +55,36 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
         ];
     }
 
+    /// <summary>The pairs in the air that may come within a reach during a step, with their least distance.</summary>
+    private static IEnumerable<(int A, int B, double Least)> Encounters(
+        Vec3[] now, Vec3[] steps, double reach, Func<Vec3, Vec3> flatten)
+    {
+        double wider = reach + (2 * steps.Max(step => step.Length));
+        foreach ((int a, int b, _) in reach > 0 ? ProximityPairs.Within(now, wider) : [])
+        {
+            Vec3 apart = flatten(now[a] - now[b]);
+            if (now[a].Z > 0 && now[b].Z > 0)
+            {
+                yield return (a, b, VectorMath.NearestOnSegment(apart, apart + flatten(steps[a] - steps[b])).Length);
+            }
+        }
+    }
+
     private string NameOf(int drone) => FlightPlan.NameOf(drone, paths.Count);
 
-    private void CheckInstant(double seconds)
+    private IEnumerable<(double Seconds, Vec3[] Now, Vec3[] Steps)> Instants()
     {
-        Vec3[] now = [.. paths.Select(path => path.PositionAt(seconds))];
-        Vec3[] steps = [.. paths.Select((path, i) => path.PositionAt(seconds + _step) - now[i])];
+        double end = paths.Max(path => path.End);
+        for (int k = 0; k * _step <= end; k++)
+        {
+            Vec3[] now = [.. paths.Select(path => path.PositionAt(k * _step))];
+            yield return (k * _step, now, [.. paths.Select((path, i) => path.PositionAt((k + 1) * _step) - now[i])]);
+        }
+    }
+
+    private void CheckLimits(Vec3[] now, Vec3[] steps, double seconds)
+    {
+        double ceiling = plan.Airspace.Fence?.Ceiling is null ? UsualCeiling : double.PositiveInfinity;
         DroneModel model = plan.Model;
         for (int i = 0; i < now.Length; i++)
         {
@@ -43,28 +93,24 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
                 + paths[i].PositionAt(seconds - (2 * _step)) - (now[i] * 2);
             double acceleration = seconds < 2 * _step ? 0 : bend.Length / (4 * _step * _step);
             Limit("drones.maxSpeed", steps[i].Length / _step, model.MaxSpeed, "m/s", i, seconds);
-            Limit("drones.maxClimb", steps[i].Z / _step, model.MaxClimb, "m/s", i, seconds);
+            Limit("drones.maxClimb", steps[i].Z / _step, hasOwnClimb ? model.MaxClimb : UsualClimb, "m/s", i, seconds);
+            Limit("fence.ceiling", now[i].Z, ceiling, "m", i, seconds, slack: 1);
             Limit("drones.maxDescent", -steps[i].Z / _step, model.MaxDescent, "m/s", i, seconds);
             Limit("drones.maxAcceleration", acceleration, model.MaxAcceleration, "m/s2", i, seconds);
             if (PreflightCheck.Obstruction(plan, now[i]) is { } where)
             {
-                Note("the airspace", -now[i].Z, [i], Invariant($"{NameOf(i)} at {seconds:0.#} s: {where}"));
+                Note("the airspace", Math.Abs(now[i].Z), [i], Invariant($"{NameOf(i)} at {seconds:0.#} s: {where}"));
             }
         }
-
-        CheckSeparation(now, steps, seconds);
     }
 
     private void CheckSeparation(Vec3[] now, Vec3[] steps, double seconds)
     {
         double asked = plan.Control.Separation;
         var shape = new GuardParameters(asked, Math.Max(asked, plan.Control.Downwash ?? 0), asked, asked);
-        double reach = shape.Downwash + (2 * steps.Max(step => step.Length));
-        foreach ((int a, int b, _) in asked > 0 ? ProximityPairs.Within(now, reach) : [])
+        foreach ((int a, int b, double least) in Encounters(now, steps, asked > 0 ? shape.Downwash : 0, shape.Flatten))
         {
-            Vec3 apart = shape.Flatten(now[a] - now[b]);
-            double least = VectorMath.NearestOnSegment(apart, apart + shape.Flatten(steps[a] - steps[b])).Length;
-            if (least * Rounding < asked && now[a].Z > 0 && now[b].Z > 0)
+            if (least * Rounding < asked)
             {
                 Note("control.separation", -least, [a, b], Invariant(
                     $"{NameOf(a)} and {NameOf(b)} at {seconds:0.#} s: {least:0.##} m instead of {asked:0.##}"));
@@ -72,9 +118,10 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths)
         }
     }
 
-    private void Limit(string field, double value, double limit, string unit, int drone, double seconds)
+    private void Limit(
+        string field, double value, double limit, string unit, int drone, double seconds, double slack = Rounding)
     {
-        if (value > limit * Rounding && !plan.Ideal)
+        if (value > limit * slack && !plan.Ideal)
         {
             Note(field, value, [drone], Invariant(
                 $"{NameOf(drone)} at {seconds:0.#} s: {value:0.#} {unit} instead of {limit:0.#}"));

@@ -62,13 +62,10 @@ internal static class Polygon
         from.Y > y == to.Y > y ? null : from.X + ((to.X - from.X) * (y - from.Y) / (to.Y - from.Y));
 }
 
-/// <summary>An obstacle or a side of the fence, with the distance that drones keep from it.</summary>
-internal sealed record Hazard(SolidObstacle Solid, double Clearance)
+/// <summary>An obstacle or one of the sides of a polygon, with the distance that drones keep from it.</summary>
+internal sealed record Hazard(SolidObstacle Solid, double Clearance, IReadOnlyList<Hazard>? Sides = null)
 {
     private readonly (Vec3 Low, Vec3 High) _bounds = Solid.Bounds;
-
-    /// <summary>All sides of its polygon; null for an obstacle.</summary>
-    public IReadOnlyList<Hazard>? Sides { get; init; }
 
     /// <summary>Whether it may lie within its clearance and <paramref name="margin"/> metres of a box.</summary>
     public bool IsNear(Vec3 low, Vec3 high, double margin = 0)
@@ -103,6 +100,8 @@ internal sealed class Airspace(
     /// <summary>A distance from a solid that counts as none, m.</summary>
     public const double Touching = 0.01;
 
+    public const string FenceName = "the fence";
+
     public FenceSection? Fence { get; } = fence;
 
     public Terrain Terrain { get; init; } = new(0, []);
@@ -114,7 +113,7 @@ internal sealed class Airspace(
     public IReadOnlyList<Hazard> Hazards { get; } =
     [
         .. obstacles.Select(obstacle => new Hazard(obstacle, clearance)),
-        .. SidesOf(fence?.Area ?? [], "the fence", fenceMargin),
+        .. SidesOf(fence?.Area ?? [], FenceName, fenceMargin),
         .. (fence?.KeepOut ?? []).SelectMany((p, i) => SidesOf(p, Invariant($"no-fly zone {i + 1}"), fenceMargin)),
     ];
 
@@ -188,8 +187,9 @@ internal sealed class Airspace(
     private static List<Hazard> SidesOf(IReadOnlyList<Vec3> polygon, string name, double margin)
     {
         List<Hazard> sides = [];
-        sides.AddRange(Polygon.Sides(polygon).Select(
-            side => new Hazard(new FenceWall(side.From, side.To) { Name = name }, margin) { Sides = sides }));
+        Vec3 After(int i, Vec3 corner) => polygon.Skip(i + 1).Concat(polygon).FirstOrDefault(next => next != corner);
+        sides.AddRange(Polygon.Sides(polygon).Select((side, i) =>
+            new Hazard(new FenceWall(side.From, side.To, After(i, side.To)) { Name = name }, margin, sides)));
         return sides;
     }
 }

@@ -123,8 +123,8 @@ internal sealed record BoxObstacle(
     ];
 }
 
-/// <summary>A side of a fence: an upright wall without thickness or top.</summary>
-internal sealed record FenceWall(Vec3 From, Vec3 To) : SolidObstacle
+/// <summary>A side of a fence: an upright wall without thickness or top, with the end of the next side.</summary>
+internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
 {
     public override (Vec3 Low, Vec3 High) Bounds => (
         VectorMath.Min(From, To) with { Z = double.NegativeInfinity },
@@ -148,10 +148,18 @@ internal sealed record FenceWall(Vec3 From, Vec3 To) : SolidObstacle
             : Math.Min(Math.Min(Off(From), Off(To)), Math.Min(Distance(from), Distance(to)));
     }
 
+    /// <summary>Only the outside of the bend at its end; the other sides add the rest of the polygon's.</summary>
     public override IReadOnlyList<Vec3> Outline(double margin = 0)
     {
-        Vec3 along = VectorMath.DirectionOr(To - From, new Vec3(1, 0, 0)) * margin;
-        Vec3 right = VectorMath.RightOf(along);
-        return [From - along + right, To + along + right, To + along - right, From - along - right];
+        (Vec3 along, Vec3 on) = ((To - From).Normalized(), (Next - To).Normalized());
+        double outwards = VectorMath.RightOf(along).Dot(on) < 0 ? margin : -margin;
+        (Vec3 first, Vec3 second) = (VectorMath.RightOf(along) * outwards, VectorMath.RightOf(on) * outwards);
+        return along.Dot(on) > 0
+            ? [To + ((first + second) / (1 + along.Dot(on)))]
+            : [To + first + (along * margin), To + second - (on * margin)];
     }
+
+    /// <summary>Whether a line in this direction cuts into the bend at its end, as no shortest way does.</summary>
+    public bool IsCutBy(Vec3 line) =>
+        VectorMath.RightOf(line).Dot(To - From) * VectorMath.RightOf(line).Dot(Next - To) > 1e-6 * line.LengthSquared;
 }

@@ -49,9 +49,15 @@ public sealed class MissionTests
     [Fact]
     public void A_drone_that_cannot_arrive_is_reported_and_the_run_has_failed()
     {
+        string[] set =
+        [
+            "obstacles=[{ name: wall, box: [50, -90, 0], to: [52, 90, 99] }]",
+            "fence={ area: [[-20, -50], [120, -50], [120, 50], [-20, 50]], ceiling: 60m }",
+        ];
+
+        // Flown although the pre-flight check refuses it.
         var flown = FlownMission.Of(
-            Courtyard, "obstacles=[{ name: wall, box: [50, -90, 0], to: [52, 90, 99] }]",
-            "fence={ area: [[-20, -50], [120, -50], [120, 50], [-20, 50]], ceiling: 60m }");
+            SomeFlight.Loader().LoadText("test.yaml", FlownMission.Text(Courtyard), new() { Set = set }).ForReading!);
 
         // The clearance ends 53 m from its slot; it keeps trying along the wall.
         flown.Of<SlotMissed>().ShouldHaveSingleItem().Event.Metres.ShouldBeInRange(52.9, 70);
@@ -201,7 +207,7 @@ public sealed class MissionTests
               area: [[-30, -30], [130, -30], [130, 90], [70, 90], [70, 30], [30, 30], [30, 90], [-30, 90]]
               ceiling: 25m
             formations: { grid: { shape: grid } }
-            mission: { at: [0, 70, 20], legs: [{ formation: grid, waypoints: [[50, 70, 40], [105, 70, 20]] }] }
+            mission: { at: [0, 70, 20], legs: [{ formation: grid, waypoints: [[10, 70, 25], [105, 70, 20]] }] }
             """);
 
         flown.Troubles.ShouldBeEmpty();

@@ -50,6 +50,19 @@ public sealed class ShowTests : IDisposable
         flown.Of<DroneFell>().Count().ShouldBe(fallen);
     }
 
+    [Fact]
+    public void A_show_has_the_usual_limits_unless_its_scenario_has_its_own()
+    {
+        string show = FlownMission.Text(Show(t => new(0, 0, 100 + (3.5 * t)), t => new(1.7, 0, 100 + (3.5 * t))))[..^1]
+            + ", maxAcceleration: 8 }";
+
+        SomeFlight.RemarksOn(show).Select(finding => finding.Split(": ")[^1]).ShouldBe(
+            ["1.7 m instead of 3", "3.5 m/s instead of 3", "170 m instead of 150"]);
+        SomeFlight.Of(show).Briefing!().ShouldContain(line => line.Contains("spacing   1.7 m (limit 3,"));
+        SomeFlight.RemarksOn(show[..^1] + ", maxClimb: 10 }\nfence: { ceiling: 200 }\ncontrol: { separation: 1.5 }")
+            .ShouldBeEmpty();
+    }
+
     /// <summary>From the ground to 10 m and back in 20 s.</summary>
     private static double Arch(double seconds) => 5 - (5 * Math.Cos(Math.PI * Math.Min(20, seconds) / 10));
 

@@ -1,0 +1,204 @@
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>What a pilot reads before take-off: the extremes of the plan against their limits, its detours, and the
+/// energy that it takes.</summary>
+internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
+{
+    private const int MaxNamed = 5;
+    private const double WattHour = 3600;
+
+    /// <summary>Time of hovering that is counted for forming up, and for turning into a strip, s.</summary>
+    private const double SettlingSeconds = 5;
+
+    private readonly List<(string Topic, string Text)> _rows = [];
+
+    private IEnumerable<FormationLeg> Formations => plan.Legs.OfType<FormationLeg>();
+
+    /// <summary>Warnings come first. A flock and a formation that is adrift have no plan to report on.</summary>
+    public IEnumerable<string> Lines()
+    {
+        if (plan.IsAdrift || plan.Legs.All(leg => leg is LandingLeg))
+        {
+            return [];
+        }
+
+        AddExtremes();
+        AddSpacing();
+        AddSome("slower", Formations.SelectMany(Slowed));
+        AddSome("detour", plan.PlansWays && plan.Show is null ? Detours() : []);
+        for (int i = 0; i < plan.Types.Count && !plan.Ideal; i++)
+        {
+            AddEnergy(plan.Types[i].First, (plan.Types.ElementAtOrDefault(i + 1)?.First ?? plan.Drones.Count) - 1);
+        }
+
+        return _rows.OrderBy(row => row.Topic != "warning").Select(row => $"  {row.Topic,-10}{row.Text}")
+            .Prepend("pre-flight report");
+    }
+
+    private static string Length(double metres) =>
+        metres < 1000 ? Invariant($"{metres:0} m") : Invariant($"{metres / 1000:0.##} km");
+
+    private void Add(string topic, FormattableString text) => _rows.Add((topic, Invariant(text)));
+
+    private void AddSome(string topic, IEnumerable<string> texts)
+    {
+        string[] all = [.. texts];
+        string[] shown = all.Length > MaxNamed ? [.. all[..MaxNamed], $"and {all.Length - MaxNamed} more"] : all;
+        _rows.AddRange(shown.Select(text => (topic, text)));
+    }
+
+    private void AddExtremes()
+    {
+        double highest = plan.Legs.Max(leg => leg switch
+        {
+            FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z)
+                + flown.Detoured.Lines.Select(line => line.From.Z).Append(flown.Course.End.Origin.Z).Max(),
+            SearchLeg search => search.Search.Height,
+            ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
+            _ => 0,
+        });
+        double? ceiling = plan.Airspace.Fence?.Ceiling ?? (plan.Show is null ? null : ShowCheck.UsualCeiling);
+        Add("height", $"{highest:0.#} m ({(ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#}"))})");
+        if (plan.Airspace.Terrain.Floor is < 0 and var floor)
+        {
+            Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
+        }
+
+        (double speed, double climb, double descent) = (0, 0, 0);
+        foreach (Vec3 v in plan.Legs.SelectMany(leg => leg switch
+        {
+            FormationLeg flown => flown.Course.Lines.Select(line => line.Direction * line.Profile.Peak),
+            SearchLeg search => [new Vec3(search.Search.Speed, 0, 0)],
+            ShowLeg show => show.Paths.SelectMany(ShowCheck.Moves).Select(move => move.Velocity),
+            _ => [],
+        }))
+        {
+            (speed, climb, descent) = (Math.Max(speed, v.Length), Math.Max(climb, v.Z), Math.Max(descent, -v.Z));
+        }
+
+        (string Topic, double Value, double Limit)[] rates =
+        [
+            ("speed", speed, plan.Model.MaxSpeed),
+            ("climb", climb, plan.Show is null || hasOwnClimb ? plan.Model.MaxClimb : ShowCheck.UsualClimb),
+            ("descent", descent, plan.Model.MaxDescent),
+        ];
+        foreach ((string topic, double value, double limit) in rates.Where(rate => rate.Value >= 0.05))
+        {
+            Add(topic, $"{value:0.#} m/s (limit {limit:0.#})");
+        }
+    }
+
+    private void AddSpacing()
+    {
+        double least = plan.Show is { } show
+            ? new ShowCheck(plan, show.Paths).LeastSpacing()
+            : Formations.Where(leg => leg.Slots > 1).Select(leg => leg.Shape.With(leg.Slots)).Distinct()
+                .Select(shape => shape.SmallestSpacing()).Append(double.PositiveInfinity).Min();
+        if (double.IsFinite(least) && !plan.Ideal)
+        {
+            double safe = plan.Show is null ? Margins.SafeSpacing(plan) : Margins.Separation(plan);
+            Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##}, safe from {safe:0.##})");
+        }
+    }
+
+    private IEnumerable<string> Slowed(FormationLeg leg) => leg.Route.Waypoints.Prepend(leg.Course.At(0).Origin)
+        .Zip(leg.Route.Waypoints, (from, to) => (to - from).Normalized())
+        .Select((way, i) => (way, i, Speed: EnergyBudget.SpeedAlong(plan, way, leg.Route.SpeedTo(i))))
+        .Where(line => line.way != Vec3.Zero && line.Speed < leg.Route.SpeedTo(line.i) - 0.1)
+        .Select(line => Invariant($"to {leg.Route.NameOf(line.i, leg.Number)}: wind, climb or descent allow ")
+            + Invariant($"{line.Speed:0.#} of {leg.Route.SpeedTo(line.i):0.#} m/s"));
+
+    /// <summary>Without lines that end in a hazard: a formation may surround that.</summary>
+    private IEnumerable<string> Detours() => Approaches(plan.Pads[0])
+        .SelectMany(line => ((line.Leg as FormationLeg)?.Detours ?? [])
+            .Select(way => (way, Name: "to " + ((FormationLeg)line.Leg).Route.NameOf(way.Waypoint, line.Leg.Number)))
+            .Prepend((
+                way: new Detour(0, line.From, line.To, PathPlanner.Length(plan.Airspace, line.From, line.To)),
+                Name: line.Leg is LandingLeg ? "home" : Invariant($"to the start of leg {line.Leg.Number + 1}"))))
+        .Where(named => !plan.Airspace.IsClear(named.way.From, named.way.To)
+            && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null)
+        .Select(named => Describe(named.Name, named.way));
+
+    private string Describe(string where, Detour detour)
+    {
+        string[] names = [.. plan.Airspace.Blocking(detour.From, detour.To).Select(h => h.Solid.Name).Distinct()];
+        string what = names.Length > 2 ? $"{names[0]} and {names.Length - 1} others" : string.Join(" and ", names);
+        return double.IsFinite(detour.Metres)
+            ? $"{where}: {Length(Math.Ceiling(detour.Metres - detour.From.DistanceTo(detour.To)))} longer, past {what}"
+            : $"{where}: no way past {what}";
+    }
+
+    /// <summary>The line on which a drone gets to each leg. A mission that ends in the air needs a way home, too.
+    /// </summary>
+    private IEnumerable<(MissionLeg Leg, Vec3 From, Vec3 To)> Approaches(Vec3 pad)
+    {
+        Vec3 at = pad;
+        foreach (MissionLeg leg in plan.Legs is [.., LandingLeg]
+            ? plan.Legs
+            : plan.Legs.Append(new LandingLeg(LandingPlace.Home, 0)))
+        {
+            (Vec3 start, Vec3 end) = leg switch
+            {
+                FormationLeg flown => (flown.Course.At(0).Origin, flown.Course.End.Origin),
+                SearchLeg { Strips: var strips } => (strips[strips.Count / 2].From, strips[^1].To),
+                LandingLeg { Place: LandingPlace.Home } => (pad with { Z = at.Z }, pad with { Z = 0 }),
+                _ => (at, plan.Airspace.Terrain.Below(at)),
+            };
+            yield return (leg, at, start);
+            at = end;
+        }
+    }
+
+    private void AddEnergy(int first, int last)
+    {
+        FlightPlan own = plan.For(first);
+        (double joules, double metres) = plan.Show is { } show
+            ? show.Paths.Max(path => (
+                ShowCheck.Moves(path).Sum(m => PowerModel.CruiseWatts(own.Model, m.Velocity, plan.Wind.Mean) * m.Step),
+                ShowCheck.Moves(path).Sum(m => m.Velocity.Length * m.Step)))
+            : NeedOf(own, first);
+        double usable = own.Model.Battery * (1 - own.Model.Reserve);
+        string[] names = [.. new[] { first, last }.Distinct().Select(i => FlightPlan.NameOf(i, plan.Drones.Count))];
+        string who = plan.Types.Count == 1 ? "" : string.Join(" to ", names) + ": ";
+        string way = Length(metres) + (plan.Show is null ? " until landing" : "");
+        Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
+        if (joules > usable && plan.BatteryPads.Count > 0)
+        {
+            Add("pads", $"{who}{Math.Ceiling(joules / usable)} batteries or more for each drone");
+        }
+        else if (joules > usable)
+        {
+            string pads = plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "";
+            Add("warning", $"{who}the battery will not last; raise drones.battery{pads}");
+        }
+    }
+
+    /// <summary>For a drone that flies in the leader's slot and sweeps an equal share of the strips.</summary>
+    private (double Joules, double Metres) NeedOf(FlightPlan own, int drone)
+    {
+        (double joules, double metres) = (0, 0);
+        foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan.Pads[drone]))
+        {
+            metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to]);
+            joules += leg is LandingLeg
+                ? EnergyBudget.ForHome(own, from, to) - (own.Model.Battery * own.Model.Reserve)
+                : EnergyBudget.ForWay(own, from, to, own.CruiseSpeed);
+            if (leg is FormationLeg flown)
+            {
+                metres += flown.Detoured.Lines.Sum(line => line.Profile.Length);
+                joules += EnergyBudget.ForCourse(own, flown.Detoured)
+                    + EnergyBudget.ForHover(own, SettlingSeconds + flown.Route.Hold.Seconds);
+            }
+            else if (leg is SearchLeg { Strips: var strips } search && search.Detection[drone] > 0)
+            {
+                double share = Math.Ceiling((double)strips.Count / search.Detection.Count(p => p > 0));
+                metres += share * strips.Average(strip => strip.From.DistanceTo(strip.To));
+                joules += share * (EnergyBudget.ForHover(own, SettlingSeconds) + (strips.Average(strip =>
+                    EnergyBudget.ForWay(own, strip.From, strip.To, search.Search.Speed)
+                    + EnergyBudget.ForWay(own, strip.To, strip.From, search.Search.Speed)) / 2));
+            }
+        }
+
+        return (joules, metres);
+    }
+}
