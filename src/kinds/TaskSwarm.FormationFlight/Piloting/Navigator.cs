@@ -30,6 +30,10 @@ internal sealed class Navigator(FlightPlan plan)
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
+    /// <summary>A drone that cannot brake as hard as the control assumes would overshoot, m/s^2.</summary>
+    private readonly double _deceleration = plan.Ideal || plan.Control.Deceleration <= plan.Model.Braking
+        ? plan.Control.Deceleration
+        : 0.8 * plan.Model.Braking;
     private List<Vec3> _way = [];
     private SimTime _nextLook;
     private double _pace;
@@ -84,7 +88,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         Vec3 target = AboveGround(position, aim.Position);
         Vec3 approach = byLaw - aim.Velocity ?? SlotTracking.DesiredVelocity(
-            position, target, Vec3.Zero, plan.Control.Gain.Value, plan.Control.Deceleration).ClampLength(fastest);
+            position, target, Vec3.Zero, plan.Control.Gain.Value, _deceleration).ClampLength(fastest);
         return new Setpoint(
             aim.Velocity + StepAside(context, body, aim.Velocity, approach, position.DistanceTo(target)),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
@@ -103,7 +107,7 @@ internal sealed class Navigator(FlightPlan plan)
         };
     }
 
-    private double Braking(double metres) => BrakingCurve.Speed(metres, plan.Control.Deceleration, 1);
+    private double Braking(double metres) => BrakingCurve.Speed(metres, _deceleration, 1);
 
     private void Look(SimTime now, Vec3 position, ITrack track)
     {
