@@ -43,6 +43,10 @@ internal sealed class Navigator(FlightPlan plan)
     private double _stalled;
     private Vec3? _escape;
 
+    /// <summary>For how long it has been next to a drone with the right of way, and until when it yields, s.</summary>
+    private double _crowded;
+    private double _yieldsUntil;
+
     /// <summary>Forgets the way, since there is another point to follow.</summary>
     public void Reset() => (_way, _nextLook) = ([], SimTime.Zero);
 
@@ -77,6 +81,11 @@ internal sealed class Navigator(FlightPlan plan)
             + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
                 : terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity
                 : Grounded / 2);
+        if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
+        {
+            return new Setpoint(away, Floor: floor);
+        }
+
         if (_way.Count > 0)
         {
             Vec3 next = _way[0] - position;
@@ -105,6 +114,37 @@ internal sealed class Navigator(FlightPlan plan)
         {
             Z = level + (above > 0 ? Math.Max(height, above) : height > Airspace.Touching ? height : -Sink),
         };
+    }
+
+    /// <summary>The margin for noise can span the ends of several strips, whose drones would keep each other from them
+    /// for ever. So those with higher numbers back off for a while, at this velocity, m/s; else null.</summary>
+    private Vec3? GiveWay(AgentContext context, DroneBody body)
+    {
+        const double Next = 1.15, Room = 2, YieldSeconds = 8;
+        if (body.Around.IsExact || !body.IsAirborne || plan.Guard is not { } guard)
+        {
+            return null;
+        }
+
+        (Vec3 away, bool isNext) = (Vec3.Zero, false);
+        foreach (Contact other in body.Around.Drones)
+        {
+            Vec3 apart = guard.Flatten(body.Estimate.Position - other.Body.Position);
+            if (other.Id < context.Self && other.IsAirborne && !other.IsDown && apart.Length < Room * guard.Comfort)
+            {
+                away += apart.Normalized();
+                isNext |= apart.Length < Next * guard.Comfort && body.State.Velocity.Length < SideSpeed;
+            }
+        }
+
+        _crowded = Math.Max(0, _crowded + (plan.Tick.Seconds * (isNext ? 1 : -0.25)));
+        if (_crowded > StalledSeconds)
+        {
+            (_crowded, _yieldsUntil) = (0, context.Now.Seconds + YieldSeconds);
+        }
+
+        away = away with { Z = Math.Max(0, away.Z) };
+        return context.Now.Seconds < _yieldsUntil ? away.Normalized() * SideSpeed : null;
     }
 
     private double Braking(double metres) => BrakingCurve.Speed(metres, _deceleration, 1);
