@@ -36,6 +36,7 @@ internal sealed class Navigator(FlightPlan plan)
         : 0.8 * plan.Model.Braking;
     private List<Vec3> _way = [];
     private SimTime _nextLook;
+    private bool _isCutOff;
     private double _pace;
 
     /// <summary>How strongly it steps aside, 0 to 1.</summary>
@@ -49,6 +50,10 @@ internal sealed class Navigator(FlightPlan plan)
 
     /// <summary>Forgets the way, since there is another point to follow.</summary>
     public void Reset() => (_way, _nextLook) = ([], SimTime.Zero);
+
+    /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
+    public bool IsInTraffic(DroneBody body) =>
+        !_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1);
 
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position)
@@ -151,7 +156,7 @@ internal sealed class Navigator(FlightPlan plan)
 
     private void Look(SimTime now, Vec3 position, ITrack track)
     {
-        _nextLook = Ticks.After(now, LookEvery);
+        (_nextLook, _isCutOff) = (Ticks.After(now, LookEvery), false);
         Airspace airspace = plan.Airspace;
         (Vec3 aim, Vec3 goal) = (track.At(now.Seconds).Position, track.At(now.Seconds + Ahead).Position);
         if (airspace.IsClear(position, aim) && airspace.IsClear(aim, goal))
@@ -170,7 +175,8 @@ internal sealed class Navigator(FlightPlan plan)
         if (!Extend(position, goal))
         {
             _way = PathPlanner.Find(airspace, position, goal) ?? [];
-            _nextLook = _way.Count == 0 ? now + LookAfterFailure : _nextLook;
+            _isCutOff = _way.Count == 0;
+            _nextLook = _isCutOff ? now + LookAfterFailure : _nextLook;
         }
 
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));
