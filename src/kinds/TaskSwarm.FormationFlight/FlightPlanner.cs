@@ -75,7 +75,8 @@ internal static class FlightPlanner
             Guard = isIdeal || show is not null || control.Separation <= 0
                 ? null
                 : Margins.GuardOf(scenario, plan, legs),
-            Findings = show is null ? [] : new ShowCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
+            Findings = show is null ? []
+                : new ShowCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
         };
         plan.Findings.ToList().ForEach(scenario.Note);
         PreflightCheck.Run(scenario, plan);

@@ -55,7 +55,7 @@ internal sealed record BatteryRenewed(int Pad, bool IsSwap, double Waited) : Dom
 /// <summary>A formation goes on after it has waited for a member.</summary>
 internal sealed record FormationResumed(double Waited) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(Invariant($"goes on after waiting {Waited:0} s for a relief"));
+    EventNote? INotableEvent.Note => new(Invariant($"goes on after waiting {Waited:0} s for a member"));
 }
 
 /// <summary>A leg of the mission, numbered from 0, has begun.</summary>

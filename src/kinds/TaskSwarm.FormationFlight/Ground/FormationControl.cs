@@ -163,6 +163,20 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private void Stop(SimTime now, double flown) =>
         (Halt, _haltedAt, _departure) = (new Halt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
 
+    /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
+    /// </summary>
+    private void AwaitStragglers(SimTime now, int[] missing)
+    {
+        double flown = FlownAt(now);
+        if (!Leg.Route.OnTheWay && missing.Any(slot => ErrorOf(slot) > OnCourse * plan.Control.Tolerance)
+            && Leg.Course.Lines.LastOrDefault(line => line.Begins <= flown).Begins is var corner
+            && corner > Math.Max(Halt.Seconds, flown - CallAgainAfter.Seconds))
+        {
+            Stop(now, corner);
+            Excuse();
+        }
+    }
+
     /// <summary>Relieves members, and sends a halted frame on once it is complete. Vacancies are called for only when
     /// all can be filled, since the first drones would use up their batteries waiting for the last.</summary>
     private bool AwaitsRelief(AgentContext context)
@@ -174,6 +188,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         }
 
         int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
+        AwaitStragglers(context.Now, missing);
         if (IsHalted && vacant == 0 && (missing.Length == 0
             || _progress.StalledFor(context.Now, missing.Sum(slot => ErrorOf(slot) ?? 1e6)) > MaxStallSeconds))
         {
