@@ -96,7 +96,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         Vec3 level = VectorMath.Horizontal(_spot - position);
         bool yields = IsDescending && HasDroneBelow(context.Self, body);
         double left = Math.Max(level.Length, navigator.WayLeft(position)) + height;
-        if (_progress.StalledFor(context.Now, yields ? null : left) > MaxStallSeconds)
+        bool waits = yields || (!IsDescending && navigator.IsInTraffic(body));
+        if (_progress.StalledFor(context.Now, waits ? null : left) > MaxStallSeconds)
         {
             RandomStream random = context.Random;
             var step = new Vec3(random.NextUniform(-1, 1), random.NextUniform(-1, 1), 0);
@@ -113,7 +114,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         }
 
         navigator.Reset();
-        double lowest = isAdrift || level.Length < Centred ? double.NegativeInfinity : 1 + level.Length;
+        bool isCentred = level.Length < Math.Max(Centred, plan.Gps.Noise);
+        double lowest = isAdrift || isCentred ? double.NegativeInfinity : 1 + level.Length;
         double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
         return new Setpoint(centring with { Z = yields ? 1 : Math.Clamp(lowest - height, -descent, 0) });
@@ -135,7 +137,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         body.Around.Within(context, _spot, Sight, _others);
         bool isPad = _spot == VectorMath.Horizontal(Home);
         double lower = isPad ? 0 : Math.Max(_spot.Z, body.Reported.Position.Z - (guard.Separation / 2));
-        double room = Margin * (isPad ? guard.FromParked : guard.Separation);
+        double room = Margin * (isPad ? Math.Max(plan.Control.Collision, guard.FromParked - (2 * plan.Gps.Noise))
+            : guard.Separation);
         _others.RemoveAll(other => other.Position.Z > lower);
         bool IsTaken(Vec3 spot) => _others.Exists(other => VectorMath.Horizontal(other.Position - spot).Length < room);
         if (IsTaken(_spot))

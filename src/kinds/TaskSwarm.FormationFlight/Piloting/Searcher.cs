@@ -73,12 +73,13 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
-        if (isDue && left <= plan.Control.Tolerance)
+        if (isDue && left <= Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise))
         {
             (_began, Outcome) = hasBegun ? (_began, new TaskOutcome(null)) : (context.Now, (TaskOutcome?)null);
             _progress.Reset();
         }
-        else if (_progress.StalledFor(context.Now, isDue ? Math.Max(left, navigator.WayLeft(position)) : null)
+        else if (_progress.StalledFor(
+            context.Now, isDue && !navigator.IsInTraffic(body) ? Math.Max(left, navigator.WayLeft(position)) : null)
             > MaxStallSeconds)
         {
             Outcome = new TaskOutcome(Unreachable);
