@@ -59,6 +59,15 @@ internal static class FleetPlanner
             places[start] = new Queue<Vec3>(found);
         }
 
-        return [.. starts.Select(start => places[start].Dequeue())];
+        Vec3[] all = [.. starts.Select(start => places[start].Dequeue())];
+        if (places.Count > 1 && ProximityPairs.SmallestDistance(all) is var least
+            && least < 2 * scenario.Sections.Control.Collision)
+        {
+            scenario.Problem(
+                Field, Invariant($"drones that start {least:0.#} m apart"),
+                "the same start for all types, or starts that do not overlap");
+        }
+
+        return all;
     }
 }

@@ -48,7 +48,8 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// <summary>Whether no slot waits for a drone.</summary>
     public bool IsManned => !Vacant.Any();
 
-    public SimTime Departure => _departure;
+    /// <summary>When the frame set off, had it never waited.</summary>
+    public SimTime Departure => IsHalted ? _haltedAt + SimDuration.FromSeconds(-Halt.Seconds) : _departure;
 
     public Halt Halt { get; private set; }
 

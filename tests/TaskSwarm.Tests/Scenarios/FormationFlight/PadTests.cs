@@ -134,6 +134,26 @@ public sealed class PadTests
         SomeFlight.ProblemsOf(FlownMission.Text($"{Survey}pads: {pads}")).ShouldHaveSingleItem().ShouldContain(message);
 
     [Fact]
+    public void Types_that_would_start_on_one_spot_are_refused() =>
+        SomeFlight.ProblemsOf(FlownMission.Text(Survey.Replace(
+            "{ count: 2, battery: 6Wh }", "[{ count: 1 }, { count: 1, start: { spacing: 9m } }]",
+            StringComparison.Ordinal))).ShouldHaveSingleItem().ShouldContain("drones that start 0 m apart");
+
+    [Fact]
+    public void The_strips_of_a_square_point_away_from_the_pad() =>
+        FlownMission.Of(
+            Survey + "pads: [{ swap: 1s }]", "drones={ count: 1, start: { at: [50, -20, 0] } }", "search.swath=100m",
+            "search.area=[[0, 0], [100, 0], [100, 100], [0, 100]]", "search.speed=8m/s")
+            .Samples.ShouldAllBe(sample => Math.Abs(sample.Event.Position.X - 50) < 1);
+
+    [Fact]
+    public void A_formation_waits_at_a_waypoint_for_a_drone_on_a_detour() =>
+        FlownMission.Of(
+            Watch, "drones={ count: 1 }", "fence={ keepOut: [[[80, -150], [90, -150], [90, 150], [80, 150]]] }",
+            "mission.legs[0]={ formation: line, waypoints: [[110, 0, 10], [400, 0, 10]] }")
+            .Samples.Min(sample => sample.Event.Position.DistanceTo(new Vec3(110, 0, 10))).ShouldBeLessThan(1);
+
+    [Fact]
     public void The_way_home_is_counted_round_a_wall()
     {
         // 940 m out and 810 m back take 180 s; straight home it would be 105 s.
