@@ -2,10 +2,10 @@ namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Plans how a formation gets from waypoint to waypoint, and how briskly.</summary>
 /// <remarks>The frame keeps to the straight line, and drones dodge what is in their way, so that a fork can add a
-/// hazard without moving the frame. It takes the detour itself only if they would miss a waypoint.</remarks>
+/// hazard without moving the frame. It takes the detour itself only if they might miss a waypoint.</remarks>
 internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
 {
-    /// <summary>How long before a hazard a drone leaves the line, and what it loses by that, s.</summary>
+    /// <summary>How long before a hazard a drone leaves the line, and what it loses at a corner, s.</summary>
     private const double DodgeSeconds = 3;
 
     /// <summary>Acceleration at which drones hold their slots by any law and beside any hazard, m/s^2.</summary>
@@ -23,10 +23,11 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
         {
             (Vec3 from, Vec3 to) = (i == 0 ? start.Origin : leg.Waypoints[i - 1], leg.Waypoints[i]);
             List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
+
+            // A drone chases its slot, so it may enter a pocket or pass on the far side: four times the least detour.
             bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
-                && (PathPlanner.Length(turn, way) / plan.CruiseSpeed) + DodgeSeconds
-                    > turn.DistanceTo(to) / leg.SpeedTo(i);
-            way = isLate ? PathPlanner.Find(plan.Airspace, from, to) ?? way : way;
+                && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to))) / plan.CruiseSpeed)
+                    + (DodgeSeconds * (way.Count - 2)) > turn.DistanceTo(to) / leg.SpeedTo(i);
             frame.AddRange(Steps(from, isLate ? way! : [to], leg.SpeedTo(i)));
             flown.AddRange(Steps(from, way ?? [to], leg.SpeedTo(i)));
             if (way is not [_])
