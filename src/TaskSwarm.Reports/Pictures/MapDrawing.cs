@@ -45,9 +45,10 @@ internal static class MapDrawing
         DrawLabels(plot, map.Marks, unit);
 
         string name = unit == Kilometre ? "km" : "m";
-        plot.XLabel($"east ({name})");
-        plot.YLabel($"north ({name})");
-        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit);
+        plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
+        plot.YLabel($"{(map.SideAxis is null ? "north" : "height")} ({name})");
+        int most = map.SideAxis is null ? MaxHeight : LeastHeight;
+        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit, most);
         ShowLegend(plot, Legend(map, height));
         return height;
     }
@@ -98,13 +99,14 @@ internal static class MapDrawing
             items.AddRange(named.Select(t => LineItem(t.Name, t.Colour)));
         }
 
-        items.AddRange(kinds.Select(k => MarkStyle.Of(k).Item));
+        // In a side view the dots are the agents themselves, as its title says.
+        items.AddRange(kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item));
         return items;
     }
 
-    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit)
+    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit, int most)
     {
-        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, MaxHeight);
+        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, most);
 
         // The tighter axis determines the scale; the other one shows more of the surroundings.
         double scale = Math.Max(span.X / DataWidth, span.Y / height);
@@ -115,11 +117,7 @@ internal static class MapDrawing
     }
 }
 
-/// <summary>The style of a mark: kinds differ in shape, not only in colour.</summary>
-/// <param name="Name">Its name in the legend.</param>
-/// <param name="Shape">The shape.</param>
-/// <param name="Size">Diameter in pixels.</param>
-/// <param name="Colour">The colour.</param>
+/// <summary>The style of a mark: kinds differ in shape, not only in colour. Its size is in pixels.</summary>
 internal sealed record MarkStyle(string Name, MarkerShape Shape, float Size, Color Colour)
 {
     public LegendItem Item => new()

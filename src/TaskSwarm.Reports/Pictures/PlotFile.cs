@@ -15,10 +15,8 @@ internal static class PlotFile
 
     public static bool IsSupported(string path) => IsPng(path) || IsTable(path) || HasEnding(path, ".svg");
 
-    /// <summary>Draws a plot to a file; the extension selects the format.</summary>
-    /// <param name="picture">The plot.</param>
-    /// <param name="path">The file.</param>
-    /// <param name="clock">Labels the axes of time; null for the time since the start of the run.</param>
+    /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
+    /// of the run.</summary>
     public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
         if (IsTable(path))
@@ -29,7 +27,10 @@ internal static class PlotFile
 
         EmbeddedFont.Use();
         var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
-        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, clock))];
+        IEnumerable<double> seconds = picture.Panels.OfType<SeriesPanel>()
+            .SelectMany(p => p.Series.SelectMany(s => s.Seconds).Concat(p.Moments.Select(m => m.Seconds)));
+        var time = TimeAxis.Of(seconds, clock);
+        (Plot Plot, int Height)[] panels = [.. picture.Panels.Select(p => PanelDrawing.Of(p, colours, time, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         if (IsPng(path))
         {

@@ -19,8 +19,9 @@ internal static class FlightPlanner
         (DronesSection drones, ControlSection control, FlockingParameters flock) =
             (sections.Drones, sections.Control, sections.Flock);
         IReadOnlyList<TimedPath>? show = drones.Paths is { } file ? ShowOf(scenario, file) : null;
-        IReadOnlyList<Vec3>? pads =
-            drones.Paths is null ? PadsOf(scenario) : show?.Select(path => path.Points[0].Position).ToArray();
+        IReadOnlyList<Vec3>? pads = drones.Paths is null
+            ? FleetPlanner.Starts(scenario)
+            : show?.Select(path => path.Points[0].Position).ToArray();
         if (pads is null)
         {
             return null;
@@ -28,16 +29,24 @@ internal static class FlightPlanner
 
         CheckTick(scenario, control);
         bool isIdeal = drones.Dynamics == Dynamics.Ideal;
-        GpsSection gps = isIdeal ? GpsSection.Off : drones.Gps;
+        IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario);
+        GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
+        Airspace Over(IReadOnlyList<Vec3> spots) =>
+            new(sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise))
+            {
+                Terrain = Terrain.Under(sections.Mission, spots),
+            };
         var plan = new FlightPlan
         {
-            Model = drones.Model,
+            Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]),
+            Types = types,
+            Sensing = sections.Sensing,
             Ideal = isIdeal,
             Gps = gps,
+            GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
             Wind = sections.Wind.Make(scenario.Seed),
             Obstacles = sections.Obstacles,
-            Airspace =
-                new Airspace(sections.Obstacles, control.Clearance, sections.Fence, FenceMargin + (4 * gps.Noise)),
+            Airspace = Over(pads),
             Control = control,
             Flock = flock,
             Arena = control.Law == ControlLaw.Flocking && flock.Arena.Value.Radius > 0
@@ -52,17 +61,26 @@ internal static class FlightPlanner
                 ? SlotCall.All
                 : SlotCall.Matched),
         };
+        if (PadPlanner.LayOut(scenario, plan) is [_, ..] laid)
+        {
+            plan = plan with { BatteryPads = laid, Airspace = Over([.. pads, .. laid.SelectMany(pad => pad.Spots)]) };
+        }
+
         IReadOnlyList<MissionLeg> legs = new MissionPlanner(scenario, plan).Legs(show);
         plan = plan with
         {
             Legs = legs,
             Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
             Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
-            Guard = isIdeal || show is not null || control.Separation <= 0 ? null : GuardOf(scenario, plan, legs),
-            Findings = show is null ? [] : new ShowCheck(plan, show).Findings(),
+            Guard = isIdeal || show is not null || control.Separation <= 0
+                ? null
+                : Margins.GuardOf(scenario, plan, legs),
+            Findings = show is null ? []
+                : new ShowCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
         };
         plan.Findings.ToList().ForEach(scenario.Note);
         PreflightCheck.Run(scenario, plan);
+        PadPlanner.Check(scenario, plan);
         return plan;
     }
 
@@ -83,53 +101,6 @@ internal static class FlightPlanner
         }
 
         return paths;
-    }
-
-    private static IReadOnlyList<Vec3>? PadsOf(ScenarioReading<FormationFlightSections> scenario)
-    {
-        DronesSection drones = scenario.Sections.Drones;
-        IReadOnlyList<Vec3>? pads = drones.Start.Places(drones.Count ?? drones.Start.Pads!.Count, scenario.Seed);
-        if (pads is null)
-        {
-            scenario.Problem(
-                nameof(scenario.Sections.Drones), "a square too small for so many drones at that spacing",
-                "a larger start.scatter");
-        }
-
-        return pads;
-    }
-
-    /// <summary>The distances of the guard: those asked for with a margin for gusts, as far as the slots leave room.
-    /// </summary>
-    private static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
-    {
-        const double UsualDownwash = 1.5, Margin = 1.03, Comfort = 1.35, Room = 0.97, PadShare = 0.6;
-        double asked = plan.Control.Separation;
-        Formation[] shapes = [.. legs.OfType<FormationLeg>().Select(leg => leg.Shape.With(leg.Slots)).Distinct()];
-        double Spacing(double downwash) => shapes
-            .Select(shape => shape.Offsets.Select(new GuardParameters(asked, downwash, 0, 0).Flatten).ToArray())
-            .Select(ProximityPairs.SmallestDistance).Append(double.MaxValue).Min();
-
-        double downwash = Math.Max(asked, plan.Control.Downwash ?? (UsualDownwash * asked));
-        double needed = Math.Min(Comfort * asked, Spacing(asked));
-        while (plan.Control.Downwash is null && downwash > asked && Spacing(downwash) < needed)
-        {
-            downwash = Math.Max(asked, downwash - (0.1 * asked));
-        }
-
-        double spacing = Spacing(downwash);
-        if (spacing < Math.Min(asked, Spacing(asked)))
-        {
-            scenario.Problem(
-                nameof(FormationFlightSections.Control), Invariant($"a downwash of {downwash:0.##} m"),
-                "at most the distance between slots that lie above each other");
-        }
-
-        double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
-        double fromParked = Math.Max(2 * plan.Control.Collision, PadShare * ProximityPairs.SmallestDistance(plan.Pads));
-        return new GuardParameters(
-            kept, downwash * kept / asked, Math.Clamp(Room * spacing, kept, Comfort * asked),
-            Math.Min(kept, fromParked));
     }
 
     private static void CheckTick(ScenarioReading scenario, ControlSection control)

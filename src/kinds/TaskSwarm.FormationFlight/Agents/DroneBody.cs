@@ -24,13 +24,15 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>Drones of a flock touch at this distance, m; its collision distance is a measure of risk.</summary>
     private const double Span = 0.6;
 
-    private readonly GpsReceiver _gps = new(plan.Gps);
+    private readonly GpsReceiver _gps = new(plan);
     [Transient]
-    private readonly SeparationGuard _guard = new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration);
+    private readonly SeparationGuard _guard =
+        new(plan.BrakingSeconds, plan.Tick.Seconds, plan.Model.MaxAcceleration, plan.TopSpeed);
     private readonly List<AgentId> _touching = [];
     private readonly List<int> _hit = [];
     private Vec3 _wind = plan.Wind.Mean;
     private Vec3 _gpsError;
+    private double _charged;
     private bool _isOutside;
     private int _light;
 
@@ -40,15 +42,20 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>The position that the drone takes itself to be at, and its velocity.</summary>
     public Body Estimate => new(State.Position + _gpsError, State.Velocity);
 
+    /// <summary>What it compares with the drones <see cref="Around"/>.</summary>
+    public Body Reported => Around.IsExact ? State.Body : Estimate;
+
     public Surroundings Around { get; } = new(plan);
 
-    public bool IsAirborne => State.Position.Z > 0;
+    public bool IsAirborne => Terrain.HeightOf(State.Position) > 0;
 
     /// <summary>Whether the guard changed the last command.</summary>
     public bool IsHeldBack { get; private set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
     public string? FallCause { get; private set; }
+
+    private Terrain Terrain => plan.Airspace.Terrain;
 
     /// <summary>Places the drone, at the start or after a restart.</summary>
     public void Place(AgentContext context, Body body, double energyJoules)
@@ -57,6 +64,13 @@ internal sealed class DroneBody(FlightPlan plan)
         _gps.Reset();
         Around.Reset();
         context.Publish(body);
+    }
+
+    /// <summary>Fills the battery.</summary>
+    public void Recharge()
+    {
+        _charged += plan.Model.Battery - State.EnergyJoules;
+        State = State with { EnergyJoules = plan.Model.Battery };
     }
 
     /// <summary>Takes a fix, senses the surroundings, and finds what the drone runs into in this tick.</summary>
@@ -73,10 +87,11 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         double seconds = plan.Tick.Seconds;
         bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
-            || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, State.Body)));
+            || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
         {
-            Spend(plan.Model.Avionics * seconds, Body.At(State.Position));
+            // Where batteries are changed, a drone may wait for hours, and is switched off.
+            Spend(plan.BatteryPads.Count > 0 ? 0 : plan.Model.Avionics * seconds, Body.At(State.Position));
         }
         else if (plan.Ideal)
         {
@@ -84,7 +99,7 @@ internal sealed class DroneBody(FlightPlan plan)
             Vec3 position = State.Position + ((velocity + (acceleration * (seconds / 2))) * seconds);
             Spend(
                 PowerModel.HoverWatts(plan.Model) * seconds,
-                new Body(position with { Z = Math.Max(0, position.Z) }, velocity));
+                new Body(position with { Z = Math.Max(Terrain.LevelAt(position), position.Z) }, velocity));
         }
         else
         {
@@ -99,7 +114,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         context.Emit(new DroneSampled(
             Round(State.Position), Round(State.Velocity), Round(target), slot, leg,
-            Math.Round(plan.Model.Battery - State.EnergyJoules, 1), Math.Round(Around.TakeClosest(), 3)));
+            Math.Round(plan.Model.Battery + _charged - State.EnergyJoules, 1), Math.Round(Around.TakeClosest(), 3)));
         if (light != _light)
         {
             _light = light;
@@ -129,9 +144,11 @@ internal sealed class DroneBody(FlightPlan plan)
             : Vec3.Zero;
         Vec3 wind = plan.Wind.At(State.Position, context.Now.Seconds);
         _wind += (wind - _wind) * Math.Min(1, seconds / (WindSeconds + (seconds / 2)));
-        double speed = State.Velocity.Length;
-        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds);
-        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding)
+        (double speed, double height) = (State.Velocity.Length, State.Position.Z);
+        State = DroneDynamics.Step(plan.Model, State, thrust, wind, seconds, Terrain);
+
+        // Ground that is higher than the drone was is the side of a plateau.
+        if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || State.Position.Z > height)
         {
             Fall(context, IsAirborne ? "battery empty" : "hit the ground");
         }
@@ -143,7 +160,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         GuardParameters? distances = plan.Guard;
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
-            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, State.Position));
+            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(
             plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds);
         if (plan.Show is not null)
@@ -151,11 +168,11 @@ internal sealed class DroneBody(FlightPlan plan)
             return wanted;
         }
 
-        _guard.Begin(State.Body);
+        _guard.Begin(Reported);
         _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
         {
-            _guard.Avoid(distances, Around.Drones[i].Body, takesShare: !Around.Drones[i].IsDown);
+            _guard.Avoid(distances, Around.Drones[i]);
         }
 
         foreach (int index in Around.Hazards)
@@ -184,7 +201,7 @@ internal sealed class DroneBody(FlightPlan plan)
     private void WatchDrones(AgentContext context)
     {
         Body self = State.Body;
-        foreach (Contact other in Around.Drones)
+        foreach (Contact other in Around.Truth)
         {
             double distance = Around.Passes(self, other);
             if (distance >= plan.Control.Collision)

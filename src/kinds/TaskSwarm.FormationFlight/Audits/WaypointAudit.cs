@@ -48,7 +48,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 _isEndAdmitted = true;
                 break;
             case LegEnded when _places.Count > 0 && RouteOf(_leg) is { } route:
-                Check(route.Waypoints, record.Time);
+                Check(route, record.Time);
                 break;
         }
     }
@@ -77,29 +77,30 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
             return;
         }
 
-        double unseen = Math.Max(sample.Velocity.Length, RouteOf(_leg)?.Speed.Value ?? 0) * plan.Control.Sample.Seconds;
+        double unseen =
+            Math.Max(sample.Velocity.Length, RouteOf(_leg)?.Fastest.Value ?? 0) * plan.Control.Sample.Seconds;
         (_instant, _rank, _places[^1]) = (now, rank, sample.Position);
         _reaches[^1] = _offsets[sample.Slot] + (3 * (plan.Control.Tolerance + plan.Gps.Noise)) + unseen;
     }
 
-    private void Check(IReadOnlyList<Vec3> waypoints, SimTime now)
+    private void Check(LegSection route, SimTime now)
     {
         // The search goes on from the last visit, so a leg that was flown well takes one pass.
         int at = 0;
-        for (int i = 0; i < waypoints.Count - (_isEndAdmitted ? 1 : 0); i++)
+        for (int i = 0; i < route.Waypoints.Count - (_isEndAdmitted ? 1 : 0); i++)
         {
             int left = _places.Count;
-            for (; left > 0 && _places[at].DistanceTo(waypoints[i]) > _reaches[at]; left--)
+            for (; left > 0 && _places[at].DistanceTo(route.Waypoints[i]) > _reaches[at]; left--)
             {
                 at = (at + 1) % _places.Count;
             }
 
             if (left == 0)
             {
-                string? why = PreflightCheck.Obstruction(plan, waypoints[i]);
+                string? why = PreflightCheck.Obstruction(plan, route.Waypoints[i]);
                 Find(
-                    Waypoints, Invariant($"waypoint {i + 1} of leg {_leg + 1}"),
-                    Invariant($"is missed by {_places.Min(waypoints[i].DistanceTo):0.#} m")
+                    Waypoints, route.NameOf(i, _leg),
+                    Invariant($"is missed by {_places.Min(route.Waypoints[i].DistanceTo):0.#} m")
                         + (why is null ? "" : $": it lies {why}"),
                     now);
             }

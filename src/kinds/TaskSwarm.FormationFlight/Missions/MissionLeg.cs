@@ -19,9 +19,10 @@ internal abstract record MissionLeg(string Name, int Tasks)
 }
 
 /// <summary>A formation that is flown along a course; each slot is a task. It has these slots while enough drones are
-/// left; the joules are those of one drone.</summary>
-internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules)
-    : MissionLeg(Shape.Name, Slots)
+/// left; the joules are those of one drone on the course with the detours that it takes on its own.</summary>
+internal sealed record FormationLeg(
+    FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules, Course Detoured,
+    IReadOnlyList<Detour> Detours) : MissionLeg(Shape.Name, Slots)
 {
     private const double ReserveGap = 15;
     private const double ReserveSpacing = 6;
@@ -36,7 +37,7 @@ internal sealed record FormationLeg(FormationCache Shape, LegSection Route, Cour
     {
         int spares = plan.Drones.Count - Slots;
         int width = spares <= LongestColumn ? 1 : (int)Math.Ceiling(Math.Sqrt(spares));
-        double spacing = Math.Max(ReserveSpacing, 2 * plan.Control.Separation);
+        double spacing = Math.Max(ReserveSpacing, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
         return new Vec3(
             Shape.With(slots).Rear - ReserveGap - (spacing * (rank / width)),
             spacing * ((rank % width) - ((width - 1) / 2.0)), spacing);
@@ -69,7 +70,7 @@ internal sealed record SearchLeg(
     /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>
     public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
     {
-        double apart = Math.Max(1, 2 * plan.Control.Separation);
+        double apart = Math.Max(1, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
         double height = Math.Min(plan.Airspace.Ceiling, Search.Height + apart);
         Vec3 above = Search.Targets[target] + new Vec3(0, 0, height);
         return Polygon.Regular(above, apart, Search.Call).Select((place, k) => MakeTask(

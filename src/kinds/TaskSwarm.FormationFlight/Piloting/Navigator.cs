@@ -30,8 +30,13 @@ internal sealed class Navigator(FlightPlan plan)
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
+    /// <summary>A drone that cannot brake as hard as the control assumes would overshoot, m/s^2.</summary>
+    private readonly double _deceleration = plan.Ideal || plan.Control.Deceleration <= plan.Model.Braking
+        ? plan.Control.Deceleration
+        : 0.8 * plan.Model.Braking;
     private List<Vec3> _way = [];
     private SimTime _nextLook;
+    private bool _isCutOff;
     private double _pace;
 
     /// <summary>How strongly it steps aside, 0 to 1.</summary>
@@ -39,8 +44,16 @@ internal sealed class Navigator(FlightPlan plan)
     private double _stalled;
     private Vec3? _escape;
 
+    /// <summary>For how long it has been next to a drone with the right of way, and until when it yields, s.</summary>
+    private double _crowded;
+    private double _yieldsUntil;
+
     /// <summary>Forgets the way, since there is another point to follow.</summary>
     public void Reset() => (_way, _nextLook) = ([], SimTime.Zero);
+
+    /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
+    public bool IsInTraffic(DroneBody body) =>
+        !_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1);
 
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position)
@@ -68,9 +81,16 @@ internal sealed class Navigator(FlightPlan plan)
         }
 
         Body aim = track.At(now);
-        double floor = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
-            : aim.Position.Z < Grounded ? double.NegativeInfinity
-            : Grounded / 2;
+        Terrain terrain = plan.Airspace.Terrain;
+        double floor = terrain.LevelAt(position)
+            + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
+                : terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity
+                : Grounded / 2);
+        if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
+        {
+            return new Setpoint(away, Floor: floor);
+        }
+
         if (_way.Count > 0)
         {
             Vec3 next = _way[0] - position;
@@ -82,7 +102,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         Vec3 target = AboveGround(position, aim.Position);
         Vec3 approach = byLaw - aim.Velocity ?? SlotTracking.DesiredVelocity(
-            position, target, Vec3.Zero, plan.Control.Gain.Value, plan.Control.Deceleration).ClampLength(fastest);
+            position, target, Vec3.Zero, plan.Control.Gain.Value, _deceleration).ClampLength(fastest);
         return new Setpoint(
             aim.Velocity + StepAside(context, body, aim.Velocity, approach, position.DistanceTo(target)),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
@@ -94,15 +114,49 @@ internal sealed class Navigator(FlightPlan plan)
     {
         const double Centred = 0.3, Approach = 2, Sink = 0.2;
         double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
-        return aim.Z >= Grounded || plan.Ideal ? aim
-            : aim with { Z = above > 0 ? Math.Max(aim.Z, above) : aim.Z > Airspace.Touching ? aim.Z : -Sink };
+        double level = plan.Airspace.Terrain.LevelAt(aim), height = aim.Z - level;
+        return height >= Grounded || plan.Ideal ? aim : aim with
+        {
+            Z = level + (above > 0 ? Math.Max(height, above) : height > Airspace.Touching ? height : -Sink),
+        };
     }
 
-    private double Braking(double metres) => BrakingCurve.Speed(metres, plan.Control.Deceleration, 1);
+    /// <summary>The margin for noise can span the ends of several strips, whose drones would keep each other from them
+    /// for ever. So those with higher numbers back off for a while, at this velocity, m/s; else null.</summary>
+    private Vec3? GiveWay(AgentContext context, DroneBody body)
+    {
+        const double Next = 1.15, Room = 2, YieldSeconds = 8;
+        if (body.Around.IsExact || !body.IsAirborne || plan.Guard is not { } guard)
+        {
+            return null;
+        }
+
+        (Vec3 away, bool isNext) = (Vec3.Zero, false);
+        foreach (Contact other in body.Around.Drones)
+        {
+            Vec3 apart = guard.Flatten(body.Estimate.Position - other.Body.Position);
+            if (other.Id < context.Self && other.IsAirborne && !other.IsDown && apart.Length < Room * guard.Comfort)
+            {
+                away += apart.Normalized();
+                isNext |= apart.Length < Next * guard.Comfort && body.State.Velocity.Length < SideSpeed;
+            }
+        }
+
+        _crowded = Math.Max(0, _crowded + (plan.Tick.Seconds * (isNext ? 1 : -0.25)));
+        if (_crowded > StalledSeconds)
+        {
+            (_crowded, _yieldsUntil) = (0, context.Now.Seconds + YieldSeconds);
+        }
+
+        away = away with { Z = Math.Max(0, away.Z) };
+        return context.Now.Seconds < _yieldsUntil ? away.Normalized() * SideSpeed : null;
+    }
+
+    private double Braking(double metres) => BrakingCurve.Speed(metres, _deceleration, 1);
 
     private void Look(SimTime now, Vec3 position, ITrack track)
     {
-        _nextLook = Ticks.After(now, LookEvery);
+        (_nextLook, _isCutOff) = (Ticks.After(now, LookEvery), false);
         Airspace airspace = plan.Airspace;
         (Vec3 aim, Vec3 goal) = (track.At(now.Seconds).Position, track.At(now.Seconds + Ahead).Position);
         if (airspace.IsClear(position, aim) && airspace.IsClear(aim, goal))
@@ -121,7 +175,8 @@ internal sealed class Navigator(FlightPlan plan)
         if (!Extend(position, goal))
         {
             _way = PathPlanner.Find(airspace, position, goal) ?? [];
-            _nextLook = _way.Count == 0 ? now + LookAfterFailure : _nextLook;
+            _isCutOff = _way.Count == 0;
+            _nextLook = _isCutOff ? now + LookAfterFailure : _nextLook;
         }
 
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));

@@ -36,6 +36,9 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
     /// <summary>Null while the task goes on.</summary>
     public TaskOutcome? Outcome { get; private set; }
 
+    /// <summary>What is left of the strip that it began last; kept where there are pads.</summary>
+    public StripRest? Rest { get; private set; }
+
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
 
     /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
@@ -70,12 +73,13 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
-        if (isDue && left <= plan.Control.Tolerance)
+        if (isDue && left <= Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise))
         {
             (_began, Outcome) = hasBegun ? (_began, new TaskOutcome(null)) : (context.Now, (TaskOutcome?)null);
             _progress.Reset();
         }
-        else if (_progress.StalledFor(context.Now, isDue ? Math.Max(left, navigator.WayLeft(position)) : null)
+        else if (_progress.StalledFor(
+            context.Now, isDue && !navigator.IsInTraffic(body) ? Math.Max(left, navigator.WayLeft(position)) : null)
             > MaxStallSeconds)
         {
             Outcome = new TaskOutcome(Unreachable);
@@ -84,6 +88,10 @@ internal sealed class Searcher(FlightPlan plan, int number) : ITrack
         if (hasBegun && Leg.IsStrip(_task!.Value))
         {
             Look(context, body.State.Position);
+            Rest = plan.HasPads
+                ? new StripRest(
+                    _task.Value, position + VectorMath.NearestOnSegment(_from - position, _to - position), _to)
+                : null;
         }
 
         return navigator.Follow(context, body, this, plan.CruiseSpeed);

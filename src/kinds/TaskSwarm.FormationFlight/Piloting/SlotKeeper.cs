@@ -10,6 +10,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     private const double LiftHeight = 4, LiftSpeed = 2;
 
     private readonly Leadership _lead = new();
+    private readonly SlotEntry _entry = new(plan);
     private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
     [Transient]
     private readonly List<Vec3> _agreement = [];
@@ -28,6 +29,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// <summary>The colour of its light, 0xRRGGBB. It stays between two legs, so that formations do not flicker.
     /// </summary>
     public int Light { get; private set; }
+
+    /// <summary>How the frame waits for a relief.</summary>
+    public Halt Halt { get; set; }
 
     private FormationLeg? Leg => plan.LegAt(_mission.Leg) as FormationLeg;
 
@@ -49,7 +53,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
         (double distance, double speed) = longest.At(seconds - from.Seconds);
         Vec3 position = body.Position + (gap * (1 - (distance / longest.Length)));
-        double lifted = Math.Min(Math.Min(LiftHeight, body.Position.Z), LiftSpeed * (seconds - from.Seconds));
+        double lifted = Math.Min(
+            body.Position.Z,
+            plan.Airspace.Terrain.LevelAt(position) + Math.Min(LiftHeight, LiftSpeed * (seconds - from.Seconds)));
         return new Body(
             position with { Z = Math.Max(position.Z, lifted) }, body.Velocity - (gap * (speed / longest.Length)));
     }
@@ -153,20 +159,27 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             : 1;
         if (HasSlot)
         {
-            (_offset, Light) = (Shape.Offsets[Slot], leg.Route.Rgb ?? 0);
-            Vec3 start = body.IsAirborne ? position : VectorMath.Horizontal(position);
-            _gap ??= transit < 0.5 ? start - SlotPlace(now) : Vec3.Zero;
+            Reference frame = FrameAt(now);
+            if (_gap is null)
+            {
+                _entry.Begin(Shape, Slot, frame, position);
+            }
+
+            (_offset, Light) = (_entry.Offset(Shape, Slot, frame, body, now), leg.Route.Rgb ?? 0);
+            Vec3 start = body.IsAirborne ? position : plan.Airspace.Terrain.Below(position);
+            _gap ??= transit < 0.5 ? start - frame.Place(_offset.Value) : Vec3.Zero;
         }
         else if (_mission.Reserve >= 0 && Slot < 0)
         {
             _offset = leg.ReservePlace(plan, _mission.Slots, _mission.Reserve);
         }
 
+        bool isByLaw = HasSlot && transit >= 1 && _offset == Shape.Offsets[Slot];
         return _offset is null ? null : navigator.Follow(
-            context, body, this, byLaw: HasSlot && transit >= 1 ? ByLaw(context, position, _offset.Value) : null);
+            context, body, this, byLaw: isByLaw ? ByLaw(context, position, _offset.Value) : null);
     }
 
-    private Reference FrameAt(double seconds) => Leg!.Course.At(SinceDeparture(seconds));
+    private Reference FrameAt(double seconds) => Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));
 
     /// <summary>The desired velocity by a law that depends on other drones, m/s; null for the virtual structure.
     /// </summary>

@@ -2,9 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
-/// <summary>The polygons of a file as a fence.</summary>
-/// <param name="Area">What drones stay inside; null for everywhere.</param>
-/// <param name="KeepOut">What they stay outside.</param>
+/// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>
 internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
 {
     /// <summary>The fence of some polygons. Its area is the one that is called a fence, preferably around the launch
@@ -17,11 +15,9 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut)
             .ThenByDescending(zone => Math.Abs(zone.SignedArea))];
         MapZone[] inner = [.. allowed.Skip(1)
             .Where(zone => zone.Role == ZoneRole.Area && zone.Corners.Any(allowed[0].Contains))];
-        if (inner.Length > 0)
-        {
-            file.Note($"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
-        }
-
+        file.NoteIf(
+            inner.Length > 0,
+            $"took {FlightFile.Count(inner.Length, "polygon")} inside the fence for places to keep out of");
         if (allowed.Length - inner.Length - 1 is > 0 and var others)
         {
             file.Note($"a fence has one area; left out {FlightFile.Count(others, "other polygon")}");
