@@ -42,7 +42,8 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 
         int[] carriers = Complete(routes);
         return new RoutingPlan(
-            [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost), work / WorkPerEffort);
+            [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
+            work / WorkPerEffort);
     }
 
     /// <summary>Loads aboard get their own windows back, which the search extends if they are late.</summary>

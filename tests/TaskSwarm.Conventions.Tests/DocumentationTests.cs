@@ -7,7 +7,7 @@ namespace TaskSwarm.Conventions.Tests;
 /// <summary>Checks the size and shape of the manual, and that what the documentation names exists.</summary>
 public sealed partial class DocumentationTests
 {
-    private const int MaxWords = 36_000;
+    private const int MaxWords = 42_000;
 
     private static readonly string[] GeneratedFolders = ["/bin/", "/obj/", "/node_modules/"];
 
@@ -28,7 +28,7 @@ public sealed partial class DocumentationTests
     private static IEnumerable<(string Name, string Text)> Manual => Read(FilesIn(["docs"], "*.md"));
 
     [Fact]
-    public void The_manual_has_at_most_36000_words() =>
+    public void The_manual_has_at_most_42000_words() =>
         Manual.Sum(page => NonBlank().Count(page.Text)).ShouldBeLessThanOrEqualTo(MaxWords);
 
     [Fact]

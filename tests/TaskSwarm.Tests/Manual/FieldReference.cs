@@ -73,7 +73,7 @@ internal sealed partial class FieldReference(Entries entries, string anchor)
 
     private List<string> Below(JsonNode field, string path)
     {
-        JsonNode[] forms = [.. Sections(field)];
+        JsonNode[] forms = [.. Sections(field).DistinctBy(form => form["properties"]!.ToJsonString())];
         if (forms is [var only])
         {
             return Fields(only, Names(only), path);

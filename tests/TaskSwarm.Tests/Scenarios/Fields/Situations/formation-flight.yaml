@@ -1,5 +1,6 @@
 measure: [control.sensing]
-describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[](box).name", "search.sensors[].name"]
+describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[](box).name", "search.sensors[].name",
+           "mission.legs[].items"]
 situations:
   - &base
     taskswarm: 1
@@ -90,3 +91,29 @@ situations:
     control: { tick: 100ms, downwash: 6m }
     formations: { first: { shape: line }, next: { shape: custom, offsets: [[0, 0, 0], [0, 0, 7], [0, 0, 14]] } }
   - { <<: *base, name: blind, x-for: control.collision, control: { tick: 100ms, separation: 0m } }
+  - <<: *base
+    name: speeds
+    x-for: mission.legs...(speeds|items)
+    mission:
+      at: [0, 0, 12]
+      legs: [{ formation: first, hold: 0s }, { formation: first, waypoints: [[30, 0, 12]], speeds: [4m/s], items: [1] }]
+  - &pads
+    <<: *plain
+    name: swaps
+    x-for: pads
+    duration: 200s
+    drones: { count: 2, battery: 4Wh }
+    control: { tick: 100ms }
+    pads: [{ at: [20, -10, 0], places: 1, swap: 20s }]
+    search: { area: [[0, 0], [90, 0], [90, 120], [0, 120]], swath: 10m, height: 6m }
+  - { <<: *pads, name: charges, pads: [{ charge: 20s }] }
+  - <<: *base
+    name: types
+    x-for: drones
+    x-try: { "drones[].thrustToWeight": 1.05, "drones[].reserve": 85%, "drones[].start.at": [5, 5, 10],
+             "drones[].start.pads": [[0, 0, 10], [9, 0, 10], [0, 9, 10]] }
+    drones:
+      - { count: 3, gps: { noise: 0.1m }, start: { at: [0, 0, 10] }, battery: 5Wh }
+      - { count: 1, start: { at: [0, -20, 10] } }
+  - { <<: *plain, name: one-type, x-for: drones...(paths|dynamics), x-try: { "drones[].paths": high.csv }, control: {},
+      drones: [{ paths: low.csv }], duration: 15s }
