@@ -73,8 +73,10 @@ internal sealed partial class FieldReference(Entries entries, string anchor)
 
     private List<string> Below(JsonNode field, string path)
     {
-        JsonNode[] forms = [.. Sections(field).DistinctBy(form => form["properties"]!.ToJsonString())];
-        if (forms is [var only])
+        JsonNode[] forms = [.. Sections(field)];
+
+        // A list of sections may stand for one, as that of the types of drone does.
+        if (forms is [.., var only] && (forms.Length == 1 || forms.All(form => !Required(form).Any())))
         {
             return Fields(only, Names(only), path);
         }
