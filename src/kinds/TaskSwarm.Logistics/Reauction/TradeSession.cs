@@ -22,9 +22,9 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, IReadOnlyCo
     private static readonly (int Size, double Effort, Cooling Cooling)[] Stages =
     [
         (120, 150, new(1, 0.05, 0)),
-        (400, 6500, new(3, 0.25, 0.8)),
-        (400, 5000, new(2.5, 0.15, 0.3)),
-        (300, 2000, new(0.7, 0.04, 0.3)),
+        (400, 5800, new(3, 0.25, 0.8)),
+        (400, 4200, new(2.5, 0.15, 0.3)),
+        (300, 1700, new(0.7, 0.04, 0.3)),
         (120, 300, new(0.3, 0.02, 0)),
     ];
 
