@@ -123,7 +123,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private SearchLeg? SearchOf(SearchSection search)
     {
-        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan.Airspace);
+        List<(Vec3 From, Vec3 To)>? strips = SearchPattern.Strips(search, plan);
         if (strips is null or [])
         {
             scenario.Problem(
@@ -149,7 +149,6 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             }
         }
 
-        strips = plan.HasPads ? SearchPattern.Divide(strips, Drones, search.Speed) : strips;
         return new SearchLeg(search, strips, [.. missed.Select(probability => 1 - probability)]);
     }
 }

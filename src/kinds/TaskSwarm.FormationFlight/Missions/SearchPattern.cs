@@ -11,9 +11,9 @@ internal static class SearchPattern
 
     /// <summary>The ends of the strips, without their parts in obstacles or beyond the fence; null if there would be
     /// more than <see cref="MaxStrips"/>.</summary>
-    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, Airspace airspace)
+    public static List<(Vec3 From, Vec3 To)>? Strips(SearchSection search, FlightPlan plan)
     {
-        (Vec3 start, Vec3 end) = Polygon.Sides(search.Area).MaxBy(side => side.From.DistanceTo(side.To));
+        (Vec3 start, Vec3 end) = SideOf(search.Area, plan);
         Vec3 along = VectorMath.DirectionOr(end - start, new Vec3(1, 0, 0));
         Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];
         (double low, double high) = (corners.Min(c => c.Y), corners.Max(c => c.Y));
@@ -26,28 +26,28 @@ internal static class SearchPattern
             Vec3 At(double x) => VectorMath.Turn(new Vec3(x, y, search.Height), along);
             foreach ((double from, double to) in Spans(corners, y, width / 2))
             {
-                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, airspace));
+                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace));
             }
         }
 
         return rows > MaxStrips || strips.Count > MaxStrips ? null : strips;
     }
 
-    /// <summary>Cuts strips into equal parts where each drone would get only a few: the last would take a flight of
-    /// their own while most drones stand by.</summary>
-    public static List<(Vec3 From, Vec3 To)> Divide(List<(Vec3 From, Vec3 To)> strips, int drones, double speed)
+    /// <summary>The longest side. With pads, of those nearly as long the one that points from the first pad to the
+    /// area: the way out and back is then flown along strips.</summary>
+    private static (Vec3 From, Vec3 To) SideOf(IReadOnlyList<Vec3> area, FlightPlan plan)
     {
-        const double PartsEach = 6, ShortestSeconds = 60;
-        double longest = Math.Max(
-            ShortestSeconds * speed, strips.Sum(strip => strip.From.DistanceTo(strip.To)) / (drones * PartsEach));
-        return
-        [
-            .. from strip in strips
-               let parts = (int)Math.Max(1, Math.Round(strip.From.DistanceTo(strip.To) / longest))
-               let step = (strip.To - strip.From) / parts
-               from part in Enumerable.Range(0, parts)
-               select (strip.From + (step * part), strip.From + (step * (part + 1))),
-        ];
+        const double Nearly = 0.8;
+        static double LengthOf((Vec3 From, Vec3 To) side) => side.From.DistanceTo(side.To);
+        (Vec3 From, Vec3 To) longest = Polygon.Sides(area).MaxBy(LengthOf);
+        if (!plan.HasPads)
+        {
+            return longest;
+        }
+
+        Vec3 outwards = (area.Aggregate((a, b) => a + b) / area.Count) - plan.BatteryPads[0].Spots[0];
+        return Polygon.Sides(area).Where(side => LengthOf(side) >= Nearly * LengthOf(longest))
+            .MaxBy(side => Math.Abs((side.To - side.From).Normalized().Dot(outwards)));
     }
 
     /// <summary>The ranges of x in which the polygon reaches into the band around <paramref name="y"/>: where its
