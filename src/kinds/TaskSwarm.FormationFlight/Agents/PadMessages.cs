@@ -33,7 +33,7 @@ internal readonly record struct PadOffer(int Pad, double Way, double Service, do
 internal sealed record PadAward(SimTime Bid, int Pad, SimTime Until);
 
 /// <summary>The station's periodic message where there are pads.</summary>
-internal sealed record PadState(MissionState Mission, Halt Halt, PadAward? Award) : IMessage
+internal sealed record PadState(MissionState Mission, FrameHalt Halt, PadAward? Award) : IMessage
 {
     public int SizeBytes => Mission.SizeBytes + 24;
 }

@@ -51,7 +51,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     /// <summary>When the frame set off, had it never waited.</summary>
     public SimTime Departure => IsHalted ? _haltedAt + SimDuration.FromSeconds(-Halt.Seconds) : _departure;
 
-    public Halt Halt { get; private set; }
+    public FrameHalt Halt { get; private set; }
 
     public bool IsHalted => _haltedAt < SimTime.Never;
 
@@ -162,7 +162,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         Leg.Course.At(FlownAt(now)).Place(Leg.Shape.With(_slots).Offsets[slot]);
 
     private void Stop(SimTime now, double flown) =>
-        (Halt, _haltedAt, _departure) = (new Halt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
+        (Halt, _haltedAt, _departure) = (new FrameHalt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
 
     /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
     /// </summary>
@@ -195,7 +195,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         {
             SimDuration waited = context.Now - _haltedAt;
             context.Emit(new FormationResumed(waited.Seconds));
-            _departure = context.Now + Notice + SimDuration.FromSeconds(Halt.Loss - Halt.Seconds);
+            _departure = context.Now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
             _holdFrom = _holdFrom < SimTime.Never ? _holdFrom + waited : _holdFrom;
             (_haltedAt, _stood) = (SimTime.Never, SimTime.Never);
         }

@@ -41,7 +41,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public double Flown(SimTime now) => Math.Max(0, Formation.SinceDeparture(now.Seconds));
 
     /// <summary>Applies a mission state from the ground station, unless it is out of date.</summary>
-    public void Hear(MissionState mission, Halt halt = default)
+    public void Hear(MissionState mission, FrameHalt halt = default)
     {
         if (mission.Version > _mission.Version)
         {

@@ -31,7 +31,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     public int Light { get; private set; }
 
     /// <summary>How the frame waits for a relief.</summary>
-    public Halt Halt { get; set; }
+    public FrameHalt Halt { get; set; }
 
     private FormationLeg? Leg => plan.LegAt(_mission.Leg) as FormationLeg;
 

@@ -2,7 +2,7 @@ namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>Where the frame of a formation has last waited for a relief, in seconds of its course; 0 if it has not.
 /// </summary>
-internal readonly record struct Halt(double Seconds)
+internal readonly record struct FrameHalt(double Seconds)
 {
     /// <summary>The time that the frame loses by gathering speed again, which takes twice as long, s.</summary>
     public const double Loss = 4;
