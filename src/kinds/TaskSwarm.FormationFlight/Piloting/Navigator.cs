@@ -207,7 +207,10 @@ internal sealed class Navigator(FlightPlan plan)
         const double RiseSeconds = 0.8, DecaySeconds = 1.5, Pressing = 1;
         double tick = plan.Tick.Seconds;
         Vec3 ahead = approach.Normalized();
-        bool isStalled = body.IsHeldBack && distance > 0.5 * plan.Control.Tolerance
+
+        // Noise makes the guard hold back a drone all along a wall, although its way is free.
+        bool isFree = !_isCutOff && plan.Gps.Noise > 0 && body.Around.Drones.Count == 0;
+        bool isStalled = body.IsHeldBack && !isFree && distance > 0.5 * plan.Control.Tolerance
             && (body.State.Velocity - aimVelocity).Dot(ahead) < 0.5 * Math.Min(SideSpeed, approach.Length);
         _urge = Math.Clamp(_urge + (isStalled ? tick / RiseSeconds : -tick / DecaySeconds), 0, 1);
         if (_urge <= 0)
