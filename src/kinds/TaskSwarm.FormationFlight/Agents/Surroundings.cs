@@ -188,7 +188,7 @@ internal sealed class Surroundings(FlightPlan plan)
             else if (other.Offset.LengthSquared <= Math.Min(sensing * sensing, _closest * _closest)
                 && other.Id != plan.Ground)
             {
-                Passes(self, ContactOf(other.Id, new Body(self.Position + other.Offset, other.Velocity), SimTime.Never));
+                Passes(self, ContactOf(other.Id, new(self.Position + other.Offset, other.Velocity), SimTime.Never));
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Buffers;
 using TaskSwarm.Kernel.Audits;
 
 namespace TaskSwarm.FormationFlight.Audits;
@@ -11,9 +10,6 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
 
     /// <summary>The rounding of two samples, m.</summary>
     private const double Rounding = 0.01;
-
-    /// <summary>Drones are swept along this direction, to which no row of a formation is likely to be square.</summary>
-    private static readonly Vec3 Axis = new Vec3(0.81, 0.53, 0.25).Normalized();
 
     /// <summary>Ideal drones do not avoid each other.</summary>
     private readonly double _least = plan.Ideal ? 0 : MissionVerdict.Allowance * plan.Control.Separation;
@@ -59,30 +55,9 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit
     /// <summary>The closest approach that is too close, the latest instant included.</summary>
     private (double Metres, AuditFinding? Finding) Closest()
     {
-        int count = _places.Count;
-        (double[] along, int[] order) = (ArrayPool<double>.Shared.Rent(count), ArrayPool<int>.Shared.Rent(count));
-        for (int i = 0; i < count; i++)
-        {
-            (along[i], order[i]) = (_places[i].Dot(Axis), i);
-        }
-
-        Array.Sort(along, order, 0, count);
         (double metres, int one, int other) = (Math.Min(_closest, _least - Rounding), -1, -1);
-        for (int i = 0; i < count; i++)
-        {
-            Vec3 place = _places[order[i]];
-            for (int k = i + 1; k < count && along[k] - along[i] < metres; k++)
-            {
-                double squared = (_places[order[k]] - place).LengthSquared;
-                if (squared < metres * metres)
-                {
-                    (metres, one, other) = (Math.Sqrt(squared), order[i], order[k]);
-                }
-            }
-        }
-
-        ArrayPool<double>.Shared.Return(along);
-        ArrayPool<int>.Shared.Return(order);
+        ProximityPairs.ForEach(_places, Math.Max(0, metres), (a, b, distance) =>
+            (metres, one, other) = distance < metres ? (distance, a, b) : (metres, one, other));
         return one < 0 ? (_closest, _finding) : (metres, new AuditFinding(
             Separation, NameOf(Math.Min(one, other)),
             Invariant($"comes within {metres:0.##} m of {NameOf(Math.Max(one, other))} ")

@@ -16,7 +16,6 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// <param name="seed">Seed of the gusts.</param>
 internal sealed class WindField(Vec3 mean, double gust, double scale, double persistence, ulong seed)
 {
-    private readonly ulong _seed = seed;
     private readonly double _perScale = 1 / scale;
     private readonly double _perPersistence = 1 / persistence;
 
@@ -34,8 +33,8 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
 
         Vec3 carried = (position - (Mean * seconds)) * _perScale;
         double t = seconds * _perPersistence;
-        Vec3 coarse = Noise(carried, t, _seed);
-        Vec3 fine = Noise(carried * 2.7, t * 2.7, _seed ^ 0x9E3779B97F4A7C15UL);
+        Vec3 coarse = Noise(carried, t, seed);
+        Vec3 fine = Noise(carried * 2.7, t * 2.7, seed ^ 0x9E3779B97F4A7C15UL);
         Vec3 noise = (coarse * (2.0 / 3)) + (fine * (1.0 / 3));
         return Mean + new Vec3(noise.X * Gust, noise.Y * Gust, noise.Z * 0.5 * Gust);
     }
