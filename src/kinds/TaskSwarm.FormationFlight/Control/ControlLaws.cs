@@ -50,12 +50,7 @@ internal static class BrakingCurve
 internal static class SlotTracking
 {
     /// <summary>Desired velocity, m/s, towards <paramref name="target"/> that itself moves with
-    /// <paramref name="targetVelocity"/>.</summary>
-    /// <param name="position">Own position, m.</param>
-    /// <param name="target">The point to reach, m.</param>
-    /// <param name="targetVelocity">Velocity of that point, m/s.</param>
-    /// <param name="gain">Approach speed per metre near the target, 1/s (> 0).</param>
-    /// <param name="deceleration">Assumed braking deceleration, m/s^2 (> 0).</param>
+    /// <paramref name="targetVelocity"/>. Gain and deceleration are those of <see cref="BrakingCurve"/>.</summary>
     public static Vec3 DesiredVelocity(
         Vec3 position, Vec3 target, Vec3 targetVelocity, double gain, double deceleration)
     {

@@ -34,6 +34,9 @@ internal sealed class Navigator(FlightPlan plan)
     private readonly double _deceleration = plan.Ideal || plan.Control.Deceleration <= plan.Model.Braking
         ? plan.Control.Deceleration
         : 0.8 * plan.Model.Braking;
+
+    /// <summary>Least height of level flight, m: a drone may be lower than it thinks.</summary>
+    private readonly double _lowest = Math.Max(Grounded, 5 * plan.Gps.Noise);
     private List<Vec3> _way = [];
     private SimTime _nextLook;
     private bool _isCutOff;
@@ -83,7 +86,7 @@ internal sealed class Navigator(FlightPlan plan)
         Body aim = track.At(now);
         Terrain terrain = plan.Airspace.Terrain;
         double floor = terrain.LevelAt(position)
-            + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? Grounded
+            + (VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace ? _lowest
                 : terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity
                 : Grounded / 2);
         if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
@@ -93,7 +96,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         if (_way.Count > 0)
         {
-            Vec3 next = _way[0] - position;
+            Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + _lowest) } - position;
             double speed = Math.Min(
                 Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
             return new Setpoint(

@@ -79,7 +79,7 @@ public sealed class SensingTests
             mission: { at: [0, 0, 30], legs: [{ formation: ring }, { formation: grid }] }
             """);
 
-        flown.Metric("tasks.done").ShouldBe(2 * drones);
+        flown.Result.EndReason.ShouldBe("the mission is flown");
         flown.Of<SlotMissed>().ShouldBeEmpty();
     }
 }

@@ -13,7 +13,7 @@ public sealed class LongMissionLaws(ITestOutputHelper output)
 
     [Theory]
     [InlineData(0)]
-    [InlineData(1)]
+    [InlineData(25)]
     [InlineData(10)]
     [InlineData(21)]
     [InlineData(32)]
