@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Linq.Expressions;
+using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
@@ -92,10 +93,7 @@ internal static class Composite
         static (writer, value) =>
         {
             writer.Write(value.IsDefault ? -1 : value.Length);
-            for (int i = 0; !value.IsDefault && i < value.Length; i++)
-            {
-                FieldCodec<T>.Write(writer, value[i]);
-            }
+            PartCodec.WriteItems(writer, ImmutableCollectionsMarshal.AsArray(value) ?? []);
         },
         static reader => reader.ReadItems(FieldCodec<T>.Read) is T[] items ? [.. items] : default);
 

@@ -103,11 +103,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     /// <returns>Whether that is exact.</returns>
     internal bool TryConvert(object? value, Type target, out object? converted)
     {
-        if (value is FormerRecord { Current: object now })
-        {
-            value = now;
-        }
-
+        value = (value as FormerRecord)?.Current ?? value;
         if (value is FormerRecord former && stored.Find(former.TypeName) is TypeShape shape
             && Bind(shape, target, [.. former.Fields.Select(static f => f.Value)]) is object bound)
         {

@@ -99,18 +99,10 @@ internal sealed class LayoutBuilder
             return;
         }
 
-        _types.Add(type, new TypeShape(
-            KindOf(type), FieldShape.NameOf(type),
-            type.IsEnum
-                ?
-                [
-                    .. Enum.GetNames(type).Select(name => new FieldLayout(
-                        name, new FieldShape(Enum.Format(type, Enum.Parse(type, name), "d")))),
-                ]
-                : [.. members.Select(static m => new FieldLayout(m.Name, FieldShape.Of(m.Type)))])
-        {
-            Type = type,
-        });
+        IEnumerable<FieldLayout> fields = type.IsEnum
+            ? Enum.GetNames(type).Select(n => new FieldLayout(n, new(Enum.Format(type, Enum.Parse(type, n), "d"))))
+            : members.Select(static m => new FieldLayout(m.Name, FieldShape.Of(m.Type)));
+        _types.Add(type, new TypeShape(KindOf(type), FieldShape.NameOf(type), [.. fields]) { Type = type });
         _open.AddRange(members.Select(static m => m.Type));
     }
 
@@ -136,12 +128,10 @@ internal sealed class LayoutBuilder
             Type = type,
         });
         Add(fields.Where(static f => f.Role != FieldRole.Part).Select(static f => f.Field.FieldType));
-        foreach ((FieldInfo field, _) in fields.Where(static f => f.Role == FieldRole.Part))
+        foreach (Type part in fields.Where(static f => f.Role == FieldRole.Part)
+            .SelectMany(f => SubtypesOf(f.Field.FieldType).Prepend(f.Field.FieldType)))
         {
-            foreach (Type part in SubtypesOf(field.FieldType).Prepend(field.FieldType))
-            {
-                AddState(part);
-            }
+            AddState(part);
         }
     }
 

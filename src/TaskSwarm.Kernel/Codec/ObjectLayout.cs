@@ -150,18 +150,10 @@ internal static class ObjectLayout
 
     private static bool IsParameter(FieldInfo field) => field.Name.EndsWith(">P", StringComparison.Ordinal);
 
-    private static bool IsReadOnly(FieldInfo field)
-    {
-        if (!IsParameter(field))
-        {
-            return field.IsInitOnly;
-        }
-
-        return !IsAssigned(field)
-            ? true
-            : throw Unkept(field, "a constructor's parameter is configuration, and this one is assigned to later: make "
-                + "it a field");
-    }
+    private static bool IsReadOnly(FieldInfo field) => IsParameter(field) && IsAssigned(field)
+        ? throw Unkept(field, "a constructor's parameter is configuration, and this one is assigned to later: make "
+            + "it a field")
+        : IsParameter(field) || field.IsInitOnly;
 
     /// <summary>Whether a method assigns to a parameter of the primary constructor, which C# allows.</summary>
     private static bool IsAssigned(FieldInfo field)

@@ -93,16 +93,10 @@ public static class RecordTypes
         return reader.Former?.CodecOf(number) ?? Numbers.GetValueOrDefault(number) ?? Find(number);
     }
 
-    private static Codec Find(uint number)
-    {
-        Type? type = ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
-            .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number);
-        return type is not null
-            ? CodecOf(type)
-            : throw new InvalidOperationException(string.Create(
-                CultureInfo.InvariantCulture,
-                $"No message, event or object of this program has the type number {number}."));
-    }
+    private static Codec Find(uint number) => CodecOf(ConcreteTypes(AppDomain.CurrentDomain.GetAssemblies())
+        .FirstOrDefault(t => (t.IsClass || typeof(IMessage).IsAssignableFrom(t)) && NumberOf(t) == number)
+        ?? throw new InvalidOperationException(
+            $"No message, event or object of this program has the type number {number}."));
 
     /// <summary>The types of <see cref="WithReferences"/> that can have instances.</summary>
     internal static IEnumerable<Type> ConcreteTypes(IEnumerable<Assembly> assemblies) => WithReferences(assemblies)

@@ -41,13 +41,7 @@ internal sealed class ReadObjects
         return true;
     }
 
-    public void Finish()
-    {
-        foreach (IRestorable restorable in _restorable)
-        {
-            restorable.OnRestored();
-        }
-    }
+    public void Finish() => _restorable.ForEach(static restorable => restorable.OnRestored());
 }
 
 /// <summary>Writes and reads references: null, an object that occurred before, or a new object.</summary>

@@ -44,13 +44,10 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
         ' ', [kind.ToString().ToLowerInvariant(), name, .. fields.Select(static f => $"{f.Name}:{f.Shape}")]);
 
     /// <exception cref="FormatException">The line describes no type.</exception>
-    public static TypeShape Parse(string line)
-    {
-        string[] words = line.Split(' ');
-        return words.Length >= 2 && Enum.TryParse(words[0], ignoreCase: true, out TypeKind kind)
-            ? new TypeShape(kind, words[1], [.. words.Skip(2).Select(FieldLayout.Parse)])
+    public static TypeShape Parse(string line) =>
+        line.Split(' ') is [var word, var type, .. var rest] && Enum.TryParse(word, ignoreCase: true, out TypeKind kind)
+            ? new TypeShape(kind, type, [.. rest.Select(FieldLayout.Parse)])
             : throw new FormatException($"\"{line}\" is not a valid type description.");
-    }
 }
 
 /// <summary>A field of a stored type.</summary>
@@ -58,13 +55,9 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
 /// <param name="Shape">Its type; for a member of an enumeration, the value.</param>
 internal sealed record FieldLayout(string Name, FieldShape Shape)
 {
-    public static FieldLayout Parse(string text)
-    {
-        int colon = text.IndexOf(':', StringComparison.Ordinal);
-        return colon > 0
-            ? new FieldLayout(text[..colon], FieldShape.Parse(text[(colon + 1)..]))
-            : throw new FormatException($"\"{text}\" is not a valid field description.");
-    }
+    public static FieldLayout Parse(string text) => text.Split(':', 2) is [{ Length: > 0 } name, var shape]
+        ? new FieldLayout(name, FieldShape.Parse(shape))
+        : throw new FormatException($"\"{text}\" is not a valid field description.");
 }
 
 /// <summary>
@@ -135,13 +128,8 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
 
     private static FieldShape Parse(string text, ref int at)
     {
-        int begin = at;
-        while (at < text.Length && text[at] is not ('(' or ')' or ','))
-        {
-            at++;
-        }
-
-        string word = text[begin..at];
+        string word = text.IndexOfAny(['(', ')', ','], at) is >= 0 and var end ? text[at..end] : text[at..];
+        at += word.Length;
         var parts = new List<FieldShape>();
         if (at < text.Length && text[at] == '(')
         {

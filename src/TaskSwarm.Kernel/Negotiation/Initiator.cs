@@ -167,10 +167,7 @@ public abstract class Initiator : Agent, IInitiatorHost
         ContractNet.OnRestart(context);
         TaskSpec[] unreleased = [.. _unreleased.Values];
         _unreleased.Clear();
-        foreach (TaskSpec task in unreleased)
-        {
-            Announce(context, task);
-        }
+        Array.ForEach(unreleased, task => Announce(context, task));
     }
 
     IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task) =>

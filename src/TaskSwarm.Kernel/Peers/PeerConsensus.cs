@@ -33,13 +33,11 @@ internal sealed class PeerConsensus(PeerWork work) : IPeerProtocol
     public void OnHeartbeat(AgentContext context)
     {
         _changesSeen = -1;
-        foreach (AgentId winner in _bundle.Beliefs.Select(static belief => belief.Winner).Distinct())
+        foreach (AgentId winner in _bundle.Beliefs.Select(static belief => belief.Winner).Distinct()
+            .Where(winner => winner != AgentId.None && !work.Contacts.IsLive(winner)))
         {
-            if (winner != AgentId.None && !work.Contacts.IsLive(winner))
-            {
-                _bundle.Forget(winner, context.Now);
-                Stir(context.Now);
-            }
+            _bundle.Forget(winner, context.Now);
+            Stir(context.Now);
         }
 
         // One round finds out whether anything has changed, here or for the neighbours.

@@ -113,17 +113,12 @@ public sealed partial class AgentCell
         return GoDown(region, now, "error: " + message, SupervisionDirective.Stop, SimTime.Never);
     }
 
-    private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash)
+    private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch
     {
-        if (crash.Permanent)
-        {
-            return Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never);
-        }
-
-        return crash.RepairAfter is SimDuration repair
-            ? Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair)
-            : CrashUnderPolicy(region, now, crash.Cause, Strike);
-    }
+        { Permanent: true } => Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
+        { RepairAfter: { } repair } => Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair),
+        _ => CrashUnderPolicy(region, now, crash.Cause, Strike),
+    };
 
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
     {

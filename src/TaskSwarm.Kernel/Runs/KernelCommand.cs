@@ -99,11 +99,7 @@ internal sealed class FaultRevision(
         }
 
         int next = old.Count;
-        foreach (Fault fault in added)
-        {
-            Begin(run, fault, next++);
-        }
-
+        added.ForEach(fault => Begin(run, fault, next++));
         ReviseRates(run, started);
     }
 
@@ -114,11 +110,8 @@ internal sealed class FaultRevision(
         return number;
     }
 
-    private bool IsOngoing(Fault fault)
-    {
-        IReadOnlyList<PlannedCommand> commands = PlannedCommand.Of(fault, 0);
-        return commands.Count == 2 && commands[0].At < now && commands[1].At >= now;
-    }
+    private bool IsOngoing(Fault fault) =>
+        PlannedCommand.Of(fault, 0) is [var begin, var end] && begin.At < now && end.At >= now;
 
     private static bool IsSuccessor(Fault fault, Fault of) =>
         fault.GetType() == of.GetType()
@@ -162,12 +155,7 @@ internal sealed class FaultRevision(
     private void Begin(RunCore run, Fault fault, int number)
     {
         IReadOnlyList<PlannedCommand> commands = PlannedCommand.Of(fault, number);
-        if (commands.Count == 0 || commands[^1].At < from)
-        {
-            return;
-        }
-
-        foreach (PlannedCommand planned in commands)
+        foreach (PlannedCommand planned in commands is [.., var last] && last.At >= from ? commands : [])
         {
             run.Plan(planned with { At = SimTime.Max(planned.At, now) });
         }

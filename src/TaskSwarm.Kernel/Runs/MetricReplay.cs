@@ -69,11 +69,7 @@ public sealed class MetricReplay(Simulation simulation)
     public MetricSet Report()
     {
         var metrics = new MetricSet { At = _now };
-        foreach (IRunReader reader in _readers)
-        {
-            reader.Report(metrics);
-        }
-
+        Array.ForEach(_readers, reader => reader.Report(metrics));
         return metrics;
     }
 }

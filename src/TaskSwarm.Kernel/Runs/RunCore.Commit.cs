@@ -227,12 +227,9 @@ public sealed partial class RunCore
             ? new KernelCommand.SquadStop(name)
             : new KernelCommand.SquadRestart(name, at + policy.DelayAfter(restarts.Count));
         restarts.Add(at);
-        foreach (AgentCell cell in _cells)
+        foreach (AgentCell cell in _cells.Where(c => c.Status != AgentStatus.Stopped && IsWithin(c.Squad, squad)))
         {
-            if (cell.Status != AgentStatus.Stopped && IsWithin(cell.Squad, squad))
-            {
-                Push(new Envelope(at, cell.Id, AgentId.Supervisor, _supervisorSequence++, command));
-            }
+            Push(new Envelope(at, cell.Id, AgentId.Supervisor, _supervisorSequence++, command));
         }
     }
 

@@ -54,11 +54,7 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">The run is distributed, or cannot be captured.</exception>
     public void CaptureShare(IReadOnlyList<int> regions, StateWriter writer)
     {
-        if (!IsWhole || !CanCapture)
-        {
-            throw new InvalidOperationException("Only a whole run that can be captured can be divided.");
-        }
-
+        Guard.ThrowIf(!IsWhole || !CanCapture, "Only a whole run that can be captured can be divided.");
         bool[] isShared = [.. _regions.Select(region => regions.Contains(region.Number))];
         CaptureCounters(writer);
         foreach (AgentCell cell in _cells)
@@ -113,11 +109,7 @@ public sealed partial class RunCore
         }
 
         RestoreBodies(state, _cells);
-        foreach (RegionCore region in _regions)
-        {
-            region.ExpectRemotely(state.ReadTime());
-        }
-
+        Array.ForEach(_regions, region => region.ExpectRemotely(state.ReadTime()));
         RestorePending(state);
         Progress.Advance(_window.End, _events, _window.Number);
     }

@@ -20,7 +20,7 @@ public sealed partial class RunCore
 {
     private readonly List<byte[]> _spacers = [];
     private readonly List<AgentCell> _cells = [];
-    private readonly Dictionary<string, int> _squadNumbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _squadNumbers;
     private readonly Dictionary<AgentId, Fault.RandomCrashes> _crashRates = [];
 
     /// <summary>The agents that faults of the scenario make crash.</summary>
@@ -59,11 +59,7 @@ public sealed partial class RunCore
         _messageReaders = [.. _readers.OfType<IMessageReader>()];
         _inspectors = [.. _readers.OfType<IAgentInspector>()];
         _regions = CreateRegions(regions, []);
-        for (int i = 0; i < simulation.Squads.Count; i++)
-        {
-            _squadNumbers.Add(simulation.Squads[i].Name, i);
-        }
-
+        _squadNumbers = simulation.Squads.Index().ToDictionary(s => s.Item.Name, s => s.Index, StringComparer.Ordinal);
         _squadRestarts = new List<SimTime>[simulation.Squads.Count];
         foreach (Fault.RandomCrashes rate in simulation.Faults.OfType<Fault.RandomCrashes>())
         {
@@ -195,11 +191,7 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">Other processes carry some of the regions.</exception>
     public void Repartition(int regions)
     {
-        if (!IsWhole)
-        {
-            throw new InvalidOperationException("The regions of a distributed run are the same in every process.");
-        }
-
+        Guard.ThrowIf(!IsWhole, "The regions of a distributed run are the same in every process.");
         RegionCore[] before = _regions;
         _regions = CreateRegions(regions, before);
         for (int agent = 0; agent < _cells.Count; agent++)
@@ -241,11 +233,7 @@ public sealed partial class RunCore
     /// <exception cref="InvalidOperationException">Other processes execute a part of the run.</exception>
     public void Deliver(AgentId to, IMessage message, SimTime at)
     {
-        if (!IsWhole)
-        {
-            throw new InvalidOperationException("A run on several nodes takes no messages from outside.");
-        }
-
+        Guard.ThrowIf(!IsWhole, "A run on several nodes takes no messages from outside.");
         Push(new Envelope(SimTime.Max(at, Now), to, AgentId.Outside, _inputs++, message));
     }
 
@@ -296,13 +284,7 @@ public sealed partial class RunCore
         || (_fragile.Count > 0 && Simulation.Squads.Any(
             static squad => squad.Policy.Directive == SupervisionDirective.Escalate));
 
-    private void PushStarts()
-    {
-        foreach (AgentCell cell in _cells)
-        {
-            Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance);
-        }
-    }
+    private void PushStarts() => _cells.ForEach(cell => Tell(cell.Id, SimTime.Zero, KernelCommand.Start.Instance));
 
     private AgentCell AddCell(AgentBlueprint blueprint, string name, int region)
     {
@@ -358,8 +340,8 @@ public sealed partial class RunCore
     public RunResult Finish(bool interrupted)
     {
         _window = interrupted && _isOpen ? _previous : _window;
-        bool early = interrupted || _ended;
-        SimTime end = early || NothingLeft() ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
+        bool early = interrupted || _ended || NextEvent == SimTime.Never;
+        SimTime end = early ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
         if (!interrupted)
         {
             Inspect(end + new SimDuration(1), isEnd: true);
@@ -369,11 +351,7 @@ public sealed partial class RunCore
         }
 
         var metrics = new MetricSet { At = end };
-        foreach (IRunReader reader in _readers)
-        {
-            reader.Report(metrics);
-        }
-
+        Array.ForEach(_readers, reader => reader.Report(metrics));
         metrics.Set("network.messages", _traffic.Sent);
         metrics.Set("network.bytes", _traffic.Bytes);
         metrics.Set("network.lost", _traffic.Lost);
@@ -421,8 +399,6 @@ public sealed partial class RunCore
         .Where(agent => agent.Item.IsLeader && World.HasLeft(new AgentId(agent.Index)))
         .Select(static agent => $"; {agent.Item.Name} was lost, and nobody took over").FirstOrDefault("");
 
-    private bool NothingLeft() => _regions.All(r => r.Earliest == SimTime.Never);
-
     /// <summary>Observes the run; null: none. Set before the next window.</summary>
     public IRunObserver? Observer { get; set; }
 
@@ -446,12 +422,9 @@ public sealed partial class RunCore
 
     private void PlanFaults()
     {
-        for (int i = 0; i < Simulation.Faults.Count; i++)
+        foreach (PlannedCommand planned in Simulation.Faults.SelectMany(PlannedCommand.Of))
         {
-            foreach (PlannedCommand planned in PlannedCommand.Of(Simulation.Faults[i], i))
-            {
-                Plan(planned);
-            }
+            Plan(planned);
         }
     }
 

@@ -89,11 +89,9 @@ public sealed record RunResult
         IReadOnlyList<string> spawned = reader.Read<IReadOnlyList<string>>();
         IRunReader[] readers = RunCore.ReadersOf(simulation);
         int count = reader.ReadInt32();
-        if (count != readers.Length && reader.Former is null)
-        {
-            throw new InvalidOperationException($"the result has {count} readers, the scenario has {readers.Length}");
-        }
-
+        Guard.ThrowIf(
+            count != readers.Length && reader.Former is null,
+            $"the result has {count} readers, the scenario has {readers.Length}");
         RunCore.RestoreReaders(reader, readers);
         result = result with
         {

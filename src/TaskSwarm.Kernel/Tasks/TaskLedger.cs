@@ -325,36 +325,24 @@ internal static class TaskMetrics
 
     private static void Times(TaskLedger ledger, MetricSet metrics)
     {
-        var negotiation = new Distribution();
-        var waiting = new Distribution();
-        var response = new Distribution();
-        SimTime first = SimTime.Never, last = SimTime.Zero;
-        foreach (TaskRecord task in ledger.Tasks)
+        void ReportSpans(string name, IEnumerable<(SimTime From, SimTime Until)> spans)
         {
-            first = SimTime.Min(first, task.Release);
-            if (task.FirstAwardAt < SimTime.Never)
+            var seconds = new Distribution();
+            foreach ((SimTime from, SimTime until) in spans.Where(span => span.Until < SimTime.Never))
             {
-                negotiation.Add((task.FirstAwardAt - task.AnnouncedAt).Seconds);
+                seconds.Add((until - from).Seconds);
             }
 
-            if (task.StartedAt < SimTime.Never)
-            {
-                waiting.Add((task.StartedAt - task.Release).Seconds);
-            }
-
-            if (task.State == TaskState.Done)
-            {
-                response.Add((task.EndedAt - task.Release).Seconds);
-                last = SimTime.Max(last, task.EndedAt);
-            }
+            seconds.Report(metrics, name);
         }
 
-        negotiation.Report(metrics, "tasks.negotiation.seconds");
-        waiting.Report(metrics, "tasks.waiting.seconds");
-        response.Report(metrics, "tasks.response.seconds");
-        if (ledger.Done > 0)
+        TaskRecord[] tasks = [.. ledger.Tasks], done = Array.FindAll(tasks, t => t.State == TaskState.Done);
+        ReportSpans("tasks.negotiation.seconds", tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
+        ReportSpans("tasks.waiting.seconds", tasks.Select(t => (t.Release, t.StartedAt)));
+        ReportSpans("tasks.response.seconds", done.Select(t => (t.Release, t.EndedAt)));
+        if (done.Length > 0)
         {
-            double makespan = (last - first).Seconds;
+            double makespan = (done.Max(t => t.EndedAt) - tasks.Min(t => t.Release)).Seconds;
             metrics.Set("tasks.makespan.seconds", makespan);
             metrics.Set("tasks.throughput.per.second", makespan > 0 ? ledger.Done / makespan : double.NaN);
         }
@@ -382,11 +370,8 @@ internal static class TaskMetrics
     /// that did a task if no others are known.</summary>
     private static void Fairness(TaskLedger ledger, MetricSet metrics)
     {
-        double[] loads = [.. ledger.Tasks
-            .Where(t => t.State == TaskState.Done)
-            .GroupBy(t => t.Holder.Index)
-            .OrderBy(g => g.Key)
-            .Select(g => (double)g.Count())];
+        double[] loads = [.. ledger.Tasks.Where(t => t.State == TaskState.Done)
+            .CountBy(t => t.Holder.Index).Select(load => (double)load.Value)];
         double sum = loads.Sum();
         double squares = loads.Sum(x => x * x);
         metrics.Set("tasks.fairness.jain", sum * sum / (Math.Max(ledger.Workers, loads.Length) * squares));

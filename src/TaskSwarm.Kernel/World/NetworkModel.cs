@@ -167,15 +167,8 @@ public sealed record LinkCut(
     SimTime From, SimTime Until, IReadOnlySet<AgentId> SideA, IReadOnlySet<AgentId>? SideB = null)
 {
     /// <summary>Whether the cut blocks a message sent at an instant.</summary>
-    public bool Stops(AgentId sender, AgentId receiver, SimTime at)
-    {
-        if (at < From || at >= Until)
-        {
-            return false;
-        }
-
-        return (SideA.Contains(sender) && OnSideB(receiver)) || (OnSideB(sender) && SideA.Contains(receiver));
-    }
+    public bool Stops(AgentId sender, AgentId receiver, SimTime at) => From <= at && at < Until
+        && ((SideA.Contains(sender) && OnSideB(receiver)) || (OnSideB(sender) && SideA.Contains(receiver)));
 
     private bool OnSideB(AgentId agent) => SideB is null ? !SideA.Contains(agent) : SideB.Contains(agent);
 }

@@ -29,12 +29,9 @@ internal sealed class EventComparison(RunFacts first, RunFacts second)
         while (Difference is null && _events[0].TryPeek(out (long Window, EventRecord Record) one)
             && _events[1].TryPeek(out (long Window, EventRecord Record) other))
         {
-            if (AreEqual(one.Record, other.Record))
-            {
-                _events[0].Dequeue();
-                _events[1].Dequeue();
-            }
-            else
+            _events[0].Dequeue();
+            _events[1].Dequeue();
+            if (!AreEqual(one.Record, other.Record))
             {
                 Differ(one, other);
             }

@@ -58,11 +58,7 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
             return null;
         }
 
-        foreach (string note in result.Notes)
-        {
-            scenario.Note($"{path}: {note}");
-        }
-
+        result.Notes.ToList().ForEach(note => scenario.Note($"{path}: {note}"));
         double fixedCost = scenario.Sections.InstanceFixedCost;
         return new(InstanceConversion.Fleet(instance, day, fixedCost), InstanceConversion.Requests(instance, day));
     }
@@ -70,30 +66,24 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
     private static TrafficModel TrafficOf(
         ScenarioReading<LogisticsSections> scenario, long day, IReadOnlyList<VehicleSpec> fleet)
     {
-        var jams = new List<TrafficJam>();
         var byName = new Lazy<int[]>(
             () => [.. Enumerable.Range(0, fleet.Count).OrderBy(v => fleet[v].Name, StringComparer.Ordinal)]);
-        foreach (JamDeclaration declared in scenario.Sections.Traffic)
+        int[] Named(Located<string> name)
         {
-            HashSet<int>? slowed = null;
-            foreach (Located<string> name in declared.Vehicles ?? [])
+            int[] matching = Matching(name.Value, fleet, byName.Value);
+            if (matching.Length == 0)
             {
-                int[] matching = Matching(name.Value, fleet, byName.Value);
-                if (matching.Length == 0)
-                {
-                    scenario.Problem(name.Problem(
-                        $"\"{name.Value}\", which no vehicle is called",
-                        "the name of a vehicle, or a pattern of names",
-                        Suggestion.DidYouMean(name.Value, fleet.Select(v => v.Name))));
-                }
-
-                (slowed ??= []).UnionWith(matching);
+                scenario.Problem(name.Problem(
+                    $"\"{name.Value}\", which no vehicle is called",
+                    "the name of a vehicle, or a pattern of names",
+                    Suggestion.DidYouMean(name.Value, fleet.Select(v => v.Name))));
             }
 
-            jams.Add(declared.ToJam(day, slowed));
+            return matching;
         }
 
-        return new TrafficModel(jams);
+        return new TrafficModel([.. scenario.Sections.Traffic.Select(
+            jam => jam.ToJam(day, jam.Vehicles is [_, ..] names ? names.SelectMany(Named).ToHashSet() : null))]);
     }
 
     /// <summary>The vehicles that match a pattern: only those are tried whose names begin as it does.</summary>

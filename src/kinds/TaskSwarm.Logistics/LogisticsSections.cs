@@ -46,31 +46,22 @@ internal sealed record LogisticsSections(
 {
     public void Check(SectionProblems problems)
     {
-        if (Matrix is not null && Travel?.Usual.Matrix is not null)
-        {
-            problems.Add(nameof(Matrix), "a second matrix beside travel.matrix", "one of both");
-        }
-
-        if (Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1))
-        {
-            problems.Add(
-                nameof(Instance), "an instance beside travel, matrix, chargers or days",
-                "sections of its own for these",
-                "taskswarm import writes them");
-        }
-
+        problems.RefuseIf(
+            Matrix is not null && Travel?.Usual.Matrix is not null, nameof(Matrix),
+            "a second matrix beside travel.matrix", "one of both");
+        problems.RefuseIf(
+            Instance is not null && (Travel, Matrix, Chargers, Days) is not (null, null, null, 1), nameof(Instance),
+            "an instance beside travel, matrix, chargers or days", "sections of its own for these",
+            "taskswarm import writes them");
         foreach ((string name, object? section) in new (string, object?)[]
             { (nameof(Depots), Depots), (nameof(Vehicles), Vehicles), (nameof(Requests), Requests) })
         {
-            if (Instance is not null && section is not null)
-            {
-                problems.Add(name, "a section beside instance", "either an instance or sections of its own");
-            }
-            else if (Instance is null && section is null)
-            {
-                problems.Add(
-                    name, "no " + name.ToLowerInvariant(), "depots, vehicles and requests, or an instance");
-            }
+            problems.RefuseIf(
+                Instance is not null && section is not null, name, "a section beside instance",
+                "either an instance or sections of its own");
+            problems.RefuseIf(
+                Instance is null && section is null, name, "no " + name.ToLowerInvariant(),
+                "depots, vehicles and requests, or an instance");
         }
     }
 }
@@ -103,16 +94,12 @@ internal sealed record RequestDeclaration(
 
     public void Check(SectionProblems problems)
     {
-        if (Pickup is null && Delivery is null)
-        {
-            problems.Add(nameof(Delivery), "neither a pickup nor a delivery", "a delivery, a pickup or both");
-        }
-
-        if (TakeBack is not null && (Delivery is null || Load is null))
-        {
-            problems.Add(nameof(TakeBack), "no load that is delivered", "a pickup and a load, if nothing is brought");
-        }
-
+        problems.RefuseIf(
+            Pickup is null && Delivery is null, nameof(Delivery), "neither a pickup nor a delivery",
+            "a delivery, a pickup or both");
+        problems.RefuseIf(
+            TakeBack is not null && (Delivery is null || Load is null), nameof(TakeBack), "no load that is delivered",
+            "a pickup and a load, if nothing is brought");
         if (Pickup is not null && Delivery is not null && Depot is { } depot)
         {
             problems.Add(nameof(Depot), $"\"{depot.Value}\" beside a pickup", "one place where it lies");
@@ -156,11 +143,9 @@ internal sealed record SiteDeclaration(
     public void Check(SectionProblems problems)
     {
         Window?.Check(problems, nameof(Window));
-        if (Window is not null && Windows is not null)
-        {
-            problems.Add(nameof(Windows), "several windows beside window", "either window or windows");
-        }
-
+        problems.RefuseIf(
+            Window is not null && Windows is not null, nameof(Windows), "several windows beside window",
+            "either window or windows");
         for (int w = 0; w < (Windows?.Count ?? 0); w++)
         {
             Windows![w].Check(problems, nameof(Windows));
@@ -198,11 +183,8 @@ internal sealed record JamDeclaration(
     public void Check(SectionProblems problems) => During.Check(problems, nameof(During));
 
     /// <summary>Converts the jam to simulated time.</summary>
-    public TrafficJam ToJam(long day, IReadOnlySet<int>? vehicles)
-    {
-        TimeWindow during = During.On(day);
-        return new TrafficJam(during.Ready, during.Due, Factor, Area?.Centre, Area?.Radius ?? 0, vehicles);
-    }
+    public TrafficJam ToJam(long day, IReadOnlySet<int>? vehicles) =>
+        new(During.On(day).Ready, During.On(day).Due, Factor, Area?.Centre, Area?.Radius ?? 0, vehicles);
 }
 
 [Section("an area")]

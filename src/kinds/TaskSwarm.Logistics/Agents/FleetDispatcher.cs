@@ -1,3 +1,5 @@
+using TaskSwarm.Logistics.Audits;
+
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
@@ -214,15 +216,12 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     /// <summary>With a directory, more vehicles are called while one of them might bid less.</summary>
-    public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
+    public AwardDecision? Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids) => bids.Count switch
     {
-        if (bids.Count == 0)
-        {
-            return MakeRoom(task) ? AwardDecision.AskAgain(double.PositiveInfinity) : null;
-        }
-
-        return !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
-    }
+        0 when MakeRoom(task) => AwardDecision.AskAgain(double.PositiveInfinity),
+        > 0 when !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) => AwardDecision.Nobody,
+        _ => null,
+    };
 
     /// <summary>If no vehicle has room for a request in its tours, they are called again at once, for additional tours,
     /// and then for the places of less important requests. Not in the first call: an idle vehicle is as cheap, and such
@@ -279,16 +278,8 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     /// <summary>The request without ends of its time windows, if it may be served late.</summary>
-    private TransportRequest Late(TransportRequest request)
-    {
-        static ServiceSite Open(ServiceSite site) =>
-            site with { Window = site.Window with { Due = TimeWindow.Latest } };
-        return !_plan.ServesLate ? request : request with
-        {
-            Pickup = request.Pickup is { } pickup ? Open(pickup) : null,
-            Delivery = Open(request.Delivery),
-        };
-    }
+    private TransportRequest Late(TransportRequest request) =>
+        _plan.ServesLate ? RemedySearch.Later(request, TimeWindow.Latest) : request;
 
     /// <summary>Extends the window of a request that no vehicle can keep any longer, so that the next one with time
     /// serves it late.</summary>
@@ -357,12 +348,7 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         Vec3 place = (isFetched ? request.Pickup! : request.Delivery).Place;
         (double x, double y) = (place.X - depot.X, place.Y - depot.Y);
         double sum = Math.Abs(x) + Math.Abs(y);
-        if (sum == 0)
-        {
-            return 0;
-        }
-
-        double turn = x >= 0 ? y / sum : 2 - (y / sum);
+        double turn = sum == 0 ? 0 : x >= 0 ? y / sum : 2 - (y / sum);
         return turn < 0 ? turn + 4 : turn;
     }
 
@@ -427,10 +413,9 @@ internal sealed partial class FleetDispatcher : Dispatcher, IInitiatorHost
         {
             ContractNet.AskBack(
                 context, task, "its vehicle is back", new Decision.Transfer(task, holder, award, Reason: null));
-            return false;
         }
 
-        return true;
+        return holder == AgentId.None || holder == carrier;
     }
 
     /// <summary>

@@ -135,9 +135,7 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     {
         foreach (LoadAboard load in aboard)
         {
-            if (IsOpen(load.Request)
-                && (!_carriers.TryGetValue(load.Request, out (int Vehicle, int Attempt) known)
-                    || known.Attempt <= load.Attempt))
+            if (IsOpen(load.Request) && _carriers.GetValueOrDefault(load.Request).Attempt <= load.Attempt)
             {
                 _carriers[load.Request] = (vehicle, load.Attempt);
             }

@@ -163,7 +163,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
         TurnaroundMicros = van.TurnaroundMicros + (van.HasOneTour ? micros : 0),
     };
 
-    private static TransportRequest Later(TransportRequest order, long micros)
+    public static TransportRequest Later(TransportRequest order, long micros)
     {
         ServiceSite Open(ServiceSite site) =>
             site with { Window = site.Window with { Due = Raise(site.Window.Due, micros) } };

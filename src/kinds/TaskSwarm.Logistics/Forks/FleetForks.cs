@@ -13,11 +13,9 @@ internal sealed class FleetForks(FleetPlan plan, LogisticsSections sections) : I
     public Revision? Compare(ForkPoint fork)
     {
         var before = (FleetForks)fork.Parent.Simulation.Forks!;
-        if (plan.Requests.Count < before.Plan.Requests.Count)
-        {
-            throw new InvalidOperationException("it shortens the list of requests; remove one with cancelled[]=name");
-        }
-
+        Guard.ThrowIf(
+            plan.Requests.Count < before.Plan.Requests.Count,
+            "it shortens the list of requests; remove one with cancelled[]=name");
         return before.Dimensions.Zip(Dimensions).All(pair => pair.First == pair.Second)
             ? new FleetRevision(before.Plan, plan, fork).Make()
             : throw new InvalidOperationException(
@@ -47,16 +45,8 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
     {
         SortedSet<int> requests = [.. Enumerable.Range(0, before.Requests.Count).Where(IsChanged)];
         SortedSet<int> vehicles = [.. Enumerable.Range(0, after.Fleet.Count).Where(IsOtherVehicle)];
-        foreach (int vehicle in vehicles.Where(vehicle => vehicle < _vehicles.Length))
-        {
-            CheckVehicle(vehicle);
-        }
-
-        foreach (int request in requests)
-        {
-            CheckRequest(request);
-        }
-
+        vehicles.Where(vehicle => vehicle < _vehicles.Length).ToList().ForEach(CheckVehicle);
+        requests.ToList().ForEach(CheckRequest);
         for (int v = 0; v < _vehicles.Length; v++)
         {
             if ((vehicles.Contains(v) || _vehicles[v].Loads.Any(load => requests.Contains(load.Request)))
@@ -165,12 +155,9 @@ internal sealed class FleetRevision(FleetPlan before, FleetPlan after, ForkPoint
     private void CheckVehicle(int vehicle)
     {
         (VehicleSpec old, VehicleSpec now) = (before.Fleet[vehicle], after.Fleet[vehicle]);
-        if (old.Depot != now.Depot)
-        {
-            throw new InvalidOperationException(
-                $"it moves the place where {old.Name} has started; add a vehicle there with vehicles[]=value");
-        }
-
+        Guard.ThrowIf(
+            old.Depot != now.Depot,
+            $"it moves the place where {old.Name} has started; add a vehicle there with vehicles[]=value");
         DutyLog? duty = DutyOf(vehicle);
         long begun = duty?.Since ?? fork.At.Micros;
         bool isOnlyStart = old.Shift.Due == now.Shift.Due && old.Shift.Ready != now.Shift.Ready;

@@ -135,21 +135,20 @@ internal static class NodeColumns
         const double max = InstanceLimits.MaxNumber;
         int before = lines.Errors.Count;
         lines.CheckNumber(row[0], number);
-        double? x = lines.Number(row[1], "x", -max, max);
-        double? y = lines.Number(row[2], "y", -max, max);
-        double? demand = lines.Load(row[3], "demand", minDemand, maxDemand);
-        double? ready = lines.Number(row[4], "ready time", 0, max);
-        double? due = lines.Number(row[5], "due time", 0, max);
-        double? service = lines.Number(row[6], "service time", 0, max);
-        if (ready is { } r && due is { } d && d < r)
+        var node = new RoutingNode(
+            number,
+            lines.Number(row[1], "x", -max, max) ?? double.NaN,
+            lines.Number(row[2], "y", -max, max) ?? double.NaN,
+            lines.Load(row[3], "demand", minDemand, maxDemand) ?? double.NaN,
+            lines.Number(row[4], "ready time", 0, max) ?? double.NaN,
+            lines.Number(row[5], "due time", 0, max) ?? double.NaN,
+            lines.Number(row[6], "service time", 0, max) ?? double.NaN);
+        if (node.Due < node.Ready)
         {
-            lines.Reject(row[5], "due time", Invariant($"at least the ready time {r}"));
+            lines.Reject(row[5], "due time", Invariant($"at least the ready time {node.Ready}"));
         }
 
-        return lines.Errors.Count > before
-            ? null
-            : new RoutingNode(
-                number, x!.Value, y!.Value, demand!.Value, ready!.Value, due!.Value, service!.Value);
+        return lines.Errors.Count > before ? null : node;
     }
 
     /// <summary>Reads all lines below the header, up to the error limit; none if there are too many nodes.</summary>
@@ -161,7 +160,6 @@ internal static class NodeColumns
         InstanceText lines, int headerRows, (int Least, string What) required,
         Func<InstanceToken[], int, RoutingNode?> read)
     {
-        var nodes = new List<RoutingNode>();
         int count = lines.Rows.Count - headerRows;
         if (count > InstanceLimits.MaxNodes)
         {
@@ -170,17 +168,11 @@ internal static class NodeColumns
                 "nodes",
                 "more lines",
                 Invariant($"at most {InstanceLimits.MaxNodes} nodes"));
-            return nodes;
+            return [];
         }
 
-        for (int number = 0; number < count && !lines.IsHopeless; number++)
-        {
-            if (read(lines.Rows[number + headerRows], number) is { } node)
-            {
-                nodes.Add(node);
-            }
-        }
-
+        List<RoutingNode> nodes =
+            [.. lines.Rows.Skip(headerRows).TakeWhile(_ => !lines.IsHopeless).Select(read).OfType<RoutingNode>()];
         if (count < required.Least && lines.Errors.Count == 0)
         {
             lines.AddForEnd("nodes", Invariant($"{count}"), required.What);

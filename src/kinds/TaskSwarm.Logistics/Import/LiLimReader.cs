@@ -62,14 +62,11 @@ internal static class LiLimReader
 
     private static void CheckPartners(InstanceText lines, List<RoutingNode> nodes)
     {
-        foreach (RoutingNode node in nodes.TakeWhile(_ => !lines.IsHopeless))
+        CheckDepot(lines, lines.Rows[HeaderRows], nodes[0]);
+        foreach (RoutingNode node in nodes.Skip(1).TakeWhile(_ => !lines.IsHopeless))
         {
             InstanceToken[] row = lines.Rows[node.Number + HeaderRows];
-            if (node.Number == 0)
-            {
-                CheckDepot(lines, row, node);
-            }
-            else if ((node.PickupPartner == 0) == (node.DeliveryPartner == 0))
+            if ((node.PickupPartner == 0) == (node.DeliveryPartner == 0))
             {
                 lines.Add(
                     row[7],

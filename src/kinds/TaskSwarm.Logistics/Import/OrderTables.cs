@@ -309,13 +309,8 @@ internal static class OrderTables
         }
 
         row["costPerKm"] ??= (double?)row["costPerMile"] / Quantity.SizeOf("mi", "km");
-
-        if (row["range"] is { } range)
-        {
-            vehicle["range"] = Invariant($"{(double)range}km");
-        }
-
-        Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
+        row["range"] = row["range"] is { } range ? Invariant($"{(double)range}km") : null;
+        Move(row, vehicle, "range", "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
         Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
         return vehicle;
     }

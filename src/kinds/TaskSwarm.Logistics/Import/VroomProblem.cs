@@ -272,13 +272,10 @@ internal sealed class VroomProblem
             ? (Math.Max(0, from - _zero), Math.Min(_horizon, to - _zero))
             : throw window.Error(_zero > 0 ? "two timestamps in order" : "an end that is not before the start");
 
-    private static JsonNode Window((double From, double To) ends)
-    {
-        (double from, double to) = ends;
-        return from % 60 == 0 && to % 60 == 0 && to <= Day
-            ? $"{Clock(from)}-{Clock(to)}"
-            : new JsonArray(Seconds(from), Seconds(to));
-    }
+    private static JsonNode Window((double From, double To) ends) =>
+        ends.From % 60 == 0 && ends.To % 60 == 0 && ends.To <= Day
+            ? $"{Clock(ends.From)}-{Clock(ends.To)}"
+            : new JsonArray(Seconds(ends.From), Seconds(ends.To));
 
     private static string Clock(double seconds) => Invariant($"{(int)seconds / 3600:00}:{(int)seconds / 60 % 60:00}");
 

@@ -12,11 +12,8 @@ internal sealed record PlanSection(
     public (string, bool, double?, string) Values =>
         (File.Value, AsIs, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []));
 
-    public void Check(SectionProblems problems)
-    {
-        if (AsIs && (MovePrice is not null || Pinned is not null))
-        {
-            problems.Add(nameof(AsIs), "asIs beside movePrice or pinned", "one of both: asIs moves nothing");
-        }
-    }
+    public void Check(SectionProblems problems) =>
+        problems.RefuseIf(
+            AsIs && (MovePrice is not null || Pinned is not null), nameof(AsIs), "asIs beside movePrice or pinned",
+            "one of both: asIs moves nothing");
 }

@@ -47,19 +47,12 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     public void Begin(IEnumerable<int> vehicles)
     {
         NextRound();
-        NextStep();
-        _phase = Phase.Polling;
         (_isRefused, IsKept, ReportedCost) = (false, false, 0);
         _reports.Clear();
         _routes.Clear();
         Holders.Clear();
         Unplaced.Clear();
-        foreach (int vehicle in vehicles)
-        {
-            Call(vehicle, new ReportRoute(Current));
-        }
-
-        GoOn();
+        CallEach(Phase.Polling, vehicles, _ => new ReportRoute(Current));
     }
 
     /// <summary>Whether a vehicle takes part and its route holds a request that can still be reassigned.</summary>
@@ -134,19 +127,10 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Sends the new routes to the vehicles after the planning time.</summary>
     public void SendRoutes()
     {
-        if (_phase != Phase.Thinking)
+        if (_phase == Phase.Thinking)
         {
-            return;
+            CallEach(Phase.Following, _routes.Keys, v => new FollowRoute(Current, _reports[v].Stops, _routes[v]));
         }
-
-        NextStep();
-        _phase = Phase.Following;
-        foreach ((int vehicle, IReadOnlyList<Stop> stops) in _routes)
-        {
-            Call(vehicle, new FollowRoute(Current, _reports[vehicle].Stops, stops));
-        }
-
-        GoOn();
     }
 
     public void Receive(int vehicle, RoundReply answer)
@@ -191,7 +175,8 @@ internal sealed class CentralRoutePlanner : RoundInitiator
                 SendRoutes();
                 break;
             case Phase.Following:
-                Settle();
+                IsKept = !_isRefused;
+                CallEach(Phase.Settling, _routes.Keys, _ => new SettleRound(Current, IsKept));
                 break;
             case Phase.Settling:
                 _phase = Phase.Idle;
@@ -199,14 +184,13 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         }
     }
 
-    private void Settle()
+    private void CallEach(Phase phase, IEnumerable<int> vehicles, Func<int, RoundCall> call)
     {
-        IsKept = !_isRefused;
         NextStep();
-        _phase = Phase.Settling;
-        foreach (int vehicle in _routes.Keys)
+        _phase = phase;
+        foreach (int vehicle in vehicles)
         {
-            Call(vehicle, new SettleRound(Current, IsKept));
+            Call(vehicle, call(vehicle));
         }
 
         GoOn();

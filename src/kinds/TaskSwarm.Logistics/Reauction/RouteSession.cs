@@ -434,12 +434,9 @@ internal sealed class CentralRouteSession(FleetPlan plan, FleetState fleet) : Ro
         foreach ((int id, int held) in _holders)
         {
             bool isUnplaced = _planner.Unplaced.Contains(id);
-            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle) && !isUnplaced)
+            if (_planner.IsKept && _planner.Holders.TryGetValue(id, out int vehicle) && !isUnplaced && vehicle != held)
             {
-                if (vehicle != held)
-                {
-                    yield return Move(id, held, vehicle);
-                }
+                yield return Move(id, held, vehicle);
             }
             else if (isUnplaced && held == AuctionState.Nobody)
             {

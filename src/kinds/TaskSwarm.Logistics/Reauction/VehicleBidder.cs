@@ -56,8 +56,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         }
 
         _lastAt = call.At;
-
-        _lastAnswer = call switch
+        return _lastAnswer = call switch
         {
             OfferLoads offer => Offer(offer, random),
             CallForQuotes cfp => new QuotesGiven(cfp.At, Version, Price, QuotesFor(cfp.Requests)),
@@ -70,7 +69,6 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             _ => throw new ArgumentException(
                 $"A vehicle does not know the call [{call.GetType().Name}].", nameof(call)),
         };
-        return _lastAnswer;
     }
 
     public bool IsPinned(int request) => Kept?.PinOf(request) == Route.Vehicle.Name;
@@ -150,16 +148,8 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     public IReadOnlyList<int> FindUnplanned(IEnumerable<int> awarded, long now, long timeout)
     {
         int[] missing = awarded.Where(id => !Has(id) && !Aboard.Contains(id)).ToArray();
-        foreach (int id in _unplanned.Keys.Except(missing).ToArray())
-        {
-            _unplanned.Remove(id);
-        }
-
-        foreach (int id in missing)
-        {
-            _unplanned.TryAdd(id, now);
-        }
-
+        _unplanned.Keys.Except(missing).ToList().ForEach(id => _unplanned.Remove(id));
+        Array.ForEach(missing, id => _unplanned.TryAdd(id, now));
         return [.. _unplanned.Where(u => now - u.Value >= timeout).Select(u => u.Key)];
     }
 

@@ -80,12 +80,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
                 break;
             case TourEnded:
-                for (int request = 0; request < _carriers.Length; request++)
+                for (int request = 0; (request = Array.IndexOf(_carriers, vehicle, request)) >= 0;)
                 {
-                    if (_carriers[request] == vehicle)
-                    {
-                        Unload(request);
-                    }
+                    Unload(request);
                 }
 
                 diary.End(record.Time);
