@@ -112,8 +112,10 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         (double margin, double ceiling) = (Room(hazard), airspace.Ceiling);
         (Vec3 low, Vec3 high) = hazard.Solid.Bounds;
         IReadOnlyList<Vec3> outline = hazard.Solid.Outline(margin);
-        double[] beside = Math.Abs(from.Z - to.Z) < 2 * margin ? [Flown(to.Z)] : [Flown(from.Z), Flown(to.Z)];
-        IEnumerable<Vec3> round = beside.SelectMany(height => outline.Select(corner => corner with { Z = height }));
+
+        // The shortest way from the ground would skim it as far as the first corner.
+        double beside = Flown(from.Z - to.Z < 2 * margin ? to.Z : from.Z);
+        IEnumerable<Vec3> round = outline.Select(corner => corner with { Z = beside });
 
         // Over and under it, a way crosses the outline where that is nearest to its ends.
         Vec3 Rim(Vec3 end) => Polygon.Sides(outline)

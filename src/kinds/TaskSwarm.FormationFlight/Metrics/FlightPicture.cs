@@ -106,27 +106,24 @@ internal static class FlightPicture
         if (plan.Control.Law == ControlLaw.Flocking)
         {
             yield return Chart(
-                "Order parameters", "share", reader.Instants, ("phi_corr", i => i.Flock.Correlation),
-                ("phi_vel", i => i.Flock.Speed));
+                "Order parameters", "share", ("phi_corr", i => i.Flock.Correlation), ("phi_vel", i => i.Flock.Speed));
         }
         else if (reader.Instants.Any(i => i.Holders > 0))
         {
             yield return Chart(
-                "Formation error", "RMSE, m", reader.Instants.Where(i => i.Holders > 0),
-                ("distance from slots", i => i.Error));
+                "Formation error", "RMSE, m", ("distance from slots", i => i.Holders > 0 ? i.Error : double.NaN));
         }
 
         if (reader.Instants.Any(i => double.IsFinite(i.Separation)))
         {
             yield return Chart(
-                "Smallest separation", "m", reader.Instants.Where(i => double.IsFinite(i.Separation)),
-                ("nearest two drones", i => i.Separation));
+                "Smallest separation", "m",
+                ("nearest two drones", i => double.IsFinite(i.Separation) ? i.Separation : double.NaN));
         }
 
-        SeriesPanel Chart(
-            string title, string unit, IEnumerable<FlightInstant> instants,
-            params (string Name, Func<FlightInstant, double> Value)[] lines)
+        SeriesPanel Chart(string title, string unit, params (string Name, Func<FlightInstant, double> Value)[] lines)
         {
+            IEnumerable<FlightInstant> instants = reader.Instants;
             double[] seconds = [.. instants.Select(i => i.At.Seconds)];
             IEnumerable<Series> series = lines.Select(l => new Series(l.Name, seconds, [.. instants.Select(l.Value)]));
             return new SeriesPanel(title, unit, [.. series], moments);

@@ -53,7 +53,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         {
             FormationLeg flown => flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z)
                 + flown.Detoured.Lines.Select(line => line.From.Z).Append(flown.Course.End.Origin.Z).Max(),
-            SearchLeg search => search.Search.Height,
+            SearchLeg search => Visits(search).Select(place => place.Z).Append(search.Search.Height).Max(),
             ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
             _ => 0,
         });
@@ -84,9 +84,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         ];
         foreach ((string topic, double value, double limit) in rates.Where(rate => rate.Value >= 0.05))
         {
-            Add(topic, $"{value:0.#} m/s (limit {limit:0.#})");
+            string transit = topic == "speed" && plan.Show is null ? "; up to that in transit and on detours" : "";
+            Add(topic, $"{value:0.#} m/s (limit {limit:0.#}{transit})");
         }
     }
+
+    private IEnumerable<Vec3> Visits(SearchLeg leg) => Enumerable.Range(0, leg.Search.Targets.Count)
+        .SelectMany(target => leg.VisitsTo(plan, target, SimTime.Zero)).Select(visit => visit.Locations[0]);
 
     private void AddSpacing()
     {
@@ -164,22 +168,24 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (joules > usable && plan.BatteryPads.Count > 0)
         {
-            Add("pads", $"{who}{Math.Ceiling(joules / usable)} batteries or more for each drone");
+            Add("pads", $"{who}{Math.Ceiling(joules / usable)} batteries a drone, plus the flights to the pads");
         }
-        else if (joules > usable)
+        else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
         {
             string pads = plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "";
-            Add("warning", $"{who}the battery will not last; raise drones.battery{pads}");
+            Add("warning", $"{who}the battery {(joules > usable ? "will" : "may")} not last; raise drones.battery{pads}");
         }
     }
 
-    /// <summary>For a drone that flies in the leader's slot and sweeps an equal share of the strips.</summary>
+    /// <summary>For a drone that flies in the leader's slot and sweeps an equal share of the strips and finds.
+    /// </summary>
     private (double Joules, double Metres) NeedOf(FlightPlan own, int drone)
     {
         (double joules, double metres) = (0, 0);
         foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan.Pads[drone]))
         {
-            metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to]);
+            metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to])
+                + (leg is LandingLeg ? plan.Airspace.Terrain.HeightOf(to) : 0);
             joules += leg is LandingLeg
                 ? EnergyBudget.ForHome(own, from, to) - (own.Model.Battery * own.Model.Reserve)
                 : EnergyBudget.ForWay(own, from, to, own.CruiseSpeed);
@@ -196,6 +202,12 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
                 joules += share * (EnergyBudget.ForHover(own, SettlingSeconds) + (strips.Average(strip =>
                     EnergyBudget.ForWay(own, strip.From, strip.To, search.Search.Speed)
                     + EnergyBudget.ForWay(own, strip.To, strip.From, search.Search.Speed)) / 2));
+                foreach (Vec3 visit in Visits(search))
+                {
+                    metres += 2 * to.DistanceTo(visit) / plan.Drones.Count;
+                    joules += (EnergyBudget.ForHover(own, SettlingSeconds + search.Search.Inspect.Seconds)
+                        + EnergyBudget.ForHover(own, 2 * to.DistanceTo(visit) / own.CruiseSpeed)) / plan.Drones.Count;
+                }
             }
         }
 

@@ -22,6 +22,11 @@ public sealed class PathPlannerTests
             .ShouldBe(270, 0.1);
     }
 
+    [Fact]
+    public void A_way_from_the_ground_climbs_before_it_rounds_a_zone() => PathPlanner
+        .Find(new Airspace([], 3, new(null, [Corners(50, -50, 70, 0, 50, 50)], null), 1), default, new(400, 0, 30))!
+        .ShouldAllBe(corner => corner.Z == 30);
+
     [Theory]
     [InlineData(4.2, true)]
     [InlineData(3.9, false)]

@@ -56,7 +56,8 @@ public sealed class PreflightTests
 
         report[1..^1].ShouldBe(
         [
-            "  height    90 m (limit 120)", "  speed     10 m/s (limit 12)", "  climb     6 m/s (limit 10)",
+            "  height    90 m (limit 120)", "  speed     10 m/s (limit 12; up to that in transit and on detours)",
+            "  climb     6 m/s (limit 10)",
             "  descent   4 m/s (limit 4)", "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
         ]);
     }
@@ -81,7 +82,21 @@ public sealed class PreflightTests
         Report(Types).ShouldAllBe(line => !line.Contains("warning"));
         Report(Types, Wall)[1].ShouldStartWith("  warning   drone-02 to drone-03: the battery will not last");
         Report(Types, Wall, "drones[1].battery=12Wh", "mission.legs[0].hold=5min", "pads=[{ swap: 60s }]")[^1]
-            .ShouldBe("  pads      drone-02 to drone-03: 2 batteries or more for each drone");
+            .ShouldBe("  pads      drone-02 to drone-03: 2 batteries a drone, plus the flights to the pads");
+    }
+
+    [Fact]
+    public void The_way_counts_the_climb_and_the_descent() => Report()[^1].ShouldContain("for 260 m until landing");
+
+    [Fact]
+    public void Visits_to_finds_count_for_the_battery()
+    {
+        // Ten minutes at 130 W take 22 Wh.
+        string[] search =
+            ["drones.battery=20Wh", "search={ area: [[0, 0], [40, 0], [0, 40]], swath: 20m, inspect: 10min, call: 1 }"];
+
+        Report(search).ShouldAllBe(line => !line.Contains("warning"));
+        Report([.. search, "search.targets=[[9, 9]]"])[1].ShouldContain("the battery will not last");
     }
 
     [Fact]
