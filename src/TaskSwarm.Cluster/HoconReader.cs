@@ -83,61 +83,48 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
     private void ReadFields(bool isBraced, int level)
     {
         CheckLevel(level);
-        while (true)
+        for (PullWhitespaceAndComments(); !EoF && !IsEndOfObject(); PullWhitespaceAndComments())
         {
-            PullWhitespaceAndComments();
-            if (EoF || IsEndOfObject())
+            if (IsInclude())
             {
-                if (isBraced == EoF)
-                {
-                    throw Wrong(isBraced ? "a \"}\" is missing" : "a \"}\" closes nothing");
-                }
-
-                if (isBraced)
-                {
-                    PullEndOfObject();
-                }
-
-                return;
+                throw Wrong("\"include\" is not supported");
             }
 
             int depth = _path.Count;
             ReadField(level);
             _path.RemoveRange(depth, _path.Count - depth);
         }
+
+        if (isBraced == EoF)
+        {
+            throw Wrong(isBraced ? "a \"}\" is missing" : "a \"}\" closes nothing");
+        }
+
+        if (isBraced)
+        {
+            PullEndOfObject();
+        }
     }
 
     private void ReadField(int level)
     {
-        if (IsInclude())
+        Token name = Pull(PullNext);
+        _path.Add(name.Type == TokenType.Key ? name.Value : throw Wrong("a name was expected"));
+        switch (Pull(PullNext).Type)
         {
-            throw Wrong("\"include\" is not supported");
-        }
-
-        while (true)
-        {
-            Token name = Pull(PullNext);
-            if (name.Type != TokenType.Key)
-            {
-                throw Wrong("a name was expected");
-            }
-
-            _path.Add(name.Value);
-            switch (Pull(PullNext).Type)
-            {
-                case TokenType.Dot:
-                    CheckLevel(++level);
-                    continue;
-                case TokenType.Assign:
-                    _wantedLine = _wanted is not null && _wanted == string.Join('.', _path) ? Line() : _wantedLine;
-                    ReadValue(level);
-                    return;
-                case TokenType.ObjectStart:
-                    ReadFields(isBraced: true, level + 1);
-                    return;
-                default:
-                    throw Wrong("after a name \"=\", \":\" or \"{\" was expected");
-            }
+            case TokenType.Dot:
+                CheckLevel(level + 1);
+                ReadField(level + 1);
+                break;
+            case TokenType.Assign:
+                _wantedLine = _wanted is not null && _wanted == string.Join('.', _path) ? Line() : _wantedLine;
+                ReadValue(level);
+                break;
+            case TokenType.ObjectStart:
+                ReadFields(isBraced: true, level + 1);
+                break;
+            default:
+                throw Wrong("after a name \"=\", \":\" or \"{\" was expected");
         }
     }
 

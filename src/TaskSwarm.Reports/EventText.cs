@@ -49,14 +49,11 @@ internal sealed class EventText(RunFacts facts, RunClock? clock = null)
     private string Short(object? value) => value switch
     {
         null => "-",
-        string text => text,
-        AgentId agent => facts.NameOf(agent),
-        TaskId task => facts.NameOf(task),
         TaskSpec task => task.Name,
         SimTime time when clock is not null && RunClock.HasDate(time) => clock.TextOf(time),
         double number => number.ToString("0.######", CultureInfo.InvariantCulture),
-        IEnumerable items => $"[{string.Join(' ', items.Cast<object?>().Select(Short))}]",
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+        IEnumerable items and not string => $"[{string.Join(' ', items.Cast<object?>().Select(Short))}]",
+        _ => ValueOf(value),
     };
 }
 

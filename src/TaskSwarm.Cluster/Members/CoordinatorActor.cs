@@ -112,26 +112,15 @@ internal sealed class CoordinatorActor : ClusterActor
         AnswerFor(order.RunId);
     }
 
-    private void AnswerFor(string run)
+    private void AnswerFor(string run) => Answer(_run switch
     {
-        if (_ended.TryGetValue(run, out Ended? ended))
-        {
-            Answer(ended.How);
-        }
-        else if (_run == run)
-        {
-            Answer(_driver!.Status);
-        }
-        else if (_run is null)
-        {
-            Answer(new RunUnknown(run));
-        }
-        else
-        {
-            // One run at a time; waiting clients ask again.
-            Answer(new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }));
-        }
-    }
+        _ when _ended.TryGetValue(run, out Ended? ended) => ended.How,
+        null => new RunUnknown(run),
+        _ when _run == run => _driver!.Status,
+
+        // One run at a time; waiting clients ask again.
+        _ => new RunStatus(run, ClusterProgress.None with { WaitsFor = $"run {_run}" }),
+    });
 
     private void OnEnded(Ended ended)
     {

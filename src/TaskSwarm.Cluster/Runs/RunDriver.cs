@@ -94,21 +94,9 @@ internal sealed class RunDriver(
                 ? Ended(Bare(load(order)))
                 : StoredAsync(order.Load(loader), order.Store).GetAwaiter().GetResult();
         }
-        catch (StoreCorruptException e)
+        catch (Exception e) when (KindOf(e) is RunFailureKind kind)
         {
-            return new RunFailed(order.RunId, e.Message, RunFailureKind.Damaged);
-        }
-        catch (Exception e) when (e is NodesMissingException or StoreUnavailableException)
-        {
-            return new RunFailed(order.RunId, e.Message, FailureOnceLost);
-        }
-        catch (Exception e) when (e is StoreException or RunArchiveException)
-        {
-            return new RunFailed(order.RunId, e.Message, RunFailureKind.Invalid);
-        }
-        catch (Exception e) when (e is RunLostException or ActorRuntimeException or InvalidOperationException)
-        {
-            return new RunFailed(order.RunId, e.Message, RunFailureKind.Failed);
+            return new RunFailed(order.RunId, e.Message, kind);
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
@@ -125,6 +113,15 @@ internal sealed class RunDriver(
             return new RunFailed(order.RunId, $"{e.GetType().Name}: {e.Message}", RunFailureKind.Failed);
         }
     }
+
+    private RunFailureKind? KindOf(Exception e) => e switch
+    {
+        StoreCorruptException => RunFailureKind.Damaged,
+        NodesMissingException or StoreUnavailableException => FailureOnceLost,
+        StoreException or RunArchiveException => RunFailureKind.Invalid,
+        RunLostException or ActorRuntimeException or InvalidOperationException => RunFailureKind.Failed,
+        _ => null,
+    };
 
     private RunEnded Ended(byte[] ending) => new(order.RunId, ending, _cost);
 
@@ -178,17 +175,14 @@ internal sealed class RunDriver(
                     there is not null ? await archive.ResumeAsync(there, request)
                     : order.Fork is ForkOrder fork ? await ForkAsync(archive, fork, request)
                     : await archive.RunAsync(loaded, request);
-                switch (made.Trouble)
+                return made.Trouble switch
                 {
-                    case RunOwnedException owned:
-                        throw owned;
-                    case StoreException trouble:
-                        return new RunFailed(
-                            order.RunId, trouble.Message,
-                            trouble.LeavesRunResumable ? RunFailureKind.Resumable : RunFailureKind.Failed);
-                    default:
-                        return Ended(made.Ending.ToBytes());
-                }
+                    RunOwnedException owned => throw owned,
+                    StoreException trouble => new RunFailed(
+                        order.RunId, trouble.Message,
+                        trouble.LeavesRunResumable ? RunFailureKind.Resumable : RunFailureKind.Failed),
+                    _ => Ended(made.Ending.ToBytes()),
+                };
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {

@@ -66,8 +66,7 @@ internal sealed record SweepDesign(
         decimal[][] positions = [.. parameters.Select(parameter =>
         {
             var random = new RandomStream(seed, parameter.Path, "latin-hypercube");
-            int[] intervals = [.. Enumerable.Range(0, count)];
-            random.Shuffle<int>(intervals);
+            int[] intervals = random.Shuffled(Enumerable.Range(0, count));
             return intervals.Select(i => (i + ((random.NextUInt64() >> 32) / TwoTo32)) / count).ToArray();
         })];
         return Sampled(DesignMethod.LatinHypercube, parameters, count, (point, p) => positions[p][point]);
@@ -120,16 +119,13 @@ internal sealed record SweepDesign(
     }
 
     private static SweepDesign Sampled(
-        DesignMethod method, IReadOnlyList<SweepParameter> parameters, int count, Func<int, int, decimal> position)
-    {
-        var points = new PointSet();
-        for (int point = 0; point < count; point++)
-        {
-            points.Add([.. parameters.Select((parameter, p) => parameter.At(position(point, p)))]);
-        }
-
-        return new SweepDesign(method, parameters, points.All);
-    }
+        DesignMethod method, IReadOnlyList<SweepParameter> parameters, int count, Func<int, int, decimal> position) =>
+        new(method, parameters,
+        [
+            .. Enumerable.Range(0, count)
+                .Select(point => parameters.Select((parameter, p) => parameter.At(position(point, p))).ToArray())
+                .DistinctBy(point => string.Join('\n', point)),
+        ]);
 
     /// <summary>Numbers distinct points in the order in which they are added.</summary>
     private sealed class PointSet

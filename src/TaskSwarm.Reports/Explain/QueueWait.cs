@@ -32,24 +32,19 @@ internal sealed record QueueWait(
             }
 
             open += length;
-            if (Array.Find(others, o => o.From <= part.From && o.Until > part.From).Task is TaskId other)
+            TaskId? other = Array.Find(others, o => o.From <= part.From && o.Until > part.From).Task;
+            if (other is not null)
             {
-                ahead.Add(other);
+                ahead.Add(other.Value);
                 busy += length;
-                if (times.DueOf(other) <= task.Due)
-                {
-                    continue;
-                }
             }
 
             // Its own input may have been on its way.
-            if (part.Use == TimeUse.Transfer)
+            if (part.Use != TimeUse.Transfer && (other is null || times.DueOf(other.Value) > task.Due))
             {
-                continue;
+                chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
+                needed -= length;
             }
-
-            chance = chance == SimTime.Never && length >= needed ? part.From + new SimDuration(needed) : chance;
-            needed -= length;
         }
 
         return ahead.Count == 0

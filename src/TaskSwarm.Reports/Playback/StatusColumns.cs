@@ -83,15 +83,8 @@ internal sealed class StatusColumns
         _changes.Add((to, -busy, -down, 0, 0));
     }
 
-    private void AddActivities(IReadOnlyList<(uint Tick, int Value)> work)
-    {
-        int before = 0;
-        foreach ((uint tick, int busy) in work)
-        {
-            _changes.Add((tick, busy - before, 0, 0, 0));
-            before = busy;
-        }
-    }
+    private void AddActivities(IReadOnlyList<(uint Tick, int Value)> work) =>
+        _changes.AddRange(work.Select((w, i) => (w.Tick, w.Value - (i == 0 ? 0 : work[i - 1].Value), 0, 0, 0)));
 
     private void AddRows()
     {

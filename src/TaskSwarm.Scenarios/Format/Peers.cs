@@ -40,10 +40,7 @@ public static class Peers
     public static void RequireRoundTrip(this ScenarioReading scenario, Located<SimDuration> timeout, string hint)
     {
         SimDuration roundTrip = scenario.TalkTime * 2;
-        if (timeout.Value <= roundTrip)
-        {
-            scenario.Problem(timeout.Problem(
-                timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}", hint));
-        }
+        scenario.RefuseIf(timeout.Value <= roundTrip, timeout.Problem(
+            timeout.Value.ToString(), $"more than a round trip of up to {roundTrip}", hint));
     }
 }

@@ -27,7 +27,7 @@ internal static partial class YamlMistakes
             .ToLowerInvariant();
         int line = (int)error.Start.Line;
         IEnumerable<(int Number, string Text)> lines =
-            Lines(source.Text).Where(one => one.Text.TrimStart() is [not '#', ..]);
+            TextBytes.Lines(() => new StringReader(source.Text)).Where(one => one.Text.TrimStart() is [not '#', ..]);
 
         // The parser reports the start of the structure that a tab breaks, and a colon only at the next field.
         IEnumerable<(int Number, string Text)> suspects = reason.Contains(" tab ", StringComparison.Ordinal)
@@ -113,15 +113,6 @@ internal static partial class YamlMistakes
                 "the text in quotes, or one field a line",
                 $"write {found["key"]}: {TableImport.ToYaml(ScalarNode.Shorten(found["text"].Value))}")
             : null;
-    }
-
-    private static IEnumerable<(int Number, string Text)> Lines(string text)
-    {
-        using var reader = new StringReader(text);
-        for (int number = 1; reader.ReadLine() is { } line; number++)
-        {
-            yield return (number, line);
-        }
     }
 
     private static string Spaced(string text) =>

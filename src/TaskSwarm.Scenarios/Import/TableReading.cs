@@ -78,14 +78,10 @@ internal sealed partial class TableReading
         _readers = _readers.ConvertAll(reader => reader.Anew());
         var keys = new Dictionary<string, int>(StringComparer.Ordinal);
         JsonObject[] values = [.. Rows.Select(row => Read(row, keys))];
-        foreach (string note in _choices is null ? [] : Meanings(file, values))
+        IEnumerable<string> meanings = _choices is null ? [] : Meanings(file, values);
+        foreach (string note in meanings.Concat(Remarks(values).Select(remark => $"{file}: {remark}")))
         {
             notes.Add(note);
-        }
-
-        foreach (string note in Remarks(values))
-        {
-            notes.Add($"{file}: {note}");
         }
 
         return Table.HasProblems ? [] : [.. Rows.Select((row, i) =>

@@ -90,16 +90,8 @@ public sealed class TextTable
             }
         }
 
-        using TextReader lines = text();
-        string? first;
-        do
-        {
-            first = lines.ReadLine()?.TrimEnd();
-        }
-        while (first is "");
-
-        problems.Add(
-            new Problem(new SourcePlace(file, 1, 1), "first line", InstanceText.Quoted(first ?? ""), expected));
+        string first = TextBytes.Lines(text).Select(line => line.Text.TrimEnd()).FirstOrDefault("");
+        problems.Add(new Problem(new SourcePlace(file, 1, 1), "first line", InstanceText.Quoted(first), expected));
         return null;
     }
 
@@ -272,22 +264,15 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
             return instant;
         }
 
-        return new SimTime(
-            Date(column, "a date with time, or a number of seconds")?.UtcTicks / TimeSpan.TicksPerMicrosecond ?? 0);
-    }
-
-    /// <summary>The date in a cell; otherwise reports an error and returns null.</summary>
-    private DateTimeOffset? Date(int column, string expected)
-    {
-        if (Table.DateIn(Cells[column]) is DateTimeOffset at)
+        if (Table.DateIn(text) is DateTimeOffset at)
         {
-            return at;
+            return new SimTime(at.UtcTicks / TimeSpan.TicksPerMicrosecond);
         }
 
-        Refuse(column, WritingHabits.IsDateInAnyOrder(Cells[column])
+        Refuse(column, WritingHabits.IsDateInAnyOrder(text)
             ? "a date whose day and month cannot be confused, such as 2024-05-10"
-            : expected);
-        return null;
+            : "a date with time, or a number of seconds");
+        return SimTime.Zero;
     }
 
     /// <summary>Reports an error in a cell.</summary>

@@ -23,13 +23,10 @@ internal sealed record CrashFault(
     [Field("true: the agent never restarts, whatever the supervision policy", Default = false)] bool Permanent)
     : FaultDeclaration, ICheckedSection
 {
-    public void Check(SectionProblems problems)
-    {
-        if (Permanent && Repair is not null)
-        {
-            problems.Add(nameof(Repair), "a repair of a permanent crash", "either repair or permanent: true");
-        }
-    }
+    public void Check(SectionProblems problems) =>
+        problems.RefuseIf(
+            Permanent && Repair is not null,
+            nameof(Repair), "a repair of a permanent crash", "either repair or permanent: true");
 
     public override void AddTo(FaultPlan plan) => plan.AddEach(Crash, At, null, (id, from, _) =>
         new Fault.Crash(id, from, Reason.ScriptedCrash) { RepairAfter = Repair, Permanent = Permanent });

@@ -134,14 +134,10 @@ internal sealed record SupervisionSection(
     IReadOnlyList<Located<string>> Standby)
     : ICheckedSection
 {
-    public void Check(SectionProblems problems)
-    {
-        if (MaxBackoff < Backoff)
-        {
-            problems.Add(
-                nameof(MaxBackoff), MaxBackoff.ToString(), $"a time of at least the backoff, which is {Backoff}");
-        }
-    }
+    public void Check(SectionProblems problems) =>
+        problems.RefuseIf(
+            MaxBackoff < Backoff,
+            nameof(MaxBackoff), MaxBackoff.ToString(), $"a time of at least the backoff, which is {Backoff}");
 
     public SupervisionPolicy ToPolicy() => new()
     {

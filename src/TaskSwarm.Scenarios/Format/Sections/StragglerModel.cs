@@ -30,10 +30,8 @@ public sealed record StragglerModel(
     public void Check(SectionProblems problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
-        if (GreatestFactor < LeastFactor)
-        {
-            problems.Add(nameof(Factor), "decreasing factors", "the smaller factor first");
-        }
+        problems.RefuseIf(
+            GreatestFactor < LeastFactor, nameof(Factor), "decreasing factors", "the smaller factor first");
     }
 
     /// <summary>Draws the multiple of a task's duration after it has been taken back some times.</summary>

@@ -47,10 +47,7 @@ internal sealed class CityFlowNetwork
         _crossings.ForEach(crossing => crossing.Write(yaml));
         Junction[] exits = [.. _junctions.Values.Where(j => j.IsExit)];
         yaml.Append(exits.Length > 0 ? "exits:\n" : "");
-        foreach (Junction exit in exits)
-        {
-            yaml.Append(Invariant($"  - {{ name: {exit.Name}, at: {PointOf(exit.At)} }}\n"));
-        }
+        yaml.AppendJoin("", exits.Select(exit => $"  - {{ name: {exit.Name}, at: {PointOf(exit.At)} }}\n"));
 
         yaml.Append("roads:\n");
         foreach (Road road in _roads.Values)

@@ -50,10 +50,7 @@ internal sealed class CityFlowVehicles
     public void Write(StringBuilder yaml)
     {
         yaml.Append("types:\n");
-        foreach ((string fields, string name) in _types)
-        {
-            yaml.Append(Invariant($"  - {{ name: {name}, {fields} }}\n"));
-        }
+        yaml.AppendJoin("", _types.Select(type => $"  - {{ name: {type.Value}, {type.Key} }}\n"));
 
         yaml.Append("vehicles:\n");
         foreach (Flow flow in _flows)

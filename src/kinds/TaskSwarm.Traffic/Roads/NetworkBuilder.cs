@@ -93,18 +93,12 @@ internal sealed class NetworkBuilder(ScenarioReading<TrafficSections> scenario)
 
     private bool AddJunctions()
     {
-        bool isGood = true;
-        foreach (CrossingSection crossing in _sections.Crossings)
-        {
-            isGood &= Add(crossing.Name.Value, crossing.At, crossing.Width);
-        }
-
-        foreach (ExitSection exit in _sections.Exits)
-        {
-            isGood &= Add(exit.Name, exit.At, 0);
-        }
-
-        return isGood;
+        bool[] added =
+        [
+            .. _sections.Crossings.Select(crossing => Add(crossing.Name.Value, crossing.At, crossing.Width)),
+            .. _sections.Exits.Select(exit => Add(exit.Name, exit.At, 0)),
+        ];
+        return !added.Contains(false);
     }
 
     private bool Add(string name, Vec3 at, double width)
