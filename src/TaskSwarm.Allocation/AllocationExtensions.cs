@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Numerics;
-using TaskSwarm.Allocation.Scheduling;
 
 namespace TaskSwarm.Allocation;
 

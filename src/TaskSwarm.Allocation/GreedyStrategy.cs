@@ -1,5 +1,3 @@
-using TaskSwarm.Allocation.Scheduling;
-
 namespace TaskSwarm.Allocation;
 
 /// <summary>Base class of user-defined central strategies, which schedule all tasks on all agents.</summary>

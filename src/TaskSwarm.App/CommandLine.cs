@@ -7,12 +7,9 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
-using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Store;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App;

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Cluster;
-using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster;
 

@@ -2,8 +2,6 @@ using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Serilog;
-using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Cluster.Tls;
 using TaskSwarm.Kernel.Runs;

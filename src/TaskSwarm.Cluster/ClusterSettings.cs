@@ -1,5 +1,3 @@
-using TaskSwarm.Cluster.Members;
-
 namespace TaskSwarm.Cluster;
 
 /// <summary>Settings of a process that joins or starts a cluster.</summary>

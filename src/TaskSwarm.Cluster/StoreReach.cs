@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster;

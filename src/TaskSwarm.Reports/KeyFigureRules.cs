@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Reports;

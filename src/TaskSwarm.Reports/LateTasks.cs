@@ -1,5 +1,3 @@
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 using TaskSwarm.Store.Writing;
 

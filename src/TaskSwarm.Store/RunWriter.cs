@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 using TaskSwarm.Store.Writing;
 

@@ -1,4 +1,3 @@
-using TaskSwarm.Allocation.Scheduling;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 

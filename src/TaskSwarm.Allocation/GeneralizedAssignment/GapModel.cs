@@ -1,5 +1,3 @@
-using TaskSwarm.Allocation.Scheduling;
-
 namespace TaskSwarm.Allocation.GeneralizedAssignment;
 
 /// <summary>

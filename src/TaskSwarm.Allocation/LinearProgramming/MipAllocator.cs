@@ -1,5 +1,4 @@
 using TaskSwarm.Allocation.Metaheuristics;
-using TaskSwarm.Allocation.Scheduling;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

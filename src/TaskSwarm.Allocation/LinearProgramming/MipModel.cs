@@ -1,5 +1,4 @@
 using Google.OrTools.Sat;
-using TaskSwarm.Allocation.Scheduling;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 

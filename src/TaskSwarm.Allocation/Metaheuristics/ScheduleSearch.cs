@@ -1,5 +1,3 @@
-using TaskSwarm.Allocation.Scheduling;
-
 namespace TaskSwarm.Allocation.Metaheuristics;
 
 /// <summary>An individual of the schedule search: an activity list with modes (Hartmann 1998).</summary>

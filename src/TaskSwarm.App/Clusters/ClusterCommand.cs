@@ -1,7 +1,3 @@
-using TaskSwarm.App.Runs;
-using TaskSwarm.Cluster;
-using TaskSwarm.Hosting;
-
 namespace TaskSwarm.App.Clusters;
 
 /// <summary><c>cluster status</c>: the members of a cluster and its current run.</summary>

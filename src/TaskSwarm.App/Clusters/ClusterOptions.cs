@@ -1,7 +1,4 @@
-using TaskSwarm.App.Runs;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Clusters;
 

@@ -1,8 +1,5 @@
 using System.Diagnostics;
-using TaskSwarm.App.Runs;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using TaskSwarm.Cluster;
 
 namespace TaskSwarm.App.Clusters;
 

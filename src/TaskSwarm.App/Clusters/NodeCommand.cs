@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using Serilog.Core;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Telemetry;

@@ -1,5 +1,3 @@
-using TaskSwarm.Cluster;
-
 namespace TaskSwarm.App.Clusters;
 
 /// <summary>The node of this process. A node joins only once, so it is replaced to move to another cluster.</summary>

@@ -1,6 +1,4 @@
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Runs;
-using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.App.Comparisons;
 

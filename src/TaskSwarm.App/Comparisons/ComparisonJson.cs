@@ -1,6 +1,3 @@
-using TaskSwarm.App.Runs;
-using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
 using static TaskSwarm.App.Comparisons.ComparisonReport;
 

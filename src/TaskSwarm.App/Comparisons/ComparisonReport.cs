@@ -1,6 +1,4 @@
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Reports.Export;
 

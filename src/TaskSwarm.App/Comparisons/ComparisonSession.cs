@@ -1,13 +1,9 @@
 using System.Reflection;
 using Serilog.Core;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Random;
 

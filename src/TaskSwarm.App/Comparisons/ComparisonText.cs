@@ -1,6 +1,4 @@
 using Spectre.Console;
-using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,9 +1,7 @@
 using System.Diagnostics;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.App.Comparisons;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Experiments.Comparison;
-
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary>

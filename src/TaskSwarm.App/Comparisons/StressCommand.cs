@@ -1,6 +1,4 @@
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Stress;
 
 namespace TaskSwarm.App.Comparisons;

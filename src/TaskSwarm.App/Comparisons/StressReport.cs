@@ -1,6 +1,4 @@
-using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Stress;
-using TaskSwarm.Hosting;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;

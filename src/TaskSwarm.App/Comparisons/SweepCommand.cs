@@ -1,4 +1,3 @@
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 
 namespace TaskSwarm.App.Comparisons;

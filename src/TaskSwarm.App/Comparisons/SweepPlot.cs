@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
-using TaskSwarm.Hosting;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Comparisons;

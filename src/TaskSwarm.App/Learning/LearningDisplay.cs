@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Policies;
 
 namespace TaskSwarm.App.Learning;

@@ -1,4 +1,3 @@
-using TaskSwarm.App.Runs;
 using TaskSwarm.Policies;
 
 namespace TaskSwarm.App.Learning;

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting;
-
 namespace TaskSwarm.App.Output;
 
 /// <summary>

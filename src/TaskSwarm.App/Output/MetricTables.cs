@@ -1,5 +1,4 @@
 using Spectre.Console;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Output;
 

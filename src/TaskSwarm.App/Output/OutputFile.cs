@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Output;

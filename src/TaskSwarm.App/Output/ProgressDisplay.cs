@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using TaskSwarm.Experiments.Comparison;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Output;
 

@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Reports.Export;
 

@@ -3,7 +3,6 @@ using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

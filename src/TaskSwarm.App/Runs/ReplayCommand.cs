@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text;
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;

@@ -2,7 +2,6 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -8,7 +8,6 @@ using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,10 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using TaskSwarm.Cluster;
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,11 +1,8 @@
 using System.Reflection;
 using Spectre.Console;
 using TaskSwarm.App.Clusters;
-using TaskSwarm.Cluster;
-using TaskSwarm.Hosting;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

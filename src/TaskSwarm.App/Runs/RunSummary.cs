@@ -1,6 +1,4 @@
 using Spectre.Console;
-using TaskSwarm.Cluster;
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports.Explain;

@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using Spectre.Console;
-using TaskSwarm.Hosting;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.App.Clusters;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

@@ -1,6 +1,5 @@
 using Serilog.Core;
 using TaskSwarm.Hosting.Telemetry;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 

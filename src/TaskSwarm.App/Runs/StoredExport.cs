@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using TaskSwarm.Hosting;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;

@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Formats.Tar;
 using System.IO.Compression;
-using TaskSwarm.App.Runs;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Scenarios.Data;
 

@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
-using TaskSwarm.App.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Scenarios;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.App.Runs;
-using TaskSwarm.Hosting;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Scenarios;

@@ -1,4 +1,3 @@
-using TaskSwarm.App.Runs;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Viewing;

@@ -1,8 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Store;
 using TaskSwarm.Web;
 using TaskSwarm.Web.Start;
 

@@ -1,6 +1,4 @@
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Viewing;
 

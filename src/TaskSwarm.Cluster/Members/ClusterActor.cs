@@ -1,5 +1,4 @@
 using Akka.Actor;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;

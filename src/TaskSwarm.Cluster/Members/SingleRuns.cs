@@ -1,5 +1,4 @@
 using Serilog;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
 

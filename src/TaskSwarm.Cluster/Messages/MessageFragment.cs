@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Akka.Actor;
 using Akka.Serialization;
-using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Kernel.Codec;
 

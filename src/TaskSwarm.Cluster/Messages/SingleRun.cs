@@ -1,4 +1,3 @@
-using TaskSwarm.Cluster.Members;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;

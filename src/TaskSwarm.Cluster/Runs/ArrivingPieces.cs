@@ -1,5 +1,4 @@
 using System.Buffers;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Cluster.Runs;

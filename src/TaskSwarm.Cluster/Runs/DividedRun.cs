@@ -1,7 +1,5 @@
 using System.Buffers;
 using TaskSwarm.Actors;
-using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
-using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 

@@ -1,7 +1,5 @@
 using Serilog;
 using TaskSwarm.Actors;
-using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;

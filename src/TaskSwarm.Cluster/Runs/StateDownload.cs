@@ -1,5 +1,4 @@
 using System.Buffers;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 

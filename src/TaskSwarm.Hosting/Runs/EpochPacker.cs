@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

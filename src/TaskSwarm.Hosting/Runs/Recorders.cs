@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Reflection;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Store;
-
 namespace TaskSwarm.Hosting.Runs;
 
 /// <content>Reads and verifies runs, whichever version has stored them.</content>

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

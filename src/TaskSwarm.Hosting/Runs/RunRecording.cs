@@ -1,5 +1,4 @@
 using System.Reflection;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

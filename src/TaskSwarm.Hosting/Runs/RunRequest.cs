@@ -1,5 +1,3 @@
-using TaskSwarm.Store;
-
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>What defines a run beside its scenario. It travels from the command to the store, and to the nodes.

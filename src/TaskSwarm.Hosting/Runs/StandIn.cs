@@ -2,7 +2,6 @@ using System.Text.Json;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

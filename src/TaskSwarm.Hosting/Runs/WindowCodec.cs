@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Store;
 
 namespace TaskSwarm.Hosting.Runs;
 

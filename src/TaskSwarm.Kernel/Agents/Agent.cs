@@ -1,7 +1,4 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Agents;
 

@@ -1,9 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Agents;
 

@@ -3,8 +3,6 @@ using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using System.Text;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Agents;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;

@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 

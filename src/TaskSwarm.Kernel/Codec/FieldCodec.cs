@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using System.Reflection;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,6 +1,4 @@
 using System.Reflection;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Codec;

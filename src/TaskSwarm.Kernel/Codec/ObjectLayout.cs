@@ -3,7 +3,6 @@ using System.Linq.Expressions;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Kernel.Codec;

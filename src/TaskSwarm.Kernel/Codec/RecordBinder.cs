@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The objects read from one state, by their numbers in <see cref="StateWriter.Objects"/>.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Reflection;
-using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Kernel.Codec;
 

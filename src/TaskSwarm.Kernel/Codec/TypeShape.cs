@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Events;
-
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The category of a type in a layout; it determines how values are written.</summary>

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Codec;
 

@@ -1,8 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Kernel.Events;
 
 /// <summary>

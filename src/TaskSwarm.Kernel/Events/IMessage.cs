@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Events;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Kernel.Events;
 

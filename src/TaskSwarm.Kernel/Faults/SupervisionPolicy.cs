@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Faults;
 
 /// <summary>How a squad's supervisor handles a crashed agent, in simulated time.</summary>

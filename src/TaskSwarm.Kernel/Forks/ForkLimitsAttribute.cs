@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Forks;
 

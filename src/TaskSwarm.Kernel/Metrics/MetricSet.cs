@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>The metrics of a run by name, such as <c>tasks.response.p95</c>, enumerated in ordinal order.</summary>

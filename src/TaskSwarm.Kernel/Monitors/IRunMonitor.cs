@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Globalization;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Monitors;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Monitors;
 

@@ -1,8 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>

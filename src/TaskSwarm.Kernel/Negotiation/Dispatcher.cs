@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>A message about several tasks, as in auctions and consensus, whose content can be listed by task.</summary>

@@ -1,9 +1,5 @@
 using System.Globalization;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

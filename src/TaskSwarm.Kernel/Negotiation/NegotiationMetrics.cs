@@ -1,8 +1,5 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

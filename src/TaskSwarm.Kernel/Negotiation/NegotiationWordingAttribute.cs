@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 
 [assembly: NegotiationWording]

@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A call that a peer is to make.</summary>

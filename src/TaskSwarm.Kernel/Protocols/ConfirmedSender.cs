@@ -1,7 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Protocols;
 

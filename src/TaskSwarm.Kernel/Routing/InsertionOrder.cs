@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Kernel.Routing;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
 

@@ -1,9 +1,4 @@
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Random;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
 

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
 

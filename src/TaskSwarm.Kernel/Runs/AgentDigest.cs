@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,6 +1,4 @@
 using System.Numerics;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Kernel.Runs;
 

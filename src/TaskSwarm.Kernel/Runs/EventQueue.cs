@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

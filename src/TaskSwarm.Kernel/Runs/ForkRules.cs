@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Events;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>

@@ -1,7 +1,4 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

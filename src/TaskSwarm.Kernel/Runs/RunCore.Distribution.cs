@@ -1,8 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Runs whose regions are distributed over several processes.</content>

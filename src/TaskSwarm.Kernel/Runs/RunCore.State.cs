@@ -1,9 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <content>Snapshots of a run between two windows.</content>

@@ -1,10 +1,6 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
-using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

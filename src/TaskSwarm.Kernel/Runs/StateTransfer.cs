@@ -1,12 +1,9 @@
 using System.Buffers;
 using System.Security.Cryptography;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 

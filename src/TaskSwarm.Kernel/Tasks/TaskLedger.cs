@@ -1,9 +1,5 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Tasks;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.Time;
-
 namespace TaskSwarm.Kernel.Tasks;
 
 /// <summary>How the time until a task is done is spent. If several apply at once, the first counts.</summary>

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.World;
 

@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Reports.Export.Routes;
 
 namespace TaskSwarm.Reports.Differences;

@@ -1,7 +1,4 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;
 

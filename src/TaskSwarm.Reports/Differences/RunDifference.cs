@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports.Differences;
 
 /// <summary>How two runs differ: the first such event, trajectories by agent number, and metrics by name.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Negotiation;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>One round of calls for a task.</summary>

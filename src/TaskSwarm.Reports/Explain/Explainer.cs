@@ -1,7 +1,3 @@
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Negotiation;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

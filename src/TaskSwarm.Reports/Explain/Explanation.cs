@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>

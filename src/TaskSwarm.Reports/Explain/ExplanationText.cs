@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>Wording shared by all explanations.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Faults;
 
 namespace TaskSwarm.Reports.Explain;

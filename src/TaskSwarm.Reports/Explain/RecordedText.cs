@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Reports.Explain;
 

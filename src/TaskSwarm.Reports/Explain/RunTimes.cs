@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>How the agents of a run spent their time, and when tasks were done. The account reads each event

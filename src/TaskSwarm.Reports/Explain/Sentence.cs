@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -1,6 +1,4 @@
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Negotiation;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
 namespace TaskSwarm.Reports.Explain;

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Reports.Explain;
 
 internal sealed partial class TaskLife

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Reports.Export;

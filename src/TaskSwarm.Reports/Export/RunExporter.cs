@@ -1,6 +1,4 @@
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;

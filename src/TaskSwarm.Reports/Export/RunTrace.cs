@@ -1,8 +1,5 @@
 using System.Text.Json;
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Export;
 

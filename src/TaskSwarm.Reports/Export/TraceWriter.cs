@@ -1,6 +1,4 @@
 using System.Text.Json;
-using TaskSwarm.Hosting;
-using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Reports.Export;
 

@@ -1,9 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Reports.Explain;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Export;
 

@@ -1,6 +1,5 @@
 using ScottPlot;
 using SkiaSharp;
-using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

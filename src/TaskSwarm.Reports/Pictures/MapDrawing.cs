@@ -1,5 +1,4 @@
 using ScottPlot;
-using TaskSwarm.Reports.Playback;
 using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;

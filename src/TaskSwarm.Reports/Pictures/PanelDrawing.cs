@@ -1,5 +1,4 @@
 using ScottPlot;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;
 

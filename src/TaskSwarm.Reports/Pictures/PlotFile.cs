@@ -1,7 +1,6 @@
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Reports.Export;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,7 +1,5 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,7 +1,4 @@
-using TaskSwarm.Hosting;
-using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.Reports.Playback;
 

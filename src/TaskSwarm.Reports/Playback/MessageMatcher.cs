@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel;
-using TaskSwarm.Kernel.Negotiation;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A sent message, or something else that passed between two agents. Its kind is a number among the words of

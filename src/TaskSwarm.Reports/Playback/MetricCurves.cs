@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>The metrics of a run at some instants.</summary>

@@ -1,6 +1,4 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A position at an instant; between two waypoints an agent moves in a straight line. It is a departure if an

@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>

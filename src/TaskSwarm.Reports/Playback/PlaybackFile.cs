@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Reports.Playback;
 

@@ -1,7 +1,3 @@
-using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>Writes what a builder has collected, as far as a receiver can show it.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>A whole number over time for each of several owners, such as the colour of each agent's light; 0 at first.

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Negotiation;
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports.Playback;
 
 /// <summary>The places of all tasks.</summary>

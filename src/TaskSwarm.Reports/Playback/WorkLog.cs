@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 

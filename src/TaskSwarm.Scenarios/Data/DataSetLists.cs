@@ -1,4 +1,3 @@
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Data;

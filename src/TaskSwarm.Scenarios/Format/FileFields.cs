@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Data;
 using TaskSwarm.Scenarios.Format.Sections;
 using TaskSwarm.Scenarios.Import;

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format.Sections;
 
 namespace TaskSwarm.Scenarios.Format;

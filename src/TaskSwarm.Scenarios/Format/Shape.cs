@@ -3,7 +3,6 @@ using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Scenarios.Format;
 

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.World;
 using Site = TaskSwarm.Scenarios.Format.Located<TaskSwarm.Kernel.World.GeoPoint>;
 
 namespace TaskSwarm.Scenarios.Format;

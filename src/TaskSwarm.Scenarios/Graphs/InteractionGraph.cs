@@ -1,6 +1,5 @@
 using System.Numerics;
 using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Graphs;
 

@@ -1,6 +1,5 @@
 using System.Xml;
 using ExcelNumberFormat;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Converts times in table cells to the notation of scenarios; null for other text.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads the cells of one column. What a cell leaves open is decided by the user, the title or the other

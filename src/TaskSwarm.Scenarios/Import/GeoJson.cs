@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>The geometries that KML and GeoJSON share.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>A file of another program cannot be used.</summary>

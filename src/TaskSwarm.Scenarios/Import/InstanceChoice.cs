@@ -1,5 +1,4 @@
 using System.Text;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 

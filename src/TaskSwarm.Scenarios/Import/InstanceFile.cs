@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads users' files whole, compressed (<see cref="PackedFile"/>) or not, in any usual encoding

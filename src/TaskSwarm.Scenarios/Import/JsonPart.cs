@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads tables of every common form: text with separators, Excel workbooks, JSON, JSON Lines and GeoJSON.

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import;
 
 /// <summary>Reads one table by a layout: gives its columns their meanings, and says what it has understood.</summary>

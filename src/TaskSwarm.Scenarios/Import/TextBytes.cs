@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Unicode;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Scenarios.Import;
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 

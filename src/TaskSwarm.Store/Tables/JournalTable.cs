@@ -1,5 +1,4 @@
 using System.Data;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 

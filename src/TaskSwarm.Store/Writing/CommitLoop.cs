@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;

@@ -6,7 +6,6 @@ using Akka.Persistence;
 using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Journal;
 using Akka.Serialization;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;

@@ -1,4 +1,3 @@
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Persistence;
-using TaskSwarm.Store.Databases;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;

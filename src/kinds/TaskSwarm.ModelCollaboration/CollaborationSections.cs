@@ -1,6 +1,5 @@
 using System.Globalization;
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
@@ -9,7 +8,6 @@ using TaskSwarm.ModelCollaboration.Fusion;
 using TaskSwarm.ModelCollaboration.Gossip;
 using TaskSwarm.ModelCollaboration.Serving;
 using TaskSwarm.ModelCollaboration.ShardTraining;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 

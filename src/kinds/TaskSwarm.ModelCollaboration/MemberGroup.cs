@@ -5,7 +5,6 @@ using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Onnx;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration;
 

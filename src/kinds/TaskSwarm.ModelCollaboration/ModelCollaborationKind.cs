@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.Scenarios;
-using TaskSwarm.Scenarios.Format;
 
 // Files of this kind with the protocol content-delivery are read by the kind of that name.
 [assembly: TypesMovedTo("TaskSwarm.ContentDelivery")]

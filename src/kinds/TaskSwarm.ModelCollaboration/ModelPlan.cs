@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
 using TaskSwarm.Learning.Onnx;
 using TaskSwarm.Scenarios.Graphs;
 

@@ -1,7 +1,5 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.ModelCollaboration;

@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Models;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration;

@@ -1,5 +1,4 @@
 using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Serving;
-using TaskSwarm.Serving.Requests;
 
 [assembly: ServingForkLimits]
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Serving.Fleet;
-using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving;

@@ -1,6 +1,4 @@
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Negotiation;

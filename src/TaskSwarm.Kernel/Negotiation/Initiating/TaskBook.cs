@@ -1,7 +1,3 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Codec;
-using TaskSwarm.Kernel.Tasks;
-
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>The tasks that an initiator has announced, by number.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>Writes route sheets; the file's ending selects the format.</summary>

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using TaskSwarm.Hosting;
 
 namespace TaskSwarm.Reports.Export.Routes;
 

@@ -1,6 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Reports.Explain;
-
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>What a dispatcher gets from a run: the stops of every vehicle, and the orders that were not done.</summary>

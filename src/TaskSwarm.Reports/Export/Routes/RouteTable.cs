@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting;
-
 namespace TaskSwarm.Reports.Export.Routes;
 
 /// <summary>The route sheet as a table: a row for each finding of the audit, each stop, and each order that was not

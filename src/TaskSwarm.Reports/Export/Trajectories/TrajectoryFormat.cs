@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using TaskSwarm.Hosting.Runs;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 

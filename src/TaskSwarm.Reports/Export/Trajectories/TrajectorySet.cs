@@ -1,5 +1,3 @@
-using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;

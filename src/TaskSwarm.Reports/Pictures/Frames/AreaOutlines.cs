@@ -1,5 +1,4 @@
 using SkiaSharp;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures.Frames;
 

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using SkiaSharp;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures.Frames;
 

@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.World;
 using Names = System.Collections.Generic.IReadOnlyList<TaskSwarm.Scenarios.Format.Located<string>>;
 
 namespace TaskSwarm.Scenarios.Format.Sections;

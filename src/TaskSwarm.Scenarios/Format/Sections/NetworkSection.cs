@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.Scenarios.Format.Sections;
 
 /// <summary>The section <c>network</c>: a default link, and exceptions.</summary>

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Random;
-using TaskSwarm.Scenarios.Format;
 
 // Public under this name. It is here so that kinds without crews need not reference them: their stored runs could not
 // be resumed in place whenever crews get a new message.

@@ -1,5 +1,3 @@
-using TaskSwarm.Learning.Models;
-
 namespace TaskSwarm.ModelCollaboration.Audits;
 
 /// <summary>Reads from the losses of a training whether its weights diverge, or it learns nothing.</summary>

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.Consensus;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.Consensus;

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.ModelCollaboration.DataSharing;

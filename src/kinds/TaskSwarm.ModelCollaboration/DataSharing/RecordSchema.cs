@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.ModelCollaboration.DataSharing;
 
 /// <summary>An entry of <c>schemas</c>: the fields of records of one version.</summary>

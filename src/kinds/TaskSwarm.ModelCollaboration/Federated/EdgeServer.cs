@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Protocols;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Learning.Aggregation;
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Learning.Aggregation;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 

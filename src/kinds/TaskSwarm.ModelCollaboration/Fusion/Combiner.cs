@@ -1,6 +1,5 @@
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Fusion;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Learning.Data;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;
 

@@ -1,5 +1,4 @@
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Fusion;
 

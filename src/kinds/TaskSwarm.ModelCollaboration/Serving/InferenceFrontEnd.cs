@@ -1,7 +1,6 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Learning.Fusion;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

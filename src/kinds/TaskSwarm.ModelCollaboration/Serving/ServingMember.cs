@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Learning.Fusion;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

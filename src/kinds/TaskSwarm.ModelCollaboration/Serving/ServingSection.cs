@@ -5,7 +5,6 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.Serving;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Learning.Aggregation;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 

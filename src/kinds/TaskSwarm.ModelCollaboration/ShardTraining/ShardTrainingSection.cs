@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.ModelCollaboration.Audits;
-using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.ModelCollaboration.ShardTraining;
 

@@ -1,4 +1,3 @@
-using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving.Agents;

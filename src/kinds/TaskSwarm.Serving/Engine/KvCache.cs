@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Requests;
-
 namespace TaskSwarm.Serving.Engine;
 
 /// <summary>A segment of a prompt; requests with equal first segments share a prefix.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Requests;
-
 namespace TaskSwarm.Serving.Fleet;
 
 /// <summary>The fixed properties of an instance. Its context is the longest that it can hold, in tokens; power is in W.

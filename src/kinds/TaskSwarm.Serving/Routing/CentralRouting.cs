@@ -1,5 +1,3 @@
-using TaskSwarm.Serving.Requests;
-
 namespace TaskSwarm.Serving.Routing;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fleet;
-using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving.Routing;
 

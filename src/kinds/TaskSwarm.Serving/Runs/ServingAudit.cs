@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Serving.Agents;
-using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving.Runs;
 

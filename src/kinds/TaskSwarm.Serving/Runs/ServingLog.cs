@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fleet;
-using TaskSwarm.Serving.Requests;
 
 namespace TaskSwarm.Serving.Runs;
 
