@@ -46,6 +46,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     /// <inheritdoc/>
     public IReadOnlyList<MetricGoal> MetricGoals { get; } =
     [
+        new("search.targets.found", MetricDirection.Higher),
         new("battery.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
         new("pads.waiting.seconds", MetricDirection.Lower),
         new("formation.halted.seconds", MetricDirection.Lower),
@@ -55,7 +56,6 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         new("formation.*.seconds.mean", MetricDirection.Lower),
         new("collisions", MetricDirection.Lower),
         new("energy.kj", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("search.targets.found", MetricDirection.Higher),
         new("drones.fallen", MetricDirection.Lower, IsShown: false),
         new("formation.slots.missed", MetricDirection.Lower, IsShown: false),
         new("formation.rmse.*", MetricDirection.Lower, IsShown: false),

@@ -11,6 +11,7 @@ internal static class FlightPicture
     private const int MaxSideViews = 4;
     private const int Steps = 400;
     private const int BlackInThePalette = 5;
+    private const int DashedBlack = 13;
 
     public static RunPlot Draw(
         FlightPlan plan,
@@ -29,7 +30,7 @@ internal static class FlightPicture
                 b.Name, [.. b.Outline(), b.Outline()[0]], BlackInThePalette)),
             .. (plan.Airspace.Fence?.Polygons ?? []).Select(p => new Track("fence", [.. p, p[0]], BlackInThePalette)),
             .. plan.Legs.OfType<SearchLeg>().Select(leg => new Track(
-                "search area", [.. leg.Search.Area, leg.Search.Area[0]], BlackInThePalette)),
+                "search area", [.. leg.Search.Area, leg.Search.Area[0]], DashedBlack)),
         ];
         Mark[] marks =
         [

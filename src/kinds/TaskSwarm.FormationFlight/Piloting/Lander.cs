@@ -118,7 +118,13 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         double lowest = isAdrift || isCentred ? double.NegativeInfinity : 1 + level.Length;
         double descent = Math.Min(DescentSpeed, TouchDownSpeed + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
-        return new Setpoint(centring with { Z = yields ? 1 : Math.Clamp(lowest - height, -descent, 0) });
+
+        // Without a floor, a drone that passes overhead can press it to the ground beside its spot.
+        return new Setpoint(
+            centring with { Z = yields ? 1 : Math.Clamp(lowest - height, -descent, 0) },
+            Floor: isAdrift || level.Length < 1 + (2 * plan.Gps.Noise)
+                ? double.NegativeInfinity
+                : _spot.Z + (4 * plan.Gps.Noise));
     }
 
     private void Choose(Vec3 above, Vec3 position)
