@@ -55,10 +55,13 @@ internal static class FlightPicture
 
     private static IEnumerable<Series> Heights(TimedPath[] paths, double[] seconds)
     {
-        double[][] sorted = [.. seconds.Select(at => paths.Select(path => path.PositionAt(at).Z).Order().ToArray())];
-        Series Ranked(string name, Index rank) => new(name, seconds, [.. sorted.Select(heights => heights[rank])]);
+        // The path of a lost drone ends in the air.
+        double[][] sorted = [.. seconds.Select(at => paths.Select(path => (path.End, path.PositionAt(at).Z))
+            .Where(p => at <= p.End + 1 || p.Z < 1).Select(p => p.Z).Order().ToArray())];
+        Series Ranked(string name, double rank) =>
+            new(name, seconds, [.. sorted.Select(heights => heights[(int)(rank * (heights.Length - 1))])]);
         return paths.Length > MaxNamedHeights
-            ? [Ranked("highest drone", ^1), Ranked("median", paths.Length / 2), Ranked("lowest drone", 0)]
+            ? [Ranked("highest drone", 1), Ranked("median", 0.5), Ranked("lowest drone", 0)]
             : paths.Select(path => new Series(
                 path.Name, [.. path.Points.Select(p => p.Seconds)], [.. path.Points.Select(p => p.Position.Z)]));
     }

@@ -72,7 +72,7 @@ internal static class PreflightCheck
         : Invariant($"{hazard.Sides.Min(side => side.Solid.Distance(place)):0.#} m ")
             + $"{(hazard.Solid.Name == Airspace.FenceName ? "beyond" : "inside")} {hazard.Solid.Name}";
 
-    private static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
+    public static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
         FormationLeg flown => flown.EndPlaces.Concat(flown.Route.Waypoints),
         SearchLeg search => search.Strips.SelectMany(strip => new[] { strip.From, strip.To }),

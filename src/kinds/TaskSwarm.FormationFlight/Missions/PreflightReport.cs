@@ -59,6 +59,11 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         });
         double? ceiling = plan.Airspace.Fence?.Ceiling ?? (plan.Show is null ? null : ShowCheck.UsualCeiling);
         Add("height", $"{highest:0.#} m ({(ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#}"))})");
+        if (plan.Show is null && highest > ceiling)
+        {
+            Add("warning", $"a slot passes {highest - ceiling:0.#} m above the ceiling; its drone stays below");
+        }
+
         if (plan.Airspace.Terrain.Floor is < 0 and var floor)
         {
             Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
@@ -168,13 +173,23 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         Add("energy", $"{who}about {joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#})");
         if (joules > usable && plan.BatteryPads.Count > 0)
         {
-            Add("pads", $"{who}{Math.Ceiling(joules / usable)} batteries a drone, plus the flights to the pads");
+            double batteries = Math.Ceiling(joules / Math.Max(usable / 10, usable - RoundTrip(own, first)));
+            Add("pads", $"{who}roughly {batteries} batteries a drone");
         }
         else if (!plan.HasPads && joules * EnergyBudget.Margin > usable)
         {
             string pads = plan.Show is null ? ", or add pads: [{ swap: 60s }]" : "";
             Add("warning", $"{who}the battery {(joules > usable ? "will" : "may")} not last; raise drones.battery{pads}");
         }
+    }
+
+    /// <summary>From the work to the nearest pad and back, on average, J.</summary>
+    private double RoundTrip(FlightPlan own, int drone)
+    {
+        (PadRange range, Vec3[] places) = (new PadRange(own, drone), [.. PreflightCheck.Places(plan)]);
+        return places.Where((_, i) => i % (1 + (2 * (places.Length / 40))) == 0).Average(place => range.ForReturn(place)
+            + EnergyBudget.ForWay(own, range.Spot(range.Nearest(place)), place, own.CruiseSpeed))
+            - (own.Model.Battery * own.Model.Reserve);
     }
 
     /// <summary>For a drone that flies in the leader's slot and sweeps an equal share of the strips and finds.
@@ -185,7 +200,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb)
         foreach ((MissionLeg leg, Vec3 from, Vec3 to) in Approaches(plan.Pads[drone]))
         {
             metres += PathPlanner.Length(from, PathPlanner.Find(plan.Airspace, from, to) ?? [to])
-                + (leg is LandingLeg ? plan.Airspace.Terrain.HeightOf(to) : 0);
+                + (leg is LandingLeg ? Math.Abs(plan.Airspace.Terrain.HeightOf(to)) : 0);
             joules += leg is LandingLeg
                 ? EnergyBudget.ForHome(own, from, to) - (own.Model.Battery * own.Model.Reserve)
                 : EnergyBudget.ForWay(own, from, to, own.CruiseSpeed);

@@ -82,11 +82,20 @@ public sealed class PreflightTests
         Report(Types).ShouldAllBe(line => !line.Contains("warning"));
         Report(Types, Wall)[1].ShouldStartWith("  warning   drone-02 to drone-03: the battery will not last");
         Report(Types, Wall, "drones[1].battery=12Wh", "mission.legs[0].hold=5min", "pads=[{ swap: 60s }]")[^1]
-            .ShouldBe("  pads      drone-02 to drone-03: 2 batteries a drone, plus the flights to the pads");
+            .ShouldBe("  pads      drone-02 to drone-03: roughly 2 batteries a drone");
     }
 
     [Fact]
     public void The_way_counts_the_climb_and_the_descent() => Report()[^1].ShouldContain("for 260 m until landing");
+
+    [Fact]
+    public void The_way_out_of_a_valley_counts_its_climb() =>
+        Report("mission.legs[0].waypoints=[[100, 0, 30], [100, 0, -50]]")[^1].ShouldContain("for 360 m until landing");
+
+    [Fact]
+    public void A_slot_that_passes_above_the_ceiling_is_a_warning() => Report(
+        "drones.count=2", "formations.l={ shape: custom, offsets: [[0, 0, 0], [-8, 0, 10]] }", "fence.ceiling=60m",
+        "mission.legs[0].waypoints=[[100, 0, 55], [0, 0, 30]]")[1].ShouldContain("passes 5 m above the ceiling");
 
     [Fact]
     public void Visits_to_finds_count_for_the_battery()

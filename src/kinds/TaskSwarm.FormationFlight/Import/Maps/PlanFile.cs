@@ -78,10 +78,10 @@ internal static class PlanFile
         double bottom = scan["ScanBottomAlt"].Optional ?? 0;
         double step = (scan["StructureHeight"].Number(bottom, GeoPlace.MaxHeight) - bottom) / layers;
         IEnumerable<double> heights = Enumerable.Range(0, layers).Select(layer => bottom + (step * (layer + 0.5)));
-        return
-            from height in scan["StartFromTop"].Truth == true ? heights.Reverse() : heights
-            from corner in round.Append(round[0])
-            select At(scan, MavCommand.Waypoint, plane.ToEarth(corner), height);
+        MissionItem Over(Vec3 corner, double height) => At(scan, MavCommand.Waypoint, plane.ToEarth(corner), height);
+        MissionItem[] entrance = scan["EntranceAltitude"].Optional is { } altitude ? [Over(round[0], altitude)] : [];
+        heights = scan["StartFromTop"].Truth == true ? heights.Reverse() : heights;
+        return [.. entrance, .. heights.SelectMany(z => round.Append(round[0]).Select(at => Over(at, z))), .. entrance];
     }
 
     /// <summary>The corners of a polygon whose edges have moved outwards by a distance, m.</summary>

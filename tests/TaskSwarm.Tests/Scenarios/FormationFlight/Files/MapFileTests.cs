@@ -46,6 +46,13 @@ public sealed class MapFileTests
         .ShouldBeAt(-10, -10, 10, East + 10, North + 10, 10, -10, -10, 30);
 
     [Fact]
+    public void A_structure_scan_is_entered_and_left_at_its_entrance_altitude() => Of("a.plan", """
+        { "mission": { "plannedHomePosition": [0, 10, 0], "items": [{ "complexItemType": "StructureScan",
+          "CameraCalc": { "DistanceToSurface": 10 }, "Layers": 1, "StructureHeight": 40, "EntranceAltitude": 50,
+          "polygon": [[0, 10], [0.001, 10], [0.001, 10.001]] }] } }
+        """).Map().Waypoints.Select(place => Math.Round(place.Z)).ShouldBe([50, 50, 20, 20, 20, 20, 50]);
+
+    [Fact]
     public void Zeros_in_a_waypoint_keep_the_place_or_the_height_and_jumps_repeat()
     {
         FlightMap map = Of("a.waypoints", Home + """
