@@ -31,6 +31,9 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private readonly Dictionary<int, double> _flown = [];
     private SimTime _haltedAt = SimTime.Never;
 
+    /// <summary>When the drones that were last relieved have reported that, and no longer count as free.</summary>
+    private SimTime _leaversHeard;
+
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
     private int _leg;
@@ -107,7 +110,10 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         int slot = Leg.IndexOf(task.Id);
         if (plan.HasPads && slot < _slots && !IsHalted && (lastHolder != AgentId.None || fleet.Away > 0))
         {
-            Stop(context.Now, _flown.GetValueOrDefault(task.Id.Number));
+            // A detour that outlasts a battery would be begun again for ever.
+            (double back, double here) = (RoomBefore(_flown.GetValueOrDefault(task.Id.Number)), FlownAt(context.Now));
+            bool repeats = back < Halt.Seconds + FrameHalt.Loss && here > back + MaxStallSeconds && !HasRoomAt(here);
+            Stop(context.Now, repeats ? here : back);
         }
 
         return slot < _slots ? task with { Locations = [PlaceOf(slot, context.Now)] } : task;
@@ -161,6 +167,14 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private Vec3 PlaceOf(int slot, SimTime now) =>
         Leg.Course.At(FlownAt(now)).Place(Leg.Shape.With(_slots).Offsets[slot]);
 
+    private bool HasRoomAt(double flown) =>
+        Leg.Shape.With(_slots).Offsets.Select(Leg.Course.At(flown).Place).All(place => plan.Airspace.IsFree(place));
+
+    /// <summary>The last second of the course at which no slot is in a hazard, where nobody could take it. The frame
+    /// gives up at most half of what it has flown since it last waited.</summary>
+    private double RoomBefore(double flown) => Enumerable.Range(0, (int)Math.Max(0, (flown - Halt.Seconds) / 2))
+        .Select(back => flown - back).FirstOrDefault(HasRoomAt, flown);
+
     private void Stop(SimTime now, double flown) =>
         (Halt, _haltedAt, _departure) = (new FrameHalt(Math.Max(Halt.Seconds, flown)), now, SimTime.Never);
 
@@ -171,7 +185,7 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
         double flown = FlownAt(now);
         if (!Leg.Route.OnTheWay && missing.Any(slot => ErrorOf(slot) > OnCourse * plan.Control.Tolerance)
             && Leg.Course.Lines.LastOrDefault(line => line.Begins <= flown).Begins is var corner
-            && corner > Math.Max(Halt.Seconds, flown - CallAgainAfter.Seconds))
+            && corner > Math.Max(Halt.Seconds, flown - CallAgainAfter.Seconds) && HasRoomAt(corner))
         {
             Stop(now, corner);
             Excuse();
@@ -183,11 +197,6 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
     private bool AwaitsRelief(AgentContext context)
     {
         int vacant = Vacant.Count();
-        foreach (TaskSpec task in fleet.Free.Count() >= vacant ? contracts.WaitingTasks.ToArray() : [])
-        {
-            contracts.CallFor(context, task.Id);
-        }
-
         int[] missing = [.. Slots.Where(slot => !HasArrived(slot))];
         AwaitStragglers(context.Now, missing);
         if (IsHalted && vacant == 0 && (missing.Length == 0
@@ -200,13 +209,29 @@ internal sealed class FormationControl(FlightPlan plan, Fleet fleet, ContractNet
             (_haltedAt, _stood) = (SimTime.Never, SimTime.Never);
         }
 
-        IEnumerable<AgentId> members = Slots.Except(missing).Select(HolderOf);
-        foreach (AgentId drone in _rota.Proceed(Leg, FlownAt(context.Now), members, vacant, IsHalted))
+        Relieve(context, Slots.Except(missing).Select(HolderOf), vacant);
+        bool canFill = context.Now >= _leaversHeard && fleet.Free.Count() >= vacant;
+        foreach (TaskSpec task in canFill ? contracts.WaitingTasks.ToArray() : [])
         {
-            contracts.Reannounce(context, Leg.TaskOf(Array.IndexOf(_arrived, drone)), ReliefRota.Relieved);
+            contracts.CallFor(context, task.Id);
         }
 
         return IsHalted;
+    }
+
+    /// <summary>A relief halts the frame, so it is put off while a slot passes a hazard.</summary>
+    private void Relieve(AgentContext context, IEnumerable<AgentId> members, int vacant)
+    {
+        double flown = FlownAt(context.Now);
+        foreach (AgentId drone in _rota.Proceed(Leg, flown, members, vacant, IsHalted))
+        {
+            TaskId task = Leg.TaskOf(Array.IndexOf(_arrived, drone));
+            if (IsHalted || flown >= Leg.Course.Seconds || HasRoomAt(_flown.GetValueOrDefault(task.Number)))
+            {
+                _leaversHeard = context.Now + plan.Control.Beacon + plan.TalkTime;
+                contracts.Reannounce(context, task, ReliefRota.Relieved);
+            }
+        }
     }
 
     /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>

@@ -35,7 +35,8 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
         if (isHalted)
         {
             // Those that cannot outlast the wait go at once, or each would return when another has to leave.
-            return vacant > spares.Length ? [.. members.Where(drone => LeftOf(drone) < 2 * round)] : [];
+            double wait = vacant > spares.Length ? round : way;
+            return vacant > spares.Count(IsFlying) ? [.. members.Where(drone => LeftOf(drone) < 2 * wait)] : [];
         }
 
         double rest = way - flown + plan.Legs.Skip(leg.Number).TakeWhile(next => next is FormationLeg)
@@ -52,12 +53,13 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
         double reach = Near + leg.ReservePlace(plan, leg.Slots, spares.Length).Length;
         return
         [
-            .. spares.Where(spare => fleet.ReportOf(spare) is { IsAirborne: true } report
-                    && report.Body.Position.DistanceTo(origin) < reach)
+            .. spares.Where(spare => IsFlying(spare) && fleet.PositionOf(spare).DistanceTo(origin) < reach)
                 .Zip(due).Where(pair => LeftOf(pair.First) > LeftOf(pair.Second) + Handover)
                 .Select(pair => pair.Second),
         ];
     }
+
+    private bool IsFlying(AgentId drone) => fleet.ReportOf(drone)?.IsAirborne == true;
 
     private double LeftOf(AgentId drone) => fleet.PadReportOf(drone)?.SecondsLeft ?? 0;
 }

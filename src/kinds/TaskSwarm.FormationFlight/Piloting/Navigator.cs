@@ -182,6 +182,8 @@ internal sealed class Navigator(FlightPlan plan)
             _nextLook = _isCutOff ? now + LookAfterFailure : _nextLook;
         }
 
+        // A halted frame waits for the drone, so arriving later frees no slot.
+        ahead = plan.HasPads && goal == aim ? Ahead : ahead;
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));
     }
 

@@ -99,6 +99,22 @@ public sealed class PadTests
     }
 
     [Fact]
+    public void Members_are_relieved_where_no_slot_is_in_a_zone()
+    {
+        // A battery gives at least 160 - 2 x 30 s of travel - 20 s of landing = 80 s in a slot. So each of the two
+        // slots takes three for its 200 s, and one more for the waits. A relief by a spare in reserve takes under 15 s.
+        FlownMission flown = AlongZone(drones: 4, from: 60, to: 130);
+
+        flown.Troubles.ShouldBeEmpty();
+        flown.Metric("battery.swaps").ShouldBeLessThanOrEqualTo(8);
+        flown.Metric("formation.halted.seconds").ShouldBeLessThan(8 * 15);
+    }
+
+    [Fact]
+    public void A_detour_that_outlasts_a_battery_is_not_begun_again_for_ever() =>
+        AlongZone(drones: 2, from: 40, to: 270).Result.EndReason.ShouldBe("the mission is flown");
+
+    [Fact]
     public void A_single_drone_resumes_its_waypoints_where_it_left_them()
     {
         var flown = FlownMission.Of(
@@ -177,4 +193,10 @@ public sealed class PadTests
             $"control.bid={bid}", "search.swath=40m", "search.speed=8m/s", "duration=5s",
             $"search.sensors=[{{ name: a, detection: {sees}, drones: drone-01 }}, {{ name: b, drones: drone-02 }}]")
             .Of<TaskStarted>().ShouldHaveSingleItem().Drone.ShouldBe(1);
+
+    /// <summary>Two slots fly 300 m east in 200 s, the left one through a zone between two values of x.</summary>
+    private static FlownMission AlongZone(int drones, int from, int to) => FlownMission.Of(
+        Watch, $"drones={{ count: {drones}, slots: 2, battery: 6Wh }}", "pads=[{ swap: 10s }]",
+        $"fence={{ keepOut: [[[{from}, 3], [{to}, 3], [{to}, 60], [{from}, 60]]] }}", "mission.at=[0, 0, 10]",
+        "mission.legs[0]={ formation: line, waypoints: [[300, 0, 10]], speed: 1.5m/s }");
 }
