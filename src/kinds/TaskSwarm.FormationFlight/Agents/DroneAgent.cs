@@ -236,7 +236,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost
             return;
         }
 
-        if (wasAirborne && !_body.IsAirborne && _pilot.IsLanding)
+        if (wasAirborne && _pilot.IsLanding && _pilot.Lander.StandsOn(_pilot.Lander.Home, _body))
         {
             double fromHome = VectorMath.Horizontal(_body.State.Position - _pilot.Lander.Home).Length;
             context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency || _pilot.Lander.IsStranded));

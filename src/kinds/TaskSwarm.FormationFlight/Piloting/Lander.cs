@@ -31,7 +31,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private Vec3 _spot;
     private double _height;
 
-    /// <summary>Whether it stands elsewhere, and has yet to take off for its spot.</summary>
+    /// <summary>Whether it has yet to get to its spot, and takes off if it stands or touches down elsewhere.</summary>
     private bool _hops;
     private SimTime _nextLook;
 
@@ -73,7 +73,6 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>What to fly in this tick; null on the ground.</summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
-        _hops &= !body.IsAirborne;
         if (!body.IsAirborne)
         {
             return _hops ? new Setpoint(VectorMath.Up * ClimbSpeed) : null;
@@ -113,6 +112,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
             return navigator.Follow(context, body, this, plan.CruiseSpeed);
         }
 
+        _hops = false;
         navigator.Reset();
         bool isCentred = level.Length < Math.Max(Centred, plan.Gps.Noise);
         double lowest = isAdrift || isCentred ? double.NegativeInfinity : 1 + level.Length;

@@ -23,6 +23,10 @@ public sealed class LongMissionLaws
     [MemberData(nameof(More))]
     public void So_is_the_rest_of_two_hundred_missions(int seed) => Judge(seed);
 
+    [Fact]
+    public void A_drone_that_is_sent_home_as_it_touches_down_on_a_pad_takes_off_again() =>
+        FlownMission.Of(Mission(70)).LastPlaceOf(3).Length.ShouldBeLessThan(20);
+
     private static void Judge(int seed)
     {
         string mission = Mission(seed);
