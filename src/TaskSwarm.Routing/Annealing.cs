@@ -68,7 +68,8 @@ internal sealed class Annealing
         (double hot, double cold) = (cooling.Hot * mean, cooling.Cold * mean);
         if (!IsComplete || (fixedCost > driving && !_isMixed))
         {
-            MinimiseFleet(Work + (long)((IsComplete ? 0.5 : 0.15) * (until - Work)), hot, onStep);
+            double share = IsComplete ? Math.Min(0.5, cooling.Fleet) : 0.15;
+            MinimiseFleet(Work + (long)(share * (until - Work)), hot, onStep);
         }
 
         for (long from = Work; Work < until; onStep())
